@@ -94,7 +94,9 @@ flatline_module(core/sweep      USES base random detect engine world protocol qo
 flatline_module(core/report     USES base qos results                PRIVATE ${json} COLD -Og)
 flatline_module(core/study      USES base random detect world qos oracle scenario sim results sweep report
                                 PRIVATE ${json} ${fmt} COLD -Og IN_STUDY)
-flatline_module(core/conclusion USES base random detect world qos scenario sim rare results sweep report study
+flatline_module(core/story      USES base random detect world protocol qos scenario sim results sweep report study
+                                PRIVATE ${json} Threads::Threads COLD -O1 IN_STUDY)
+flatline_module(core/conclusion USES base random detect world qos scenario sim rare results sweep report study story
                                 PRIVATE Threads::Threads COLD -Og IN_STUDY)
 
 flatline_embed_shipped(flatline_base)
@@ -122,13 +124,14 @@ if(NOT FLATLINE_CORE_ONLY)
                                          PRIVATE ${json} COLD -Og)
 
   flatline_module(advice/tune            USES base random world qos oracle scenario sim rare results sweep report study
-                                              conclusion systems product_study trace recordings PRIVATE ${json} ${fmt} COLD -Og)
+                                              story conclusion systems product_study trace recordings
+                                         PRIVATE ${json} ${fmt} COLD -Og)
   target_include_directories(flatline_tune PRIVATE ${PROJECT_SOURCE_DIR}/src/logs)  # for the shared headers of recordings
   flatline_module(advice/check           USES base qos scenario sweep report study conclusion config systems product_study
                                               trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
   target_include_directories(flatline_check PRIVATE ${PROJECT_SOURCE_DIR}/src/products)  # for the shared headers of config
 
-  flatline_module(extras/explain         USES base detect qos oracle scenario results sweep report study systems
+  flatline_module(extras/explain         USES base detect qos oracle scenario results sweep report study story systems
                                               product_study PRIVATE ${json} ${fmt} COLD -Og)
   flatline_module(extras/evidence        USES base qos scenario sim results sweep report study product_study
                                          PRIVATE ${json} COLD -Og)

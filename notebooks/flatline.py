@@ -4,6 +4,7 @@
 
     results = flatline.sweep(flatline.init_dict(interval=timedelta(seconds=5)), axis={"threshold": range(1, 9)})
     print(results)
+    flatline.overview(results)
     flatline.curves(results, within="30s", at_most="1/month")
 
     answer = flatline.tune("kubernetes", within="65s", at_most="20/month per cluster", set={"nodes": 300})
@@ -17,8 +18,9 @@ A row is a dict with the names of `flatline list measures`. What nobody knows is
 is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name. With `down_to` the
 rates are estimated, and the row has `estimated`, `share_by_CAUSE` and `tripped_by`. A rate far below that one has only
 its bound, too. Charts leave out faults that happen once, as flatline's page does; recurring() gives those rates.
+If a sweep has conditions, which are axes that no operator sets, each row names its `condition`: "loss 0.01".
 Whatever takes rows also takes a result, its folder, or a DataFrame.
-Only table() and frame() need pandas, and only curves() and plot() need matplotlib.
+Only table(), overview(), frame() and timeline() need pandas, and only curves() and plot() need matplotlib.
 """
 
 import base64
@@ -61,7 +63,9 @@ MOST_ROWS_SHOWN = 5000  # Of more rows the conclusion takes too long for a mere 
 UNITS = {"s": 10**9, "ms": 10**6, "us": 1000, "ns": 1}
 # Columns of words, also where one looks like a number.
 TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting", "estimated", "tripped_by",
-         "targets_recurring"}
+         "targets_recurring", "condition"}
+# Of the states that a setting has, the answer judges the earliest in this list.
+JUDGED = ["first", "dead", "suspected", "acted", "replaced"]
 NUMBER = re.compile(r"-?(\d+(\.\d*)?(e[-+]?\d+)?|inf)")
 SCENARIO_TEXT = re.compile(r'\s*(\{\s*["/]|/[/*].*\n)')
 # flatline starts this for a class. It hands its streams to a fork of this process, and waits for the exit code.
@@ -168,7 +172,9 @@ def _offer(classes, stack):
         except BaseException:
             traceback.print_exc()
 
-    path = stack.enter_context(tempfile.TemporaryDirectory(prefix="flatline-")) + "/socket"
+    # The path of a socket has room for about 100 bytes.
+    parent = tempfile.gettempdir() if len(os.fsencode(tempfile.gettempdir())) < 70 else "/tmp"
+    path = stack.enter_context(tempfile.TemporaryDirectory(prefix="flatline-", dir=parent)) + "/socket"
     server = type("Server", (socketserver.ForkingMixIn, socketserver.UnixStreamServer),
                   {"max_children": math.inf, "request_queue_size": socket.SOMAXCONN})(path, serve)
     threading.Thread(target=stack.enter_context(server).serve_forever, args=[0.02], daemon=True).start()
@@ -277,7 +283,7 @@ def _write_recording(data: Any, path: Path, options: dict[str, Any]) -> Path:
         if _nanoseconds(next((value for value in values if value is not None), None)) is not None:
             size = UNITS.get(unit, 1)  # flatline refuses any other unit.
             values = [None if ns is None else f"{Decimal(ns) / size:f}" for ns in map(_nanoseconds, values)]
-            options.update({key: f"{name}_{unit}" for key in ("column", "sent_column") if options.get(key) == name})
+            options.update({key: f"{name}_{unit}" for key in ("column", "sent_column", "rtt") if options.get(key) == name})
             name = f"{name}_{unit}"
         columns[name] = list(map(_whole, values))
     if len(set(map(len, columns.values()))) > 1:
@@ -320,6 +326,18 @@ def sweep(scenario, out=None, **options):
             results.conclusion = results._view[0]
         weakref.finalize(results, stack.pop_all().close)
         return results
+
+
+def timeline(source: Any, **options: Any) -> "pandas.DataFrame":  # noqa: F821
+    """The events of one run, in the order of time: faults, suspicions and leaders. `source`: a scenario as for sweep(),
+    or a result or its folder, whose choice is shown. `since`, `to` and `node` choose a part; `out` adds a page."""
+    import pandas
+
+    options["from"] = options.pop("since", options.get("from"))
+    said = run("timeline", getattr(source, "folder", source), **{**options, "quiet": True, "format": "csv"})
+    texts = dict.fromkeys(["event", "node", "by", "label", "state", "cause", "a", "b"], str)
+    return pandas.read_csv(io.StringIO(said), dtype={**texts, "time_s": float, "after_s": float, "cell": "Int64"},
+                           keep_default_na=False, na_values=[""])
 
 
 def replay(trace, *more_traces, **options):
@@ -452,13 +470,38 @@ def frame(folder: str, name: str = "cells.csv") -> "pandas.DataFrame":  # noqa: 
     """A table of the folder as a pandas.DataFrame. For a large sweep this is much quicker than table(read().rows)."""
     import pandas
 
-    return pandas.read_csv(_existing(Path(folder) / name), dtype=dict.fromkeys(TEXTS, str), keep_default_na=False,
-                           na_values=[""])
+    path = _existing(Path(folder) / name)
+    data = pandas.read_csv(path, dtype=dict.fromkeys(TEXTS, str), keep_default_na=False, na_values=[""])
+    if not (names := _condition_columns(path)):
+        return data
+    conditions = [_condition(names, row) for row in data[names].to_dict("records")]
+    return pandas.concat([data, pandas.Series(conditions, name="condition")], axis=1)
 
 
 def read_rows(path):
     """The rows of a table that flatline has written as CSV."""
-    return list(_each_row(Path(path)))
+    rows, names = _each_row(Path(path)), _condition_columns(Path(path))
+    return [{**row, "condition": _condition(names, row)} for row in rows] if names else list(rows)
+
+
+def _condition_columns(path: Path) -> list[str]:
+    """The columns of a table that are conditions. Only the manifest beside a cells.csv knows them."""
+    manifest = path.parent / "manifest.json"
+    is_known = path.name == "cells.csv" and manifest.is_file()
+    return json.loads(manifest.read_bytes()).get("conditions") or [] if is_known else []
+
+
+def _condition(names: list[str], row: Row) -> str:
+    return ", ".join(_setting(name, _whole(row[name])) for name in names if not _is_missing(row[name]))
+
+
+def _by_condition(rows: list[Row], x: str) -> dict[str, list[Row]]:
+    """The rows that may share a line. A condition that is the x axis itself parts no line."""
+    groups: dict[str, list[Row]] = {}
+    for row in rows:
+        parts = [part for part in (row.get("condition") or "").split(", ") if part != _setting(x, row[x])]
+        groups.setdefault(", ".join(parts), []).append(row)
+    return groups
 
 
 def _each_row(path):
@@ -526,6 +569,19 @@ def table(rows):
                              for name in names})
 
 
+def overview(rows: Any) -> "pandas.DataFrame":  # noqa: F821
+    """A short table with a row for each setting and condition: what varies, and the figures that the answer prints.
+    These are of the state that counts, and leave out the false alarms of faults that happen once."""
+    def rank(row: Row) -> int:
+        return JUDGED.index(row["state"]) if row.get("state") in JUDGED else len(JUDGED)
+
+    settings = groupby(recurring(_rows(rows, NOTICED, ALARMS)), key=lambda row: row.get("cell", id(row)))
+    rows = [min(states, key=rank) for _, states in settings]
+    shown = {"cell", "chosen", "label", "detector", "state", "condition", *(name for _, name in _varied(rows)),
+             NOTICED, "mistakes", ALARMS, ALARMS + "_lo", ALARMS + "_hi", "messages_per_s"}
+    return table([{name: value for name, value in row.items() if name in shown} for row in rows])
+
+
 def named(rows):
     """The same rows with a `setting`, which tells each from the others of its detector: "interval 1 s, timeout 2 s"."""
     rows = _rows(rows)
@@ -576,15 +632,19 @@ def recurring(rows: Any) -> list[Row]:
 
 
 def front(rows, x=NOTICED, y=ALARMS):
-    """The settings worth running, fastest first: no other one is as fast and has as few false alarms."""
+    """The settings worth running, fastest first: no other one is as fast and has as few false alarms.
+    Each `condition` has a front of its own, and these follow each other."""
     rows = _rows(rows, x, y)
-    best, steady = [], recurring(rows)
+    fronts, steady = [], recurring(rows)
     given = dict(zip(map(id, steady), rows))
-    for row in sorted(_placed(main_state(steady), x, y), key=lambda row: (row[x], row[y] or 0)):
-        # Who errs at every tenth heartbeat suspects everybody always; that is not fast.
-        if (row.get("mistakes_per_heartbeat") or 0) <= 0.1 and (not best or (row[y] or 0) < (best[-1][y] or 0)):
-            best.append(row)
-    return [given[id(row)] for row in best]
+    for some in _by_condition(_placed(main_state(steady), x, y), x).values():
+        best = []
+        for row in sorted(some, key=lambda row: (row[x], row[y] or 0)):
+            # Who errs at every tenth heartbeat suspects everybody always; that is not fast.
+            if (row.get("mistakes_per_heartbeat") or 0) <= 0.1 and (not best or (row[y] or 0) < (best[-1][y] or 0)):
+                best.append(row)
+        fronts += best
+    return [given[id(row)] for row in fronts]
 
 
 def _placed(rows, x, y):
@@ -714,25 +774,36 @@ def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
 
     The bar of an assumed rate is no such interval: it reaches from calm to rough machines.
     Hollow with an arrow: none seen, and the rate is below that. A colour for each value of the column `by`, usually the
-    detector. A line joins the front, or with `joined` the settings of a colour. Gives back matplotlib's axes."""
+    detector. A line joins the front, or with `joined` the settings of a colour. Each condition has its own line,
+    and with one detector its own colour. Gives back matplotlib's axes."""
     rows = _placed(main_state(recurring(_rows(rows, x, y))), x, y)
     if not rows:
         raise ValueError(f"nothing to draw: no row has {x} and {y}, or a bound of it")
     import matplotlib.pyplot as plt
 
-    by = by or _who(rows[0])
+    has_conditions = len(_by_condition(rows, x)) > 1
+    if not by:
+        is_one_detector = len({row[_who(row)] for row in rows}) == 1
+        by = "condition" if has_conditions and is_one_detector else _who(rows[0])
     if axes is None:
         with plt.rc_context(STYLE):
             axes = plt.subplots()[1]
     best = front(rows, x, y)
-    if not joined:
-        _join(axes, best, x, y, "#1c2733")
+
+    def join(some: list[Row], colour: str) -> None:
+        for condition, line in _by_condition(some, x).items():
+            _join(axes, line, x, y, colour)
+            if has_conditions and by != "condition":
+                axes.annotate(condition, (line[0][x], _height(line[0], y)), (6, 2), textcoords="offset points", size=8)
+
+    if not joined and by != "condition":
+        join(best, "#1c2733")
     names = list(dict.fromkeys(row[by] for row in rows))
     for number, name in enumerate(names):
         colour = COLOURS[number % len(COLOURS)]
         some = sorted((row for row in rows if row[by] == name), key=lambda row: row[x])
-        if joined:
-            _join(axes, some, x, y, colour)
+        if joined or by == "condition":
+            join(some if joined else [row for row in best if row[by] == name], colour)
         for row in some:
             _draw(axes, row, x, y, colour, 1 if joined or row in best else 0.4)
         axes.plot([], [], "o", color=colour, label=name)

@@ -51,3 +51,6 @@ set_tests_properties(sweep.cost_estimate.slow PROPERTIES RUN_SERIAL ON)  # It co
 if(TARGET test_web_library)
   target_include_directories(test_web_library PRIVATE ${PROJECT_SOURCE_DIR}/cmake)
 endif()
+if(TARGET test_tune)
+  target_include_directories(test_tune PRIVATE ${PROJECT_SOURCE_DIR}/src/logs)  # tune replays recordings.
+endif()

@@ -20,7 +20,7 @@ const std::vector<add_on::CommandGroup>& add_on::command_groups() {
       {"Commands", {&c::init, &c::sweep, &c::tune, &c::check, &c::run, &c::version}},
 #else
       {"Draw the curves of a service of your own",
-       {&c::init, &c::sweep, &c::run, &c::report, &c::validate, &c::driver}},
+       {&c::init, &c::sweep, &c::run, &c::timeline, &c::report, &c::validate, &c::driver}},
       {"Get a setting, or check the one that you have", {&c::tune, &c::check}},
       {"Learn from logs and recordings", {&c::inspect, &c::replay, &c::fit, &c::record, &c::watch}},
       {"Weigh results, and publish them", {&c::compare, &c::bound, &c::figure, &c::verify}},

@@ -12,6 +12,7 @@ import re
 import sys
 import textwrap
 
+import checks
 import connections
 import headroom
 import lifeguard
@@ -32,7 +33,8 @@ HEAD = """This page shows how well the simulation matches real systems and publi
 again and writes this page. The real times are in `tests/data`, and tests compare the simulation with them."""
 PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.
-PARTS = {"timeouts": stacks.timeouts, "stacks": stacks.layers, "pauses": pauses.survived, "proven": proven.compare, "outages": outages.compare,
+PARTS = {"timeouts": stacks.timeouts, "checks": checks.compare, "stacks": stacks.layers, "pauses": pauses.survived,
+         "proven": proven.compare, "outages": outages.compare,
          "tcp": lossy_link.compare, "connections": connections.compare, "headroom": headroom.compare}
 
 

@@ -57,6 +57,8 @@ def lines(sections: str) -> list[list[str]]:
              f"{off(ratios(sections, logs, 'real: mean, longest'))}."),
         line("memberlist under loss", "Memberlist in detail", "yes", "Rates of suspicions differ by up to "
              f"{off(ratios(sections, 'Memberlist in detail', 'suspicions per member and hour, real'))}."),
+        line("HAProxy's checks under loss", "HAProxy on a lossy link", "yes", "Frequent false alarms differ by up to "
+             f"{off(ratios(sections, 'HAProxy on a lossy link', 'real (count)'))}."),
         line("elections in the Raft thesis", raft, "roughly",
              f"Medians differ by up to {off(ratios(sections, raft, 'thesis: median, mean'))}."),
         line("TCP on Linux", "TCP", "roughly",

@@ -82,6 +82,7 @@ struct Way {
   Paths sections = {};  ///< Keys that begin the settings for some peers; with "*", for all.
   Paths traits = {};    ///< Keys of a block that relations ask for.
   Disuse disuse = {};
+  Pairs implies = {};  ///< "name=value" of a parameter, and a word by which a block implies it.
 };
 
 /// A setting to look for.
@@ -114,6 +115,8 @@ struct Given {
 /// and a remark for the user.
 inline constexpr const char* kOnlyCase = "only case";
 inline constexpr const char* kRemark = "remark";
+/// The trait of a block that implies a value, which is "name=value".
+inline constexpr const char* kImplied = "implied";
 
 /// Settings that apply together, such as those of one backend.
 struct Block {

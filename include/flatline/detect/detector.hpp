@@ -58,6 +58,9 @@ struct Surroundings {
   /// One monitor stands for all of its kind, as in a simulation: what a real one draws once and
   /// then keeps is drawn anew at each heartbeat.
   bool stands_for_all = false;
+  /// The monitor times its own checks. `sent_at` of each observation is then the instant, on its
+  /// clock, from which silence counts. A probe_failed that is `ok` only moves that instant.
+  bool times_checks = false;
 };
 
 /// A run of heartbeats of the incarnation that is watched, in order of arrival; one entry each in

@@ -21,6 +21,11 @@ enum class JitterOf : std::uint8_t { none, grid, interval };
 /// Where a sender's grid starts: all together, or uniform over one interval per sender.
 enum class Phase : std::uint8_t { synchronised, spread };
 
+/// Over TCP, all checks share one connection, or each opens its own.
+enum class Connection : std::uint8_t { kept, each_check };
+/// A check on its own connection only connects, or also sends a request and reads the answer.
+enum class Exchange : std::uint8_t { request, connect };
+
 /// Monitors that ask, and count an answer as a heartbeat, in place of nodes that beat by
 /// themselves.
 struct Asking {
@@ -30,6 +35,12 @@ struct Asking {
   std::int64_t retries = 0;  ///< So often it asks again, at once, before a check has failed.
   bool deep = false;         ///< It asks the service, which may be dead while its process lives.
   bool connected = false;    ///< All its links are tcp, so each pair pings over one connection.
+  /// This and the following are empty unless the scenario has them. pull.hpp explains them.
+  std::optional<Connection> connection = {};
+  std::optional<Exchange> exchange = {};
+  std::optional<Duration> connect_timeout = {}, answer_timeout = {}, interval_after_failure = {};
+
+  [[nodiscard]] bool connects_anew() const { return connection == Connection::each_check; }
 };
 
 /// Members that pass on how far each of them has counted, in place of heartbeats that go straight

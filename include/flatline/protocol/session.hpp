@@ -14,10 +14,7 @@ struct SessionSettings final : TeamSettings {
 
   [[nodiscard]] std::unique_ptr<Team> gather(std::uint32_t nodes) const override;
   /// Between two pings of a client.
-  [[nodiscard]] Duration pace() const override {
-    constexpr Duration kMost = seconds(10);
-    return timeout / 3 < kMost ? timeout / 3 : kMost;
-  }
+  [[nodiscard]] Duration pace() const override { return timeout / 3; }
   [[nodiscard]] const detect::DetectorInfo& verdicts() const override;
   [[nodiscard]] Watched whom() const override { return Watched::some; }
   /// The clients are those who are watched.

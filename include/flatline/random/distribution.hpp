@@ -173,7 +173,8 @@ inline std::int64_t Sampler::operator()(std::uint64_t bits) const {
 /// What is wrong with a law, in words that name the parameter: a shape or sigma that is not finite
 /// and positive, a gamma shape outside [0.001, 10000], a scale, mean or median of 0 where the law
 /// needs more, no empirical values, weights that are not positive, or a tail that passes
-/// kLongestTime before probability 2^-56. Takes a thousandth of the time of compile().
+/// kLongestTime in more than one of a million draws (a lighter one is cut off there). Takes a
+/// thousandth of the time of compile().
 std::optional<Problem> problem_of(const Distribution& law);
 
 /// Compiles a law. Fails exactly if it has a problem_of().

@@ -78,6 +78,8 @@ class Replay {
   [[nodiscard]] const std::map<std::string, std::string>& inputs() const { return digests_; }
   /// What was read, and what a user should know of it.
   [[nodiscard]] std::vector<std::string> remarks() const;
+  /// The remarks that cast doubt on the figures, such as on rows that were left out.
+  [[nodiscard]] std::vector<std::string> doubts() const;
 
   /// Goes through all arrivals; rows() and files() need it.
   void run();

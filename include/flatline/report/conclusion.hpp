@@ -109,7 +109,7 @@ struct Conclusion {
 Result<Conclusion> conclude(GridInput input, Asked asked);
 
 /// The conclusion and a small table, in lines of at most `width` columns. With 80 columns or more,
-/// the text has at most 20 lines.
+/// the text has at most 20 lines, unless the rows of contenders and conditions need more.
 std::string summary_text(const Conclusion& conclusion, std::size_t width);
 
 }  // namespace flatline::report

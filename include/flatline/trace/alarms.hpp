@@ -42,6 +42,7 @@ struct Alarm {
   /// False if the node came back at an unknown time. `length_ns` is then an upper bound.
   bool has_length = true;
   bool beyond_timeout = false;  ///< No longer timeout is taken to prevent it.
+  bool may_remain = false;      ///< Its Regularity leaves open whether a longer timeout does.
 };
 
 /// Lines that point to a cause of alarms.
@@ -51,7 +52,7 @@ struct Symptom {
   std::int64_t alarms = 0;  ///< False alarms with such a line during or just around them.
 };
 
-/// Alarms that are too regular for chance. Their cause needs another cure than a longer timeout.
+/// Alarms that are too regular for chance. Their cause may need another cure than a timeout.
 struct Regularity {
   enum class Kind : std::uint8_t {
     age,      ///< They come at a fixed time after their node has connected or returned.
@@ -61,7 +62,7 @@ struct Regularity {
   Kind kind = Kind::age;
   Duration shortest{}, longest{};   ///< The age or the period, which may differ between nodes.
   std::int64_t alarms = 0, of = 0;  ///< `of`: all but planned alarms and those of a restart.
-  bool is_spared = false;           ///< Otherwise its alarms are `beyond_timeout`.
+  bool is_spared = false;           ///< Otherwise its alarms `may_remain`.
 };
 
 /// A node whose own log is among the files.

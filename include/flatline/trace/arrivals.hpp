@@ -197,6 +197,8 @@ class ArrivalReader {
 
   /// After next() has failed: whether that was about one row, so that it may be called again.
   bool pass_over_problem();
+  /// From now on next() fails at each damaged row of a table, instead of leaving a few out.
+  void report_damage();
 
   /// What the file says of itself, as far as it has been read.
   [[nodiscard]] const TraceFacts& facts() const;

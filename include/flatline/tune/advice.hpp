@@ -56,6 +56,13 @@ enum class Defect : std::uint8_t {
   hourly     ///< More than one false alarm an hour on all nodes together.
 };
 
+/// How a fixed timeout stands to heartbeats that are lost in a row, if the others come on time.
+struct LostHeartbeats {
+  std::int64_t survived = 0;  ///< A heartbeat that is due just at the deadline counts as late.
+  Duration timeout{};
+  Duration next{};  ///< Any longer timeout survives one more.
+};
+
 /// A setting, and what it does.
 struct Candidate {
   std::vector<NamedValue> values;     ///< The values in which candidates differ.
@@ -92,6 +99,7 @@ struct Candidate {
   Defect defect = Defect::none;
   /// Seconds per node and month that false alarms and undetected crashes cost, if losses are given.
   std::optional<double> time_lost_s;
+  std::optional<LostHeartbeats> lost;  ///< Only for a fixed timeout on heartbeats that are pushed.
 
   [[nodiscard]] bool is_broken() const { return defect != Defect::none; }
   /// The kind of machines that `monthly` assumes; nothing if it rests on other pauses.

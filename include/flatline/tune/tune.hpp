@@ -90,7 +90,7 @@ struct TuneRequest {
   std::vector<std::string> set_besides;   ///< KEY=VALUE of the scenario, set by the user.
   std::optional<std::size_t> cluster;  ///< So many nodes are watched, however many were recorded.
   double times = 1;  ///< Troubles come so many times as often as the scenario says.
-  std::vector<bool> more_often = {};  ///< Which faults (tune/trials/random_faults.hpp); empty: all.
+  std::vector<bool> more_often = {};  ///< Which of rare::random_faults_of(); empty: all.
   std::vector<Choice> choices;  ///< Without targets: these are compared, and nothing is searched.
   std::vector<detect::Value> dial_values;  ///< Of a product's dial, if only these may be chosen.
   sweep::ExecuteOptions execute;

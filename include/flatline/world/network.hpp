@@ -43,14 +43,14 @@ class Network {
       path = make_path(from, to);
     Passage passage;
     if (path->remembers) [[unlikely]] {
-      passage = transmit_by_link(t, index, from, to, bytes);
+      passage = path->is_only_steered ? transmit_steered(t, *path, sender.draws, index, from, to)
+                                      : transmit_by_link(t, index, from, to, bytes);
     } else if (path->cuts.covers(t)) [[unlikely]] {
       passage.fate = Fate::cut;
     } else if (path->may_lose && path->loses(sender.draws.bits(2 * index + 1))) [[unlikely]] {
       passage.fate = Fate::lost;
     } else {
-      const std::int64_t delay = path->delay(sender.draws.bits(2 * index)) + path->shift.ns;
-      passage.arrival = t + Duration{delay < 1 ? 1 : delay};
+      passage.arrival = path->arrival(t, path->delay(sender.draws.bits(2 * index)));
     }
     return passage;
   }
@@ -59,15 +59,20 @@ class Network {
   struct Path {
     random::Sampler delay;
     Duration shift{};
-    bool remembers = false, may_lose = false, always_loses = false;
+    bool remembers = false, is_only_steered = false, may_lose = false, always_loses = false;
     std::uint64_t threshold = 0;
     TimelineView cuts;
     [[nodiscard]] bool loses(std::uint64_t bits) const { return always_loses || bits < threshold; }
+    [[nodiscard]] SimInstant arrival(SimInstant sent, std::int64_t drawn_ns) const {
+      return sent + Duration{drawn_ns + shift.ns < 1 ? 1 : drawn_ns + shift.ns};
+    }
   };
 
   std::unique_ptr<Path> make_path(NodeId from, NodeId to) const;
   Passage transmit_by_link(SimInstant t, std::uint64_t index, NodeId from, NodeId to,
                            std::int64_t bytes);
+  Passage transmit_steered(SimInstant t, Path& path, const random::Stream& draws,
+                           std::uint64_t index, NodeId from, NodeId to) const;
 
   const LinkTable* links_;
   const Truth* truth_;

@@ -59,6 +59,11 @@ class SetupMaker {
     std::erase_if(block.settings, [&](const config::Given& given) { return is_set(given.name); });
     config::Pairs values;
     if (reading_.found.has_sign || reading_.way.each) values = reading_.way.defaults;
+    for (const config::Given& trait : block.traits) {
+      const std::size_t cut = trait.value.find('=');
+      if (trait.name == config::kImplied)
+        values.emplace_back(trait.value.substr(0, cut), trait.value.substr(cut + 1));
+    }
     std::vector<config::Given> unknown;
     for (const config::Given& given : block.settings) {
       if (given.is_variable) {

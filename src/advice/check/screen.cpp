@@ -94,6 +94,7 @@ class Screen {
     page_.summary.push_back(fmt::format("This setting {}.{}{}", facts_of(advice, one),
                                         compared.empty() ? "" : " ", compared));
     for (const std::string& reason : advice.reasons) say(reason, Need::always, true);
+    if (one.lost) say(lost_heartbeats_sentence(one), Need::always, true);
     std::vector<std::string> cases;
     for (const auto& [title, seconds] : finding_.now.by_case)
       cases.push_back(fmt::format("{} if {}", time_text(advice, seconds), title));

@@ -15,7 +15,9 @@
 #include "tune/output/reasons.hpp"
 #include "tune/output/scenario_remarks.hpp"
 #include "tune/products/ladders.hpp"
+#include "tune/products/lost_heartbeats.hpp"
 #include "tune/products/pace.hpp"
+#include "tune/request/prepared.hpp"
 #include "tune/request/seen.hpp"
 #include "tune/search/chen.hpp"
 #include "tune/search/offer.hpp"
@@ -23,33 +25,11 @@
 #include "tune/search/space.hpp"
 #include "tune/search/swept_grid.hpp"
 #include "tune/search/tuner.hpp"
+#include "tune/trials/answer_standing.hpp"
 #include "tune/trials/one_offs.hpp"
 
 namespace flatline::study {
 namespace {
-
-// Refuses what cannot be answered at all, and drops a record that cannot tell what is asked.
-TuneRequest prepared(TuneRequest request) {
-  const auto is_time = [](const scenario::Target& target) { return !target.is_rate(); };
-  const std::string missing = missing_crashes(request.base());
-  if (!missing.empty() && (request.losses || std::ranges::any_of(request.targets, is_time)))
-    fail(kInvalid, missing);
-  if (request.seen && request.seen->count.most <= 0)
-    fail(kUsage, "--seen 0 says nothing about your faults; flatline bound tells what it proves");
-  // Other intervals and other networks exist only in the model that was fitted to the record.
-  if (request.evidence() &&
-      (request.seen || request.search_interval || !request.plans.front().world_axes.empty()))
-    request.record = nullptr;
-  // A limit of the cluster has to hold for the largest one that an axis asks about.
-  const sweep::Plan& plan = request.plans.front();
-  if ((request.system || !request.seen) && !request.evidence() && !plan.world_axes.empty()) {
-    for (std::size_t w = 0; w < plan.worlds.size(); ++w)
-      request.cluster =
-          std::max(request.cluster.value_or(0), watched_in_all(plan.world(w).scenario));
-  }
-  plan_with_estimate(request);
-  return request;
-}
 
 class Adviser {
  public:
@@ -152,11 +132,12 @@ class Adviser {
 
   void take(const Ladder& ladder, const Pick& pick) {
     chosen_ = ladder.steps[pick.chosen];
-    if (pick.other_end) other_end_ = ladder.steps[*pick.other_end];
+    other_end_ = pick.other_end ? std::optional(ladder.steps[*pick.other_end]) : std::nullopt;
     if (pick.is_held_up) advice_.kept_silence = request_.system->own_silence();
     is_at_bottom_ = pick.is_at_bottom && !ladder.is_given;
     advice_.ends_list =
         ladder.is_given && ladder.steps.size() > 1 && pick.chosen + 1 == ladder.steps.size();
+    if (pick.outlasting) outlasting_ = ladder.steps[*pick.outlasting];
     rows_ = rows_around(request_, ladder, pick, evaluator_);
   }
 
@@ -167,12 +148,24 @@ class Adviser {
     const auto site = request_.choices.empty() ? site_of_product(request_) : nullptr;
     if (request_.on_look) request_.on_look("trying settings");
     if (!request_.choices.empty()) return of_choices(today, knows_today, has_wish);
-    const auto paced = with_chosen_interval(request_, question_, site, today, evaluator_);
-    if (knows_today) add_today(step_of(today, site, paced ? paced->turned : today.turned(), today));
-    Ladder ladder = ladder_of_product(request_, site, paced ? *paced : start_of_product(request_),
-                                      today, evaluator_);
-    const Pick picked = pick(request_, question_, evaluator_, ladder);
-    take(ladder, picked);
+    auto paced = with_chosen_interval(request_, question_, site, today, evaluator_);
+    Ladder ladder;
+    const auto climb = [&] {
+      if (knows_today)
+        add_today(step_of(today, site, paced ? paced->turned : today.turned(), today));
+      ladder = ladder_of_product(request_, site, paced ? *paced : start_of_product(request_), today,
+                                 evaluator_);
+      take(ladder, pick(request_, question_, evaluator_, ladder));
+    };
+    climb();
+    if (const auto spare = with_spare_heartbeat(request_, today, *chosen_, evaluator_)) {
+      if (spare->may_be_taken) {
+        paced = spare->start;
+        climb();
+      } else {
+        advice_.reasons.push_back(spare->sentence);
+      }
+    }
     const Candidate& start = evaluator_.step(ladder.steps[ladder.start]).candidate;
     if (knows_today || is_off()) return;
     if (paced) {
@@ -212,6 +205,7 @@ class Adviser {
     const Pick picked = pick(request_, question_, evaluator_, ladder);
     chosen_ = ladder.steps[picked.chosen];
     if (picked.other_end) other_end_ = ladder.steps[*picked.other_end];
+    if (picked.outlasting) outlasting_ = ladder.steps[*picked.outlasting];
   }
 
   // Takes the quickest step with less than one false alarm a month on all nodes, else the one with
@@ -435,17 +429,8 @@ class Adviser {
 
   void describe_choice() {
     if (searched_.concluded) advice_.candidates[*advice_.chosen].standing = *searched_.concluded;
-    advice_.standing = advice_.choice().standing;
-    // Without a limit, the choice rests on the count alone.
-    const bool rests_on_count =
-        request_.losses || (has_alarms() && request_.targets.empty() && request_.survives.empty());
-    if (rests_on_count && may_be_more(request_.origin.doubts))
-      advice_.standing = std::max(advice_.standing, Standing::undecided);
-    // A setting that suspects healthy nodes all the time detects nothing, however quick it is.
-    const Candidate& one = advice_.choice();
-    if (!searched_.concluded && one.is_broken() && one.survives_s == 0.0 &&
-        !advice_.judges_alarms())
-      advice_.standing = Standing::missed;
+    advice_.standing = standing_of_answer(request_, advice_, searched_.concluded.has_value());
+    if (outlasting_) add_outlasting(evaluator_, *outlasting_, advice_);
     add_defects(request_, advice_);
     if (is_at_bottom_) advice_.reasons.push_back(why_no_quicker(advice_));
     advice_.survival = survival_of(
@@ -477,7 +462,7 @@ class Adviser {
   SettingEvaluator evaluator_;
   std::vector<Row> rows_;
   std::vector<SettingEvaluator::Id> asked_;
-  std::optional<SettingEvaluator::Id> chosen_, base_, other_end_;
+  std::optional<SettingEvaluator::Id> chosen_, base_, other_end_, outlasting_;
   Selection searched_;  // empty unless a scenario was searched
   bool is_at_bottom_ = false;
   Advice advice_;

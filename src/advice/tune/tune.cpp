@@ -5,6 +5,7 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/tune/advice.hpp"
 #include "scenario/node_sample.hpp"
+#include "story/story.hpp"
 
 namespace flatline::study {
 
@@ -75,7 +76,14 @@ Assessment assess(const TuneRequest& request) {
 }
 
 Answer tune(const TuneRequest& request) {
-  return answer_of(advise(request));
+  const Advice advice = advise(request);
+  Answer answer = answer_of(advice);
+  if (advice.basis == Basis::scenario && advice.is_on_page && request.plans.size() == 1) {
+    std::string text = "The scenario:";
+    for (const std::string& line : story::simulated_in(request.plans.front())) text += " " + line;
+    answer.page.facts.push_back(std::move(text));
+  }
+  return answer;
 }
 
 }  // namespace flatline::study

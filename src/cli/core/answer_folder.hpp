@@ -16,9 +16,10 @@ Problems protected_files(const Delivery& delivery);
 /// Throws Failure if the folder cannot take the answer, as far as that is known before the work.
 void require_answer_folder(const Delivery& delivery);
 
-/// Writes the answer, whose document is `json`. Gives the title of another answer that it replaced;
-/// empty if there was none. Throws Failure.
-std::string write_answer_folder(const study::Answer& answer, const std::string& json,
+/// Writes the files of an answer, of its page, and its document `json`. Gives the title of another
+/// answer that it replaced; empty if there was none. Throws Failure.
+std::string write_answer_folder(const std::vector<study::SideFile>& side_files,
+                                std::vector<results::OwnFile> page, const std::string& json,
                                 const Delivery& delivery);
 
 }  // namespace flatline::cli

@@ -59,9 +59,9 @@ inline constexpr bool kInBrowser = false;
 
 /// A new command is a name here, a file that defines it, and a place in whole_program.cpp.
 namespace commands {
-extern const Command init, sweep, run, report, validate, tune, check, inspect, replay, fit, record,
-    watch, compare, bound, figure, verify, submit, status, merge, list, explain, schema, driver,
-    completion, version, help;
+extern const Command init, sweep, run, timeline, report, validate, tune, check, inspect, replay,
+    fit, record, watch, compare, bound, figure, verify, submit, status, merge, list, explain,
+    schema, driver, completion, version, help;
 }  // namespace commands
 
 /// The product for a service of one's own.

@@ -10,8 +10,8 @@ const std::vector<add_on::CommandGroup>& add_on::command_groups() {
   namespace c = commands;
   static const std::vector<CommandGroup> kGroups{
       {"Commands",
-       {&c::init, &c::sweep, &c::run, &c::report, &c::validate, &c::schema, &c::version,
-        &c::help}}};
+       {&c::init, &c::sweep, &c::run, &c::timeline, &c::report, &c::validate, &c::schema,
+        &c::version, &c::help}}};
   return kGroups;
 }
 

@@ -58,6 +58,12 @@ Delivery delivery_of(const po::variables_map& values, std::vector<std::string> s
   return delivery;
 }
 
+void remark_on_pages(const Delivery& delivery, const std::string& replaced) {
+  if (!delivery.html.empty()) print_remark("page in " + delivery.html);
+  if (!replaced.empty()) print_remark("replaced in " + delivery.out + ": " + replaced);
+  if (!delivery.out.empty()) print_remark("page in " + delivery.out + "/report.html");
+}
+
 int deliver(const study::Answer& answer, const Delivery& delivery) {
   // Data only once everything is written: who gets an error gets nothing else.
   if (!delivery.html.empty()) {
@@ -66,7 +72,10 @@ int deliver(const study::Answer& answer, const Delivery& delivery) {
                  delivery.quiet);
   }
   const std::string replaced =
-      delivery.out.empty() ? "" : write_answer_folder(answer, json_of(answer), delivery);
+      delivery.out.empty()
+          ? ""
+          : write_answer_folder(answer.files, report::chart_page_files(answer.page),
+                                json_of(answer), delivery);
   print_as(delivery.format, text_of(answer, delivery));
   std::cout << std::flush;
   if (!delivery.quiet) {
@@ -76,9 +85,7 @@ int deliver(const study::Answer& answer, const Delivery& delivery) {
       for (const std::string& sentence : answer.page.closing) print_remark(sentence);
     }
     for (const std::string& remark : answer.remarks) print_remark(remark);
-    if (!delivery.html.empty()) print_remark("page in " + delivery.html);
-    if (!replaced.empty()) print_remark("replaced in " + delivery.out + ": " + replaced);
-    if (!delivery.out.empty()) print_remark("page in " + delivery.out + "/report.html");
+    remark_on_pages(delivery, replaced);
   }
   return answer.targets_met ? kOk : kTargetsNotMet;
 }

@@ -31,6 +31,9 @@ void add_delivery_options(boost::program_options::options_description& options);
 Delivery delivery_of(const boost::program_options::variables_map& values,
                      std::vector<std::string> side_files = {});
 
+/// Says where the pages were written, and which answer they `replaced`, if any.
+void remark_on_pages(const Delivery& delivery, const std::string& replaced);
+
 /// Prints the answer, writes its files, and gives the exit code.
 int deliver(const study::Answer& answer, const Delivery& delivery);
 

@@ -98,7 +98,7 @@ std::string remark_on_estimates(const std::string& folder) {
            "partitions. ";
   if (wide > 0)
     out += "The estimate reached its limit of work: in " + report::plural(wide, "row") +
-           " the interval of false alarms is wider than from 1 to 2, or is missing. ";
+           " of cells.csv, the rate of false alarms is not known within a factor of 2. ";
   return out.empty() ? out : out + "The column \"estimated\" marks these rows.";
 }
 

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "base/shell_path.hpp"
 #include "cli/core/down_to.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/terminal.hpp"
@@ -83,7 +84,7 @@ int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, cons
   print_status("results in " + folder.path() + " (" + manifest.engine +
                (manifest.engine == study::kReplay ? "" : " engine") + ", digest " +
                manifest.digest.substr(0, 12) + "); for the report: flatline report " +
-               for_shell(folder.path()));
+               path_for_shell(folder.path()));
   return code;
 }
 

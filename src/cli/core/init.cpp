@@ -8,12 +8,13 @@
 #include <iostream>
 #include <system_error>
 
+#include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/starter.hpp"
 #include "study/add_ons.hpp"
+#include "study/starter_watch.hpp"
 
 namespace flatline::cli {
 
@@ -30,11 +31,6 @@ std::optional<Duration> given_time(const po::variables_map& values, const char* 
   if (!time.ok())
     fail(kUsage, "--" + std::string(name) + " " + text + ": " + time.problems().front().text());
   return time.value();
-}
-
-// The path as a command takes it.
-std::string as_argument(const std::string& path) {
-  return for_shell(path.starts_with('-') ? "./" + path : path);
 }
 
 [[noreturn]] void refuse_existing(const std::string& path) {
@@ -63,34 +59,50 @@ void write_new_file(const std::string& path, std::string_view text) {
   fail(kInputOutput, path + ": cannot write: " + std::generic_category().message(error));
 }
 
+study::Started started_by(const po::variables_map& values) {
+  study::Starter starter;
+  starter.interval = given_time(values, "interval");
+  starter.timeout = given_time(values, "timeout");
+  std::optional<std::int64_t> nodes;
+  if (values.contains("nodes")) nodes = count_of(values, "nodes", 1);
+  if (values.contains("transport"))
+    starter.tcp = word_of(values, "transport", kTransports) == "tcp";
+  const bool pings = values.contains("ping");
+  const std::string watch = option_or(values, "watch", pings ? "pull" : "push");
+  if (pings && watch != "pull")
+    fail(kUsage, "--ping means --watch pull, but --watch " + watch +
+                     " is given too; expected one of them. To compare protocols, list them all in "
+                     "--watch");
+  return study::start_with(watch, starter, nodes);
+}
+
 int init_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   auto add = options.add_options();
-  add("ping", "a server pings its clients and waits for each answer, as over WebSockets");
+  add("watch", takes("push|pull|all_to_all|ring|gossip|swim|raft"),
+      "how the nodes watch each other (default: push); several names with commas are compared");
+  add("ping",
+      "as --watch pull: a server pings its clients and waits for each answer, as over WebSockets");
   add("interval", takes("TIME"),
       "time between two heartbeats, such as 100ms or 10Hz (default: 1s, or a third of the timeout; "
-      "with --ping: 25s, or the timeout)");
+      "with --ping: 25s, or the timeout; with raft: 100ms)");
   add("timeout", takes("TIME"),
       "silence after which a node counts as dead (default: three intervals); with --ping: the wait "
-      "for the answer (default: 20s, or the interval)");
-  add("nodes", takes("N"), "number of nodes that are watched (default: 20)");
+      "for the answer (default: 20s, or the interval); with swim: the suspicion; with raft: the "
+      "election timeout");
+  add("nodes", takes("N"),
+      "number of nodes that are watched (default: 20 with push or pull alone; 5 with all_to_all or "
+      "raft; otherwise 10)");
   add("transport", takes(kTransports),
       "what carries the heartbeats (default: udp; with --ping: tcp)");
   add("quiet,q", "no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"file"}, values)) return kOk;
-  study::Starter starter;
-  starter.interval = given_time(values, "interval");
-  starter.timeout = given_time(values, "timeout");
-  if (values.contains("nodes")) starter.nodes = count_of(values, "nodes", 1);
-  starter.ping = values.contains("ping");
-  if (values.contains("transport"))
-    starter.tcp = word_of(values, "transport", kTransports) == "tcp";
-  const std::string text = study::starter_scenario(starter);
+  const study::Started started = started_by(values);
   const std::string path = option_or(values, "file", study::kStarterFile);
   if (path.empty()) fail(kUsage, "the name of the file is empty; expected one such as mine.json");
   if (path == "-") {
-    std::cout << text;
+    std::cout << started.text;
     return kOk;
   }
   // A file of that name would hide the product from every later command.
@@ -99,16 +111,16 @@ int init_command(const Command& command, const Arguments& arguments) {
       (!std::filesystem::exists(path, error) || std::filesystem::is_directory(path, error)))
     fail(kUsage, path + " is a product, and needs no scenario file. Ask it directly:\n" +
                      "  flatline tune " + path);
-  write_new_file(path, text);
-  const std::string remark = study::remark_on_starter(starter);
+  write_new_file(path, started.text);
+  const std::string& remark = started.remark;
   const std::string assumed =
-      starter.ping || starter.tcp
+      !started.assumes_udp
           ? ""
           : "It assumes UDP; for heartbeats over a connection, set \"transport\" to \"tcp\". ";
   if (!values.contains("quiet"))
     print_text("Wrote " + path + ". " + assumed + (remark.empty() ? "" : remark + " ") +
                "Edit it to describe your cluster. Then draw its curves:\n" + "  flatline sweep " +
-               as_argument(path));
+               path_for_shell(path));
   return kOk;
 }
 
@@ -119,6 +131,8 @@ const Command commands::init{
     "  flatline init   writes scenario.json; it never replaces a file\n"
     "  flatline init jobs.json --interval 5s --timeout 15s --nodes 300 --transport tcp\n"
     "  flatline init --ping --interval 25s --timeout 20s --nodes 50000\n"
+    "  flatline init --watch swim --nodes 30\n"
+    "  flatline init --watch push,gossip,swim   one scenario that compares them\n"
     "  flatline init -   prints the scenario instead\n",
     init_command};
 

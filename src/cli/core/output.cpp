@@ -12,6 +12,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/results/store.hpp"
 #include "report/input/facts.hpp"
+#include "report/text/fitted_rows.hpp"
 #include "report/text/traffic_words.hpp"
 #include "study/plan_facts.hpp"
 
@@ -63,6 +64,8 @@ report::Facts print_lots(const report::GridInput& input, const std::string& form
   } else {
     const bool is_markdown = format == "markdown";
     const auto print = [&](std::string_view text) { print_as(format, text); };
+    if (!is_markdown && is_terminal(Stream::out))
+      return value_or_fail(report::print_fitted_rows(input, print, terminal_width()), kInputOutput);
     const auto style = is_markdown ? report::TableStyle::markdown : report::TableStyle::plain;
     return value_or_fail(report::print_rows_of(input, print, style), kInputOutput);
   }

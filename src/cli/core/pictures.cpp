@@ -23,19 +23,30 @@ namespace {
 
 constexpr const char* kConverter = "rsvg-convert";
 constexpr const char* kNoConverter =
-    "PNG needs the program rsvg-convert. Install it with one of:\n"
+    "PNG and PDF need the program rsvg-convert. Install it with one of:\n"
     "  apt install librsvg2-bin\n  brew install librsvg\n  conda install -c conda-forge librsvg";
 
+struct PictureKind {
+  std::string format;  // also the end of a file's name
+  std::string zoom;
+  std::string group;  // of results::OwnFiles
+};
+
 // What went wrong; empty if the converter did it.
-std::string convert(const std::string& from, const std::string& to) {
+std::string convert(const std::string& from, const std::string& to, const PictureKind& kind) {
   if (kInBrowser) return kNoConverter;  // A browser starts no programs.
-  const std::array<std::string, 6> words{kConverter,       "--zoom=2", "--format=png",
-                                         "--output=" + to, from,       ""};
+  const std::array<std::string, 6> words{
+      kConverter, "--zoom=" + kind.zoom, "--format=" + kind.format, "--output=" + to, from, ""};
   std::array<char*, words.size()> arguments{};
   for (std::size_t i = 0; i + 1 < words.size(); ++i)
     arguments[i] = const_cast<char*>(words[i].c_str());  // which posix_spawnp does not change
+  // Without a fixed date, each PDF would hold the time at which it was made.
+  std::string date = "SOURCE_DATE_EPOCH=0";
+  std::vector<char*> variables;
+  for (char** variable = environ; *variable != nullptr; ++variable) variables.push_back(*variable);
+  variables.insert(variables.end(), {date.data(), nullptr});
   pid_t child = 0;
-  if (posix_spawnp(&child, kConverter, nullptr, nullptr, arguments.data(), environ) != 0)
+  if (posix_spawnp(&child, kConverter, nullptr, nullptr, arguments.data(), variables.data()) != 0)
     return kNoConverter;
   std::string failed = "the converter failed on " + from + ". " + kNoConverter;
   int status = 0;
@@ -45,10 +56,9 @@ std::string convert(const std::string& from, const std::string& to) {
   return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? "" : failed;
 }
 
-}  // namespace
-
-std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
-                                    bool quiet, unsigned jobs, bool required) {
+std::vector<std::string> write_pictures(const std::string& folder, const results::Written& page,
+                                        const PictureKind& kind, bool quiet, unsigned jobs,
+                                        bool required) {
   namespace fs = std::filesystem;
   std::vector<std::string> charts = page.paths;
   std::erase_if(charts, [](const std::string& path) { return !path.ends_with(".svg"); });
@@ -59,23 +69,39 @@ std::vector<std::string> write_pngs(const std::string& folder, const results::Wr
                                                   std::to_string(::getpid()) + "-" +
                                                   std::to_string(i);
     std::error_code error;
-    problems[i] = convert(fs::absolute(svg, error).string(), scratch);
+    problems[i] = convert(fs::absolute(svg, error).string(), scratch, kind);
     auto png = results::read_file(scratch);
     fs::remove(scratch, error);
     if (problems[i].empty() && !png) problems[i] = "rsvg-convert made no picture of " + svg;
     if (problems[i].empty())
-      pictures[i] = {fs::path(svg).stem().string() + ".png", std::move(png).value(), true,
-                     holds(page.set_aside, svg)};
+      pictures[i] = {fs::path(svg).stem().string() + "." + kind.format, std::move(png).value(),
+                     true, holds(page.set_aside, svg)};
   });
   std::erase_if(pictures, [](const results::OwnFile& one) { return one.name.empty(); });
   std::erase(problems, "");
-  const auto written = results::OwnFiles(folder, "pictures").replace(pictures);
+  const auto written = results::OwnFiles(folder, kind.group).replace(pictures);
   if (required && !problems.empty())
     fail(kInputOutput, "the charts in " + folder + " are written as SVG, but " + problems.front());
   if (required && !written) fail(kInputOutput, written.problems());
   if (!written) return {};
   tell_of(written.value(), quiet);
   return written.value().paths;
+}
+
+}  // namespace
+
+std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
+                                    bool quiet, unsigned jobs, bool required) {
+  return write_pictures(folder, page, {"png", "2", "pictures"}, quiet, jobs, required);
+}
+
+std::vector<std::string> write_figure_pictures(const std::string& folder,
+                                               const results::Written& figure,
+                                               const std::string& format, bool quiet,
+                                               bool required) {
+  // A PDF keeps its size in points. A PNG gets 384 dots per inch, which is enough for print.
+  const PictureKind kind{format, format == "pdf" ? "1" : "4", "figure_" + format};
+  return write_pictures(folder, figure, kind, quiet, 1, required);
 }
 
 std::string picture_hint(const std::string& format) {

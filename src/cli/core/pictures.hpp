@@ -1,5 +1,5 @@
 #pragma once
-// Charts as PNG, for places that take no SVG.
+// Charts as PNG or PDF, for places that take no SVG.
 
 #include <string>
 #include <vector>
@@ -14,6 +14,12 @@ namespace flatline::cli {
 /// throws Failure(kInputOutput).
 std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
                                     bool quiet, unsigned jobs = 1, bool required = false);
+
+/// The same for the files of `flatline figure`, as "png" or "pdf". The page's pictures stay.
+std::vector<std::string> write_figure_pictures(const std::string& folder,
+                                               const results::Written& figure,
+                                               const std::string& format, bool quiet,
+                                               bool required);
 
 /// Where to get pictures, as the end of a refusal, if `format` is one for pictures; else empty.
 std::string picture_hint(const std::string& format);

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/output.hpp"
@@ -26,7 +27,7 @@ namespace {
 
 std::string text_of(const std::string& folder, const results::Unfinished& run) {
   if (!run.shards.empty())
-    return folder + ": shared out among shards; see flatline status " + folder;
+    return folder + ": shared out among shards; see flatline status " + path_for_shell(folder);
   if (run.alone.state == results::State::at_work)
     return folder + ": " + run.alone.who + " is running here; wait until it has finished";
   return folder + ": interrupted, " + std::to_string(run.worlds_done()) + " of " +
@@ -92,7 +93,7 @@ int report_command(const Command& command, const Arguments& arguments) {
     view.origin.emplace(study::origin_of(folder, *plan)).headroom = option_or(values, "headroom");
   const report::Conclusion conclusion =
       whole_conclusion(folder, plan ? &*plan : nullptr, judging, view);
-  const report::WrittenPage written = study::write_report(folder, conclusion);
+  const report::WrittenPage written = write_page(folder, conclusion, view);
   tell_of(written.files, quiet);
   const bool wants_png = values.contains("png");
   const std::vector<std::string> pictures =
@@ -101,7 +102,7 @@ int report_command(const Command& command, const Arguments& arguments) {
   if (!remark.empty() && !quiet) print_remark(remark);
   if (view.summary) {
     print_conclusion(conclusion, "", view);
-    print_path("Curves: " + written.html);
+    print_path(page_line(written, view));
     if (!wants_png) return kOk;
   } else {
     print_path(written.html);

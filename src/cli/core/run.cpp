@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <iostream>
 
+#include "base/shell_path.hpp"
 #include "build_info.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/command.hpp"
@@ -145,7 +146,7 @@ void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::En
       const auto differs = [&](const sweep::Cell& cell) {
         return !cell.values.empty() && cell.values[i] != world.values[i];
       };
-      if (std::ranges::none_of(world.cells, differs))
+      if (!world.values[i].empty() && std::ranges::none_of(world.cells, differs))
         print_as("table", " " + plan.world_axes[i] + "=" + world.values[i]);
     }
     std::cout << " combinations " << outline.first_cell << ".."
@@ -182,7 +183,7 @@ void write_levels(const std::string& path, const sweep::Plan& plan, bool quiet) 
 
 int report_shard(const RunRequest& request, const std::string& path, const std::string& what) {
   if (request.view.quiet) return kOk;
-  const std::string folder = for_shell(path);
+  const std::string folder = path_for_shell(path);
   print_remark("shard " + std::to_string(request.shard->number) + " of " +
                std::to_string(request.shard->of) + " " + what + "; flatline status " + folder +
                " shows the others; when all are done, flatline merge " + folder +
@@ -218,10 +219,6 @@ void print_notes(const RunRequest& request, const LoadedScenario& loaded) {
                  " are assumed. To see them: flatline explain system " + loaded.product->name());
     return;
   }
-  // Targets are told so with their own words.
-  if (const std::string missing = study::missing_crashes(loaded.scenario);
-      !missing.empty() && loaded.scenario.targets.empty())
-    print_remark(missing);
   if (!loaded.product || request.axes) return;
   report::ChartPage notes;
   notes.summary = {"False alarms come from faults and loss. " +

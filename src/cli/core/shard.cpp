@@ -69,7 +69,10 @@ std::optional<results::Shard> shard_of(const po::variables_map& values) {
   const auto given = parse_count(which);
   if (!of.ok() || of.value() < 1 || of.value() > kMost || (!is_told && !given.ok()))
     fail(kUsage, "--shard " + text + ": expected I/N, such as 3/50, or auto/N; N up to 1000000");
-  const Told told = is_told ? number_told() : Told{"", "", given.value()};
+  Told told = is_told ? number_told() : Told{"", "", given.value()};
+  // An array of Slurm may begin at 0. Its task 0 then does the shard that no other task has.
+  if (is_told && told.number == 0 && told.variable == kSchedulers[0].variable)
+    told.number = of.value();
   if (told.number < 1 || told.number > of.value()) {
     fail(kUsage, "--shard " + text + ": " +
                      (is_told ? told.variable + " is " + told.text + ", which names no shard of " +

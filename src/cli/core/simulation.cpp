@@ -7,6 +7,8 @@
 #include "cli/core/terminal.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/world/fault_list.hpp"
+#include "scenario/axis_places.hpp"
 
 namespace flatline::cli {
 
@@ -15,6 +17,27 @@ namespace po = boost::program_options;
 namespace {
 
 constexpr const char* kEngines = "auto|event|stream";
+
+bool is_cut(const random::Distribution& law) {
+  if (law.family == random::Family::mixture)
+    return std::ranges::any_of(law.mixture, [](const auto& part) { return is_cut(part.of); });
+  if (law.family == random::Family::constant || law.family == random::Family::empirical)
+    return false;
+  const Result<random::Sampler> sampler = random::compile(law);
+  return sampler && sampler.value().max_ns() >= kLongestTime.ns;
+}
+
+bool has_cut_tail(const world::Model& model) {
+  const auto of_link = [](const world::LinkRule& link) {
+    return link.delay && is_cut(*link.delay);
+  };
+  const auto of_fault = [](const auto& fault) { return fault.length && is_cut(*fault.length); };
+  const auto of_crash = [](const auto& crashes) { return is_cut(crashes.down); };
+  return of_link(model.default_link) || std::ranges::any_of(model.links, of_link) ||
+         std::ranges::any_of(world::list_of(model.faults), of_fault) ||
+         std::ranges::any_of(model.faults.random_crashes, of_crash) ||
+         (model.reconnect && is_cut(model.reconnect->takes));
+}
 
 }  // namespace
 
@@ -48,6 +71,8 @@ void add_set_option(po::options_description& options) {
 }
 
 void print_remarks(const LoadedScenario& loaded) {
+  if (has_cut_tail(loaded.scenario.world))
+    print_remark("a distribution has so heavy a tail that it is cut off at 36 years");
   if (!loaded.product) return;
   for (const std::string& remark : loaded.product->remarks()) print_remark(remark);
 }
@@ -55,10 +80,11 @@ void print_remarks(const LoadedScenario& loaded) {
 std::string overruled_remark(const scenario::Document& document,
                              const std::vector<scenario::Axis>& axes, const std::string& set) {
   const auto [key, value] = study::key_value(set, "--set");
-  const auto places = document.places(key);
+  const auto places = scenario::axis_places(document, key);
   for (const scenario::Axis& axis : axes) {
     if (!study::is_overruled(document, set, axis)) continue;
-    const bool is_same = places && document.places(axis.name).value() == places.value();
+    const bool is_same = places && scenario::axis_places(document, axis.name).value().places ==
+                                       places.value().places;
     return "--set " + set + " is overruled by the axis " + axis.name + " of the sweep" +
            (is_same && !value.starts_with('{')
                 ? ". To try only that value: --axis " + for_shell(axis.name + "=" + value)
@@ -84,7 +110,7 @@ Simulation simulation_of(const po::variables_map& values) {
     }
   }
   out.overrides.set = texts_of(values, "set");
-  out.engine = word_of(values, "engine", kEngines);
+  out.engine = values.contains("engine") ? word_of(values, "engine", kEngines) : "auto";
   out.plugins = load_plugins(values);
   return out;
 }

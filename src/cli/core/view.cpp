@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/output.hpp"
@@ -9,11 +10,12 @@
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "conclusion/decision.hpp"
-#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
 #include "report/text/summary_lead.hpp"
+#include "story/story.hpp"
+#include "study/listed_alarm.hpp"
 
 namespace flatline::cli {
 
@@ -72,6 +74,9 @@ report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan
   report::Conclusion conclusion = study::conclude(folder, plan, judging, &effort);
   meter.finish();
   if (plan == nullptr || interrupted()) return conclusion;
+  view.story = story::story_for_page(folder, *plan, conclusion, view.jobs, &interrupted());
+  if (!view.prints_rows() && view.story.is_of_run)
+    print_as("table", report::story_text(view.story, terminal_width(Stream::out)) + "\n");
   if (!view.prints_rows() && is_terminal(Stream::out)) {
     view.width_of_choice = terminal_width(Stream::out);
     print_as("table", report::summary_lead(conclusion, *view.width_of_choice));
@@ -103,11 +108,20 @@ int finish_with(const report::Conclusion& conclusion, const View& view) {
   return conclusion.meeting > 0 ? kOk : kTargetsNotMet;
 }
 
+report::WrittenPage write_page(const std::string& folder, const report::Conclusion& conclusion,
+                               const View& view) {
+  return value_or_fail(study::write_page_with_beats(folder, conclusion, view.story), kInputOutput);
+}
+
+std::string page_line(const report::WrittenPage& page, const View& view) {
+  return (view.story.is_of_run ? "Page: " : "Curves: ") + page.html;
+}
+
 std::string offer_page(const std::string& folder, const report::Conclusion& conclusion,
                        const View& view) {
   // The page of so many rows takes some seconds.
   constexpr std::uint64_t kMostRows = 20'000;
-  const std::string command = "flatline report " + for_shell(folder);
+  const std::string command = "flatline report " + path_for_shell(folder);
   if (conclusion.grid.rows > kMostRows) {
     return "The page of " + report::plural(conclusion.grid.rows, "row") +
            " takes a while. To make it: " + command;
@@ -116,10 +130,10 @@ std::string offer_page(const std::string& folder, const report::Conclusion& conc
   if (!results::check_replaceable(page))
     return "No page: " + page + " is yours, or was changed. Move it away, then: " + command;
   try {
-    const report::WrittenPage written = study::write_report(folder, conclusion);
+    const report::WrittenPage written = write_page(folder, conclusion, view);
     tell_of(written.files, view.quiet);
     write_pngs(folder, written.files, view.quiet, view.jobs);
-    return "Curves: " + written.html;
+    return page_line(written, view);
   } catch (const Failure&) {
     // The results are safe, so their conclusion should not be lost with the page.
     print_conclusion(conclusion, "", view);

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "conclusion/doubts.hpp"
+#include "report/story/story_view.hpp"
 
 namespace flatline::cli {
 
@@ -21,6 +22,7 @@ struct View {
   bool has_margins = true;
   ProgressMeter* meter = nullptr;  ///< Of the simulation that came before, if any.
   std::optional<std::size_t> width_of_choice = {};  ///< Set once the choice has been printed.
+  report::Story story = {};                         ///< whole_conclusion() sets it, for the page.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
@@ -40,6 +42,7 @@ void add_headroom_option(boost::program_options::options_description& options);
 void take_headroom(const std::string& given, std::optional<double>& headroom);
 
 /// The whole conclusion of a folder. Its margins take time, so a terminal gets the choice first.
+/// The story of a run is printed before that.
 /// `plan` is null if it is unknown. Throws Failure.
 report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan* plan,
                                     const study::Judging& judging, View& view);
@@ -51,6 +54,12 @@ void print_conclusion(const report::Conclusion& conclusion, const std::string& l
 /// Prints the verdict below the rows, unless the view has the whole conclusion. Returns the exit
 /// code: 10 if there are targets and no setting meets them.
 int finish_with(const report::Conclusion& conclusion, const View& view);
+
+/// Writes the page of a results folder, with the view's story. Throws Failure.
+report::WrittenPage write_page(const std::string& folder, const report::Conclusion& conclusion,
+                               const View& view);
+/// The line that names it.
+std::string page_line(const report::WrittenPage& page, const View& view);
 
 /// Writes the page of a results folder, unless it is too large or would replace a user's file.
 /// Returns a line that names the page, or says how to get it.

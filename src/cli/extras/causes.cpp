@@ -2,11 +2,11 @@
 
 #include "flatline/explain/causes.hpp"
 
+#include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/down_to.hpp"
 #include "cli/core/simulation.hpp"
-#include "flatline/base/shell.hpp"
 #include "flatline/study/load.hpp"
 
 namespace flatline::cli {
@@ -50,8 +50,8 @@ int causes_command(const Arguments& arguments) {
     fail(kInputOutput,
          scenario +
              " is a results folder; expected a scenario\nfor all causes: flatline explain causes " +
-             for_shell(scenario + "/scenario.json") +
-             "\nfor one false alarm: flatline explain alarm " + for_shell(scenario) + " 1");
+             path_for_shell(scenario + "/scenario.json") +
+             "\nfor one false alarm: flatline explain alarm " + path_for_shell(scenario) + " 1");
   const Delivery delivery = delivery_of(values);
   return deliver(answer_of(scenario, simulation_of(values), delivery.quiet), delivery);
 }

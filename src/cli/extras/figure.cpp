@@ -9,10 +9,12 @@
 #include "cli/core/deliver.hpp"
 #include "cli/core/folder.hpp"
 #include "cli/core/output.hpp"
+#include "cli/core/pictures.hpp"
 #include "cli/core/plugins.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/logs/replaying.hpp"
 #include "conclusion/decision.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/paper/usual_detectors.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/tune/conclusion.hpp"
@@ -41,7 +43,9 @@ void add_figure_options(po::options_description& options) {
       "the lower axis counts from a crash at any moment, or from the last heartbeat that arrived")(
       "state", takes("STATE"), "which verdict to draw (default: the one that counts)")(
       "out", takes("FOLDER"),
-      "where to write (default: the first folder; for traces, a new one in results/)");
+      "where to write (default: the first folder; for traces, a new one in results/)")(
+      "pdf", "fail if there can be no PDF, which needs rsvg-convert; the same as --format pdf")(
+      "png", "the same for PNG");
   add_format(options);
   options.add_options()("quiet,q", "no messages");
 }
@@ -60,10 +64,7 @@ study::FigureRequest figure_request_of(const po::variables_map& values) {
   request.asked_in = [](const std::string& folder) {
     const study::Judging judging = study::judging_in(folder, {});
     report::Asked asked = study::asked_by(judging);
-    if (const auto plan = judging.headroom ? study::plan_in(folder) : std::nullopt) {
-      const study::Effort only_choice{.has_details = false};
-      asked.preferred = study::conclude(folder, &*plan, judging, &only_choice).asked.preferred;
-    }
+    asked.preferred = study::preferred_in(folder, judging);
     return asked;
   };
   return request;
@@ -90,15 +91,17 @@ std::string replay_for_figure(const po::variables_map& values,
   return done.folder.path();
 }
 
-void write_figure_files(const std::string& folder, const std::vector<study::SideFile>& files,
-                        bool quiet) {
+results::Written write_figure_files(const std::string& folder,
+                                    const std::vector<study::SideFile>& files, bool quiet) {
   std::error_code error;
   fs::create_directories(folder, error);
   if (error) fail(kInputOutput, folder + ": " + error.message());
   std::vector<results::OwnFile> own;
   own.reserve(files.size());
   for (const study::SideFile& file : files) own.push_back({file.name, file.text});
-  tell_of(value_or_fail(results::OwnFiles(folder, "figure").replace(own), kInputOutput), quiet);
+  results::Written written =
+      value_or_fail(results::OwnFiles(folder, "figure").replace(own), kInputOutput);
+  tell_of(written, quiet);
   // Figures of an earlier flatline have no digest, so they are not deleted, and would look current.
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
     const std::string name = entry.path().filename().string();
@@ -107,6 +110,7 @@ void write_figure_files(const std::string& folder, const std::vector<study::Side
         study::is_made_by_figure(entry.path().string()))
       print_remark("kept " + entry.path().string() + ", which is left from an earlier figure");
   }
+  return written;
 }
 
 int figure_command(const Command& command, const Arguments& arguments) {
@@ -117,7 +121,9 @@ int figure_command(const Command& command, const Arguments& arguments) {
   po::variables_map values;
   if (!parse(command, arguments, options, {"input..."}, values)) return kOk;
   Delivery delivery;
-  delivery.format = format_of(values);
+  const std::string format = lower_case(option_or(values, "format"));
+  const bool is_picture = format == "pdf" || format == "png" || format == "svg";
+  delivery.format = is_picture ? "table" : format_of(values);
   delivery.quiet = values.contains("quiet");
   study::FigureRequest request = figure_request_of(values);
   request.folders = texts_of(values, "input");
@@ -137,17 +143,33 @@ int figure_command(const Command& command, const Arguments& arguments) {
   }
   study::Answer answer = study::figures_of(request);
   const std::string folder = option_or(values, "out", request.folders.front());
-  write_figure_files(folder, answer.files, delivery.quiet);
+  const results::Written written = write_figure_files(folder, answer.files, delivery.quiet);
   std::string names;
   for (const study::SideFile& file : answer.files) names += " " + file.name;
+  std::size_t pictures = 0;
+  for (const std::string kind : {"pdf", "png"}) {
+    const bool is_asked = format == kind || values.contains(kind);
+    for (const std::string& path :
+         write_figure_pictures(folder, written, kind, delivery.quiet, is_asked)) {
+      names += " " + fs::path(path).filename().string();
+      ++pictures;
+    }
+  }
   answer.remarks.push_back("in " + folder + ":" + names);
+  if (pictures == 0) answer.remarks.emplace_back("PDF and PNG need the program rsvg-convert.");
+  if (is_terminal(Stream::out) && (is_picture || values["format"].defaulted())) {
+    // The table of points is made for the width of a paper.
+    answer.page.tables.erase(answer.page.tables.begin());
+    answer.page.summary = {"Drew " + report::plural(answer.rows.rows.size(), "point") +
+                           ". Their numbers are in figure.csv, and --format table prints them."};
+  }
   return deliver(answer, delivery);
 }
 
 }  // namespace
 
 const Command commands::figure{
-    "figure", "draw results or traces for a paper: SVG, pgfplots and a table in LaTeX",
+    "figure", "draw results or traces for a paper: PDF, SVG, pgfplots, a LaTeX table",
     "figure FOLDER|TRACE... [options]",
     "  flatline figure results/paper --label nfd_e=Chen --columns 2\n"
     "  flatline figure recording.csv.gz                replays the usual detectors first\n"

@@ -257,7 +257,9 @@ std::string manifest_of(Work& work, const po::variables_map& values) {
   for (const std::string& path : texts_of(values, "plugin"))
     what.input.insert(what.input.end(), {"--plugin", path});
   if (!work.plan.with_detection) what.input.push_back(std::string("--") + kNoDetection);
-  what.out = option_or(values, "out", study::slug(work.plan.base.name));
+  // Nobody can look at the volume for a free name, so each variant of a sweep gets its own folder.
+  const bool is_variant = values.contains("axis") || values.contains("set");
+  what.out = option_or(values, "out", is_variant ? what.name : study::slug(work.plan.base.name));
   return study::kubernetes_manifest(what, wishes);
 }
 
@@ -319,7 +321,7 @@ int submit_command(const Command& command, const Arguments& arguments) {
     print_remark("once the first shard runs, this command shows the progress: flatline status " +
                  study::for_shell(out));
   } else if (name == "kubernetes") {
-    print_remark("to combine the results when all shards are done:\n  " +
+    print_remark("to combine the results in " + out + " when all shards are done:\n  " +
                  study::kubernetes_merge_command(work.what));
   }
   return code;

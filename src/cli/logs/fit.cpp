@@ -2,6 +2,7 @@
 
 #include "flatline/recordings/fit.hpp"
 
+#include "base/shell_path.hpp"
 #include "cli/core/answer_folder.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
@@ -86,13 +87,37 @@ trace::Kind fitted_kind(const study::Observed& observed) {
            ", with alarms only; expected heartbeats or pauses (flatline tune takes alarms)");
 }
 
+// The parts of a rotated log of pauses are one trace already. Several files of heartbeats become
+// one, with the senders of all.
+void take_traces(const std::vector<study::TraceInput>& traces, study::FitRequest& request) {
+  request.input = traces.front();
+  if (const auto& pauses = request.input.pauses)
+    request.rotated.assign(pauses->paths.begin() + 1, pauses->paths.end());
+  if (traces.size() == 1) return;
+  trace::HeardFile all{request.input.path, request.input.format(), {}};
+  for (const study::TraceInput& one : traces) {
+    if (!one.heartbeats || one.heartbeats->senders.empty() || one.format() != all.format)
+      fail(kInvalid, traces[0].path + " and " + traces[1].path +
+                         " cannot be fitted together; expected the rotated log of one host, or "
+                         "heartbeats in one format (flatline tune takes the logs of many hosts)");
+    if (&one != &traces.front()) request.rotated.push_back(one.path);
+    for (const auto& sender : one.heartbeats->senders) {
+      const auto named = std::make_shared<trace::SenderTrace>(*sender);
+      named->name = one.path + (sender->name.empty() ? "" : ": " + sender->name);
+      all.senders.push_back(named);
+    }
+  }
+  request.input.heartbeats = std::make_shared<const trace::HeardFile>(std::move(all));
+}
+
 int fit_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_fit_options(options);
   po::variables_map values;
-  if (!parse(command, arguments, options, {"trace"}, values)) return kOk;
+  if (!parse(command, arguments, options, {"trace..."}, values)) return kOk;
   study::FitRequest request;
-  const std::string path = required(values, "trace", command);
+  const std::vector<std::string> paths = texts_of(values, "trace");
+  if (paths.empty()) required(values, "trace", command);
   request.interval = positive_duration(values, "interval");
   request.resolution = positive_duration(values, "resolution");
   request.options.stall = positive_duration(values, "stall");
@@ -113,9 +138,12 @@ int fit_command(const Command& command, const Arguments& arguments) {
   if (!delivery.out.empty()) require_answer_folder(delivery);
   study::AlarmInput input;
   input.kind = kind_of(values, kFittedKinds);
-  const study::Observed observed = observed_files({trace_input_of(values, path)}, input);
+  std::vector<study::TraceInput> files;
+  files.reserve(paths.size());
+  for (const std::string& path : paths) files.push_back(trace_input_of(values, path));
+  const study::Observed observed = observed_files(files, input);
   const trace::Kind kind = fitted_kind(observed);
-  request.input = observed.traces(kind).front();
+  take_traces(observed.traces(kind), request);
   study::Fitted fitted = study::fit_file(request);
   std::vector<std::string>& summary = fitted.answer.page.summary;
   for (const auto& more : {study::sentences_on(observed.found().doubts_on(kind)),
@@ -127,18 +155,18 @@ int fit_command(const Command& command, const Arguments& arguments) {
          delivery.out + ": holds other files; expected a new folder, or that of the same fit");
   }
   fitted.answer.files.push_back({"scenario.json", std::move(fitted.scenario)});
-  fitted.answer.remarks.push_back("to find settings: flatline sweep " + delivery.out +
-                                  "/scenario.json");
+  fitted.answer.remarks.push_back("to find settings: flatline sweep " +
+                                  path_for_shell(delivery.out + "/scenario.json"));
   return deliver(fitted.answer, delivery);
 }
 
 }  // namespace
 
 const Command commands::fit{
-    "fit", "turn a trace into a scenario and a report", "fit TRACE [options]",
+    "fit", "turn a trace into a scenario and a report", "fit TRACE... [options]",
     "  flatline fit recording.csv.gz\n"
     "  flatline fit ping.txt --out results/my-network\n"
-    "  flatline fit gc.log --interval 500ms\n"
+    "  flatline fit gc.log.0 gc.log --interval 500ms\n"
     "  flatline fit arrivals.csv --unit ms --seq-column seq --interval 1s --stall 200ms\n",
     fit_command};
 

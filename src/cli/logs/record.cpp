@@ -6,6 +6,7 @@
 #include <chrono>
 #include <ctime>
 
+#include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/output.hpp"
@@ -98,7 +99,7 @@ int listen(const po::variables_map& values, const std::string& format, bool quie
   }
   print_summary(live::summary_of(done, stamps, options.out), format);
   const std::string kept = options.out + " holds " + std::to_string(done.received) +
-                           " heartbeats; next: flatline fit " + options.out;
+                           " heartbeats; next: flatline fit " + path_for_shell(options.out);
   if (!complete) fail(kInterrupted, "interrupted; " + kept);
   if (!quiet) print_remark(kept);
   return kOk;

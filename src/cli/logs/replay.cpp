@@ -62,8 +62,10 @@ void print_across_traces(const results::Table& traces, const results::Table& win
 }
 
 void print_remarks_of(const study::Replay& replay, const po::variables_map& values) {
-  if (values.contains("quiet") || format_of(values) != "table") return;
-  for (const std::string& remark : replay.remarks()) print_remark(remark);
+  if (values.contains("quiet")) return;
+  const bool is_table = format_of(values) == "table";
+  for (const std::string& remark : is_table ? replay.remarks() : replay.doubts())
+    print_remark(remark);
 }
 
 int replay_and_keep(study::Replay& replay, const po::variables_map& values,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/check/check.hpp"
@@ -22,7 +23,7 @@ void refuse_configurations(const std::vector<study::TraceInput>& files, int code
     const std::vector<std::string> products = study::products_configured({file.path, file.path});
     if (products.empty() || study::is_evidence({file.path, file.path})) continue;
     fail(code, file.path + ": this is a configuration of " + joined(products, " or ") +
-                   ", not a log. To judge it:  flatline check " + file.path);
+                   ", not a log. To judge it:  flatline check " + path_for_shell(file.path));
   }
 }
 
@@ -92,8 +93,8 @@ study::Observed observed_files(const std::vector<study::TraceInput>& files,
     refuse_configurations(files, failure.code);
     const auto named = std::ranges::find_if(files, is_named_as_configuration);
     if (named == files.end() || failure.code != kInvalid) throw;
-    fail(failure.code,
-         failure.message + "\nIf this is a configuration:  flatline check " + named->path);
+    fail(failure.code, failure.message + "\nIf this is a configuration:  flatline check " +
+                           path_for_shell(named->path));
   }
   // Any text passes for the quiet log of a product, but a configuration has no times.
   if (out->kind() == trace::Kind::alarms && out->alarms().alarms.empty() &&

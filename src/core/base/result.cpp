@@ -1,8 +1,30 @@
 #include "flatline/base/result.hpp"
 
+#include <algorithm>
+
 #include "flatline/base/printable.hpp"
 
 namespace flatline {
+
+namespace {
+
+// A key with a slash, such as an axis that is a pointer itself, is shown in quotes, not escaped.
+std::string as_written(const std::string& pointer) {
+  std::string out;
+  for (std::size_t first = 0, last = 0; first < pointer.size(); first = last) {
+    last = std::min(pointer.find('/', first + 1), pointer.size());
+    std::string key = pointer.substr(first, last - first);
+    if (key.front() == '/' && key.find("~1") != std::string::npos) {
+      for (std::size_t at = key.find("~1"); at != std::string::npos; at = key.find("~1"))
+        key.replace(at, 2, "/");
+      key.insert(1, "\"").append("\"");
+    }
+    out += key;
+  }
+  return out;
+}
+
+}  // namespace
 
 std::string Problem::text() const {
   std::string out;
@@ -13,7 +35,7 @@ std::string Problem::text() const {
   } else if (line > 0) {
     out += "line " + std::to_string(line) + ": ";
   }
-  if (!pointer.empty()) out += printable(pointer) + ": ";
+  if (!pointer.empty()) out += printable(as_written(pointer)) + ": ";
   out += message;
   if (!expected.empty()) out += "; expected " + expected;
   if (!suggestion.empty()) out += "; did you mean \"" + suggestion + "\"?";

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "conclusion/conclusion_world.hpp"
+#include "conclusion/deadline_ties.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/lot_judge.hpp"
@@ -21,10 +22,12 @@
 #include "flatline/sweep/rows.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
+#include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/input/facts.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/next_step.hpp"
+#include "story/story.hpp"
 #include "study/add_ons.hpp"
 #include "study/listed_alarm.hpp"
 #include "study/plan_facts.hpp"
@@ -70,7 +73,8 @@ std::optional<std::vector<std::string>> set_of(const sweep::Plan& plan, std::siz
     if (!own || own.value().values.size() != values.size()) return std::nullopt;
     const auto place =
         static_cast<std::size_t>(std::find(values.begin(), values.end(), value) - values.begin());
-    out.push_back(own.value().name + "=" + own.value().values[place]);
+    out.push_back((is_product ? own.value().name : axis->name_in_cell()) + "=" +
+                  own.value().values[place]);
   }
   return out;
 }
@@ -138,6 +142,10 @@ report::Conclusion decide(report::GridInput input, report::Asked asked, const sw
   prepare_proposal(*plan, c);
   c.choice.set = set_of(*plan, cell, manifest);
   restore_digits(*plan, cell, c);
+  report::Robustness found = robustness_of(c);
+  for (const report::Contender& one : contenders_of(c))
+    found.sets[one.best.cell] = set_of(*plan, static_cast<std::size_t>(one.best.cell), manifest);
+  c.robustness = std::make_shared<const report::Robustness>(std::move(found));
   return c;
 }
 
@@ -221,7 +229,24 @@ report::Conclusion conclude(const report::TableLots& cells, const results::Manif
   report::GridInput input{
       cells, {}, value_or_fail(report::read_source(manifest, scenario), kInvalid)};
   input.source.complete = true;
-  return value_or_fail(report::conclude(std::move(input), asked_by(judging)), kInvalid);
+  report::Conclusion c =
+      value_or_fail(report::conclude(std::move(input), asked_by(judging)), kInvalid);
+  report::Robustness found;
+  if (c.choice.best) found.deadline_ties = count_ties_as_late(c, nullptr, judging, {});
+  c.robustness = std::make_shared<const report::Robustness>(std::move(found));
+  return c;
+}
+
+std::optional<std::int64_t> preferred_in(const std::string& folder, const Judging& judging) {
+  const std::optional<sweep::Plan> plan = plan_in(folder);
+  bool may_move = judging.headroom.has_value();
+  for (std::size_t w = 0; plan && !may_move && w < plan->worlds.size(); ++w)
+    may_move = has_ties(plan->world(w));
+  if (!plan || !may_move) return std::nullopt;
+  const Effort only_choice{.has_details = false};
+  const report::Conclusion c = conclude(folder, &*plan, judging, &only_choice);
+  return robustness_of(c).deadline_ties.choice_of_tables ? c.choice.best.value().cell
+                                                         : c.asked.preferred;
 }
 
 Outcome outcome_of(const report::Conclusion& conclusion) {
@@ -236,7 +261,10 @@ Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging
 }
 
 report::WrittenPage write_report(const std::string& folder, const report::Conclusion& conclusion) {
-  return value_or_fail(write_page_with_beats(folder, conclusion), kInputOutput);
+  const std::optional<sweep::Plan> plan = plan_in(folder);
+  const report::Story story =
+      plan ? story::story_for_page(folder, *plan, conclusion) : report::Story{};
+  return value_or_fail(write_page_with_beats(folder, conclusion, story), kInputOutput);
 }
 
 }  // namespace flatline::study

@@ -17,6 +17,9 @@ report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& ce
 report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
                             const Judging& judging, const Effort* effort);
 
+/// The cell that headroom or late ties choose in a results folder. Empty if its rows decide alone.
+std::optional<std::int64_t> preferred_in(const std::string& folder, const Judging& judging);
+
 /// What stands below a table of all rows.
 Outcome outcome_of(const report::Conclusion& conclusion);
 

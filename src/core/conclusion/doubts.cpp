@@ -60,10 +60,11 @@ void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubt
       doubts.examples.size() == kAllExamples && std::all_of(all.begin(), all.end(), is_example);
 }
 
-// A trial of members that act on their verdicts costs as much as their whole row did. So does
-// that of a program, which a results folder must not start anyway.
+// Without an estimate, a trial of a team costs as much as its whole row did. So does that of a
+// program, which a results folder must not start anyway.
 bool is_too_costly(const sweep::World& world) {
-  return world.scenario.team || detect::is_program(*world.cells.front().judged.info);
+  return (world.scenario.team && !world.scenario.down_to) ||
+         detect::is_program(*world.cells.front().judged.info);
 }
 
 sweep::World middle_setting(const sweep::Plan& plan) {

@@ -5,13 +5,17 @@
 #include <map>
 #include <memory>
 
+#include "conclusion/deadline_ties.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/incidents.hpp"
+#include "conclusion/lost_heartbeats.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
+#include "conclusion/worsening.hpp"
 #include "detect/program.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/rates.hpp"
+#include "rare/teams/team_estimate.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "sweep/axes.hpp"
@@ -84,7 +88,8 @@ void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging&
     for (const std::size_t cell : cells.emplace_back(cells_of_setting(c.grid, point)))
       family.push_back(sweep::outline_of_cell(plan, cell).first_cell);
     contest.settings.push_back({families.emplace(family, families.size()).first->second,
-                                point.time.mean, point.messages, measured_rate(point)});
+                                point.time.mean, point.messages, measured_rate(point),
+                                point.detector});
   }
   contest.worlds_of = [&](const Contest::Numbers& some) {
     std::vector<sweep::World> worlds;
@@ -112,6 +117,8 @@ void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging&
       choose_with_headroom(contest, *judging.headroom, with_usual_limit(judging), effort);
   out.headroom = found.headroom;
   if (!found.headroom.obstacle.empty()) return;
+  for (const auto& [setting, headroom] : found.rivals)
+    out.rivals[meeting[setting]->cell] = headroom;
   c.asked.preferred = meeting[found.setting]->cell;
   if (c.choice.best->cell != c.asked.preferred) out.without_headroom = c.choice.best;
   c.choice = choose(c.grid, c.asked, all);
@@ -154,13 +161,17 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
   const GridPoint& best = *c.choice.best;
   const sweep::World worst = sweep::world_of_cell(plan, static_cast<std::size_t>(best.cell));
   if (detect::is_program(*worst.cells.front().judged.info)) return;
-  const auto add_groups = [&] {
-    if (c.grid.conditions.size() > kMostWorlds) return;
-    std::vector<sweep::World> worlds;
-    for (const std::size_t cell : cells_of_setting(c.grid, best))
-      worlds.push_back(sweep::world_of_cell(plan, cell));
-    out.groups = group_rates(worlds, judging, c.grid.state, effort);
-  };
+  std::vector<sweep::World> worlds;
+  std::vector<std::optional<std::int64_t>> lost;
+  for (const std::size_t cell : cells_of_setting(c.grid, best)) {
+    sweep::World world = sweep::world_of_cell(plan, cell);
+    lost.push_back(lost_in_a_row(world, c.grid.state));
+    add_unchangeable(world.scenario, out.without_margin);
+    if (c.grid.conditions.size() <= kMostWorlds) worlds.push_back(std::move(world));
+  }
+  out.counts_loss = worst.scenario.down_to && rare::only_counts_loss(worst.scenario);
+  out.lost_in_a_row = *std::ranges::min_element(lost);
+  const auto add_groups = [&] { out.groups = group_rates(worlds, judging, c.grid.state, effort); };
   const auto add_incident = [&] {
     if (best.rate.has_mean())
       out.incident = incident_in(worst, c.grid.state, best.time.mean,
@@ -185,13 +196,14 @@ void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judgin
                     const Effort& effort) {
   if (!c.choice.best) return;
   const random::KeptLaws kept;
+  report::Robustness out;
+  out.deadline_ties = count_ties_as_late(c, plan, judging, effort);
   const report::Source& source = c.input.source;
   const std::string obstacle = source.replayed    ? "a recording has no faults to make worse"
                                : source.earlier   ? "an earlier flatline made these results"
                                : !source.complete ? "these results are incomplete"
                                : plan == nullptr  ? "the folder's scenario cannot be run again"
                                                   : "";
-  report::Robustness out;
   if (judging.headroom && !obstacle.empty()) {
     out.headroom = {*judging.headroom, obstacle};
   } else if (judging.headroom && !is_proved(c.choice)) {
@@ -199,7 +211,8 @@ void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judgin
   } else if (judging.headroom && plan != nullptr) {
     choose_again(c, *plan, judging, effort, out);
   }
-  if (obstacle.empty() && plan != nullptr) add_details(c, *plan, judging, effort, out);
+  if (obstacle.empty() && plan != nullptr && c.choice.best)
+    add_details(c, *plan, judging, effort, out);
   c.robustness = std::make_shared<const report::Robustness>(std::move(out));
 }
 

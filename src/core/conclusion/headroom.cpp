@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <numeric>
 #include <utility>
 
@@ -61,10 +62,17 @@ class HeadroomSearch {
   [[nodiscard]] const Numbers& all() const { return all_; }
   [[nodiscard]] const std::vector<Tried>& tried() const { return tried_; }
 
-  // Only settings that might win are simulated.
+  // Later searches consider only these settings.
+  void narrow_to(Numbers some) { all_ = std::move(some); }
+
   std::optional<std::size_t> best_at(double factor) {
-    tried_.assign(all_.size(), {});
-    for (Numbers left = all_; !left.empty(); left = holding()) {
+    tried_.assign(contest_.settings.size(), {});
+    return resume_at(factor);
+  }
+
+  // Only settings that might win are simulated, and none that was tried at this factor already.
+  std::optional<std::size_t> resume_at(double factor) {
+    for (Numbers left = holding(); !left.empty(); left = holding()) {
       const Numbers best = contest_.best_of(left);
       const auto open = std::ranges::find_if(best, [&](auto s) { return !tried_[s].is_done; });
       if (open == best.end()) return best.front();
@@ -74,7 +82,7 @@ class HeadroomSearch {
   }
 
   std::optional<std::size_t> quietest_at(double factor) {
-    tried_.assign(all_.size(), {});
+    tried_.assign(contest_.settings.size(), {});
     Numbers order = all_;
     std::ranges::stable_sort(order, {}, [&](std::size_t s) { return place_in_tie(s); });
     std::optional<std::size_t> best;
@@ -87,8 +95,8 @@ class HeadroomSearch {
   }
 
   [[nodiscard]] std::size_t quietest_as_given() const {
-    const double least =
-        std::ranges::min_element(contest_.settings, {}, &Contest::Setting::rate)->rate;
+    double least = HUGE_VAL;
+    for (const std::size_t s : all_) least = std::min(least, contest_.settings[s].rate);
     Numbers tied = all_;
     std::erase_if(tied, [&](std::size_t s) { return contest_.settings[s].rate > kNoise * least; });
     return contest_.best_of(tied).front();
@@ -193,7 +201,29 @@ void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& j
   }
   for (const sweep::World& world : worlds) {
     headroom.has_faults |= std::ranges::any_of(worsenings_of(world.scenario), &Worsening::recurs);
+    add_unchangeable(world.scenario, headroom.unchanged);
     headroom.has_one_offs |= !rare::one_offs_in(world.scenario).empty();
+  }
+}
+
+// Continues the search of the choice, so that a setting which lost there cannot hold here.
+void add_rivals(const Contest& contest, HeadroomSearch& search, HeadroomChoice& out) {
+  using report::RivalHeadroom;
+  std::map<std::size_t, Numbers> contenders;
+  for (const std::size_t s : search.all()) contenders[contest.settings[s].contender].push_back(s);
+  contenders.erase(contest.settings[out.setting].contender);
+  const report::Headroom& headroom = out.headroom;
+  for (const auto& [contender, own] : contenders) {
+    search.narrow_to(own);
+    std::optional<std::size_t> found;
+    if (headroom.factor)
+      found = *headroom.factor < headroom.asked
+                  ? search.quietest_at(*headroom.factor)
+                  : search.resume_at(headroom.has_faults ? headroom.asked : 1);
+    const std::size_t setting = found.value_or(search.quietest_as_given());
+    out.rivals.emplace_back(setting, found || !headroom.factor          ? RivalHeadroom::same
+                                     : search.tried()[setting].is_known ? RivalHeadroom::less
+                                                                        : RivalHeadroom::unknown);
   }
 }
 
@@ -223,13 +253,14 @@ HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const 
     out.headroom.obstacle = "the worse world takes too long to simulate";
     return out;
   }
-  for (const double less : {2.0, report::kUsualHeadroom, 1.25, 1.1, 1.0}) {
+  for (const double less : {9., 8., 7., 6., 5., 4., 3., 2.5, 2., 1.5, 1.25, 1.1, 1.}) {
     if (!found && less < asked && out.headroom.has_faults)
       found = search.quietest_at(factor = less);
   }
   if (found) out.headroom.factor = factor;
   out.setting = found.value_or(search.quietest_as_given());
   out.hardest = as_asked[out.setting].hardest;
+  if (effort.has_details) add_rivals(contest, search, out);
   return out;
 }
 

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "conclusion/doubts.hpp"
@@ -17,6 +18,7 @@ struct Contest {
     std::size_t family = 0;  ///< The settings of one family can share their worlds.
     double time_s = 0, messages = 0;
     double rate = 0;  ///< Of false alarms, in any unit.
+    std::size_t contender = 0;  ///< Each gets a best setting of its own.
   };
   using Numbers = std::vector<std::size_t>;
 
@@ -44,6 +46,8 @@ struct HeadroomChoice {
   report::Headroom headroom;
   std::size_t setting = 0;
   Stress hardest = {};  ///< For that setting, at the factor that was asked for.
+  /// The best setting of each other contender. Without that headroom, it is the quietest.
+  std::vector<std::pair<std::size_t, report::RivalHeadroom>> rivals = {};
 };
 
 /// REQUIRES: `judging` has targets.

@@ -9,6 +9,7 @@
 #include <set>
 #include <utility>
 
+#include "conclusion/deadline_ties.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
@@ -140,10 +141,25 @@ struct Burst {
   }
 };
 
+// Keeps the false alarms with one of these causes, and those near them that had a further cause,
+// such as a heartbeat that was lost just before the fault.
+void keep_alarms_of(const std::vector<qos::Cause>& causes, Duration near,
+                    std::vector<qos::Mistake>& alarms) {
+  std::set<SimInstant> own;
+  for (const qos::Mistake& alarm : alarms) {
+    if (holds(causes, alarm.cause)) own.insert(alarm.start);
+  }
+  std::erase_if(alarms, [&](const qos::Mistake& alarm) {
+    if (alarm.cause != qos::Cause::combination) return !holds(causes, alarm.cause);
+    const auto next = own.lower_bound(alarm.start - near);
+    return next == own.end() || *next > alarm.start + near;
+  });
+}
+
 // The bursts of false alarms with one of these causes, by rising size.
 std::vector<Burst> bursts_in(const sweep::World& world, const Weights& weights,
                              const std::string& state, const std::vector<qos::Cause>& causes,
-                             Duration apart) {
+                             Duration near, Duration apart) {
   constexpr std::size_t kMostAlarms = 200'000;
   const std::vector<sim::JudgedRow> rows = sweep::judged_rows(world);
   std::vector<std::string> states;
@@ -155,7 +171,7 @@ std::vector<Burst> bursts_in(const sweep::World& world, const Weights& weights,
                        {0, 0, world.scenario.push.from.size()}, nullptr)
           .first_mistakes.of(rows[results::judged_state(states, state).value_or(0)].tallied);
   if (alarms.size() >= kMostAlarms) return {};
-  std::erase_if(alarms, [&](const qos::Mistake& alarm) { return !holds(causes, alarm.cause); });
+  keep_alarms_of(causes, near, alarms);
   std::vector<Burst> bursts;
   std::set<NodeId> nodes;
   for (std::size_t i = 0; i < alarms.size(); ++i) {
@@ -243,6 +259,7 @@ std::optional<report::Incident> count_incidents(SharedFault shared, const std::s
   if (count_in_fleet(shared.world.scenario, shared.struck) < kFewestOfIncident) return std::nullopt;
   const std::optional<CrowdedFault> fault = crowd_fault(shared.world, detection_s);
   if (!fault) return std::nullopt;
+  std::optional<report::Incident> out;
   for (const std::size_t nodes : {kFewNodes, kManyNodes}) {
     SharedFault trial = shared;
     const Weights weights = watch_sample(trial, nodes);
@@ -256,20 +273,45 @@ std::optional<report::Incident> count_incidents(SharedFault shared, const std::s
     do {
       occurrences = std::min(most, kMore * occurrences);
       scenario.duration = fault->first + time_of(occurrences * fault->crowded_cycle_s);
-      bursts =
-          bursts_in(trial.world, weights, state, fault->kind.causes, time_of(fault->rest_s / 2));
+      bursts = bursts_in(trial.world, weights, state, fault->kind.causes, time_of(detection_s),
+                         time_of(fault->rest_s / 2));
     } while (bursts.size() < kEnough && occurrences < most);
     if (bursts.size() < kFewest) break;
     const Burst typical = typical_of(bursts);
     if (!typical.is_measured() && weights.size() < shared.struck.size()) continue;
-    std::erase_if(bursts, [&](const Burst& one) { return 2 * one.nodes < typical.nodes; });
+    const std::size_t smaller = std::erase_if(bursts, [&](const Burst& one) {
+      return typical.has_all ? !one.has_all : 2 * one.nodes < typical.nodes;
+    });
     if (!typical.is_measured() || bursts.size() < kFewest) break;
-    return report::Incident{
+    out = report::Incident{
         fault->kind.trouble,
         shared.places * static_cast<double>(bursts.size()) / occurrences / fault->cycle_s,
         bursts[bursts.size() / 2].nodes};
+    // Where sizes vary, a fault takes all of a few nodes more often than all of many.
+    if (!typical.has_all || smaller * kFewNodes < bursts.size() ||
+        weights.size() == shared.struck.size())
+      break;
   }
-  return std::nullopt;
+  return out;
+}
+
+// Adds the rates of the incidents that have the faults and the size of `own`.
+report::Incident with_alike(report::Incident own, const std::vector<report::Incident>& all,
+                            double watched) {
+  constexpr double kSameSize = 1.2;
+  const auto has_all = [&](const auto& one) { return std::round(one.nodes) == watched; };
+  own.has_all_nodes = has_all(own);
+  own.per_second = 0;
+  double alarms = 0;
+  for (const report::Incident& one : all) {
+    if (one.faults != own.faults || has_all(one) != own.has_all_nodes ||
+        std::max(one.nodes / own.nodes, own.nodes / one.nodes) > kSameSize)
+      continue;
+    own.per_second += one.per_second;
+    alarms += one.per_second * one.nodes;
+  }
+  own.nodes = alarms / own.per_second;
+  return own;
 }
 
 }  // namespace
@@ -281,6 +323,7 @@ std::optional<report::Incident> incident_in(const sweep::World& world, const std
   if (!are_pairs_independent(world.scenario) || !std::isfinite(detection_s)) return std::nullopt;
   sweep::World steady = world;
   steady.scenario = rare::steady_part(world.scenario);
+  move_tied_deadlines(steady);
   const std::size_t faults = list_of(steady.scenario.world.faults).size();
   std::vector<SharedFault> shared;
   for (std::size_t f = 0; f < faults && faults <= kMostFaults; ++f) {
@@ -295,18 +338,20 @@ std::optional<report::Incident> incident_in(const sweep::World& world, const std
   }
   if (all.empty()) return std::nullopt;
   const auto alarms = [](const report::Incident& one) { return one.per_second * one.nodes; };
-  report::Incident out = *std::ranges::max_element(all, {}, alarms);
-  out.per_second = 0;
-  for (const report::Incident& one : all) {
-    if (one.faults == out.faults && 2 * one.nodes >= out.nodes) out.per_second += one.per_second;
-  }
   const auto watched = static_cast<double>(watched_in_all(world.scenario));
-  out.has_all_nodes = std::round(out.nodes) == watched;
+  report::Incident out;
+  for (const report::Incident& one : all) {
+    if (report::Incident sum = with_alike(one, all, watched); alarms(sum) > alarms(out))
+      out = std::move(sum);
+  }
   const double share = alarms(out) / (watched * monthly * report::kOnceAMonth);
   // A rate of pairs is the average over the monitors, which may have their incidents one by one.
-  const double most = kMostNoise * static_cast<double>(world.scenario.push.most_monitors());
-  if (std::round(out.nodes) < kFewestOfIncident || share < kNotableShare || share > most)
+  const auto most = static_cast<double>(world.scenario.push.most_monitors());
+  if (std::round(out.nodes) < kFewestOfIncident || share < kNotableShare ||
+      share > kMostNoise * most)
     return std::nullopt;
+  // An estimate of all false alarms is more precise than this count of a part of them.
+  if (world.scenario.down_to) out.per_second *= std::min(1.0, most / share);
   return out;
 }
 

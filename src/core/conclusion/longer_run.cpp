@@ -31,7 +31,11 @@ double times_as_long(const Judging& judging, std::size_t t, const qos::Estimate&
 }  // namespace
 
 std::string to_decide(const Judging& judging, std::size_t target, const qos::Estimate& measured) {
-  const std::string what = judging.simulated ? "simulate " : "take a trace ";
+  const bool lacks_crashes = judging.scenario && judging.scenario->team &&
+                             !judging.targets[target].is_rate() && !measured.hi;
+  const std::string what = lacks_crashes       ? "too few crashes were simulated; simulate "
+                           : judging.simulated ? "simulate "
+                                               : "take a trace ";
   const double times = std::max(2.0, std::ceil(times_as_long(judging, target, measured)));
   // No simulation narrows what the record leaves open.
   if (times >= kMuchLonger || judging.rarest_per_hour) return what + "much longer to know";

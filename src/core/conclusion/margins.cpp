@@ -10,6 +10,7 @@
 #include "flatline/base/portable.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/rates.hpp"
+#include "report/choice/robustness.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 
 namespace flatline::study {
@@ -151,13 +152,14 @@ class MarginFinder {
 
   // False alarms grow in proportion to a rate if each has one occurrence as its cause: no other
   // trouble has that cause, and no two occurrences have to meet. To be safe, all combinations of
-  // causes count as its own.
+  // causes count as its own. The shares of a count are too noisy for this.
   [[nodiscard]] bool follows_from_share(const Worsening& one) const {
     constexpr double kFewMeet = 0.05, kFewMeetRareOne = 0.3, kRare = 1e-3, kExplained = 0.3;
     const bool is_rare = one.monthly * report::kOnceAMonth * silence_s_ < kRare;
     const double share = share_of(one.causes);
     return one.aspect == Margin::Aspect::rate && one.silence && prober_.is_plain() &&
-           needs_one_monitor() && grid_.conditions.size() == 1 && share >= kSureShare &&
+           best_.is_estimated && needs_one_monitor() && grid_.conditions.size() == 1 &&
+           share >= kSureShare &&
            share_of({qos::Cause::combination}) <= (is_rare ? kFewMeetRareOne : kFewMeet) * share &&
            !shares_cause(one, [](const Worsening&) { return true; }) &&
            of_long_ones(one, 1) >= kExplained * share * load_;
@@ -205,7 +207,12 @@ std::vector<Margin> margins_of(const report::Conclusion& conclusion,
                                std::vector<sweep::World> worlds, const Judging& judging,
                                const Effort& effort) {
   const random::KeptLaws kept;
-  return MarginFinder(conclusion, std::move(worlds), judging, effort).find();
+  std::vector<Margin> margins = MarginFinder(conclusion, std::move(worlds), judging, effort).find();
+  for (const std::string& faults : robustness_of(conclusion).without_margin) {
+    margins.push_back({faults, Margin::Aspect::rate});
+    margins.push_back({faults, Margin::Aspect::length});
+  }
+  return margins;
 }
 
 }  // namespace flatline::study

@@ -63,8 +63,8 @@ bool are_pairs_independent(const scenario::Scenario& scenario) {
 std::string obstacle_to_groups(const scenario::Scenario& scenario) {
   constexpr std::size_t kMostGroups = 12;
   const std::size_t groups = unlike_groups(scenario).size();
-  if (groups > 0 && !are_pairs_independent(scenario))
-    return "the nodes differ, and influence each other";
+  if (groups > 0 && world::has_shared_queue(scenario.world))
+    return "the nodes differ, and fill one queue";
   if (groups > kMostGroups)
     return "more than " + std::to_string(kMostGroups) + " groups of nodes differ";
   return "";

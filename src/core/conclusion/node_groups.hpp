@@ -20,7 +20,7 @@ bool are_pairs_independent(const scenario::Scenario& scenario);
 /// Why the groups cannot be judged one by one, as a clause. Empty if they can, or are alike.
 std::string obstacle_to_groups(const scenario::Scenario& scenario);
 
-/// REQUIRES: are_pairs_independent().
+/// The other members of a team, or of gossip, go on running. REQUIRES: no obstacle_to_groups().
 void watch_only(scenario::Scenario& scenario, const std::vector<NodeId>& nodes);
 
 /// Without the targets of the whole cluster.

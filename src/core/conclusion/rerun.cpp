@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "conclusion/deadline_ties.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/rare/estimate.hpp"
@@ -39,8 +40,8 @@ void shorten(sweep::World& world) {
 }
 
 RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
+                          const sweep::WorldMeasurer& measurer,
                           const std::optional<sweep::Estimated>& estimated) {
-  const sweep::WorldMeasurer measurer(world, tally);
   RowsOfCells rows(world.cells.size());
   for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
     const std::vector<qos::Estimate> all = measurer.measure(judged.tallied, 0, estimated).measures;
@@ -51,6 +52,14 @@ RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
       row.measures[m] = {one.mean.value_or(report::kAbsent), one.lo.value_or(report::kAbsent),
                          one.hi.value_or(report::kAbsent)};
     }
+    for (const auto count : tally.rows[judged.tallied].causes)
+      row.causes.push_back(static_cast<double>(count));
+    if (!estimated) continue;
+    row.counted_because = estimated->why_counted(judged.tallied, all);
+    for (const results::Cell& cell : estimated->cells(judged.tallied, tally, all)) {
+      if (const double* share = std::get_if<double>(&cell)) row.shares.push_back(*share);
+    }
+    row.shares.resize(row.causes.size());
   }
   return rows;
 }
@@ -106,7 +115,9 @@ void prepare_rerun(sweep::World& world, const Judging& judging) {
                target.measure == "detection_time_max_s";
       });
   world.scenario = rare::without_one_offs(std::move(world.scenario));
-  if (!needs_tail && is_plain_in(world)) shorten(world);
+  move_tied_deadlines(world);
+  // A team gets its detection times from crash experiments.
+  if (!needs_tail && (world.scenario.team || is_plain_in(world))) shorten(world);
 }
 
 std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
@@ -136,7 +147,11 @@ std::optional<RowsOfCells> rerun(const sweep::World& world,
           sweep::Outcome::finished ||
       !tally)
     return std::nullopt;
-  RowsOfCells counted = measured_rows(world, *tally, std::nullopt);
+  const bool needs_times =
+      judging.targets.empty() || !std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
+  const sweep::WorldMeasurer measurer(
+      world, *tally, needs_times ? sweep::crash_experiments(world, *tally, 1) : std::nullopt);
+  RowsOfCells counted = measured_rows(world, *tally, measurer, std::nullopt);
   const auto is_slow = [&](const auto& rows) { return fails_a_time_limit(rows, judging); };
   if (!estimates || std::ranges::all_of(counted, is_slow)) return counted;
   const auto go_on = [&](double) {
@@ -146,7 +161,7 @@ std::optional<RowsOfCells> rerun(const sweep::World& world,
   const std::optional<sweep::Estimated> estimated =
       sweep::Estimated::of(world, go_on, budget.cores != nullptr ? budget.cores : &own, wanted);
   if (!estimated) return std::nullopt;
-  return measured_rows(world, *tally, estimated);
+  return measured_rows(world, *tally, measurer, estimated);
 }
 
 const report::Row& row_in_state(const std::vector<report::Row>& rows, const std::string& state) {

@@ -33,7 +33,7 @@ bool is_plain_in(const sweep::World& world);
 /// About how many nanoseconds of a core with 2 GHz the ordinary run takes.
 double ordinary_ns(const sweep::World& world);
 
-/// Takes out the one-off faults, and shortens the run as far as the targets allow.
+/// Takes out the one-off faults, makes ties late, and shortens the run as far as the targets allow.
 void prepare_rerun(sweep::World& world, const Judging& judging);
 
 /// Asks only on which side of each limit a rate lies. The limits count with `share` of their value.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/shell_path.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
@@ -103,7 +104,7 @@ std::string tune_command(ScenarioOrigin origin, const sweep::Plan& plan,
                   [&](const std::string& text) { return key_value(text, "--axis").first == name; });
     search = " --axis " + for_shell(name + "=" + values);
   }
-  return "flatline tune " + for_shell(origin.input) + options_of(origin, targets) + search;
+  return "flatline tune " + path_for_shell(origin.input) + options_of(origin, targets) + search;
 }
 
 }  // namespace flatline::study

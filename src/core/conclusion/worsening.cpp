@@ -7,6 +7,7 @@
 #include <set>
 
 #include "conclusion/conclusion_world.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/random/exponential_times.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
@@ -197,6 +198,25 @@ std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario) {
     if (std::none_of(out.begin(), out.end(), is_it)) out.push_back(knob.what);
   }
   return out;
+}
+
+void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::string>& names) {
+  const auto add = [&](const std::string& name) {
+    if (!holds(names, name)) names.push_back(name);
+  };
+  world::Model model = scenario.world;
+  for (const ListedFault& fault : list_of(model.faults)) {
+    const std::string kind = of_kind(fault.kind).trouble;
+    if (!kind.empty() && !recurs(fault, scenario.duration) && fault.repeat->every.ns > 0 &&
+        fault.repeat->times > 1)
+      add(kind + " with \"times\"");
+  }
+  model.links.push_back(model.default_link);
+  for (const world::LinkRule& rule : model.links) {
+    if (rule.stretches)
+      add(rule.stretches->sender_stalls || rule.stretches->monitor_stalls ? "recorded pauses"
+                                                                          : "recorded slow times");
+  }
 }
 
 bool worsen(scenario::Scenario& scenario, const Worsening& worsening, double factor) {

@@ -30,6 +30,9 @@ struct Worsening {
 /// Crashes and faults that happen once have no rate of false alarms, and are left out.
 std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario);
 
+/// Adds the recurring faults that have no worsening, unless `names` has them: "recorded pauses".
+void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::string>& names);
+
 /// Makes it `factor` times as bad. Returns false if no scenario can say that.
 bool worsen(scenario::Scenario& scenario, const Worsening& worsening, double factor);
 /// The same for the rates and the lengths of all faults and bursts.

@@ -1,6 +1,7 @@
 // Checkers that count: down after so many failures in a row, up after so many successes in a row.
 
 #include <array>
+#include <utility>
 
 #include "detect/family_of_each.hpp"
 
@@ -20,6 +21,7 @@ struct CountingRule {
   bool knows_restarts = false;    ///< A restart makes it a fresh target; else nobody tells.
   Duration interval{};            ///< Between checks, or between awaited heartbeats.
   Duration timeout{};             ///< How much later than due a heartbeat is still in time.
+  bool is_timed = false;          ///< Surroundings::times_checks.
 };
 
 struct Product {
@@ -45,6 +47,7 @@ CountingRule rule_of(const SettingReader& setting) {
   rule.rise = setting.optional_count("rise").value_or(rule.rise);
   rule.interval = setting.optional_duration("interval").value_or(rule.interval);
   rule.timeout = setting.optional_duration("timeout").value_or(rule.timeout);
+  rule.is_timed = setting.surroundings().times_checks;
   return rule;
 }
 
@@ -65,11 +68,12 @@ class ConsecutiveResults {
     first_success_ = false;
     if (!seen_ && !up_) down_since_ = now;
     seen_ = true;
-    last_ = now;
+    last_ = rule_.is_timed ? observation.sent_at : now;
     refresh();
   }
 
   void probe_failed(LocalInstant now, const Observation& observation) {
+    if (rule_.is_timed) return take_timed(now, observation);
     if (seen_ && !probed_) count_missed(now);
     probed_ = true;
     successes_ = 0;
@@ -110,6 +114,10 @@ class ConsecutiveResults {
   /// Books the heartbeats that were due and missed before this one; one at the very limit is in
   /// time.
   void count_missed(LocalInstant now) {
+    if (rule_.is_timed) {
+      if (now > deadline_) go_down();
+      return;
+    }
     const std::int64_t beyond = (now - last_ - rule_.timeout).ns - 1;
     const std::int64_t missed = beyond < 0 ? 0 : beyond / rule_.interval.ns;
     if (missed == 0) return;
@@ -118,6 +126,20 @@ class ConsecutiveResults {
       up_ = false;
       down_since_ = deadline_;
     }
+  }
+
+  void take_timed(LocalInstant now, const Observation& check) {
+    if (now >= deadline_) go_down();
+    if (!check.ok) successes_ = 0;
+    last_ = check.sent_at;
+    refresh();
+  }
+
+  void go_down() {
+    if (!up_) return;
+    up_ = false;
+    successes_ = 0;
+    down_since_ = deadline_;
   }
 
   void refresh() {
@@ -146,6 +168,19 @@ class ConsecutiveResults {
 class HealthCheck : public ConsecutiveResults {
  public:
   explicit HealthCheck(const SettingReader& setting) : ConsecutiveResults(rule_of(setting)) {}
+};
+
+/// A check on a grid that waits for longer than the interval holds up the next one.
+class OneCheckAtATime : public ConsecutiveResults {
+ public:
+  explicit OneCheckAtATime(const SettingReader& setting) : ConsecutiveResults(paced(setting)) {}
+
+ private:
+  static CountingRule paced(const SettingReader& setting) {
+    CountingRule rule = rule_of(setting);
+    if (rule.timeout > rule.interval) std::swap(rule.timeout, rule.interval);
+    return rule;
+  }
 };
 
 /// The rule of missed_beats.
@@ -279,6 +314,14 @@ Entry health_check_entry() {
           .from(1)
           .to(kMostInRow)
           .may_be_absent()};
+  return entry;
+}
+
+Entry one_check_at_a_time_entry() {
+  Entry entry = health_check_entry();
+  entry.make = entry_for<FamilyOfEach<OneCheckAtATime>>("health_check").make;
+  for (const Parameter& parameter : entry.parameters)
+    entry.info.parameters.push_back(parameter.info);
   return entry;
 }
 

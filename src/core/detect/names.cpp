@@ -18,6 +18,8 @@ bool has_word(std::string_view text, std::string_view word) {
 }  // namespace
 
 std::vector<std::string> detectors_like(std::string_view name) {
+  // The literature calls NFD-E after its first author.
+  if (has_word(lower_case(name), "chen")) return {"nfd_e"};
   std::vector<std::string> names, like;
   for (const DetectorInfo& info : detectors()) {
     names.push_back(info.name);

@@ -9,6 +9,7 @@
 namespace flatline::detect {
 
 Entry health_check_entry();
+Entry one_check_at_a_time_entry();
 
 namespace {
 
@@ -100,6 +101,15 @@ const std::array<Entry, 2>& ping_counters() {
 
 const DetectorInfo& ping_counter(std::int64_t fall, std::int64_t rise) {
   return ping_counters()[fall == 1 && rise == 1 ? 0 : 1].info;
+}
+
+const DetectorInfo& counter_on_grid() {
+  return entry_of_counter_on_grid().info;
+}
+
+const Entry& entry_of_counter_on_grid() {
+  static const Entry kEntry = one_check_at_a_time_entry();
+  return kEntry;
 }
 
 const Entry* ping_counter_entry(const DetectorInfo& info) {

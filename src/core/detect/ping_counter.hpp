@@ -16,7 +16,12 @@ namespace flatline::detect {
 /// answers. It is not among detectors(), but make_family() takes it.
 const DetectorInfo& ping_counter(std::int64_t fall, std::int64_t rise);
 
+/// The counter of checks on a grid that keep no connection, and run one at a time. It is a
+/// health_check too, and not among detectors().
+const DetectorInfo& counter_on_grid();
+
 struct Entry;
+const Entry& entry_of_counter_on_grid();
 /// The entry of a ping counter; null for any other detector.
 const Entry* ping_counter_entry(const DetectorInfo& info);
 

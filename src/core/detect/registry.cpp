@@ -79,6 +79,7 @@ Table& table() {
 
 const Entry& entry_of(const DetectorInfo& info) {
   if (const Entry* const counter = ping_counter_entry(info)) return *counter;
+  if (&info == &counter_on_grid()) return entry_of_counter_on_grid();
   if (const Entry* const program = program_entry(info)) return *program;
   const auto& entries = table().entries;
   const auto found = std::find_if(entries.begin(), entries.end(),

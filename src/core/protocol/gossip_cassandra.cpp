@@ -54,8 +54,8 @@ class Received {
 class CassandraMember final : public NodeProgram {
  public:
   CassandraMember(const PushSettings& settings, NodeId self)
-      : settings_(&settings), counts_(settings.from.size()) {
-    const std::vector<NodeId>& members = settings.from;
+      : settings_(&settings), counts_(settings.to.size()) {
+    const std::vector<NodeId>& members = settings.to;
     self_ = number_of(self);
     for (const NodeId seed : settings.gossips->seeds) {
       if (seed != self) seeds_.push_back(number_of(seed));
@@ -89,7 +89,7 @@ class CassandraMember final : public NodeProgram {
     // So that those who know few members, or were cut off, find the others again.
     if (!asks_seed && !seeds_.empty() && below(context, others_) < seeds_.size())
       asked_.push_back(seeds_[below(context, seeds_.size())]);
-    for (const std::uint32_t other : asked_) ask(context, settings_->from[other]);
+    for (const std::uint32_t other : asked_) ask(context, settings_->to[other]);
     Duration gap = settings_->interval;
     if (const auto jitter = Jitter::get(*settings_))
       gap = gap + stray_.next(*jitter, gap, draws_.next(context));
@@ -109,7 +109,7 @@ class CassandraMember final : public NodeProgram {
 
  private:
   [[nodiscard]] std::uint32_t number_of(NodeId node) const {
-    const std::vector<NodeId>& members = settings_->from;
+    const std::vector<NodeId>& members = settings_->to;
     return static_cast<std::uint32_t>(std::find(members.begin(), members.end(), node) -
                                       members.begin());
   }
@@ -163,7 +163,7 @@ class CassandraMember final : public NodeProgram {
   void take_in(Context& context, const CountOf& news) {
     Count& known = counts_[news.about];
     if (news.count <= known || news.about == self_) return;
-    const NodeId subject = settings_->from[news.about];
+    const NodeId subject = settings_->to[news.about];
     const Incarnation process{static_cast<std::uint32_t>(news.count >> kBeatsOfAProcess)};
     constexpr Count kNumber = (Count{1} << kBeatsOfAProcess) - 1;
     // The first heartbeat has the number 0.
@@ -182,7 +182,7 @@ class CassandraMember final : public NodeProgram {
   }
 
   const PushSettings* settings_;
-  std::vector<Count> counts_;  // by member, as they stand in settings_->from
+  std::vector<Count> counts_;  // by member, as they stand in settings_->to
   std::uint32_t self_ = 0, others_ = 0;
   std::vector<std::uint32_t> seeds_;  // others than this
   OwnDraws draws_;

@@ -26,6 +26,8 @@ constexpr std::array<std::string_view, 10> kFamilyNames{
 // Outside, the incomplete gamma function takes seconds or does not converge.
 constexpr double kLeastGammaShape = 1e-3;
 constexpr double kLargestGammaShape = 1e4;
+// The share of draws that may be cut off at kLongestTime.
+constexpr double kMostCut = 1e-6;
 
 Problem refuse(std::string message, std::string expected) {
   Problem problem;
@@ -44,7 +46,7 @@ Sampler finish(Table table, Duration plus) {
 
 Problem too_long(const Distribution& law) {
   return refuse("the tail of this " + std::string(name_of(law.family)) +
-                    " distribution passes 36 years before probability 2^-56",
+                    " distribution passes 36 years in more than one of a million draws",
                 "a lighter tail: a smaller scale or sigma, or a larger shape");
 }
 
@@ -100,7 +102,7 @@ std::optional<Problem> bad_parameters(const Distribution& law) {
   return std::nullopt;
 }
 
-// What passes kLongestTime is cut there; a law that problem_of() lets pass has nothing to cut.
+// What passes kLongestTime is cut there.
 Sampler computed_quantiles(const Distribution& law) {
   Table table;
   table.kind = Table::Kind::quantiles;
@@ -328,7 +330,7 @@ std::optional<Problem> problem_of(const Distribution& law) {
     default:
       break;
   }
-  const auto last = rounded_quantile(law, std::ldexp(1.0, -Table::kOctaves - 1), true);
+  const auto last = rounded_quantile(law, kMostCut, true);
   if (last && *last <= kLongestTime.ns - law.plus.ns) return std::nullopt;
   return too_long(law);
 }

@@ -1,5 +1,5 @@
 #pragma once
-// When heartbeats or checks are due in one run. A trouble that is shorter than the interval does
+// When heartbeats or checks are due in one run. A fault that is shorter than the interval does
 // harm only if it covers such an instant, so steering aims it there. Jitter and drift move the real
 // instants. That makes the aim worse, but never a rate wrong.
 
@@ -21,7 +21,7 @@ class BeatGrid {
       : interval_(interval), wait_(wait), firsts_(std::move(firsts)) {}
 
   [[nodiscard]] std::size_t senders() const { return firsts_.size(); }
-  /// Whether a trouble of this length is aimed.
+  /// Whether a fault of this length is aimed.
   [[nodiscard]] bool aims(Duration length) const {
     return !firsts_.empty() && length.ns > 0 && length < interval_;
   }
@@ -31,7 +31,7 @@ class BeatGrid {
     return t + Duration{rest < 0 ? rest + interval_.ns : rest};
   }
 
-  /// Draws the start of a trouble that covers `beat`. Mostly it covers the wait too, because a
+  /// Draws the start of a fault that covers `beat`. Mostly it covers the wait too, because a
   /// pause has to.
   [[nodiscard]] SimInstant start_at(SimInstant beat, Duration length,
                                     SequentialDraws& draws) const {
@@ -47,6 +47,7 @@ class BeatGrid {
   }
 
  private:
+  // The other draws serve partitions, which need to cover only the request.
   static constexpr double kCoversWait = 0.7;
 
   Duration interval_, wait_;

@@ -1,5 +1,5 @@
 #pragma once
-// How often independent mishaps would make a false alarm by chance alone. Troubles that last, or
+// How often independent failures would make a false alarm by chance alone. Faults that last, or
 // that monitors share, only add to that. So an estimate far below it has missed a way to one.
 
 #include <cstddef>
@@ -20,7 +20,7 @@ struct Suspicion {
 double monthly_coincidences(std::span<const Suspicion> monitors, std::size_t enough);
 
 /// How often in a month so many attempts in a row fail that a detector loses its `patience`, if
-/// each fails by itself with this chance.
+/// each fails by itself with this chance: (1 - failure) * failure^needed for each attempt.
 double monthly_runs(double failure, Duration interval, Duration patience);
 
 }  // namespace flatline::rare

@@ -5,14 +5,15 @@
 #include "base/time_units.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
+#include "rare/periodic_faults.hpp"
 #include "rare/tails.hpp"
-#include "rare/timetables.hpp"
 
 namespace flatline::rare {
 namespace {
 
 using AnyFault = world::FaultIn<const world::Faults>;
 
+// Each kind needs runs of its own, so more would pass the limit of work.
 constexpr std::size_t kMostKinds = 1000;
 
 random::Sampler lengths_of(const AnyFault& fault) {
@@ -24,7 +25,8 @@ random::Sampler lengths_of(const AnyFault& fault) {
 
 // The episodes give each hour an equilibrium of its own. That is wrong for a fault that is often
 // still going on when its rate has changed.
-bool outlasts_its_hour(const AnyFault& fault) {
+bool outlasts_its_rate(const AnyFault& fault) {
+  // Lower values send more rows to the ordinary run, and higher ones accept a larger error.
   constexpr double kOften = 0.1, kPartOfPeriod = 0.05;
   if (fault.at || !fault.variation->diurnal || fault.kind == world::FaultKind::clock_step)
     return false;
@@ -39,9 +41,9 @@ std::string doubt_about_world(const scenario::Scenario& steady, std::size_t clas
   if (classes > kMostKinds)
     return "the scenario has more than " + std::to_string(kMostKinds) + " kinds of watched node";
   const std::vector<AnyFault> faults = list_of(steady.world.faults);
-  if (std::any_of(faults.begin(), faults.end(), outlasts_its_hour))
+  if (std::any_of(faults.begin(), faults.end(), outlasts_its_rate))
     return "a fault that follows the hour lasts for much of its period";
-  if (timetables_of_links(steady) + timetables_of_faults(steady) > 1)
+  if (count_periodic_links(steady) + count_periodic_faults(steady) > 1)
     return "bursts of loss keep a fixed timetable beside another one, and the estimate draws each "
            "phase anew";
   return {};
@@ -51,6 +53,7 @@ std::string doubt_about_world(const scenario::Scenario& steady, std::size_t clas
 // values.
 std::string doubt_about_setting(const scenario::Scenario& steady, Duration patience,
                                 double tolerated) {
+  // A few thousand episodes may never draw a value that is rarer than this.
   constexpr double kUnseen = 1e-3;
   const std::optional<world::Reconnect>& reconnect = steady.world.reconnect;
   if (!reconnect) return {};

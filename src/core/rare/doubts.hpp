@@ -17,7 +17,7 @@ std::string doubt_about_world(const scenario::Scenario& steady, std::size_t clas
 std::string doubt_about_setting(const scenario::Scenario& steady, Duration patience,
                                 double tolerated);
 
-/// A doubt about a row whose false alarms often need several troubles at once.
+/// A doubt about a row whose false alarms often need several faults at once.
 std::string doubt_about_joint_failures(const scenario::Scenario& steady);
 
 }  // namespace flatline::rare

@@ -4,8 +4,8 @@
 //   | rest | past | lead | slot |
 //                 |-- window --|
 //
-// No trouble strikes during the rest, so the effects of the previous episode wear off. During the
-// past, the detectors fill their memory. During the window, troubles and losses are forced. Only
+// No fault strikes during the rest, so the effects of the previous episode wear off. During the
+// past, the detectors fill their memory. During the window, faults and losses are forced. Only
 // false alarms that begin in the slot count. The lead before it is as long as a silence needs to
 // cause a false alarm. The shorter timeouts of a group have their slots earlier.
 
@@ -26,7 +26,7 @@ inline Duration time_of(double seconds) {
 struct Episodes {
   Duration rest{}, past{}, lead{}, slot{};
   Duration interval{};         ///< Of the heartbeats.
-  bool is_remembered = false;  ///< Whether a detector remembers troubles that ended in the past.
+  bool is_remembered = false;  ///< Whether a detector remembers faults that ended in the past.
   std::size_t count = 0;       ///< Episodes in one run.
 
   [[nodiscard]] Duration window() const { return lead + slot; }

@@ -10,6 +10,7 @@
 #include "rare/doubts.hpp"
 #include "rare/group_estimate.hpp"
 #include "rare/subset.hpp"
+#include "rare/teams/team_estimate.hpp"
 #include "rare/unforced.hpp"
 #include "rare/vouched.hpp"
 
@@ -175,6 +176,7 @@ bool is_tight(const qos::Estimate& monthly, double down_to) {
 std::optional<std::vector<VouchedRate>> estimate_with_doubts(
     const Scenario& scenario, const std::vector<JudgedSetting>& settings, const Task& task) {
   const random::KeptLaws kept;
+  if (is_coupled(scenario) && !settings.empty()) return estimate_team(scenario, settings, task);
   const Scenario steady = steady_part(scenario);
   const std::vector<SenderClass> classes = classes_of(steady);
   const std::string doubt = doubt_about_world(steady, classes.size());
@@ -186,6 +188,7 @@ std::optional<std::vector<VouchedRate>> estimate_with_doubts(
 
 double planned_ns(const Scenario& scenario, const std::vector<JudgedSetting>& settings,
                   double down_to) {
+  if (is_coupled(scenario)) return expected_team_ns(scenario);
   const random::KeptLaws kept;
   const Scenario steady = steady_part(scenario);
   const std::vector<SenderClass> classes = classes_of(steady);
@@ -206,6 +209,7 @@ std::optional<std::vector<Rate>> estimate(const Scenario& scenario,
 }
 
 double expected_ns(const Scenario& scenario, std::size_t settings) {
+  if (is_coupled(scenario)) return expected_team_ns(scenario);
   constexpr double kOfGroup = 2e8, kOfSetting = 1e6, kMostGroups = 6;
   const auto count = static_cast<double>(settings);
   return (kOfGroup * std::min(count, kMostGroups) + kOfSetting * count) *

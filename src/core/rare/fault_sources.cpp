@@ -13,11 +13,11 @@
 namespace flatline::rare {
 namespace {
 
-// Steers nothing. It only records the troubles and links that a run asks about.
+// Steers nothing. It only records the faults and links that a run asks about.
 struct SourceRecorder final : world::Steering {
   std::vector<world::Interval> intervals(const std::string& stream,
-                                         const world::Recurring& trouble) override {
-    troubles.emplace(stream, trouble);
+                                         const world::Recurring& fault) override {
+    faults.emplace(stream, fault);
     return {};
   }
   world::LinkSteering* link(NodeId from, NodeId to) override {
@@ -25,7 +25,7 @@ struct SourceRecorder final : world::Steering {
     return nullptr;
   }
 
-  std::map<std::string, world::Recurring> troubles;
+  std::map<std::string, world::Recurring> faults;
   std::set<std::pair<NodeId, NodeId>> links;
 };
 
@@ -76,35 +76,36 @@ scenario::Scenario probe_of(scenario::Scenario scenario) {
 }
 
 bool is_steered_alike(const world::LinkLaw& a, const world::LinkLaw& b) {
-  const auto bursts = [](const world::LinkLaw& law) {
-    const world::GilbertElliott of = law.bursts ? law.bursts->law : world::GilbertElliott{};
-    return std::tuple(law.bursts ? &law.bursts->good.table() : nullptr,
-                      law.bursts ? &law.bursts->bad.table() : nullptr, of.loss_good, of.loss_bad,
-                      of.laws.has_value(), of.shared.empty());
+  const auto bursts = [](const world::LinkLaw& link_model) {
+    const world::GilbertElliott of =
+        link_model.bursts ? link_model.bursts->law : world::GilbertElliott{};
+    return std::tuple(link_model.bursts ? &link_model.bursts->good.table() : nullptr,
+                      link_model.bursts ? &link_model.bursts->bad.table() : nullptr, of.loss_good,
+                      of.loss_bad, of.laws.has_value(), of.shared.empty());
   };
   return &a.delay.table() == &b.delay.table() && a.loss == b.loss && bursts(a) == bursts(b) &&
          a.correlation_time == b.correlation_time && a.transport == b.transport;
 }
 
-world::Process bursts_of(const world::BurstLaw& law) {
+world::Process bursts_of(const world::BurstLaw& bursts) {
   world::Process process;
-  process.gap = law.good;
-  process.length = law.bad;
-  process.mean_gap_s = law.good.mean_seconds();
+  process.gap = bursts.good;
+  process.length = bursts.bad;
+  process.mean_gap_s = bursts.good.mean_seconds();
   return process;
 }
 
 // Empty if the link has no bursts.
 std::string stream_of_bursts(const Probe& probe, NodeId from, NodeId to) {
-  const world::LinkLaw law = probe.world.links().law(from, to);
-  if (!law.bursts) return {};
+  const world::LinkLaw link_model = probe.world.links().law(from, to);
+  if (!link_model.bursts) return {};
   const world::Cluster& cluster = probe.scenario.world.cluster;
-  const std::string& shared = law.bursts->law.shared;
+  const std::string& shared = link_model.bursts->law.shared;
   return shared.empty() ? "bursts/" + cluster.name(from) + "/" + cluster.name(to)
                         : "shared/" + shared;
 }
 
-// The streams of the troubles that strike `one`, or the links between the two.
+// The streams of the faults that strike `one`, or the links between the two.
 std::set<std::string> streams_at(const Probe& probe, NodeId one, std::optional<NodeId> other) {
   SourceRecorder recorder;
   world::Truth truth = probe.world.truth({0, 0});
@@ -120,18 +121,18 @@ std::set<std::string> streams_at(const Probe& probe, NodeId one, std::optional<N
     static_cast<void>(truth.route_shifts(from, to));
     streams.insert(stream_of_bursts(probe, from, to));
   }
-  for (const auto& [stream, trouble] : recorder.troubles) streams.insert(stream);
+  for (const auto& [stream, fault] : recorder.faults) streams.insert(stream);
   return streams;
 }
 
 // Splits the weight of a scenario's fault among the nodes that it strikes, so that it is not forced
 // more often than other faults.
-void share_out(std::vector<FaultSources::RecurringFault>& troubles) {
-  for (FaultSources::RecurringFault& trouble : troubles) {
-    const auto alike = std::count_if(troubles.begin(), troubles.end(), [&](const auto& other) {
-      return other.forced == trouble.forced;
+void share_out(std::vector<FaultSources::RecurringFault>& faults) {
+  for (FaultSources::RecurringFault& fault : faults) {
+    const auto alike = std::count_if(faults.begin(), faults.end(), [&](const auto& other) {
+      return other.forced == fault.forced;
     });
-    trouble.share = 1 / static_cast<double>(alike);
+    fault.share = 1 / static_cast<double>(alike);
   }
 }
 
@@ -174,19 +175,18 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
     return of_node.contains(stream) ||
            (pairs.size() > 1 && pairs_struck[stream].size() == pairs.size());
   };
-  for (const auto& [stream, trouble] : recorder.troubles) {
-    add_trouble(context, stream, trouble.entry, *trouble.process, Placement::window,
-                is_common(stream));
+  for (const auto& [stream, fault] : recorder.faults) {
+    add_fault(context, stream, fault.entry, *fault.process, Placement::window, is_common(stream));
   }
   for (const auto& [from, to] : recorder.links) {
     add_link(context, from, to, push.asks ? recorder.links.size() : pairs.size());
     links.back().acknowledges = !push.asks && from != node;
   }
-  share_out(troubles);
-  for (std::size_t t = 0; t < troubles.size(); ++t) {
-    const std::vector<std::size_t>& struck = pairs_struck[troubles[t].stream];
-    if (!struck.empty() && !is_common(troubles[t].stream) && troubles[t].forced->lengths.size() > 0)
-      pairs[struck.front()].troubles.push_back(t);
+  share_out(faults);
+  for (std::size_t t = 0; t < faults.size(); ++t) {
+    const std::vector<std::size_t>& struck = pairs_struck[faults[t].stream];
+    if (!struck.empty() && !is_common(faults[t].stream) && faults[t].forced->lengths.size() > 0)
+      pairs[struck.front()].faults.push_back(t);
   }
   for (Pair& pair : pairs) pair.struck_briefly = share_struck_briefly(pair.monitor);
   // The hidden chain of a link is all that a single monitor of heartbeats needs.
@@ -197,49 +197,49 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
 BeatGrid FaultSources::beats_in(std::uint32_t replication) const {
   const protocol::PushSettings& push = probe_->scenario.push;
   FirstSends sends(push.from[sender], push.asks.has_value());
-  if (!troubles.empty())
+  if (!faults.empty())
     sim::run_steered(probe_->world, {probe_->setting}, {replication, sender, sender + 1}, &sends);
   return {push.interval, wait_, sends.instants()};
 }
 
-void FaultSources::add_trouble(const BuildContext& context, const std::string& stream,
-                               const void* entry, const world::Process& process,
-                               Placement placement, bool is_common) {
+void FaultSources::add_fault(const BuildContext& context, const std::string& stream,
+                             const void* entry, const world::Process& process, Placement placement,
+                             bool is_common) {
   const std::tuple key(entry, placement, is_common);
-  const auto known = std::find_if(forced_troubles_.begin(), forced_troubles_.end(),
+  const auto known = std::find_if(forced_faults_.begin(), forced_faults_.end(),
                                   [&](const auto& one) { return one.first == key; });
-  const ForcedTrouble& forced =
-      known != forced_troubles_.end()
+  const ForcedFault& forced =
+      known != forced_faults_.end()
           ? known->second
-          : forced_troubles_
-                .emplace_back(key, ForcedTrouble(process, placement, context.group.episodes,
-                                                 context.rarest, proposals.troubles))
+          : forced_faults_
+                .emplace_back(key, ForcedFault(process, placement, context.group.episodes,
+                                               context.rarest, proposals.faults))
                 .second;
-  troubles.push_back({stream, &forced, 1});
+  faults.push_back({stream, &forced, 1});
 }
 
 void FaultSources::add_link(const BuildContext& context, NodeId from, NodeId to,
                             std::size_t all_links) {
-  const world::LinkLaw law = context.probe.world.links().law(from, to);
+  const world::LinkLaw link_model = context.probe.world.links().law(from, to);
   const auto known = std::find_if(forced_links_.begin(), forced_links_.end(), [&](const auto& one) {
-    return is_steered_alike(one.first, law);
+    return is_steered_alike(one.first, link_model);
   });
   const ForcedLink& forced =
       known != forced_links_.end()
           ? known->second
           : forced_links_
-                .emplace_back(law,
-                              ForcedLink(law, all_links, context.group.episodes, context.rarest))
+                .emplace_back(link_model, ForcedLink(link_model, all_links, context.group.episodes,
+                                                     context.rarest))
                 .second;
   Link& link = links.emplace_back(Link{from, to, &forced, {}});
-  if (!law.bursts) return;
+  if (!link_model.bursts) return;
   const std::string stream = stream_of_bursts(context.probe, from, to);
-  const auto same = std::find_if(troubles.begin(), troubles.end(),
+  const auto same = std::find_if(faults.begin(), faults.end(),
                                  [&](const RecurringFault& one) { return one.stream == stream; });
-  link.bursts = static_cast<std::size_t>(same - troubles.begin());
-  if (same != troubles.end()) return;
-  add_trouble(context, stream, &forced, bursts_of(*law.bursts),
-              forced.chain ? Placement::window_begin : Placement::window, false);
+  link.bursts = static_cast<std::size_t>(same - faults.begin());
+  if (same != faults.end()) return;
+  add_fault(context, stream, &forced, bursts_of(*link_model.bursts),
+            forced.chain ? Placement::window_begin : Placement::window, false);
 }
 
 double FaultSources::share_struck_briefly(NodeId monitor) const {
@@ -254,18 +254,19 @@ double FaultSources::share_struck_briefly(NodeId monitor) const {
   truth.steer(&stalls);
   if (push.asks) static_cast<void>(truth.stalls(node));
   double share = 0;
-  for (const RecurringFault& trouble : troubles) {
-    const Recurrence& law = trouble.forced->law;
-    if (cuts.troubles.contains(trouble.stream)) share += law.share_of_time({}, push.interval);
-    if (stalls.troubles.contains(trouble.stream)) share += law.share_of_time(wait_, push.interval);
+  for (const RecurringFault& fault : faults) {
+    const Recurrence& recurrence = fault.forced->recurrence;
+    if (cuts.faults.contains(fault.stream)) share += recurrence.share_of_time({}, push.interval);
+    if (stalls.faults.contains(fault.stream))
+      share += recurrence.share_of_time(wait_, push.interval);
   }
   for (const Link& link : links) {
     if (!link.bursts || link.forced->chain || (link.from != monitor && link.to != monitor))
       continue;
     share += link.forced->loss_in_burst *
-             troubles[*link.bursts].forced->law.share_of_time({}, push.interval);
+             faults[*link.bursts].forced->recurrence.share_of_time({}, push.interval);
   }
-  // Each try of a check has to fail.
+  // Each try of a check has to fail. The sum counts overlaps twice, so it is capped.
   double of_check = share = std::min(share, 0.5);
   for (std::int64_t retry = 0; push.asks && retry < push.asks->retries; ++retry) of_check *= share;
   return of_check;
@@ -287,8 +288,15 @@ void FaultSources::add_attempts(const BuildContext& context, Pair& pair) {
   const world::LinkLaw reply = context.probe.world.links().law(node, pair.monitor);
   const std::tuple<const void*, const void*, Duration> key(
       links[*pair.opens].forced, links[*pair.closes].forced, request.shift + reply.shift);
-  const auto known = std::find_if(latenesses_.begin(), latenesses_.end(),
-                                  [&](const auto& one) { return one.first == key; });
+  const auto has_key = [&](const auto& one) { return one.first == key; };
+  if (push.asks->connects_anew()) {
+    const auto alike = std::find_if(checks_.begin(), checks_.end(), has_key);
+    pair.check = alike != checks_.end()
+                     ? &alike->second
+                     : &checks_.emplace_back(key, CheckLosses(*push.asks, request, reply)).second;
+    return;
+  }
+  const auto known = std::find_if(latenesses_.begin(), latenesses_.end(), has_key);
   const double negligible = context.rarest * push.interval.seconds() / units::kSecondsPerMonth;
   pair.lateness =
       known != latenesses_.end()

@@ -1,5 +1,7 @@
 #pragma once
-// The sources of false alarms about one watched node: its recurring faults and its links.
+// The sources of false alarms about one watched node: its recurring faults and its links. A short
+// run with a steering that only listens finds them, so this module needs no list of the kinds of
+// fault. Bursts of loss count as faults here. Each source gets the parameters that force it.
 
 #include <cstddef>
 #include <cstdint>
@@ -10,13 +12,13 @@
 #include <vector>
 
 #include "flatline/sim/run.hpp"
-#include "rare/forced_trouble.hpp"
+#include "rare/forced_fault.hpp"
 #include "rare/groups.hpp"
-#include "rare/link_script.hpp"
+#include "rare/link_proposal.hpp"
 
 namespace flatline::rare {
 
-/// A short world in which a run meets every trouble and link of a sender.
+/// A short world in which a run meets every fault and link of a sender.
 struct Probe {
   Probe(const scenario::Scenario& steady, scenario::JudgedSetting any_setting);
   Probe(const Probe&) = delete;
@@ -40,13 +42,13 @@ class FaultSources {
 
   struct RecurringFault {
     std::string stream;
-    const ForcedTrouble* forced = nullptr;
+    const ForcedFault* forced = nullptr;
     double share = 1;  ///< Its part of the weight of `forced`, which several faults may share.
   };
   struct Link {
     NodeId from{}, to{};
     const ForcedLink* forced = nullptr;
-    std::optional<std::size_t> bursts;  ///< Index of the link's loss bursts in `troubles`.
+    std::optional<std::size_t> bursts;  ///< Index of the link's loss bursts in `faults`.
     bool acknowledges = false;          ///< It carries only the acknowledgements of tcp.
   };
   /// The node and one of its monitors.
@@ -55,23 +57,24 @@ class FaultSources {
     /// Indices in `links`: of the heartbeats or requests, and of the replies.
     std::optional<std::size_t> opens, closes;
     const Lateness* lateness = nullptr;  ///< Null without replies.
-    /// The troubles that strike this pair, but no earlier pair and not all pairs.
-    std::vector<std::size_t> troubles;
-    /// The share of its attempts that troubles shorter than the interval make fail. 0 over tcp.
+    const CheckLosses* check = nullptr;  ///< In its place, if each check opens a connection.
+    /// The faults that strike this pair, but no earlier pair and not all pairs.
+    std::vector<std::size_t> faults;
+    /// The share of its attempts that faults shorter than the interval make fail. 0 over tcp.
     double struck_briefly = 0;
   };
 
   std::size_t sender = 0;
   bool is_connected = false;  ///< Whether the monitors ping over tcp.
-  std::vector<RecurringFault> troubles;
+  std::vector<RecurringFault> faults;
   std::vector<Link> links;
   std::vector<Pair> pairs;
   Proposals proposals;
 
  private:
   struct BuildContext;
-  void add_trouble(const BuildContext& context, const std::string& stream, const void* entry,
-                   const world::Process& process, Placement placement, bool is_common);
+  void add_fault(const BuildContext& context, const std::string& stream, const void* entry,
+                 const world::Process& process, Placement placement, bool is_common);
   void add_link(const BuildContext& context, NodeId from, NodeId to, std::size_t all_links);
   [[nodiscard]] double share_struck_briefly(NodeId monitor) const;
   void add_attempts(const BuildContext& context, Pair& pair);
@@ -79,9 +82,10 @@ class FaultSources {
   const Probe* probe_;
   Duration wait_;
   // Alike faults and links share what forces them. The lists are short, so a search will do.
-  std::deque<std::pair<std::tuple<const void*, Placement, bool>, ForcedTrouble>> forced_troubles_;
+  std::deque<std::pair<std::tuple<const void*, Placement, bool>, ForcedFault>> forced_faults_;
   std::deque<std::pair<world::LinkLaw, ForcedLink>> forced_links_;
   std::deque<std::pair<std::tuple<const void*, const void*, Duration>, Lateness>> latenesses_;
+  std::deque<std::pair<std::tuple<const void*, const void*, Duration>, CheckLosses>> checks_;
 };
 
 }  // namespace flatline::rare

@@ -12,7 +12,8 @@
 namespace flatline::rare {
 namespace {
 
-// A fraction of the target rate. Steering forces troubles that are as rare as this.
+// A fraction of the target rate. Steering forces faults that are as rare as this, which is a
+// hundredth of the lowest rate that gets a figure.
 constexpr double kRarest = 1e-3;
 
 // Work follows from counts, so that it is the same on every machine. Its unit is about a nanosecond
@@ -27,8 +28,8 @@ constexpr double kWorkForSmooth = 1e8, kWorkForSeeking = 8e8, kMostWork = 2e10;
 constexpr double kSmooth = 400, kPromised = 60;
 // A smaller effective count cannot show that a rate lies below the target rate.
 constexpr double kFewestToBound = 12;
-// No interval is trusted before each kind of trouble has been forced in many ways. Cheap episodes
-// go on up to kLeastWork, because a trouble may have to hit one short moment between heartbeats.
+// No interval is trusted before each kind of fault has been forced in many ways. Cheap episodes
+// go on up to kLeastWork, because a fault may have to hit one short moment between heartbeats.
 constexpr double kFewestEpisodes = 3000, kFewestRuns = 24, kLeastWork = 4e7;
 constexpr double kPartIfLarge = 0.25;  // of these, if they would take half of kMostWork
 // A row that has seen next to nothing needs kExploring times as many, and must lie kSafety times
@@ -45,7 +46,9 @@ scenario::Scenario scenario_for(scenario::Scenario steady, const Group& group) {
   return steady;
 }
 
-// The part of the fewest episodes that each of so many classes needs.
+// The part of the fewest episodes that each of so many classes needs. Classes mostly share their
+// ways to a false alarm, so together they need at most kOfAll times as many as one class, unless
+// that leaves each less than kOfMany.
 double part_of_class(std::size_t classes) {
   constexpr double kOfFew = 0.4, kOfMany = 0.1, kOfAll = 4.8;
   const auto count = static_cast<double>(classes);
@@ -56,6 +59,7 @@ double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {
   struct OfHeartbeat {
     double plain = 0, steered = 0;
   };
+  // The work of a heartbeat outside the window, and what steering adds within it.
   const OfHeartbeat each = sim::needs_events(steady) ? OfHeartbeat{400, 350}
                            : steady.push.asks        ? OfHeartbeat{100, 1000}
                            : has_tcp(steady.world)   ? OfHeartbeat{50, 400}
@@ -65,7 +69,7 @@ double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {
       episodes.interval.seconds();
   return (of_pair + kWorkOfEpisode) *
              static_cast<double>(episodes.count * steady.push.most_monitors()) +
-         kWorkOfEvent * troubles_per_second(steady) * episodes.whole_run().seconds() + kWorkOfRun;
+         kWorkOfEvent * faults_per_second(steady) * episodes.whole_run().seconds() + kWorkOfRun;
 }
 
 // The runs of each class before a rate is trusted.
@@ -105,8 +109,8 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
       work_of_run_(work_of_run(steady, group.episodes)) {
   for (const SenderClass& one : classes)
     sources_.emplace_back(probe_, one.sender, group, kRarest * task_.down_to);
-  can_troubles_meet_ = std::any_of(sources_.begin(), sources_.end(), [](const FaultSources& one) {
-    return !one.troubles.empty() || one.pairs.size() > 1;
+  can_faults_coincide_ = std::any_of(sources_.begin(), sources_.end(), [](const FaultSources& one) {
+    return !one.faults.empty() || one.pairs.size() > 1;
   });
   const double work_of_round = work_of_run_ * static_cast<double>(classes.size());
   const double wanted = runs_wanted(classes.size(), group.episodes, work_of_run_);
@@ -119,7 +123,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
   }
 }
 
-// Aimed troubles miss heartbeats that jitter or drift. The row of a setting that counts deaths has
+// Aimed faults miss heartbeats that jitter or drift. The row of a setting that counts deaths has
 // the setting's patience, and its row of suspicions needs less.
 void GroupEstimate::expect_runs() {
   for (const auto& [setting, state, row] :
@@ -138,8 +142,8 @@ void GroupEstimate::expect_runs() {
 }
 
 bool GroupEstimate::run() {
-  constexpr std::size_t kAtOnce = 16;
-  constexpr double kNearEnd = 0.8;
+  constexpr std::size_t kAtOnce = 16;  // runs between two looks at the limit of work
+  constexpr double kNearEnd = 0.8;     // The usual work alone moves the progress no further.
   const double before = work_, usual = usual_work(scenario_, classes_.size(), group_);
   double done = 0;
   while (work_ < kMostWork && !is_too_large_ && !are_all_above_limits()) {
@@ -158,6 +162,8 @@ bool GroupEstimate::run() {
 }
 
 bool GroupEstimate::leave_hard_settings_open() {
+  // A split pays only if much work is left, or if the false alarms of the finished settings take
+  // half of the work. It must also shed a third of the settings.
   constexpr double kNearlyDone = 0.5, kCostlyAlarms = 2;
   // A new group has to try every kind of fault again.
   const double of_runs = work_of_run_ * runs_;
@@ -185,7 +191,7 @@ VouchedRate GroupEstimate::rate(std::size_t row) const {
   if (!task_.goals[row].is_wanted && (share_tried() < 1 || need_of(row) == Need::exploring))
     return {{}, "no target needs this state"};
   if (share_tried() < 1 && !are_all_above_limits())
-    return {{}, "trying every kind of trouble would take the estimate too long"};
+    return {{}, "trying every kind of fault would take the estimate too long"};
   if (rows_[row].all.heard() <= 0) return {};
   const Rate found = rows_[row].all.rate();
   if (lies_below_chance(row))
@@ -222,7 +228,7 @@ bool GroupEstimate::add_runs(std::span<const std::size_t> of_classes, double don
 void GroupEstimate::add_run(std::size_t of_class, WeightedAlarms& found) {
   const SenderClass& senders = classes_[of_class];
   ++runs_;
-  sources_[of_class].proposals.add_variances(*found.charged);
+  sources_[of_class].proposals.add_variances(*found.variances);
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const double share = row < found.pair_rows ? senders.share_of_pairs : senders.share_of_nodes;
     for (double& monthly : found.monthly[row]) monthly *= share;
@@ -251,6 +257,7 @@ double GroupEstimate::cautious_bound(std::size_t row) const {
 
 // Whether a caller who needs less than the promise knows enough.
 bool GroupEstimate::is_decided(std::size_t row) const {
+  // The interval then reaches from about 0.6 to 1.5 times the estimate.
   constexpr double kFewestToDecide = 25;
   const RowGoal& goal = task_.goals[row];
   const qos::Estimate rate = rows_[row].all.rate().monthly;
@@ -265,6 +272,8 @@ bool GroupEstimate::is_decided(std::size_t row) const {
 // round, and a little more work often decides them.
 bool GroupEstimate::straddles_round_limit(std::size_t row) const {
   constexpr std::array kDaysOfLimits{1., 7., 30., 365.};
+  // At this count the interval is within about 7 %, and a rate so near a limit may never be
+  // decided. The second constant caps the extra work.
   constexpr double kEnough = 1000, kTimesFewest = 2.5;
   const double fewest = runs_needed_ * work_of_run_ * static_cast<double>(classes_.size());
   const RateEstimator& own = rows_[row].all;
@@ -279,6 +288,7 @@ bool GroupEstimate::straddles_round_limit(std::size_t row) const {
 // What several monitors remember cannot be forced at once. If their agreement rests on that, false
 // alarms may come so slowly that no affordable work would find enough.
 bool GroupEstimate::is_hopeless(std::size_t row) const {
+  // Less than all the work, because the forecast rests on a handful of false alarms.
   constexpr double kAffordable = 0.6 * kMostWork;
   const double alarms = rows_[row].all.effective_count();
   const double needed =
@@ -290,7 +300,7 @@ bool GroupEstimate::is_hopeless(std::size_t row) const {
 // Ways to a false alarm that no episode has tried yet could only add to these rates.
 bool GroupEstimate::are_all_above_limits() const {
   for (std::size_t row = 0; row < rows_.size(); ++row) {
-    const auto [is_wanted, limit, is_rough] = task_.goals[row];
+    const auto [is_wanted, limit, is_rough, is_main] = task_.goals[row];
     if (is_wanted && (limit <= 0 || rows_[row].all.effective_count() < kPromised ||
                       rows_[row].all.rate().monthly.lo <= limit))
       return false;
@@ -300,6 +310,8 @@ bool GroupEstimate::are_all_above_limits() const {
 
 // Adapts the proposals. The rows with the least precise rates have the most influence.
 void GroupEstimate::learn() {
+  // The first update waits for about a third of the fewest episodes, because earlier ones follow
+  // noise. The later ones come at growing distances, so each rests on more episodes.
   constexpr double kFirstEpisodes = 900, kFirstPart = 0.3, kLater = 1.7;
   urgency_.clear();
   for (std::size_t number = 0; number < rows_.size(); ++number) {
@@ -394,7 +406,7 @@ GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
   if (is_decided(row) || is_hopeless(row)) return Need::nothing;
   if (most < lowest) {
     if (alarms >= kFewestToBound || !may_seek) return Need::nothing;
-    if (can_troubles_meet_ && share_tried() < kExploring) return Need::exploring;
+    if (can_faults_coincide_ && share_tried() < kExploring) return Need::exploring;
     return most * kSafety < lowest ? Need::nothing : Need::precision;
   }
   if (task_.goals[row].limit > 0 && work_ < kWorkForSmooth) return Need::precision;

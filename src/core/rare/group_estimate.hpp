@@ -1,5 +1,11 @@
 #pragma once
 // Runs the episodes of one group of settings until the rates of its rows are precise enough.
+//
+// Each round adds runs, adapts the proposals, and asks what each row still needs. Precision is
+// measured by the effective count of rate_estimator.hpp. A way to a false alarm that no episode has
+// taken yet does not show in that count. So a least number of episodes comes first, and rows that
+// have seen little get wider bounds. The constants trade time against the risk of stopping before
+// such a way is found.
 
 #include <cstddef>
 #include <cstdint>
@@ -88,7 +94,7 @@ class GroupEstimate {
   std::vector<double> urgency_, coincidences_;
   std::vector<bool> left_open_;  // by setting
   std::vector<bool> is_joint_;   // by row: several monitors have to agree
-  bool can_troubles_meet_ = false, is_too_large_ = false;
+  bool can_faults_coincide_ = false, is_too_large_ = false;
   double work_of_run_;
   double runs_needed_ = 0;  // of each class, before any rate is trusted
   std::uint32_t runs_ = 0;

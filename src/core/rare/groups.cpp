@@ -16,12 +16,19 @@ namespace {
 using scenario::JudgedSetting;
 using scenario::Scenario;
 
-constexpr std::uint32_t kSilences = 4;  // silences tried on each class of senders
-// A silence is made longer until every setting has noticed it. In intervals.
+// The silences tried on each class of senders. Each begins at another phase of the interval.
+constexpr std::uint32_t kSilences = 4;
+// A silence is made longer until every setting has noticed it. In intervals. The first is cheap,
+// and large steps keep the repetitions few.
 constexpr double kFirstSilence = 256, kLongestSilence = 1 << 20, kLongerSilence = 16;
-constexpr double kSpread = 4.5;  // largest ratio of leads within a group
-constexpr double kHeartbeatsOfRun = 2e5, kMostAlarmsOfRun = 1.5e6, kMostTroublesOfRun = 2e5;
-constexpr double kShortestRun = 4, kLongestRun = 125;  // in episodes
+// The largest ratio of leads within a group. A larger one gives fewer groups, but the short
+// settings then pay for long episodes.
+constexpr double kSpread = 4.5;
+// These bound the time and the memory of one run, which keeps all its false alarms and faults.
+constexpr double kHeartbeatsOfRun = 2e5, kMostAlarmsOfRun = 1.5e6, kMostFaultsOfRun = 2e5;
+// In episodes. Longer runs share the cost of setting up, and shorter ones give more samples for the
+// variance.
+constexpr double kShortestRun = 4, kLongestRun = 125;
 
 template <typename Use>
 void for_each_rule(const world::Model& model, const Use& use) {
@@ -30,9 +37,9 @@ void for_each_rule(const world::Model& model, const Use& use) {
 }
 
 // A length that only one sample in 10,000 exceeds, in seconds.
-double longest_s(const random::Distribution& law) {
+double longest_s(const random::Distribution& distribution) {
   constexpr double kHardlyEver = 1e-4;
-  return Tails(random::compile(law).value()).with_share(kHardlyEver).above.seconds();
+  return Tails(random::compile(distribution).value()).with_share(kHardlyEver).above.seconds();
 }
 
 double correlation_s(const world::Model& model) {
@@ -57,7 +64,7 @@ double backoff_memory_s(const Scenario& scenario) {
   for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
     if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
     if (!rule.loss || !rule.loss->bursts) return;
-    constexpr double kLongInMeans = 9;
+    constexpr double kLongInMeans = 9;  // e^-9 is about the 1 in 10,000 of longest_s()
     const world::GilbertElliott& bursts = *rule.loss->bursts;
     cut_s = std::max(cut_s, bursts.laws ? longest_s(bursts.laws->bad)
                                         : kLongInMeans * bursts.bad_mean.seconds());
@@ -65,7 +72,7 @@ double backoff_memory_s(const Scenario& scenario) {
   return 2 * std::min(cut_s, backoff.seconds());
 }
 
-// How long a setting remembers heartbeats and troubles.
+// How long a setting remembers heartbeats and faults.
 double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
   // Moving averages forget more slowly than their windows.
   constexpr std::int64_t kLeastSamples = 100;
@@ -80,12 +87,13 @@ double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
   const std::int64_t beats =
       (samples > 0 ? std::max(samples, kLeastSamples) : 0) + 3 * judged.trust_after;
   const double hold_s = judged.guard ? (judged.guard->pause + judged.guard->hold).seconds() : 0;
+  // The 3 % are a margin, because the number of lost heartbeats varies.
   return 1.03 * static_cast<double>(beats) * scenario.push.interval.seconds() / arrive + hold_s;
 }
 
-// How long a trouble that is cut off at the end of an episode can still have an effect.
+// How long a fault that is cut off at the end of an episode can still have an effect.
 double rest_s(const world::Model& model, double active_s, Duration interval) {
-  constexpr double kCorrelationTimes = 6;
+  constexpr double kCorrelationTimes = 6;  // They leave a correlation of e^-6, or 0.25 %.
   // The timeout of tcp begins anew after each episode, and remembers this many round trips.
   constexpr double kRoundTripsRemembered = 64;
   double rest = kCorrelationTimes * correlation_s(model);
@@ -103,6 +111,8 @@ double rest_s(const world::Model& model, double active_s, Duration interval) {
 
 Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
                       std::size_t settings) {
+  // A longer slot wastes less of an episode, but holds more forcing that its false alarm does not
+  // need.
   constexpr double kSlotInLeads = 1.5;
   // Episodes do not last whole intervals, so they meet the heartbeats in all phases.
   constexpr double kGoldenPart = 0.6180339887;
@@ -122,7 +132,7 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
   const double count =
       std::min(kHeartbeatsOfRun, kMostAlarmsOfRun / static_cast<double>(settings)) / beats;
   const double fit = std::min((kLongestTime / 2).seconds(),
-                              kMostTroublesOfRun / std::max(1e-9, troubles_per_second(scenario))) /
+                              kMostFaultsOfRun / std::max(1e-9, faults_per_second(scenario))) /
                      out.length().seconds();
   out.count = static_cast<std::size_t>(
       std::max(1.0, std::min(fit, std::clamp(count, kShortestRun, kLongestRun))));
@@ -158,6 +168,8 @@ bool try_silence(const Scenario& steady, std::size_t sender, std::uint32_t numbe
 // once. If they fill much of a detector's window, false alarms follow for as long as it remembers.
 bool remembers_late_heartbeats(const Scenario& scenario, const JudgedSetting& judged,
                                double negligible) {
+  // A third of the window counts as much. A smaller part would lengthen more leads by the whole
+  // memory.
   constexpr std::int64_t kPartOfWindow = 3;
   const std::int64_t samples = detect::samples_wanted(*judged.info, judged.setting);
   if (samples == 0) return false;
@@ -182,12 +194,14 @@ double mean_gap_s(const world::FaultIn<const world::Faults>& fault) {
                  : fault.mean_time_between->seconds();
 }
 
-double troubles_per_second(const Scenario& steady) {
+double faults_per_second(const Scenario& steady) {
   double of_link = 0, of_faults = 0;
   for_each_rule(steady.world, [&](const world::LinkRule& rule) {
     if (!rule.loss || !rule.loss->bursts) return;
     const world::GilbertElliott& bursts = *rule.loss->bursts;
-    const auto mean_s = [](const auto& law) { return random::compile(law).value().mean_seconds(); };
+    const auto mean_s = [](const auto& distribution) {
+      return random::compile(distribution).value().mean_seconds();
+    };
     of_link =
         std::max(of_link, 1 / (bursts.laws ? mean_s(bursts.laws->good) + mean_s(bursts.laws->bad)
                                            : (bursts.good_mean + bursts.bad_mean).seconds()));
@@ -253,7 +267,8 @@ Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& set
 }
 
 // Heartbeats that only fill a detector's memory are cheap. So a setting joins one with a longer
-// memory, unless that would be nearly all of its work.
+// memory, unless that would be nearly all of its work. A hard setting needs many episodes, and so
+// accepts a tenth as much.
 bool Grouping::may_join(const Needs& own, const Needs& longest) {
   const double memory_in_leads = own.is_hard ? 15 : 150;
   const auto [less, more] = std::minmax(own.memory_s, longest.memory_s);

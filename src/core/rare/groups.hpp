@@ -1,6 +1,15 @@
 #pragma once
 // Groups of settings that share their episodes, because their timeouts and their windows are about
 // equally long.
+//
+// One run judges all settings of a group, but its episodes must be as long as the longest needs
+// them:
+//
+//   lead = a margin above the longest silence that a setting tolerates, plus lingering effects
+//   past = the longest memory + lead
+//
+// Episodes that are too long only cost time. Episodes that are too short miss false alarms, and no
+// weight corrects that.
 
 #include <cstddef>
 #include <optional>
@@ -36,10 +45,10 @@ struct Group {
 /// The mean time from the end of a fault to the start of the next, in seconds.
 double mean_gap_s(const world::FaultIn<const world::Faults>& fault);
 
-/// About how many occurrences of troubles concern one watched node in a second.
-double troubles_per_second(const scenario::Scenario& steady);
+/// About how many occurrences of faults concern one watched node in a second.
+double faults_per_second(const scenario::Scenario& steady);
 
-/// How much later than a plain silence a trouble may cause its false alarm, in seconds.
+/// How much later than a plain silence a fault may cause its false alarm, in seconds.
 double lingering_s(const scenario::Scenario& scenario);
 
 /// For each setting, the longest time from the start of a silence to the false alarm. The time is

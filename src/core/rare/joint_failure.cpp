@@ -6,13 +6,16 @@ namespace flatline::rare {
 namespace {
 
 // By variant: the chance that a pair is struck, which suits a majority or all. Then the chance that
-// a run of failed attempts strikes it without a trouble.
+// a run of failed attempts strikes it without a fault.
 constexpr std::array<double, kLooseVariants> kStruck{0.58, 0.58, 0.94, 0.94};
 constexpr std::array<double, kLooseVariants> kRunAlone{0.05, 0.95, 0.05, 0.95};
+// The exact variants serve both a majority and all, so their chance lies between the two above.
 constexpr double kStruckExactly = 0.8;
-// A burst of loss may let heartbeats through, so a trouble often needs a run beside it.
+// A burst of loss may let heartbeats through, so a fault often needs a run beside it. Where it does
+// not, this share of the struck pairs is forced more than needed.
 constexpr double kRunBeside = 0.35;
-// The last pair to fall silent does so at the joint failure, and the others earlier.
+// The last pair to fall silent does so at the joint failure, and the others earlier. Any pair may
+// be the last, so each takes either part about equally often.
 constexpr double kBeginsAtJointFailure = 0.55;
 
 // A fault that begins at the joint failure does so up to this much before it.
@@ -35,7 +38,7 @@ JointFailureProposal::JointFailureProposal(const FaultSources& sources, const Ep
     instants_[i] = static_cast<double>((instant(i, 0) - episodes.window_begin(0)).ns);
   for (const FaultSources::Pair& source : sources.pairs) {
     Pair& pair = pairs_.emplace_back();
-    for (const std::size_t trouble : source.troubles) pair.weight += weights[trouble];
+    for (const std::size_t fault : source.faults) pair.weight += weights[fault];
     pair.can_fail = source.lateness != nullptr && source.lateness->share > 0;
     pair.spread = nearness(episodes) * 2;
     for (const std::optional<std::size_t>& place : {source.opens, source.closes}) {
@@ -75,25 +78,25 @@ JointFailurePlan JointFailureProposal::plan(std::size_t variant, std::size_t epi
       out.runs.from[p] =
           draws.hits(kBeginsAtJointFailure) ? out.at : out.at - draws.within(pair.spread);
     if (is_alone) continue;
-    const std::vector<std::size_t>& troubles = sources_->pairs[p].troubles;
+    const std::vector<std::size_t>& faults = sources_->pairs[p].faults;
     std::vector<double> chances;
-    chances.reserve(troubles.size());
-    for (const std::size_t trouble : troubles) chances.push_back(weights_[trouble]);
-    out.troubles.push_back(troubles[draws.pick(chances, pair.weight)]);
+    chances.reserve(faults.size());
+    for (const std::size_t fault : faults) chances.push_back(weights_[fault]);
+    out.faults.push_back(faults[draws.pick(chances, pair.weight)]);
   }
   return out;
 }
 
-void JointFailureProposal::weigh(std::size_t episode, std::span<const PairFault> troubles) {
+void JointFailureProposal::weigh(std::size_t episode, std::span<const PairFault> faults) {
   window_begin_ = episodes_->window_begin(episode);
   for (Pair& pair : pairs_) {
-    pair.of_troubles = pair.in_run = pair.ended = {};
+    pair.of_faults = pair.in_run = pair.ended = {};
     pair.not_begun.fill(1);
     pair.passed = {};
     pair.of_exact_run.fill(pair.not_begun);
   }
   const Duration near = nearness(*episodes_);
-  for (const auto& [place, occurrence, placement, ratio] : troubles) {
+  for (const auto& [place, occurrence, placement, ratio] : faults) {
     Pair& pair = pairs_[place];
     for (std::size_t i = 0; i < kInstants; ++i) {
       const Duration before = instant(i, episode) - occurrence.start;
@@ -106,7 +109,7 @@ void JointFailureProposal::weigh(std::size_t episode, std::span<const PairFault>
             (before < occurrence.length ? (1 - kBeginsAtJointFailure) / occurrence.length.seconds()
                                         : 0);
       }
-      pair.of_troubles[i] += density * ratio / pair.weight;
+      pair.of_faults[i] += density * ratio / pair.weight;
     }
   }
 }
@@ -153,7 +156,7 @@ double JointFailureProposal::likelihood_ratio() const {
       for (std::size_t i = 0; i < kInstants; ++i) {
         const double run = pair.not_begun[i] + pair.in_run[i] + pair.ended[i];
         const double struck =
-            alone * run + (1 - alone) * pair.of_troubles[i] * (1 - kRunBeside + kRunBeside * run);
+            alone * run + (1 - alone) * pair.of_faults[i] * (1 - kRunBeside + kRunBeside * run);
         product[i] *= 1 - kStruck[variant] + kStruck[variant] * struck;
       }
     }

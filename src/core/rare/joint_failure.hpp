@@ -1,9 +1,12 @@
 #pragma once
 // In a joint failure, several monitors lose the node at the same time for independent reasons. That
-// can make a majority raise a false alarm. This proposal picks an instant and strikes many pairs at
-// once. Each gets one of its own faults, a run of failed attempts, or both.
+// can make a majority raise a false alarm. This proposal picks an instant of a grid, and strikes
+// many pairs at once. Each gets one of its own faults, a run of failed attempts, or both.
 //
-// The instant is one of a grid over the window. The likelihood ratio is a sum over that grid.
+// Given the variant v and the instant i, the pairs are independent, and each is struck with chance
+// s_v. With c_v the chance of the variant, and R_pair the ratio of a pair that is struck:
+//
+//   R_joint = sum over v of c_v * mean over i of product over pairs of (1 - s_v + s_v * R_pair)
 
 #include <array>
 #include <cstddef>
@@ -17,7 +20,7 @@ namespace flatline::rare {
 /// What a joint failure forces in one episode.
 struct JointFailurePlan {
   SimInstant at{};
-  std::vector<std::size_t> troubles;
+  std::vector<std::size_t> faults;
   JointRuns runs;
 };
 
@@ -26,7 +29,7 @@ struct PairFault {
   std::size_t pair = 0;
   Occurrence occurrence;
   Placement placement = Placement::window;
-  double ratio = 0;  ///< As TroubleScript::ratio_of() gives it.
+  double ratio = 0;  ///< As FaultProposal::ratio_of() gives it.
 };
 
 /// Draws the start of an occurrence that takes part in a joint failure at `at`.
@@ -44,13 +47,14 @@ class JointFailureProposal {
                                       SequentialDraws& draws) const;
 
   /// Begins to weigh an episode.
-  void weigh(std::size_t episode, std::span<const PairFault> troubles);
+  void weigh(std::size_t episode, std::span<const PairFault> faults);
   /// Takes in the next transmission of a pair in the episode.
   void add(std::size_t of_pair, const AttemptStep& step);
   /// The probability of the faults and the transmissions so far under all variants of a
   /// joint failure, each times its chance, divided by their unforced probability.
   [[nodiscard]] double likelihood_ratio() const;
 
+  /// A finer grid lines the pairs up more exactly, but each transmission updates every instant.
   static constexpr std::size_t kInstants = 48;
 
  private:
@@ -62,7 +66,7 @@ class JointFailureProposal {
     // How many instants lie before its last attempt, before the one before that, and so on.
     std::array<std::size_t, kExactVariants + 1> passed{};
     // Likelihood ratios: of its faults, and of its attempts by the state of the forced run.
-    ByInstant of_troubles{}, not_begun{}, in_run{}, ended{};
+    ByInstant of_faults{}, not_begun{}, in_run{}, ended{};
     std::array<ByInstant, kExactVariants> of_exact_run{};
   };
   [[nodiscard]] SimInstant instant(std::size_t number, std::size_t episode) const;

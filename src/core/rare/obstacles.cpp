@@ -7,22 +7,23 @@
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "rare/groups.hpp"
-#include "rare/timetables.hpp"
+#include "rare/periodic_faults.hpp"
+#include "rare/tails.hpp"
+#include "sim/check_exchange.hpp"
 
 namespace flatline::rare {
 namespace {
 
-// All monitors of a node are simulated in every episode.
-constexpr std::size_t kMostMonitors = 200;
+// All monitors of a node, or all members of a team, are simulated in every episode.
+constexpr std::size_t kMostMonitors = 200, kMostMembers = 2000;
 constexpr std::int64_t kMostCorrelated = 10, kMostLingering = 1000;  // intervals
 
 std::string of_watch(const scenario::Scenario& scenario) {
   if (scenario.team) {
-    return "the members of this protocol act on what they detect, so one node cannot be simulated "
-           "apart from the others";
+    if (scenario.team->members.size() <= kMostMembers) return {};
+    return "the team has more than " + std::to_string(kMostMembers) +
+           " members, and each would be simulated in every trial";
   }
-  if (scenario.push.gossips)
-    return "gossip takes random ways through all members, and a slow one cannot be forced";
   if (scenario.push.most_monitors() > kMostMonitors) {
     return "a node has more than " + std::to_string(kMostMonitors) +
            " monitors, and each would be simulated in every trial";
@@ -43,6 +44,20 @@ std::string of_link(const world::LinkRule& rule, Duration interval) {
   return {};
 }
 
+// Steering forces the losses of such a check, but no delays of its packets that add up.
+std::string of_late_checks(const scenario::Scenario& scenario, const world::LinkRule& rule) {
+  constexpr std::int64_t kPacketsOfCheck = 4;
+  constexpr double kNegligible = 1e-9;
+  const std::optional<protocol::Asking>& asks = scenario.push.asks;
+  if (!asks || !asks->connects_anew() || !rule.delay) return {};
+  world::LinkLaw tcp;
+  tcp.transport = world::Transport::tcp;
+  const Duration wait = sim::CheckRules(*asks, tcp).shortest_wait();
+  const Tails delays(random::compile(*rule.delay).value());
+  if (delays.above(wait / kPacketsOfCheck).share < kNegligible) return {};
+  return "delays alone can fail a check that opens its own connection, and those cannot be forced";
+}
+
 constexpr double kLeastChance = 0.01;
 
 // Whether a few thousand samples cover the whole distribution.
@@ -60,7 +75,7 @@ bool has_no_rare_part(const random::Distribution& law) {
 }
 
 std::string of_periodic_faults(const scenario::Scenario& steady) {
-  if (timetables_of_faults(steady) < 2) return {};
+  if (count_periodic_faults(steady) < 2) return {};
   return "a fault that repeats at set times keeps its place beside another one or beside "
          "synchronised heartbeats, and the estimate draws each place anew";
 }
@@ -95,8 +110,11 @@ std::string obstacle_in(const scenario::Scenario& scenario) {
   if (scenario.evidence)
     found.emplace_back("the scenario was made from a record, which cannot show rarer faults");
   found.push_back(of_link(scenario.world.default_link, scenario.push.interval));
-  for (const world::LinkRule& rule : scenario.world.links)
+  found.push_back(of_late_checks(scenario, scenario.world.default_link));
+  for (const world::LinkRule& rule : scenario.world.links) {
     found.push_back(of_link(rule, scenario.push.interval));
+    found.push_back(of_late_checks(scenario, rule));
+  }
   const scenario::Scenario steady = steady_part(scenario);
   found.push_back(of_periodic_faults(steady));
   for (const world::RouteChange& change : steady.world.faults.route_changes) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <iterator>
 #include <map>
 #include <set>
@@ -16,6 +17,8 @@
 #include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
 #include "rare/scripted.hpp"
+#include "rare/teams/team_estimate.hpp"
+#include "scenario/node_sample.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {
@@ -175,6 +178,74 @@ bool has_new_alarm(const qos::RowTally& with, const qos::RowTally& calm, bool is
   return with.batches.front().mistakes > usual && (!is_coupled || usual == 0);
 }
 
+// Strikes some senders with the faults of a scenario, and notes the rows that this trips.
+class FaultTrials {
+ public:
+  FaultTrials(const std::vector<JudgedSetting>& settings, Duration warm_up,
+              std::set<std::size_t> senders, bool is_coupled)
+      : settings_(settings),
+        warm_up_(warm_up),
+        senders_(std::move(senders)),
+        is_coupled_(is_coupled) {}
+
+  // Returns whether some row is still not tripped. `is_as_before`: without its faults, the scenario
+  // is that of the last call.
+  bool strike(const Scenario& alone, bool is_as_before) {
+    if (!is_as_before) calm_runs_.clear();
+    const sim::PreparedWorld struck(alone, warm_up_, 0, false);
+    for (const std::size_t sender : senders_) {
+      const qos::Tally with = run(struck, sender, alone);
+      tripped_.resize(with.rows.size());
+      for (std::size_t row = 0; row < with.rows.size(); ++row) {
+        if (tripped_[row] || with.rows[row].batches.front().mistakes == 0) continue;
+        tripped_[row] =
+            has_new_alarm(with.rows[row], calm_run(alone, sender).rows[row], is_coupled_);
+      }
+    }
+    return holds(tripped_, false);
+  }
+
+  [[nodiscard]] const std::vector<bool>& tripped() const { return tripped_; }
+
+ private:
+  [[nodiscard]] qos::Tally run(const sim::PreparedWorld& world, std::size_t sender,
+                               const Scenario& alone) const {
+    return is_coupled_ ? sim::run_events(world, settings_, {0, 0, alone.push.from.size()}, nullptr)
+                       : sim::run_steered(world, settings_, {0, sender, sender + 1}, nullptr);
+  }
+
+  const qos::Tally& calm_run(const Scenario& alone, std::size_t sender) {
+    if (const auto known = calm_runs_.find(sender); known != calm_runs_.end()) return known->second;
+    Scenario without = alone;
+    without.world.faults = {};
+    const sim::PreparedWorld spared(without, warm_up_, 0, false);
+    return calm_runs_.emplace(sender, run(spared, sender, without)).first->second;
+  }
+
+  const std::vector<JudgedSetting>& settings_;
+  Duration warm_up_;
+  std::set<std::size_t> senders_;
+  bool is_coupled_;
+  std::map<std::size_t, qos::Tally> calm_runs_;  // by sender
+  std::vector<bool> tripped_;
+};
+
+// How often the senders are tried with new draws. A small chance for each node is certain for some
+// node of a fleet, so a sample gets more trials than its fleet has nodes.
+std::int64_t rounds_for(const Scenario& alone, const std::set<std::size_t>& senders,
+                        std::size_t settings, Duration warm_up) {
+  constexpr double kFewestTrials = 256, kOfFleetNode = 2, kMostHeartbeats = 4e6, kOfSetting = 100;
+  const bool is_sample = std::ranges::any_of(
+      senders, [&](std::size_t s) { return weight_of(alone, alone.push.from[s]) > 1; });
+  const double wanted = std::max(
+      kFewestTrials, is_sample ? kOfFleetNode * static_cast<double>(watched_in_all(alone)) : 0);
+  const double each = ((alone.duration + warm_up).seconds() / alone.push.interval.seconds() +
+                       kOfSetting * static_cast<double>(settings)) *
+                      static_cast<double>(alone.push.most_monitors());
+  const double trials = std::min(wanted, kMostHeartbeats / each);
+  return std::max<std::int64_t>(2, std::llround(trials / static_cast<double>(senders.size())));
+}
+
 // For each row, whether the faults of the scenario cause a false alarm. REQUIRES: all faults have a
 // set time.
 std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>& settings,
@@ -194,39 +265,37 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
   const Duration whole = alone.duration;
   alone.duration = end + time_of(3 * (patience + interval * 3).seconds());
   alone.replications = qos::BatchPlan::kBatches;
-  Scenario without = alone;
-  without.world.faults = {};
-  const bool is_coupled = alone.team || alone.push.gossips || world::has_shared_queue(alone.world);
+  const bool is_coupled = rare::is_coupled(alone) || world::has_shared_queue(alone.world);
   if (is_coupled) senders = {0};
-  const auto run = [&](const sim::PreparedWorld& world, std::size_t sender) {
-    return is_coupled ? sim::run_events(world, settings, {0, 0, alone.push.from.size()}, nullptr)
-                      : sim::run_steered(world, settings, {0, sender, sender + 1}, nullptr);
-  };
   // Few pairs have few phases, so the faults then move through an interval. The trials of a whole
   // cluster together last at most as long as its ordinary run.
   const std::int64_t phases = std::clamp<std::int64_t>(
       is_coupled ? whole.ns / (alone.duration + warm_up).ns
                  : kFaultPhases / std::max<std::int64_t>(1, std::ssize(senders)),
       1, kFaultPhases);
-  const sim::PreparedWorld spared(without, warm_up, 0, false);
-  std::map<std::size_t, std::optional<qos::Tally>> calm_runs;  // by sender, for all phases
-  std::vector<bool> tripped;
+  FaultTrials trials(settings, warm_up, senders, is_coupled);
+  Duration start = first - sooner;
+  const auto move_to = [&](Duration time) {
+    for (const Fault& fault : faults) *fault.set_time += time - start;
+    start = time;
+  };
   for (std::int64_t phase = 0; phase < phases; ++phase) {
-    const sim::PreparedWorld struck(alone, warm_up, 0, false);
-    for (const std::size_t sender : senders) {
-      const qos::Tally with = run(struck, sender);
-      std::optional<qos::Tally>& calm = calm_runs[sender];
-      tripped.resize(with.rows.size());
-      for (std::size_t row = 0; row < with.rows.size(); ++row) {
-        if (tripped[row] || with.rows[row].batches.front().mistakes == 0) continue;
-        if (!calm) calm = run(spared, sender);
-        tripped[row] = has_new_alarm(with.rows[row], calm->rows[row], is_coupled);
-      }
-    }
-    if (std::find(tripped.begin(), tripped.end(), false) == tripped.end()) break;
-    for (const Fault& fault : faults) *fault.set_time += interval / phases;
+    if (!trials.strike(alone, true)) return trials.tripped();
+    move_to(start + interval / phases);
   }
-  return tripped;
+  if (is_coupled) return trials.tripped();
+  // A fault does most harm if it begins just when a heartbeat is due. Every other round tries that,
+  // with a little lead in half of them, because a clock may be fast.
+  constexpr std::int64_t kLeadsInInterval = 256;
+  const Duration due = interval * 2 - Duration{warm_up.ns % interval.ns};
+  const std::int64_t rounds = rounds_for(alone, senders, settings.size(), warm_up);
+  for (std::int64_t round = 0; round < rounds; ++round) {
+    ++alone.seed;
+    alone.push.phase = round % 2 == 0 ? protocol::Phase::synchronised : protocol::Phase::spread;
+    move_to(round % 4 == 2 ? due - interval / kLeadsInInterval : due);
+    if (!trials.strike(alone, false)) break;
+  }
+  return trials.tripped();
 }
 
 // Some faults that are tried together: their indices in list_of(), and their names.
@@ -372,7 +441,9 @@ std::vector<std::vector<std::string>> tripped_by(const Scenario& scenario,
   }
   if (places.empty()) return names_by_row(scenario, settings, {}, warm_up, {}, {});
   const Scenario steady = steady_part(scenario);
-  const std::vector<Duration> each = patience_of(steady, classes_of(steady), settings);
+  const std::vector<Duration> each = is_coupled(steady)
+                                         ? std::vector{patience_of_team(steady, settings)}
+                                         : patience_of(steady, classes_of(steady), settings);
   const Duration patience = *std::max_element(each.begin(), each.end());
   return names_by_row(scenario, settings,
                       with_names(all, trials_of(all, places, scenario.push.interval, patience)),

@@ -8,12 +8,15 @@
 namespace flatline::rare {
 namespace {
 
-// The share of its first weight that a proposal keeps. Chains and joint failures keep more, because
-// they find false alarms seldom and may be the only way to them.
+// The share of its first weight that a proposal keeps, which bounds the harm of learning from too
+// few false alarms. Chains and joint failures keep more, because they find false alarms seldom and
+// may be the only way to them.
 constexpr double kKept = 0.2, kKeptOfSeldom = 0.5;
-constexpr double kLent = 0.55;  // the least weight of a tail, relative to the next within it
+// The least weight of a tail, relative to the next within it. That one is half as likely, so at
+// about 1/2 the false alarms of neighbouring tails differ in weight by a small factor only.
+constexpr double kLeastOfOuterTail = 0.55;
 
-constexpr std::array kAllWeights{&Proposals::troubles, &Proposals::shapes, &Proposals::forcing,
+constexpr std::array kAllWeights{&Proposals::faults, &Proposals::shapes, &Proposals::forcing,
                                  &Proposals::joint_failures};
 
 double sum_of(const std::vector<double>& values) {
@@ -52,7 +55,7 @@ void ProposalWeights::learn() {
   for (std::size_t proposal = 0; proposal < wanted.size(); ++proposal)
     wanted[proposal] = std::sqrt(weights_[proposal] * variances_[proposal]);
   for (auto tail = inner_tails_.rbegin(); tail != inner_tails_.rend(); ++tail)
-    wanted[*tail - 1] = std::max(wanted[*tail - 1], kLent * wanted[*tail]);
+    wanted[*tail - 1] = std::max(wanted[*tail - 1], kLeastOfOuterTail * wanted[*tail]);
   clear_variances();
   const double sum = sum_of(wanted), all = sum_of(first_weights_);
   if (sum <= 0 || !std::isfinite(sum)) return;
@@ -61,9 +64,11 @@ void ProposalWeights::learn() {
         kept_ * first_weights_[proposal] + (1 - kept_) * all * wanted[proposal] / sum;
 }
 
+// The first weights are guesses, which learn() corrects. Each fault adds a weight of 1 to the 1.5
+// of kNoFault, whose episodes find the false alarms of the links alone.
 Proposals::Proposals(const Needs& needs)
-    : troubles(kKept), shapes(kKeptOfSeldom), forcing(kKept), joint_failures(kKeptOfSeldom) {
-  troubles.add(1, 1.5);
+    : faults(kKept), shapes(kKeptOfSeldom), forcing(kKept), joint_failures(kKeptOfSeldom) {
+  faults.add(1, 1.5);
   for (const double weight : {1., 0.1, 0.25, needs.has_memory ? 0.3 : 0}) shapes.add(1, weight);
   for (const double weight :
        {1., 1.5, needs.has_several_monitors ? 1. : 0, needs.has_checks ? 1. : 0})

@@ -45,10 +45,10 @@ class ProposalWeights {
   std::vector<std::size_t> inner_tails_;  // the proposals that lie within the one before
 };
 
-/// What an episode makes of the trouble that it forces.
+/// What an episode makes of the fault that it forces.
 enum class Shape : std::uint8_t {
   single,  ///< One occurrence.
-  pair,    ///< One occurrence, and one of another trouble anywhere in the window.
+  pair,    ///< One occurrence, and one of another fault anywhere in the window.
   chain,   ///< Several occurrences in a row.
   past     ///< One occurrence that has ended before the window.
 };
@@ -74,7 +74,7 @@ constexpr std::size_t index_of(Enum value) {
   return static_cast<std::size_t>(value);
 }
 
-/// An episode either forces a joint failure, or chooses a trouble, a shape and a forcing of the
+/// An episode either forces a joint failure, or chooses a fault, a shape and a forcing of the
 /// links.
 struct Proposals {
   /// What the world has, so that no episode is spent on a proposal that changes nothing.
@@ -88,8 +88,8 @@ struct Proposals {
 
   void learn();
 
-  static constexpr std::size_t kNoTrouble = 0, kNoJointFailure = kJointVariants;
-  ProposalWeights troubles;        ///< kNoTrouble, or one tail of the lengths of one trouble.
+  static constexpr std::size_t kNoFault = 0, kNoJointFailure = kJointVariants;
+  ProposalWeights faults;          ///< kNoFault, or one tail of the lengths of one fault.
   ProposalWeights shapes;          ///< Indexed by Shape.
   ProposalWeights forcing;         ///< Indexed by LinkForcing.
   ProposalWeights joint_failures;  ///< One of the kJointVariants, or kNoJointFailure.

@@ -18,7 +18,16 @@ double gamma_factor(double shape, double deviations) {
   return std::max(0.0, root * root * root);
 }
 
+qos::Estimate around(double mean, double count) {
+  return {mean, mean * gamma_factor(count, -kDeviations),
+          mean * (count + 1) / count * gamma_factor(count + 1, kDeviations)};
+}
+
 }  // namespace
+
+qos::Estimate interval_around(double mean, double variance) {
+  return around(mean, 1 / (variance / mean / mean + 1 / kMostEffectiveCount));
+}
 
 void RateEstimator::add(std::size_t of_class, const std::array<double, qos::kCauses>& monthly,
                         double heard) {
@@ -66,14 +75,12 @@ std::size_t RateEstimator::least_known() const {
   return static_cast<std::size_t>(most - classes_.begin());
 }
 
-// The interval is that of a Poisson count with the same mean and variance (Fay and Feuer, 1997).
 Rate RateEstimator::rate() const {
   Rate out;
   const double count = effective_count();
   if (count <= 0 || heard() <= 0) return out;
   const double monthly = mean() / heard();
-  out.monthly = {monthly, monthly * gamma_factor(count, -kDeviations),
-                 monthly * (count + 1) / count * gamma_factor(count + 1, kDeviations)};
+  out.monthly = around(monthly, count);
   for (const Sums& sums : classes_) {
     for (std::size_t c = 0; c < qos::kCauses && sums.runs > 0; ++c)
       out.shares[c] += sums.by_cause[c] / sums.runs / mean();

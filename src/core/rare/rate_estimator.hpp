@@ -1,5 +1,11 @@
 #pragma once
 // Estimates the false-alarm rate of one row from steered runs, stratified by class of senders.
+//
+// Runs are independent. So the estimate m is the sum of the classes' means, and its variance v the
+// sum of their sample variances, each divided by its runs. A Poisson count of n = m^2 / v would
+// have the same relative error, and gives the interval (Fay and Feuer, 1997):
+//
+//   from m / n * (lower quantile of Gamma(n))  to  m / n * (upper quantile of Gamma(n + 1))
 
 #include <array>
 #include <cstddef>
@@ -8,6 +14,9 @@
 #include "flatline/rare/estimate.hpp"
 
 namespace flatline::rare {
+
+/// That interval for any sum of weighted false alarms. REQUIRES: mean > 0.
+qos::Estimate interval_around(double mean, double variance);
 
 class RateEstimator {
  public:

@@ -10,9 +10,10 @@ namespace {
 
 // The mean of f(sample in seconds), from evenly spaced quantiles. REQUIRES: f is bounded.
 template <typename Function>
-double mean_over(const random::Sampler& law, const Function& f) {
+double mean_over(const random::Sampler& distribution, const Function& f) {
+  // The error is at most the range of a monotonic f, divided by this number.
   constexpr int kQuantiles = 512;
-  const Tails tails(law);
+  const Tails tails(distribution);
   double sum = 0;
   for (const Tails::Part& part : tails.parts()) {
     for (int i = 0; i < kQuantiles; ++i)
@@ -30,10 +31,10 @@ Duration gap_to_repetition(Duration length, Duration every) {
 
 Recurrence::Recurrence(world::Process of)
     : process(std::move(of)),
-      length_met(process.length),
+      size_biased_length(process.length),
       cycle_s(process.length.mean_seconds() + process.mean_gap_s),
       gaps_(process.gap),
-      gap_met_(process.gap) {
+      size_biased_gap_(process.gap) {
   using Kind = random::Sampler::Table::Kind;
   has_fixed_gaps_ = std::any_of(gaps_.parts().begin(), gaps_.parts().end(), [](const auto& part) {
     return part.law.table().kind == Kind::constant || part.law.table().kind == Kind::empirical;
@@ -67,9 +68,9 @@ void Recurrence::solve_bursty(const world::Bursty& bursty) {
 }
 
 // The hour changes slowly, so each hour has an equilibrium of its own.
-double Recurrence::rate_at(SimInstant hour) const {
+double Recurrence::rate_at(SimInstant time_of_day) const {
   if (!process.diurnal) return 1 / cycle_s;
-  const double hazard = highest_hazard() * world::share_of_peak(*process.diurnal, hour);
+  const double hazard = highest_hazard() * world::share_of_peak(*process.diurnal, time_of_day);
   return hazard / (1 + hazard * process.length.mean_seconds());
 }
 
@@ -81,6 +82,8 @@ double Recurrence::share_of_time(Duration left, Duration longest) const {
 }
 
 double Recurrence::hazard_after(Duration gap) const {
+  // The hazard is density / survival, here as a difference over gap +- gap / 32. A wider step blurs
+  // the hazard, and a narrower one shows the knots of the sampler's table.
   constexpr std::int64_t kSteps = 32;
   const Duration step = gap / kSteps + microseconds(1);
   const double before = gaps_.above(gap - step).share, after = gaps_.above(gap + step).share;
@@ -93,8 +96,8 @@ Duration Recurrence::gap_after(Duration length, SequentialDraws& draws) const {
   return {std::max<std::int64_t>(process.gap(draws.bits()), length.ns == 0 ? 1 : 0)};
 }
 
-Duration Recurrence::gap_met(SequentialDraws& draws) const {
-  if (!process.at) return gap_met_.draw(draws);
+Duration Recurrence::size_biased_gap(SequentialDraws& draws) const {
+  if (!process.at) return size_biased_gap_.draw(draws);
   for (;;) {
     const Duration gap = gap_after({process.length(draws.bits())}, draws);
     if (draws.within(process.repeat.every) < gap) return gap;
@@ -103,6 +106,8 @@ Duration Recurrence::gap_met(SequentialDraws& draws) const {
 
 double Recurrence::share_of_crowded_gaps(Duration longest) const {
   constexpr std::int64_t kParts = 8;  // of which exponential gaps fill each about evenly
+  // Gaps crowd if the first part holds clearly more than its eighth. Common gaps need no forcing,
+  // which would take the place of steps that aim at the next heartbeat.
   constexpr double kCrowded = 0.2, kCommon = 0.4;
   if (process.at || has_varying_rate()) return 0;
   const double share = 1 - gaps_.above(longest).share;

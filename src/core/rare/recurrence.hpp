@@ -1,9 +1,11 @@
 #pragma once
-// How a trouble recurs in the long run: how often it begins, and what a random moment finds.
+// How a fault recurs in the long run: how often it begins, and what a random moment finds.
 //
-// A trouble is of one of two types. With a *schedule*, the gap to the next occurrence is drawn or
+// A fault is of one of two types. With a *schedule*, the gap to the next occurrence is drawn or
 // fixed when an occurrence ends. With a *varying rate*, the next occurrence can begin at any
 // moment, at a rate that follows the hour or switches between calm and busy times.
+//
+// Either way, occurrences begin at the mean rate 1 / cycle, where cycle = mean length + mean gap.
 
 #include <optional>
 
@@ -22,7 +24,7 @@ struct Recurrence {
   [[nodiscard]] bool has_hazard() const { return !process.at && !has_fixed_gaps_; }
 
   /// How many occurrences begin per second at this time of day.
-  [[nodiscard]] double rate_at(SimInstant hour) const;
+  [[nodiscard]] double rate_at(SimInstant time_of_day) const;
   /// The share of the time in which an occurrence of at most `longest` has more than `left` to go.
   /// 0 if the gaps have no density, because the occurrences may then avoid the heartbeats.
   [[nodiscard]] double share_of_time(Duration left, Duration longest) const;
@@ -33,7 +35,7 @@ struct Recurrence {
   /// With a schedule: the gap that follows an occurrence of this length.
   [[nodiscard]] Duration gap_after(Duration length, SequentialDraws& draws) const;
   /// With a schedule: the gap that a random moment between two occurrences lies in.
-  [[nodiscard]] Duration gap_met(SequentialDraws& draws) const;
+  [[nodiscard]] Duration size_biased_gap(SequentialDraws& draws) const;
   /// The share of gaps up to `longest` if they are rare, and crowd near 0 or have no density.
   /// Otherwise 0.
   [[nodiscard]] double share_of_crowded_gaps(Duration longest) const;
@@ -43,7 +45,7 @@ struct Recurrence {
   [[nodiscard]] double busy_after(bool is_busy, Duration later) const;
 
   world::Process process;
-  SizeBiased length_met;  ///< Of the occurrence that a random moment lies in.
+  SizeBiased size_biased_length;  ///< Of the occurrence that a random moment lies in.
   double cycle_s = 0;     ///< From one start to the next, on average.
   /// The chances that the times are busy: when an occurrence begins, and between two occurrences.
   double busy_at_start = 0, busy_in_gap = 0;
@@ -52,7 +54,7 @@ struct Recurrence {
   void solve_bursty(const world::Bursty& bursty);
 
   Tails gaps_;
-  SizeBiased gap_met_;
+  SizeBiased size_biased_gap_;
   bool has_fixed_gaps_ = false;
 };
 

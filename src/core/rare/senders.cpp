@@ -57,7 +57,7 @@ std::vector<std::vector<std::size_t>> places_struck(const world::Model& model) {
 }
 
 // Groups the senders by their marks, by those of their monitors, and by who shares a place.
-std::vector<std::vector<std::size_t>> sorted_out(const scenario::Scenario& scenario) {
+std::vector<std::vector<std::size_t>> partition_senders(const scenario::Scenario& scenario) {
   using Role = std::vector<std::size_t>;
   std::map<Marks, std::size_t> kinds;
   std::vector<std::size_t> kind_of;
@@ -110,7 +110,7 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
     out[kind].insert(out[kind].end(), alike.begin(), alike.end());
   };
   if (!scenario.team) {
-    for (const std::vector<std::size_t>& senders : sorted_out(scenario)) {
+    for (const std::vector<std::size_t>& senders : partition_senders(scenario)) {
       std::vector<NodeId> alike;
       alike.reserve(senders.size());
       for (const std::size_t sender : senders) alike.push_back(scenario.push.from[sender]);
@@ -129,7 +129,7 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
 std::vector<SenderClass> classes_of(const scenario::Scenario& scenario) {
   std::vector<SenderClass> classes;
   double nodes = 0, pairs = 0;
-  for (const std::vector<std::size_t>& senders : sorted_out(scenario)) {
+  for (const std::vector<std::size_t>& senders : partition_senders(scenario)) {
     SenderClass& one = classes.emplace_back(SenderClass{senders.front()});
     for (const std::size_t sender : senders)
       one.share_of_nodes += weight_of(scenario, scenario.push.from[sender]);

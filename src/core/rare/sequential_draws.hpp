@@ -1,5 +1,6 @@
 #pragma once
-// Draws of one stream, one after the other.
+// Draws of one stream, one after the other. A stream is addressed by index, but a proposal does not
+// know beforehand how many draws it needs.
 
 #include <cstddef>
 #include <cstdint>

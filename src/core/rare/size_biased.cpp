@@ -4,8 +4,8 @@
 
 namespace flatline::rare {
 
-SizeBiased::SizeBiased(const random::Sampler& law) {
-  const Tails tails(law);
+SizeBiased::SizeBiased(const random::Sampler& distribution) {
+  const Tails tails(distribution);
   for (const Tails::Part& part : tails.parts()) {
     double share = 1;
     for (int band = 0; band <= random::Sampler::Table::kOctaves; ++band, share /= 2) {

@@ -1,6 +1,7 @@
 #pragma once
-// A random moment is more likely to fall into a long interval than into a short one. This file
-// draws the length of the interval that such a moment falls into.
+// A random moment is more likely to fall into a long interval than into a short one. If lengths
+// have the density f(x), the interval around such a moment has x f(x) / E[X], with the mean E[X^2]
+// / E[X].
 
 #include <vector>
 
@@ -11,7 +12,7 @@ namespace flatline::rare {
 
 class SizeBiased {
  public:
-  explicit SizeBiased(const random::Sampler& law);
+  explicit SizeBiased(const random::Sampler& distribution);
 
   /// Draws each length in proportion to its probability times its size. REQUIRES: the distribution
   /// has samples above 0.

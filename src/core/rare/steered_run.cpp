@@ -7,14 +7,14 @@
 #include <utility>
 
 #include "base/time_units.hpp"
-#include "rare/trouble_script.hpp"
+#include "rare/fault_proposal.hpp"
 
 namespace flatline::rare {
 namespace {
 
 // The engine takes one pair after the other, so the steps come in a few sorted stretches.
-void sort_steps(std::vector<Step>& steps) {
-  const auto is_before = [](const Step& a, const Step& b) { return a.sent < b.sent; };
+void sort_steps(std::vector<LinkStep>& steps) {
+  const auto is_before = [](const LinkStep& a, const LinkStep& b) { return a.sent < b.sent; };
   while (!std::is_sorted(steps.begin(), steps.end(), is_before)) {
     for (auto first = steps.begin(); first != steps.end();) {
       const auto middle = std::is_sorted_until(first, steps.end(), is_before);
@@ -24,17 +24,15 @@ void sort_steps(std::vector<Step>& steps) {
   }
 }
 
-// The weight of a false alarm is the unforced probability of its history, divided by the
-// probability under the mixture of all proposals (the balance heuristic of Veach and Guibas, 1995).
-// Outside joint failures, troubles and links are steered independently.
+// The mixture of all proposals, for the episodes of one run.
 class SteeredRun final : public world::Steering {
  public:
   SteeredRun(const FaultSources& sources, const Episodes& episodes, BeatGrid beats,
              const random::StreamFactory& streams)
       : sources_(&sources),
         beats_(std::move(beats)),
-        troubles_(sources, episodes, beats_, streams),
-        joint_proposal_(sources, episodes, troubles_.weights()),
+        faults_(sources, episodes, beats_, streams),
+        joint_proposal_(sources, episodes, faults_.weights()),
         chance_of_no_joint_failure_(
             sources.proposals.joint_failures.chance_of(Proposals::kNoJointFailure)) {
     run_.episodes = &episodes;
@@ -53,23 +51,23 @@ class SteeredRun final : public world::Steering {
 
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring&) override {
-    for (std::size_t t = 0; t < sources_->troubles.size(); ++t) {
-      if (sources_->troubles[t].stream == stream) return troubles_.intervals(t);
+    for (std::size_t t = 0; t < sources_->faults.size(); ++t) {
+      if (sources_->faults[t].stream == stream) return faults_.intervals(t);
     }
     return {};
   }
 
-  world::LinkSteering* link(NodeId from, NodeId to) override { return script_of(from, to); }
+  world::LinkSteering* link(NodeId from, NodeId to) override { return proposal_of(from, to); }
 
   // Replaces the likelihood ratios of each episode by their running products. Call it once, after
   // the run.
   void settle() {
-    std::vector<Step>& steps = run_.steps;
+    std::vector<LinkStep>& steps = run_.steps;
     sort_steps(steps);
     auto step = steps.begin();
     for (std::size_t e = 0; e < episodes_.size(); ++e) {
       const auto first = step;
-      Step product;
+      LinkStep product;
       for (const SimInstant end = run_.episodes->end(e); step != steps.end() && step->sent < end;
            ++step)
         *step = product = {step->sent, product.one_link * step->one_link,
@@ -84,7 +82,7 @@ class SteeredRun final : public world::Steering {
   // sent later do not affect it.
   [[nodiscard]] double weight_at(SimInstant t) const {
     const Episode& episode = episodes_[run_.episodes->at(t)];
-    return episode.joint_variant == Proposals::kNoJointFailure && episode.troubles.likelihood_ratio
+    return episode.joint_variant == Proposals::kNoJointFailure && episode.faults.likelihood_ratio
                ? inverse(outside_joint_failures(episode, t))
                : 0;
   }
@@ -92,7 +90,7 @@ class SteeredRun final : public world::Steering {
   // The same if they count. REQUIRES: `t` never goes back.
   double weight_with_joint_failures_at(SimInstant t) {
     const std::size_t episode = run_.episodes->at(t);
-    if (chance_of_no_joint_failure_ == 1 || !episodes_[episode].troubles.likelihood_ratio)
+    if (chance_of_no_joint_failure_ == 1 || !episodes_[episode].faults.likelihood_ratio)
       return weight_at(t);
     bool is_new = std::exchange(weighed_episode_, episode) != episode;
     if (is_new) joint_proposal_.weigh(episode, episodes_[episode].pair_faults);
@@ -114,58 +112,59 @@ class SteeredRun final : public world::Steering {
     const Episode& episode = episodes_[number];
     proposals.joint_failures.add_variance(episode.joint_variant, variance);
     if (episode.joint_variant != Proposals::kNoJointFailure) return;
-    proposals.troubles.add_variance(episode.troubles.proposal, variance);
-    if (episode.troubles.shape)
-      proposals.shapes.add_variance(index_of(*episode.troubles.shape), variance);
+    proposals.faults.add_variance(episode.faults.proposal, variance);
+    if (episode.faults.shape)
+      proposals.shapes.add_variance(index_of(*episode.faults.shape), variance);
     proposals.forcing.add_variance(index_of(run_.forcing[number]), variance);
   }
 
  private:
   struct Episode {
     std::size_t joint_variant = Proposals::kNoJointFailure;
-    TroubleScript::Steered troubles;
+    FaultProposal::Steered faults;
     std::vector<PairFault> pair_faults;
-    std::span<const Step> steps;
+    std::span<const LinkStep> steps;
   };
 
   void add_episode(SequentialDraws& draws) {
     Episode& episode = episodes_.emplace_back();
     episode.joint_variant = draws.pick(joint_chances_);
     if (episode.joint_variant == Proposals::kNoJointFailure) {
-      episode.troubles = troubles_.add_episode();
+      episode.faults = faults_.add_episode();
       run_.forcing.push_back(static_cast<LinkForcing>(draws.pick(forcing_chances_)));
       run_.joint_runs.emplace_back();
     } else {
       JointFailurePlan plan =
           joint_proposal_.plan(episode.joint_variant, episodes_.size() - 1, draws);
-      episode.troubles = troubles_.add_joint_failure(plan);
+      episode.faults = faults_.add_joint_failure(plan);
       run_.forcing.push_back(LinkForcing::none);
       run_.joint_runs.push_back(std::move(plan.runs));
     }
-    if (chance_of_no_joint_failure_ < 1) episode.pair_faults = troubles_.pair_faults();
+    if (chance_of_no_joint_failure_ < 1) episode.pair_faults = faults_.pair_faults();
   }
 
   void add_links(const random::StreamFactory& streams) {
     for (const FaultSources::Link& link : sources_->links) {
       links_.emplace_back(*link.forced, run_,
-                          link.bursts ? &troubles_.intervals(*link.bursts) : nullptr,
+                          link.bursts ? &faults_.intervals(*link.bursts) : nullptr,
                           streams.stream("steering/link/" + std::to_string(links_.size())));
     }
     for (std::size_t l = 0; l < links_.size(); ++l) {
       const FaultSources::Link& back = sources_->links[l];
-      if (back.acknowledges) links_[l].acknowledge(*script_of(back.to, back.from));
+      if (back.acknowledges) links_[l].acknowledge(*proposal_of(back.to, back.from));
     }
     for (std::size_t p = 0; p < sources_->pairs.size(); ++p) {
       const FaultSources::Pair& pair = sources_->pairs[p];
       if (!pair.opens) continue;
       attempts_.emplace_back(p, sources_->pairs.size(), pair.lateness, sources_->is_connected,
                              streams.stream("steering/attempts/" + std::to_string(p)));
+      if (pair.check != nullptr) attempts_.back().follow(*pair.check);
       links_[*pair.opens].take_part(attempts_.back(),
                                     pair.closes ? &links_[*pair.closes] : nullptr);
     }
   }
 
-  LinkScript* script_of(NodeId from, NodeId to) {
+  LinkProposal* proposal_of(NodeId from, NodeId to) {
     for (std::size_t l = 0; l < links_.size(); ++l) {
       if (sources_->links[l].from == from && sources_->links[l].to == to) return &links_[l];
     }
@@ -177,27 +176,27 @@ class SteeredRun final : public world::Steering {
 
   // The likelihood ratio of all proposals but the joint failures, each times its chance.
   [[nodiscard]] double outside_joint_failures(const Episode& episode, SimInstant t) const {
-    const auto later = std::ranges::lower_bound(episode.steps, t, {}, &Step::sent);
-    const Step so_far = later != episode.steps.begin() ? later[-1] : Step{};
+    const auto later = std::ranges::lower_bound(episode.steps, t, {}, &LinkStep::sent);
+    const LinkStep so_far = later != episode.steps.begin() ? later[-1] : LinkStep{};
     const std::array<double, kLinkForcings> ratios{1, so_far.one_link, so_far.all_links,
                                                    so_far.failed_checks};
     double links = 0;
     for (std::size_t w = 0; w < kLinkForcings; ++w)
       links += forcing_chances_[w] > 0 ? forcing_chances_[w] * ratios[w] : 0;
-    return chance_of_no_joint_failure_ * *episode.troubles.likelihood_ratio * links;
+    return chance_of_no_joint_failure_ * *episode.faults.likelihood_ratio * links;
   }
 
   const FaultSources* sources_;
   BeatGrid beats_;
-  TroubleScript troubles_;
+  FaultProposal faults_;
   JointFailureProposal joint_proposal_;
   double chance_of_no_joint_failure_;
   std::array<double, kLinkForcings> forcing_chances_{};
   std::array<double, kJointVariants + 1> joint_chances_{};
   std::vector<Episode> episodes_;
-  LinkScript::Run run_;
-  std::deque<LinkScript> links_;
-  std::deque<AttemptScript> attempts_;
+  LinkProposal::Run run_;
+  std::deque<LinkProposal> links_;
+  std::deque<AttemptProposal> attempts_;
   // How far the joint failure has been weighed.
   std::size_t weighed_episode_ = SIZE_MAX;
   std::vector<std::size_t> weighed_steps_;  // as attempts_
@@ -296,7 +295,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   }
   out.monthly.resize(rows.size());
   out.spared.resize(rows.size());
-  Proposals& charged = out.charged.emplace(sources.proposals.blank());
+  Proposals& variances = out.variances.emplace(sources.proposals.blank());
   out.heard.resize(rows.size());
   out.suspicions.resize(out.pair_rows);
   const auto pairs_of = [&](std::size_t row) {
@@ -306,7 +305,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
     const double monthly = weight / (months * pairs_of(one.row));
     (one.is_spared ? out.spared : out.monthly)[one.row][index_of(one.cause)] += monthly;
     if (monthly > 0 && !one.is_spared && one.row < urgency.size())
-      run.add_variance(one.at, monthly * monthly * urgency[one.row], charged);
+      run.add_variance(one.at, monthly * monthly * urgency[one.row], variances);
   };
   std::vector<Weighing> plain, joint;
   for (std::size_t r = 0; r < rows.size(); ++r) {

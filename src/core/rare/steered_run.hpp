@@ -1,5 +1,24 @@
 #pragma once
-// Runs the episodes of one watched node, and weights each false alarm by its likelihood ratio.
+// Runs the episodes of one watched node, and weights each false alarm. Begin to read the module
+// here.
+//
+// Let p be the probability of an episode's history in the scenario, and q that under a proposal.
+// Throughout the module, the *likelihood ratio* of the proposal is R = q / p. Each episode picks
+// one proposal at random. A false alarm is weighted by the whole mixture, whichever proposal was
+// picked (the balance heuristic of Veach and Guibas, 1995):
+//
+//   weight = 1 / (c * R_faults * sum over k of c_k * R_k  +  R_joint)
+//   rate   = sum of the weights of the false alarms in slots / total length of the slots
+//
+// c is the chance of no joint failure. Then faults (fault_proposal.hpp) and links
+// (link_proposal.hpp) are steered independently, the links in way k with chance c_k. R_joint
+// (joint_failure.hpp) serves only the rows `majority` and `all`. The other rows leave it out, and
+// give its episodes the weight 0.
+//
+// Some episodes force nothing, so the weights are bounded and average to 1. The constants of a
+// proposal therefore change only the variance, as long as its draws and its ratio use the same
+// ones. That does not hold for the constants that size an episode (groups.cpp) or end the work
+// (group_estimate.cpp).
 
 #include <array>
 #include <cstdint>
@@ -18,7 +37,7 @@ struct WeightedAlarms {
   std::vector<std::array<double, qos::kCauses>> monthly;
   /// The part of those that the next longer timeout would have spared.
   std::vector<std::array<double, qos::kCauses>> spared;
-  std::optional<Proposals> charged;  ///< The variance that each proposal has added.
+  std::optional<Proposals> variances;  ///< The variance that each proposal has added.
   /// By row: the share of its pairs, or of its node, that the monitors have heard from at all.
   std::vector<double> heard;
   /// By row of pairs, and pair. Empty with a single monitor.
@@ -27,7 +46,7 @@ struct WeightedAlarms {
   std::size_t alarms = 0;     ///< The number of simulated false alarms, without weights.
 };
 
-/// Also charges each false alarm to the proposals of its episode: its rate squared, times
+/// Also adds the variance of each false alarm to its episode's proposals: its rate squared, times
 /// `urgency[row]` if that exists. REQUIRES: `world` lasts episodes.whole_run() without a warm-up,
 /// and lists all its mistakes.
 WeightedAlarms run_episodes(const sim::PreparedWorld& world,

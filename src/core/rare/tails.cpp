@@ -15,13 +15,14 @@ std::uint64_t bits_below_share(double share) {
   return share < 1 ? UINT64_MAX - static_cast<std::uint64_t>(share * kDraws) : 0;
 }
 
-Tails::Tails(const random::Sampler& law) : law_(law) {
-  add_parts(law, 1);
+Tails::Tails(const random::Sampler& distribution) : distribution_(distribution) {
+  add_parts(distribution, 1);
 }
 
-void Tails::add_parts(const random::Sampler& law, double weight) {
-  const random::Sampler::Table& table = law.table();
-  if (table.kind != random::Sampler::Table::Kind::mixture) return parts_.push_back({weight, law});
+void Tails::add_parts(const random::Sampler& distribution, double weight) {
+  const random::Sampler::Table& table = distribution.table();
+  if (table.kind != random::Sampler::Table::Kind::mixture)
+    return parts_.push_back({weight, distribution});
   std::uint64_t from = 0;
   for (std::size_t i = 0; i < table.components.size(); ++i) {
     const std::uint64_t to = i + 1 < table.components.size() ? table.thresholds[i] : UINT64_MAX;
@@ -42,7 +43,7 @@ Tails::Tail Tails::above(Duration length) const {
 }
 
 Tails::Tail Tails::with_share(double share) const {
-  std::int64_t low = 0, high = std::max<std::int64_t>(0, law_.max_ns() - 1);
+  std::int64_t low = 0, high = std::max<std::int64_t>(0, distribution_.max_ns() - 1);
   while (low < high) {
     const std::int64_t middle = low + (high - low) / 2;
     if (above({middle}).share <= share) {

@@ -1,6 +1,9 @@
 #pragma once
 // Nested upper tails of a distribution of durations, each rarer than the one before. Steering draws
-// from a tail instead of the whole distribution.
+// from a tail instead of the whole distribution. If it picks tail i with chance w_i, a sample x has
+// the likelihood ratio
+//
+//   t(x) = sum of w_i / share_i over the tails that hold x.
 
 #include <cstddef>
 #include <span>
@@ -22,7 +25,7 @@ class Tails {
     std::vector<double> chances;  ///< For each component: its share of the tail.
   };
 
-  explicit Tails(const random::Sampler& law);
+  explicit Tails(const random::Sampler& distribution);
 
   /// The tail of all samples that are longer than `length`; its share may be 0.
   [[nodiscard]] Tail above(Duration length) const;
@@ -43,7 +46,7 @@ class Tails {
   /// A sample of the whole distribution.
   [[nodiscard]] world::Transmission::Delay draw(SequentialDraws& draws) const {
     const std::uint64_t bits = draws.bits();
-    return {{law_(bits)}, bits};
+    return {{distribution_(bits)}, bits};
   }
   /// The likelihood ratio of `length` if a tail is picked by these weights, multiplied by the sum
   /// of the weights.
@@ -57,9 +60,9 @@ class Tails {
   [[nodiscard]] const std::vector<Part>& parts() const { return parts_; }
 
  private:
-  void add_parts(const random::Sampler& law, double weight);
+  void add_parts(const random::Sampler& distribution, double weight);
 
-  random::Sampler law_;
+  random::Sampler distribution_;
   std::vector<Part> parts_;  // none is a mixture
   std::vector<Tail> tails_;
 };

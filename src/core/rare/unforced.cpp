@@ -19,8 +19,9 @@ using scenario::Scenario;
 constexpr double kSpreadsOfLearner = 4;
 // With a longer window, delays hardly change the wait. Steering covers their tails.
 constexpr std::int64_t kShortWindow = 100;
-// The heartbeats of a count, over all classes. If the first count already has kPlenty false alarms,
-// the steered runs have seen them too.
+// The heartbeats of a count, over all classes. It grows until its interval is tight, and the
+// longest caps its time. If the first count already has kPlenty false alarms, the steered runs have
+// seen them too.
 constexpr double kFirstCount = 2e5, kLongerCount = 4, kLongestCount = 4e7;
 constexpr std::int64_t kPlenty = 60;
 
@@ -52,15 +53,17 @@ qos::Tally run_clean(Scenario clean, const std::vector<JudgedSetting>& settings,
 // Marks the settings whose wait is so short that a usual gap of this sender can exceed it.
 void mark_marginal(const Scenario& clean, const std::vector<JudgedSetting>& settings,
                    std::size_t sender, std::vector<bool>& is_marginal) {
+  // A short run gives the mean wait. A usual gap has a delay up to the 99th percentile, and
+  // steering forces the rarer ones. A larger margin only costs more counts.
   constexpr double kIntervals = 500, kRareDelay = 0.01, kMargin = 1.01;
   const protocol::PushSettings& push = clean.push;
-  const world::LinkLaw law =
+  const world::LinkLaw link =
       world::LinkTable(clean.world).law(push.from[sender], push.monitors_of(sender).front());
   const double interval_s = push.interval.seconds();
   const double jitter_s =
       push.jitter_of == protocol::JitterOf::none ? 0 : 2 * push.jitter_ratio * interval_s;
   const Duration delays =
-      Tails(law.delay).with_share(kRareDelay).above - Duration{law.delay.min_ns()};
+      Tails(link.delay).with_share(kRareDelay).above - Duration{link.delay.min_ns()};
   std::vector<double> reach_s;
   for (const JudgedSetting& judged : settings) {
     const std::int64_t samples = samples_of(judged);
@@ -78,7 +81,7 @@ void mark_marginal(const Scenario& clean, const std::vector<JudgedSetting>& sett
                              .mean;
     if (!noticed) continue;
     const double wait_s =
-        *noticed + interval_s / 2 - law.delay.mean_seconds() - law.shift.seconds();
+        *noticed + interval_s / 2 - link.delay.mean_seconds() - link.shift.seconds();
     if (wait_s < kMargin * interval_s + reach_s[row.setting]) is_marginal[row.setting] = true;
   }
 }

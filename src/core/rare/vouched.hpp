@@ -20,6 +20,7 @@ struct RowGoal {
   bool is_wanted = true;  ///< Otherwise the row gets what the episodes of the others show.
   double limit = 0;       ///< If above 0, only the side of this monthly rate matters.
   bool is_rough = false;  ///< One digit is enough.
+  bool is_main = true;    ///< Of a team's rows, the others get only a part of the budget.
 };
 
 /// Calls job(0) to job(count - 1), in any order and on any threads.

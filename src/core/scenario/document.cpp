@@ -4,6 +4,7 @@
 
 #include "flatline/scenario/node.hpp"
 #include "scenario/places.hpp"
+#include "scenario/short_forms.hpp"
 #include "scenario/time_range.hpp"
 
 namespace flatline::scenario {
@@ -108,6 +109,7 @@ Result<Document> Document::parse(std::string_view text, std::string file) {
   document.file_ = std::move(file);
   Node root = std::move(parsed).value();
   document.several_ways_ = spread_watch(root);
+  expand_short_forms(root);
   document.root_ = std::make_shared<const Node>(std::move(root));
   return document;
 }
@@ -150,6 +152,7 @@ Result<Document> Document::with(std::string_view pointer, std::string_view value
   }
   *at = std::move(written);
   if (several_ways_) respread_watch(root, *root_, pointer);
+  expand_short_forms(root, pointer);
   Document changed = *this;
   changed.root_ = std::make_shared<const Node>(std::move(root));
   return changed;

@@ -59,11 +59,36 @@ constexpr std::array kGuesses{Guess{"latency", "delay"},
                               Guess{"distribution", "law"},
                               Guess{"distributions", "law"}};
 
+/// What to write for any of `words` in an object of that shape. An empty shape stands for all.
+struct KeyAdvice {
+  std::string_view shape, words, instead;
+};
+
+constexpr std::array kAdvice{
+    KeyAdvice{"link", "rtt", R"("round_trip")"},
+    KeyAdvice{"watch", "ping pings",
+              R"("pull", where a monitor pings and waits for each answer: "pull": {"from": )"
+              R"("server", "to": "client", "interval": "25s", "timeout": "20s", "fall": 1}. )"
+              R"(It needs no "detectors")"},
+    KeyAdvice{"detector", "chen",
+              R"("nfd_e", the detector of Chen, Toueg and Aguilera, whose alpha is )"
+              R"("safety_margin": {"nfd_e": {"safety_margin": "100ms", "window": 1000}})"},
+    KeyAdvice{
+        "detector", "phi_accrual phiaccrual accrual phi",
+        R"("phi_normal" for the published detector, or "phi_exponential" for that of )"
+        R"(Cassandra. Take "phi_exponential" if heartbeats can be lost: "phi_normal" may trip )"
+        R"(on a single lost one, unless it has a "min_deviation" of about half an interval. )"
+        R"(There are also "phi_logistic", and "akka" and "cassandra" as in those products)"},
+    KeyAdvice{"", "idle_timeout",
+              R"(no such key, because flatline simulates no proxy. To keep only the settings that )"
+              R"(an idle timeout of 60 s allows, write into "sweep": )"
+              R"("where": "interval + timeout <= 60s")"}};
+
 // Words for one thing. Each stands for the first of its group that is known where it is written.
 constexpr std::string_view kMeans = "mean median average avg mu";
 constexpr std::string_view kDeviations =
     "deviation sigma min_deviation stddev stdev std_dev std sd standard_deviation spread";
-constexpr std::array<std::string_view, 9> kSynonyms{
+constexpr std::array<std::string_view, 10> kSynonyms{
     kMeans,
     kDeviations,
     "threshold phi_threshold phi_convict_threshold setting phi suspicion level",
@@ -71,6 +96,7 @@ constexpr std::array<std::string_view, 9> kSynonyms{
     "interval period heartbeat heartbeat_interval heartbeat_period frequency hz",
     "misses fall retries missed max_missed failures",
     "window window_size samples sample_size history",
+    "safety_margin alpha",
     "loss loss_rate drop_rate",
     "normal gaussian gauss"};
 
@@ -84,8 +110,8 @@ Duration time_or(const Node* value, Duration otherwise) {
 }
 
 // The delay that netem means by "delay 20ms 5ms": uniform, unless it is given a table.
-std::string varying_delay(const Node* delay, const Node* jitter) {
-  const Duration mean = time_or(delay, milliseconds(20)), reach = time_or(jitter, milliseconds(5));
+std::string varying_delay(const Node* jitter) {
+  const Duration mean = milliseconds(20), reach = time_or(jitter, milliseconds(5));
   return R"("delay": {"uniform": [)" + in_quotes(format_duration(mean - std::min(mean, reach))) +
          ", " + in_quotes(format_duration(mean + reach)) + "]}";
 }
@@ -100,8 +126,8 @@ bool is_protocol(std::string_view shape) {
 std::string home_of(std::string_view key) {
   if (find_key("fault", key) != nullptr)
     return R"(it in the list "faults": "faults": [{)" + example_of(key) + "}]";
-  if (find_key("link", key) != nullptr) return R"(it in "link": )" + example_of("link");
   if (key == "interval" || key == "jitter") return R"(it in "watch": )" + example_of("watch");
+  if (find_key("link", key) != nullptr) return R"(it in "link": )" + example_of("link");
   if (key == "timeout" || key == "threshold")
     return R"(it in "detectors": )" + example_of("detector");
   return {};
@@ -143,23 +169,20 @@ std::string name_meant(std::string_view word, const std::vector<std::string>& kn
 std::string instead_of_key(std::string_view shape, const Node& object, const Member& member) {
   const std::string& word = member.name;
   const bool is_link = shape == "link" || shape == "link_rule";
-  const Node* delay = object.find(object.find("latency") != nullptr ? "latency" : "delay");
   if ((is_link || shape == "law") && (is_among(kMeans, word) || is_among(kDeviations, word)))
     return (is_link ? R"(a delay that varies: "delay": {)"
                     : "it inside a distribution, such as {") +
            example_of("law_normal") + "}";
   if (shape == "law" && is_among("min max from to low high", word))
     return R"(a range in place of the object, such as "20ms..40ms")";
-  if (is_link && word == "jitter") {
-    return "a delay that varies: " + varying_delay(delay, &member.value) +
-           " (for other shapes: flatline list distributions)";
+  for (const KeyAdvice& advice : kAdvice) {
+    const bool fits = advice.shape.empty() || advice.shape == (is_link ? "link" : shape);
+    if (fits && is_among(advice.words, word)) return std::string(advice.instead);
   }
-  if (is_link && (word == "rtt" || word == "round_trip"))
-    return R"("delay", which is half of the round trip)";
   if (is_protocol(shape) && word == "jitter") {
     return R"(none, because this protocol keeps the timers of its product; to vary when messages )"
            R"(arrive: "link": {)" +
-           varying_delay(nullptr, &member.value) + "}";
+           varying_delay(&member.value) + "}";
   }
   if (shape == "watch" && (word == "jitter" || word == "interval"))
     return R"(it inside the protocol: "watch": {"push": {..., )" + in_quotes(word) + ": ...}}";

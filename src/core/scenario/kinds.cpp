@@ -20,7 +20,7 @@ constexpr std::array kKinds{
     ValueKind{Takes::number, "number", "a number", R"({"$ref": "#/$defs/number"})"},
     ValueKind{Takes::count, "whole number", "a whole number", R"({"type": "integer"})"},
     ValueKind{Takes::word, "word", "a word", "{}"},
-    ValueKind{Takes::node, "node", "the name of a node", R"({"type": "string"})"},
+    ValueKind{Takes::node, "node", "the name of a node", R"({"type": ["string", "integer"]})"},
     ValueKind{Takes::nodes, "nodes", "the name of a group or node, or a list of them",
               R"({"$ref": "#/$defs/nodes"})"},
     ValueKind{Takes::law, "duration or distribution", "a duration or a distribution",

@@ -156,6 +156,9 @@ class PlaceFinder {
     // Ways take turns, so an axis means the detectors' parameter, and not the key of one way.
     if (!of_detectors.empty() && sweeps_watch(root_) && root_.find("sweep")->find(name_) != nullptr)
       std::erase_if(found_, [](const std::string& place) { return place.starts_with("/watch/"); });
+    // A health_check takes the place of the counter of such checks.
+    if (!of_detectors.empty() && has_own_connections() && (name_ == "fall" || name_ == "rise"))
+      std::erase_if(found_, [](const std::string& place) { return place.starts_with("/watch/"); });
     for (const std::string& place : found_) {
       if (kind_of_place(place) != kind_of_place(found_.front())) return ambiguous();
     }
@@ -212,6 +215,12 @@ class PlaceFinder {
   }
 
   Result<std::vector<std::string>> find_pointer() {
+    constexpr std::string_view kOfPush = "/watch/push/";
+    if (name_.starts_with(kOfPush) && has_own_connections()) {
+      const std::string key(name_.substr(kOfPush.size()));
+      const std::string in_pull = "/watch/pull/" + (key == "reports_health" ? "deep" : key);
+      return PlaceFinder(root_, in_pull).find_pointer();
+    }
     const auto segments = split_pointer(name_);
     if (!segments) return nothing_found(name_, in_quotes(name_) + " is not a JSON pointer", {});
     std::optional<Stand> at = Stand{};
@@ -310,11 +319,32 @@ class PlaceFinder {
       offer("jitter", place);
       if (found_.empty()) offer("ratio", place);
     }
+    if (found_.empty()) find_in_checks();
     if (found_.empty()) find_in_faults();
     for (const Key& key : keys_of("link")) {
       if (found_.empty() && !key.preset.empty())
         offer(std::string(key.name), child("/link", key.name));
     }
+  }
+
+  [[nodiscard]] bool has_own_connections() const {
+    const Member* watch = protocol_of(root_);
+    const Node* connection = watch != nullptr ? watch->value.find("connection") : nullptr;
+    return connection != nullptr && connection->text == "each_check";
+  }
+
+  // Keys without a default. Products that once were pushes keep the names that they had then.
+  void find_in_checks() {
+    const Member* watch = protocol_of(root_);
+    if (watch == nullptr || watch->name != "pull") return;
+    offer("connection", "/watch/pull/connection");
+    if (!has_own_connections()) return;
+    for (const std::string key : {"exchange", "connect_timeout", "answer_timeout",
+                                  "interval_after_failure", "on_monitor_wake"})
+      offer(key, "/watch/pull/" + key);
+    offer("reports_health", "/watch/pull/deep");
+    for (const std::string key : {"first_timeout", "longest_timeout"})
+      offer(key, "/link/tcp/" + key);
   }
 
   void find_in_faults() {
@@ -361,8 +391,7 @@ class PlaceFinder {
       const std::string place = child(pointer, key.name);
       const bool is_link = shape == "link";
       // "jitter" is that of sending.
-      const bool has_name =
-          key.name == "watch" || (!is_container(key) && (shape != "zones" || key.name != "jitter"));
+      const bool has_name = key.name == "watch" || (!is_container(key) && key.name != "jitter");
       if (has_name && (value != nullptr || (!key.preset.empty() && !is_link))) {
         offer(std::string(key.name), place);
       }

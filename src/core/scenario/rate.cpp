@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -43,7 +44,9 @@ bool is_letter(char c) {
 Words words_of_rate(std::string_view text) {
   std::string apart;
   for (const char c : text) {
-    const bool is_dash = c == '-' && !apart.empty() && is_letter(apart.back());
+    const bool is_exponent = apart.size() > 1 && (apart.back() == 'e' || apart.back() == 'E') &&
+                             is_digit(apart[apart.size() - 2]);
+    const bool is_dash = c == '-' && !apart.empty() && is_letter(apart.back()) && !is_exponent;
     apart += c == '/' ? " / " : std::string(1, is_dash ? ' ' : c);
   }
   Words words;

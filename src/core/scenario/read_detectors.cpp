@@ -166,13 +166,13 @@ namespace {
 DetectorEntry counter_of(const protocol::PullSettings& pull) {
   const Duration in_vain = pull.in_vain();
   const bool waits = pull.asks.after_reply;
-  Duration between = pull.interval + (waits ? in_vain : Duration{});
-  Duration further = waits ? Duration{} : in_vain;
-  // Without a connection, a check waits for the end of the last one.
-  if (!pull.asks.connected && further > between) std::swap(between, further);
+  const bool folds_wait = waits && !pull.asks.connects_anew();
+  const Duration between = pull.interval + (folds_wait ? in_vain : Duration{});
+  const Duration further = folds_wait ? Duration{} : in_vain;
   DetectorEntry entry;
   entry.info = pull.asks.connected ? &detect::ping_counter(pull.fall, pull.rise)
-                                   : detect::find_detector("health_check");
+               : waits             ? detect::find_detector("health_check")
+                                   : &detect::counter_on_grid();
   entry.setting = detect::read_setting(*entry.info, {{"product", "haproxy"},
                                                      {"interval", format_duration(between)},
                                                      {"timeout", format_duration(further)},
@@ -190,10 +190,34 @@ std::optional<DetectorEntry> own_judge(const Scenario& scenario) {
     entry.emplace().info = &scenario.team->verdicts();
     entry->label = entry->info->name;
   } else if (const auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch)) {
+    // The checks are counted once, so a health_check in the file takes the counter's place.
+    const auto counts = [](const DetectorEntry& one) { return one.info->name == "health_check"; };
+    if (pull->asks.connects_anew() && std::ranges::any_of(scenario.detectors, counts)) return entry;
     if (pull->interval.ns > 0) entry = counter_of(*pull);
   }
   if (entry) entry->by_protocol = true;
   return entry;
+}
+
+/// A health_check that counts checks with connections of their own has their times. After a reply,
+/// its timeout may hold the waits of several checks, as it must where it judges plain heartbeats.
+void require_times_of_checks(Context& context, const Spot& place, const DetectorEntry& entry,
+                             const protocol::PushSettings& push) {
+  const protocol::Asking& asks = *push.asks;
+  const Duration after_failure = asks.interval_after_failure.value_or(push.interval);
+  for (std::size_t i = 0; i < entry.setting.size(); ++i) {
+    const auto* time = entry.setting[i] ? std::get_if<Duration>(&*entry.setting[i]) : nullptr;
+    if (time == nullptr) continue;
+    const std::string& name = entry.info->parameters[i].name;
+    const Duration waits = *time - push.interval + after_failure + microseconds(1);
+    const bool fits = name == "interval"
+                          ? *time == push.interval || *time == after_failure
+                          : *time == asks.timeout || (asks.after_reply && waits >= asks.timeout &&
+                                                      waits.ns % asks.timeout.ns <= 2000);
+    if (!fits)
+      context.refuse(place, "its " + name + " is not that of the checks in \"pull\"",
+                     "no \"" + name + "\" here, because the counter takes it from \"pull\"");
+  }
 }
 
 void read_list(Context& context, const Spot& list, Scenario& out) {
@@ -212,10 +236,17 @@ void read_list(Context& context, const Spot& list, Scenario& out) {
     entry.label = labels[i];
     entry.info = named_kind(context, fields);
     if (entry.info == nullptr) continue;
+    const std::optional<protocol::Asking>& asks = out.push.asks;
+    if (entry.info->name == "health_check" && asks && asks->connects_anew() && !asks->after_reply)
+      entry.info = &detect::counter_on_grid();
     if (detect::is_program(*entry.info)) entry.info = &detect::program_named(entry.label);
     const Spot place = fields.get(entry.info->name);
     entry.setting = setting_at(context, place, *entry.info);
     check_together(context, place, entry, interval);
+    // An axis is tried without its sweep, and the plan lets the checks follow it.
+    if (entry.info->name == "health_check" && asks && asks->connects_anew() &&
+        asks->timeout.ns > 0 && context.session().options.sweep)
+      require_times_of_checks(context, place, entry, out.push);
     if (out.push.gossips && entry.info->needs_sent_at)
       context.refuse(place, "it counts from when a heartbeat was sent, which gossip does not say",
                      "another detector");
@@ -227,6 +258,17 @@ void read_list(Context& context, const Spot& list, Scenario& out) {
 /// of a sweep are read without it.
 bool is_one_of_many(Context& context) {
   return !context.session().options.sweep || sweeps_watch(context.document().root());
+}
+
+/// Names the times that an axis can set in place of a detector's timeout.
+std::string own_times_of(const std::string& protocol) {
+  const Key* const known = find_key("watch", protocol);
+  std::vector<std::string> times;
+  for (const Key& key : keys_of(known != nullptr ? known->shape : "")) {
+    if (key.is_setting && (key.takes == Takes::duration || key.takes == Takes::duration_or_auto))
+      times.emplace_back(key.name);
+  }
+  return times.empty() ? "" : "; in place of their axes, sweep " + list_of(times);
 }
 
 /// What is wrong with them is told by the worlds in which they judge.
@@ -268,7 +310,7 @@ void read_detectors(Fields& scenario, Scenario& out) {
           std::string("no \"detectors\" beside it") +
               (std::holds_alternative<protocol::GossipSettings>(out.watch)
                    ? R"(, or "style": "cassandra" without "fail_after", so that they judge)"
-                   : ""));
+                   : own_times_of(watch->name)));
     if (context.session().options.sweep) out.idle_detectors = idle_at(context, list);
   } else if (list && is_list(context, list, 1)) {
     read_list(context, list, out);

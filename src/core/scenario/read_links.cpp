@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "flatline/base/text.hpp"
 #include "scenario/resolve.hpp"
 #include "scenario/shapes_links.hpp"
 
@@ -49,6 +50,8 @@ class LinkReader {
     Fields fields(context_, spot, shape);
     fields.read(shape, rule);
     if (!fields.valid()) return;
+    read_round_trip(fields, rule);
+    read_jitter(fields, rule);
     if (fields.has("stretches")) check_stretches(fields, rule);
     if (rule.queue && rule.queue->bytes_per_second == 0)
       rule.queue->shared.clear();  // there is none
@@ -56,6 +59,49 @@ class LinkReader {
   }
 
  private:
+  /// The document has made a delay of every round trip that is right.
+  void read_round_trip(Fields& fields, world::LinkRule& rule) {
+    const auto round_trip = fields.value<Duration>("round_trip");
+    if (fields.has("round_trip") && fields.has("delay")) {
+      context_.refuse(fields.get("round_trip"), R"(the link has both "delay" and "round_trip")",
+                      "one of them, because the round trip is twice the delay");
+    } else if (round_trip) {
+      rule.delay = Distribution::constant(*round_trip / 2);
+    }
+  }
+
+  void read_jitter(Fields& fields, world::LinkRule& rule) {
+    const bool is_default = fields.spot().pointer == "/link";
+    const std::optional<Duration> own = fields.value<Duration>("jitter");
+    if (is_default) default_jitter_ = own;
+    const Spot delay = fields.get("delay");
+    if (delay && context_.has_problem_at(delay.pointer)) return;
+    if (!delay) {
+      if (own && !fields.has("round_trip") && fields.all_known())
+        context_.refuse(fields.get("jitter"), "the link has no delay that could vary",
+                        R"("delay" or "round_trip" beside "jitter")");
+      return;
+    }
+    const Duration jitter = (fields.has("jitter") ? own : default_jitter_).value_or(Duration{});
+    if (jitter.ns == 0 || !rule.delay) return;
+    const Spot spot = own ? fields.get("jitter") : delay;
+    const Duration mean = rule.delay->value + rule.delay->plus;
+    if (rule.delay->family != random::Family::constant) {
+      if (own)
+        context_.refuse(spot, "the delay is a distribution, so it varies already",
+                        R"(a constant delay such as "20ms", or no "jitter")");
+    } else if (jitter > mean) {
+      context_.refuse(spot,
+                      "the jitter of " + format_duration(jitter) + (own ? "" : " in \"link\"") +
+                          " exceeds the one-way delay of " + format_duration(mean),
+                      "a \"jitter\" of at most " + format_duration(mean) + " here");
+    } else {
+      rule.delay = Distribution::constant(mean - jitter);
+      rule.delay->family = random::Family::uniform;
+      rule.delay->second = mean + jitter;
+    }
+  }
+
   void check_shared(const Spot& spot, const world::LinkRule& rule) {
     if (rule.loss && rule.loss->bursts && !rule.loss->bursts->shared.empty()) {
       const Member process = bursts_node(*rule.loss->bursts).members.front();
@@ -121,6 +167,7 @@ class LinkReader {
   }
 
   Context& context_;
+  std::optional<Duration> default_jitter_;
   /// By kind and name: what was said of it, and where.
   std::map<std::pair<std::string, std::string>, std::pair<std::string, std::string>> shared_;
 };

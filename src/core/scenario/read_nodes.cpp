@@ -59,6 +59,9 @@ bool report_unknown(Context& context, const Spot& spot, const Nodes& nodes) {
   }
   const auto names = known_names(nodes);
   if (names.empty()) return false;
+  if (name == "all" && nodes.cluster.groups().size() > 1)
+    return context.refuse(spot, R"("all" stands for the nodes only where there is one group)",
+                          "the groups in a list, out of " + list_of(names));
   std::string nearest = nearest_name(first, names);
   if (!nearest.empty()) nearest += name.substr(first.size());
   return context.refuse(spot, "unknown node or group " + in_quotes(name),
@@ -71,9 +74,19 @@ template <typename Take>
 bool read_names(Context& context, const Nodes& nodes, const Spot& spot, Take take) {
   const bool is_many = spot.node->kind == Kind::list;
   if (is_many && !is_list(context, spot, 1)) return false;
+  const auto& groups = nodes.cluster.groups();
   bool good = nodes.complete;
   for (std::size_t i = 0; i < (is_many ? spot.node->members.size() : 1); ++i) {
     const Spot name = is_many ? spot.at(i) : spot;
+    // Where "nodes" could not be read, a number may be right.
+    if (name.node->kind == Kind::integer && groups.empty()) continue;
+    if (name.node->kind == Kind::integer) {
+      good = context.refuse(
+          name,
+          describe(*name.node) + " is not the name of a node, because there are several groups",
+          "a name such as " + in_quotes(groups.front().name + "/" + name.node->text));
+      continue;
+    }
     const bool is_read =
         name.node->kind == Kind::text
             ? take(name, name.node->text)
@@ -247,8 +260,9 @@ Nodes read_nodes(Context& context, Fields& scenario) {
   const Spot spot = scenario.get("nodes");
   if (!spot) return nodes;
   if (spot.node->kind != Kind::object) {
-    context.refuse(spot, describe(*spot.node) + " is not an object",
-                   "groups and their sizes, such as {\"worker\": 3, \"monitor\": 1}");
+    context.refuse(
+        spot, describe(*spot.node) + " is not an object",
+        "a whole number, or groups and their sizes, such as {\"worker\": 3, \"monitor\": 1}");
     return nodes;
   }
   if (spot.node->members.empty()) {

@@ -5,6 +5,7 @@
 #include "scenario/connected.hpp"
 #include "scenario/shapes_scenario.hpp"
 #include "scenario/watch.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::scenario {
 
@@ -15,7 +16,9 @@ double rarest_per_hour(double record_s) {
 std::size_t watched_at_once(const Scenario& scenario) {
   using Watched = protocol::TeamSettings::Watched;
   const auto& team = scenario.team;
-  if (!team || team->whom() == Watched::each_other) return scenario.push.from.size();
+  if (!team || team->whom() == Watched::each_other ||
+      scenario.push.from.size() < team->members.size())  // only a group is measured
+    return scenario.push.from.size();
   return team->whom() == Watched::some ? team->watched.size() : 1;  // who leads
 }
 
@@ -99,8 +102,12 @@ void read_watch(Fields& fields, Scenario& out) {
     return;
   }
   out.watch = std::move(found);
-  if (auto* const pull = std::get_if<protocol::PullSettings>(&out.watch))
-    pull->asks.connected = is_connected(*pull, out.world);
+  if (auto* const pull = std::get_if<protocol::PullSettings>(&out.watch)) {
+    pull->asks.connected = !pull->asks.connects_anew() && is_connected(*pull, out.world);
+    if (pull->asks.connects_anew() && world::has_shared_queue(out.world))
+      fields.context().refuse(spot, "checks that open their own connections cannot share a queue",
+                              R"(a "queue" without "shared", or "connection": "kept")");
+  }
   std::visit([&](const auto& settings) { follow(settings, out); }, out.watch);
 }
 

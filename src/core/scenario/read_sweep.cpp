@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "flatline/base/text.hpp"
 #include "scenario/axis.hpp"
+#include "scenario/axis_places.hpp"
 #include "scenario/shapes_scenario.hpp"
 
 namespace flatline::scenario {
@@ -14,11 +16,19 @@ constexpr std::int64_t kMostCombinations = 10'000'000;
 constexpr std::size_t kMostProblemsPerAxis = 5;
 
 /// One axis while it is read.
-struct Draft {
+struct Draft : AxisPlaces {
   Spot spot;
-  std::vector<std::string> places;
   std::vector<std::string> values;
   std::vector<Spot> spots;  // of each value of a list
+
+  [[nodiscard]] bool of_detectors() const { return places.front().starts_with("/detectors/"); }
+};
+
+/// A value that does not go with the scenario's other keys. `where` may keep them apart.
+struct Misfit {
+  std::size_t axis = 0, value = 0, way = 0;
+  Spot spot;
+  Problem problem;
 };
 
 std::optional<std::string> scalar_at(Context& context, const Spot& spot) {
@@ -96,37 +106,64 @@ void read_list(Context& context, Draft& draft) {
 class SweepReader {
  public:
   SweepReader(Context& context, Sweep& sweep)
-      : context_(context), sweep_(sweep), plain_(context.document().without("/sweep")) {
+      : context_(context),
+        sweep_(sweep),
+        plain_(context.document().without("/sweep")),
+        ways_(swept_ways(context.document().root())) {
     for (const Problem& problem : context.problems())
       known_.insert(problem.pointer + problem.message);
   }
 
   void read(const Spot& block) {
-    const Node* where = block.node->find("where");
+    const Spot where = block.find("where");
+    has_where_ = static_cast<bool>(where);
     for (const Member& member : block.node->members) {
       if (member.name != "where")
         read_axis(member, {&member.value, child(block.pointer, member.name)});
     }
-    check_overlaps();
+    const std::size_t before = context_.problems().size();
+    for (std::size_t way = 0; way < count_of_ways() && context_.problems().size() == before; ++way)
+      check_overlaps(way);
     check_size(block);
-    if (where == nullptr) return;
-    const Spot spot{where, child(block.pointer, "where")};
-    const auto text = value_at<std::string>(context_, spot);
-    if (!text || text->empty()) return;
-    sweep_.where = *text;
-    if (!all_read_) return;
-    const auto condition = Condition::parse(*text, sweep_.axes);
-    if (!condition) context_.refuse(spot, condition.problems().front());
+    const std::optional<Condition> condition = where ? read_where(where) : std::nullopt;
+    for (Misfit& misfit : misfits_) {
+      if (!condition || stays_wrong(misfit, *condition)) report(misfit);
+    }
   }
 
  private:
+  [[nodiscard]] std::size_t count_of_ways() const {
+    return ways_ != nullptr ? ways_->members.size() : 1;
+  }
+
+  std::optional<Condition> read_where(const Spot& spot) {
+    const auto text = value_at<std::string>(context_, spot);
+    if (!text || text->empty()) return std::nullopt;
+    sweep_.where = *text;
+    if (!all_read_) return std::nullopt;
+    const auto condition = Condition::parse(*text, sweep_.axes);
+    if (condition) return condition.value();
+    context_.refuse(spot, condition.problems().front());
+    return std::nullopt;
+  }
+
+  /// Whether the axis may name a key of something that was reported as unknown or wrong.
+  [[nodiscard]] bool follows_from_other(const std::string& name, const Problem& problem) const {
+    const bool is_lost = problem.suggestion.empty();
+    return (is_lost && has_wrong_way_) ||
+           std::ranges::any_of(context_.unknown_keys(), [&](const UnknownKey& key) {
+             return key.member->name == name || key.member->value.find(name) != nullptr ||
+                    (is_lost && (key.shape == "watch" || key.shape == "detector"));
+           });
+  }
+
   void read_axis(const Member& member, const Spot& spot) {
     Draft draft;
     draft.spot = spot;
-    const auto places = context_.document().places(member.name);
+    const auto places = axis_places(context_.document(), member.name);
     if (places) {
-      draft.places = places.value();
-    } else {
+      static_cast<AxisPlaces&>(draft) = places.value();
+    } else if (!follows_from_other(member.name, places.problems().front())) {
       const Problem& problem = places.problems().front();
       context_.refuse_name(member, spot.pointer, problem.message, problem.expected,
                            problem.suggestion);
@@ -140,9 +177,11 @@ class SweepReader {
       all_read_ = false;
       return;
     }
-    check_values(draft);
     sweep_.axes.push_back({member.name, draft.values});
     drafts_.push_back(std::move(draft));
+    const std::size_t before = context_.problems().size();
+    check_values(drafts_.size() - 1);
+    if (is_axis_of_ways(member.name)) has_wrong_way_ = context_.problems().size() > before;
   }
 
   /// Reports an axis that exchanges detectors or their guards: rows are named by the detectors of
@@ -161,72 +200,127 @@ class SweepReader {
     return false;
   }
 
-  /// Writes values into the document and reads it again. A range needs only its ends: what is
-  /// allowed of one parameter is an interval. An axis whose values all give the same scenario is a
-  /// mistake, whatever it sets.
-  void check_values(const Draft& draft) {
-    std::vector<std::size_t> chosen;
-    if (draft.spots.empty()) {
-      chosen.push_back(0);
-      if (draft.values.size() > 1) chosen.push_back(draft.values.size() - 1);
-    } else {
-      for (std::size_t i = 0; i < draft.values.size(); ++i) chosen.push_back(i);
+  /// An axis whose values all give the same scenario is a mistake, whatever it sets.
+  void check_values(std::size_t axis) {
+    const Draft& draft = drafts_[axis];
+    const std::size_t before = context_.problems().size() + misfits_.size();
+    const auto is_good = [&] { return context_.problems().size() + misfits_.size() == before; };
+    bool changes = draft.by_way.empty() && changes_run(axis, 0, plain_);
+    for (std::size_t way = 0; way < draft.by_way.size() && (has_where_ || is_good()); ++way) {
+      if (draft.by_way[way].empty()) continue;
+      const auto alone = plain_.with("/watch", json_of(ways_->members[way].value), "");
+      // A protocol that is wrong by itself has been reported.
+      const bool is_valid = alone && read_alone(alone.value());
+      changes = !is_valid || changes_run(axis, way, alone.value()) || changes;
     }
-    std::size_t found = 0;
-    std::optional<std::string> first;  // what the first value gives
-    bool changes = chosen.size() < 2;
-    for (const std::size_t i : chosen) {
-      if (found >= kMostProblemsPerAxis) return;
-      const Spot& spot = draft.spots.empty() ? draft.spot : draft.spots[i];
-      const std::size_t before = context_.problems().size();
-      const auto scenario = check_value(draft, draft.values[i], spot);
-      if (context_.problems().size() > before) ++found;
-      changes = changes || !scenario;  // a file with other problems: nobody can tell
-      // Beside a team, the detectors are for the other ways.
-      changes = changes || (scenario->team && is_detector_setting(draft.places.front()));
-      if (!changes) {
-        const std::string resolved = resolved_without_texts(*scenario);
-        changes = first && *first != resolved;
-        if (!first) first = resolved;
-      }
-    }
-    if (changes || found > 0) return;
+    if (changes) return;
     context_.refuse(draft.spot, "the axis changes nothing: all its values give the same run",
                     "values that differ, of a key that decides results");
   }
 
-  /// The scenario with that value, if it is one. Reports the problems that the value makes.
-  std::optional<Scenario> check_value(const Draft& draft, const std::string& value,
-                                      const Spot& spot) {
-    Document changed = plain_;
-    for (const std::string& place : draft.places) {
-      auto next = changed.with(place, value, "");
-      if (!next) {
-        context_.refuse(spot, next.problems().front());
-        return std::nullopt;
+  /// Writes values into the document and reads it again. A range needs only its ends: what is
+  /// allowed of one parameter is an interval.
+  bool changes_run(std::size_t axis, std::size_t way, const Document& document) {
+    const Draft& draft = drafts_[axis];
+    const std::size_t count = draft.values.size();
+    const std::size_t step = draft.spots.empty() && count > 1 ? count - 1 : 1;
+    std::size_t found = 0;
+    std::optional<std::string> first;  // what the first value gives
+    bool changes = count < 2;
+    for (std::size_t i = 0; i < count && found < kMostProblemsPerAxis; i += step) {
+      const Spot& spot = draft.spots.empty() ? draft.spot : draft.spots[i];
+      const auto changed = with_value_at(document, draft.places_in(way), draft.values[i], "");
+      if (!changed) {
+        context_.refuse(spot, changed.problems().front());
+        changes = true;
+        ++found;
+        continue;
       }
-      changed = std::move(next).value();
+      const Result<Scenario> scenario = read_alone(changed.value());
+      if (const Problem* const problem = scenario ? nullptr : first_new(scenario.problems())) {
+        ++found;
+        misfits_.push_back({axis, i, way, spot, *problem});
+        if (!has_where_) report(std::exchange(misfits_, {}).front());
+      }
+      changes = changes || !scenario;  // a file with other problems: nobody can tell
+      // Beside a team, the detectors are for the other ways.
+      changes = changes || (scenario.value().team && is_detector_setting(draft.places.front()));
+      if (!changes) {
+        const std::string resolved = resolved_without_texts(scenario.value());
+        changes = first && *first != resolved;
+        if (!first) first = resolved;
+      }
     }
-    Session& session = context_.session();
-    const bool had_sweep = session.options.sweep;
-    session.options.sweep = false;
-    auto read = read_in_session(changed, session);
-    session.options.sweep = had_sweep;
-    if (read) return std::move(read).value();
-    for (const Problem& problem : read.problems()) {
-      if (known_.count(problem.pointer + problem.message) > 0) continue;
-      context_.refuse(spot,
-                      "with the value " + value + ", " + problem.pointer + ": " + problem.message,
-                      problem.expected, problem.suggestion);
-      break;
-    }
-    return std::nullopt;
+    return changes;
   }
 
-  void check_overlaps() {
+  Result<Scenario> read_alone(const Document& document) {
+    Session& session = context_.session();
+    const bool had_sweep = std::exchange(session.options.sweep, false);
+    auto scenario = read_in_session(document, session);
+    session.options.sweep = had_sweep;
+    return scenario;
+  }
+
+  /// The first problem that is not there without the sweep, or null.
+  [[nodiscard]] const Problem* first_new(const Problems& problems) const {
+    const auto found = std::ranges::find_if(
+        problems, [&](const Problem& one) { return !known_.contains(one.pointer + one.message); });
+    return found == problems.end() ? nullptr : &*found;
+  }
+
+  void report(const Misfit& misfit) {
+    const Problem& problem = misfit.problem;
+    context_.refuse(misfit.spot,
+                    "with the value " + drafts_[misfit.axis].values[misfit.value] + ", " +
+                        problem.pointer + ": " + problem.message,
+                    problem.expected, problem.suggestion);
+  }
+
+  /// Whether the value is still wrong in the first combination that `where` keeps of it. The plan
+  /// of the sweep reads all the others.
+  bool stays_wrong(Misfit& misfit, const Condition& where) {
+    const Draft& own = drafts_[misfit.axis];
+    const bool is_way = is_axis_of_ways(sweep_.axes[misfit.axis].name);
+    const std::size_t way = is_way ? misfit.value : misfit.way;
+    std::vector<std::optional<std::size_t>> values(drafts_.size());
+    std::vector<std::size_t> free;
+    for (std::size_t i = 0; i < drafts_.size(); ++i) {
+      if (i == misfit.axis || drafts_[i].of_detectors() || drafts_[i].places_in(way).empty())
+        continue;
+      const bool is_fixed = is_axis_of_ways(sweep_.axes[i].name);
+      values[i] = is_fixed ? way : 0;
+      if (!is_fixed) free.push_back(i);
+    }
+    values[misfit.axis] = misfit.value;
+    for (std::int64_t tried = 0; !where.holds(values); ++tried) {
+      auto next = free.begin();
+      for (; next != free.end() && ++*values[*next] == drafts_[*next].values.size(); ++next)
+        values[*next] = 0;
+      if (next == free.end() || tried == kMostCombinations) return false;
+    }
+    Result<Document> document = plain_;
+    for (std::size_t i = 0; i < drafts_.size() && document; ++i) {
+      if (values[i])
+        document = with_value_at(document.value(), drafts_[i].places_in(way),
+                                 drafts_[i].values[*values[i]], "");
+    }
+    if (!document) return true;
+    const Result<Scenario> scenario = read_alone(document.value());
+    // No plan reads a detector's values together with its other keys.
+    if (scenario) return own.of_detectors();
+    const auto same =
+        std::ranges::find(scenario.problems(), misfit.problem.pointer, &Problem::pointer);
+    if (same == scenario.problems().end()) return own.of_detectors();
+    misfit.problem = *same;
+    return true;
+  }
+
+  void check_overlaps(std::size_t way) {
     std::map<std::string, std::size_t> owner;
     for (std::size_t i = 0; i < drafts_.size(); ++i) {
-      for (const std::string& place : drafts_[i].places) {
+      for (const std::string& written : drafts_[i].places_in(way)) {
+        const std::string place = value_place(written);
         // Axes are written one after the other, so a later one may refine what an earlier one sets.
         const auto below = owner.lower_bound(place + "/");
         if (below != owner.end() && below->first.starts_with(place + "/")) {
@@ -248,25 +342,35 @@ class SweepReader {
     }
   }
 
-  /// How many detectors' settings the grid has: an axis multiplies only the rows that it can
-  /// affect.
+  /// How many settings the grid has: an axis multiplies only the rows that it can affect.
   void check_size(const Spot& block) {
-    const auto& list = context_.document().root().find("detectors");
-    if (list == nullptr || list->kind != Kind::list || drafts_.empty()) return;
+    const Node* const list = context_.document().root().find("detectors");
+    const std::size_t detectors =
+        list != nullptr && list->kind == Kind::list ? list->members.size() : 1;
     // Saturated: the number itself is shown up to here.
     constexpr __int128 kTooMany = 1'000'000'000'000'000'000;
-    __int128 total = 0;
-    for (std::size_t i = 0; i < list->members.size(); ++i) {
-      const std::string prefix = "/detectors/" + std::to_string(i) + "/";
-      __int128 rows = 1;
-      for (const Draft& draft : drafts_) {
-        const bool affects =
-            std::any_of(draft.places.begin(), draft.places.end(), [&](const std::string& place) {
-              return place.rfind("/detectors/", 0) != 0 || place.rfind(prefix, 0) == 0;
-            });
-        if (affects) rows = std::min(rows * static_cast<__int128>(draft.values.size()), kTooMany);
+    const auto product = [&](auto counts) {
+      __int128 out = 1;
+      for (std::size_t i = 0; i < drafts_.size(); ++i) {
+        if (counts(i))
+          out = std::min(out * static_cast<__int128>(drafts_[i].values.size()), kTooMany);
       }
-      total = std::min(total + rows, kTooMany);
+      return out;
+    };
+    // A plan numbers its worlds by all their axes, whichever protocol has them.
+    const __int128 worlds = product([&](std::size_t i) { return !drafts_[i].of_detectors(); });
+    __int128 total = worlds == kTooMany ? kTooMany : 0;
+    for (std::size_t d = 0; d < detectors; ++d) {
+      const std::string prefix = "/detectors/" + std::to_string(d) + "/";
+      const auto affects = [&](const std::string& place) {
+        return !place.starts_with("/detectors/") || place.starts_with(prefix);
+      };
+      for (std::size_t way = 0; way < count_of_ways(); ++way) {
+        total = std::min(kTooMany, total + product([&](std::size_t i) {
+                                     return !is_axis_of_ways(sweep_.axes[i].name) &&
+                                            std::ranges::any_of(drafts_[i].places_in(way), affects);
+                                   }));
+      }
     }
     if (total <= kMostCombinations) return;
     context_.refuse(block,
@@ -278,8 +382,11 @@ class SweepReader {
   Context& context_;
   Sweep& sweep_;
   const Document plain_;  // without the axes: a copy for each value of a long one would take long
+  const Node* const ways_;
   std::set<std::string> known_;  // problems that are there without the sweep
   std::vector<Draft> drafts_;    // beside sweep_.axes
+  std::vector<Misfit> misfits_;  // they wait for `where`
+  bool has_where_ = false, has_wrong_way_ = false;
   bool all_read_ = true;
 };
 

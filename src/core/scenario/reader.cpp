@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/detect/names.hpp"
 #include "flatline/random/distribution.hpp"
@@ -133,7 +134,9 @@ bool Fields::may_have(std::string_view name) const {
 
 void Fields::report_unknown(const Member& member) {
   all_known_ = false;
+  context_.unknown_keys().push_back({&member, shape_});
   if (std::string instead = instead_of_key(shape_, *spot_.node, member); !instead.empty()) {
+    meant_.push_back(instead);
     context_.refuse_name(member, child(spot_.pointer, member.name),
                          "unknown key " + in_quotes(member.name), std::move(instead));
     return;
@@ -145,6 +148,7 @@ void Fields::report_unknown(const Member& member) {
   const bool is_detector = shape_ == "detector";
   const auto like = is_detector ? detect::detectors_like(member.name) : std::vector<std::string>();
   const std::string nearest = like.size() > 1 ? "" : name_meant(member.name, known);
+  meant_.push_back(in_quotes(nearest));
   context_.refuse_name(member, child(spot_.pointer, member.name),
                        "unknown key " + in_quotes(member.name),
                        !nearest.empty() ? "" : list_of(like.empty() ? known : like), nearest);
@@ -189,6 +193,7 @@ std::string Fields::only_one(int choice, const char* both, const char* none, std
 }
 
 void Fields::missing(std::string_view name, std::string expected) {
+  if (holds(meant_, in_quotes(name))) return;  // It is there, under a wrong name.
   context_.refuse(spot_, "missing key " + in_quotes(name), std::move(expected));
 }
 

@@ -68,6 +68,12 @@ struct Nodes {
   static std::string written(const Spot& spot);
 };
 
+/// A key that was reported as unknown, and the shape of the object that has it.
+struct UnknownKey {
+  const Member* member = nullptr;
+  std::string_view shape;
+};
+
 /// One reading.
 class Context {
  public:
@@ -94,6 +100,7 @@ class Context {
   [[nodiscard]] Session& session() { return session_; }
   [[nodiscard]] const Thinning& thinning() const { return thinning_; }
   [[nodiscard]] Problems& problems() { return problems_; }
+  [[nodiscard]] std::vector<UnknownKey>& unknown_keys() { return unknown_keys_; }
 
  private:
   const Document& document_;
@@ -101,6 +108,7 @@ class Context {
   Thinning thinning_;
   Nodes nodes_;
   Problems problems_;
+  std::vector<UnknownKey> unknown_keys_;
 };
 
 /// Whether it is a text such as "1%", which stands for 0.01.
@@ -166,6 +174,7 @@ class Fields {
   std::string_view shape_;
   std::span<const KeyInfo> keys_;
   const detect::DetectorInfo* detector_;  // whose parameters stand there
+  std::vector<std::string> meant_;        // what was proposed for the unknown keys, in quotes
   bool valid_ = false;
   bool all_known_ = true;
 };

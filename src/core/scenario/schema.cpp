@@ -7,8 +7,8 @@
 namespace flatline::scenario {
 namespace {
 
-const char* const kNames = R"({"anyOf": [{"type": "string"},
-    {"type": "array", "items": {"type": "string"}, "minItems": 1}]})";
+const char* const kNames = R"({"anyOf": [{"type": ["string", "integer"]},
+    {"type": "array", "items": {"type": ["string", "integer"]}, "minItems": 1}]})";
 const char* const kDuration = R"({"type": "string",
   "description": "A duration with its unit, larger units first, such as 250ms, 1.5 s, 1m30s or 1 hour 30 minutes.",
   "pattern": "[0-9].*[A-Za-z]|[0-9]:[0-5][0-9]:[0-5][0-9]"})";
@@ -101,6 +101,9 @@ Node object_schema(const Object& object) {
       add(list, "items", reference("watch"));
       schema = any_of({std::move(schema), std::move(list)});
     }
+    if (key.takes == Takes::groups)
+      schema = any_of(
+          {std::move(schema), json(R"({"type": "integer", "minimum": 1, "maximum": 1000000})")});
     if (key.shape == "jitter") schema = any_of({std::move(schema), reference("number")});
     add(properties, key.name, std::move(schema));
   }

@@ -159,6 +159,11 @@ inline constexpr auto kLoss = shape<ByHand>(
 /// What `link` and an entry of `links` may say.
 inline constexpr std::tuple kLinkRows{
     field("delay", &world::LinkRule::delay, "One-way delay of each message."),
+    row("round_trip", Takes::duration, "Twice the delay, in place of `delay`."),
+    row("jitter", Takes::duration,
+        "A constant delay varies evenly by this much up and down, as with netem. An entry of "
+        "`links` with a constant delay and no jitter takes the jitter of `link`. In `--set` and as "
+        "an axis, write `/link/jitter`: `jitter` alone is that of sending."),
     field("loss", &world::LinkRule::loss,
           "Probability that a message is lost, or a loss process in bursts."),
     field("duplicate", &world::LinkRule::duplicate,

@@ -172,7 +172,8 @@ inline constexpr auto kAxis = shape<ByHand>(
 inline constexpr auto kSweep = shape<ByHand>(
     {"sweep", "The sweep: `sweep`",
      "Every other key of `sweep` is the name of an axis, a setting by name. Its value is a list of "
-     "values or a range. An axis multiplies only the detectors that it affects. An axis has at "
+     "values or a range. An axis multiplies only the detectors and the protocols "
+     "that have its key. An axis has at "
      "most 1 000 000 values, a sweep at most 10 000 000 combinations. A report recommends only "
      "settings that an operator can change: detectors and their parameters, the transport, and all "
      "of `watch.push` except who is watched. Every other axis (delay, loss, faults, the number of "
@@ -240,7 +241,9 @@ inline constexpr auto kScenario = shape<Scenario>(
     field("evidence", &Scenario::evidence,
           "The record of a real network behind the scenario: anything that it cannot show is "
           "marked as assumed."),
-    row("nodes", Takes::groups, "Groups of nodes by name, each with its number of members.",
+    row("nodes", Takes::groups,
+        "Groups of nodes by name, each with its number of members. A number alone makes one group "
+        "`node`.",
         key::required, key::of("node_group")),
     row("places", Takes::places,
         "Named sets of nodes: hosts, racks, regions. Usable wherever nodes are named.",

@@ -208,7 +208,7 @@ class TroubleFinder {
           node.kind == Kind::list ? child(pointer, i) : child(pointer, member.name);
       if (member.name == "delay") {
         steady(member.value, place);
-      } else if (pointer == "/zones" && member.name == "jitter") {
+      } else if (member.name == "jitter") {
         delay_.edits.push_back({place, {}});
       } else if (member.name == "loss") {
         if (!is_zero(member.value)) loss_.edits.push_back({place, "0"});

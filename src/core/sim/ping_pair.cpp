@@ -17,7 +17,7 @@ constexpr SimInstant kEndOfTime{4 * kLongestTime.ns};
 
 }  // namespace
 
-PingPair::Host::Host(const Stage& stage, NodeId node)
+PairHost::PairHost(const Stage& stage, NodeId node)
     : id(node),
       crashes(stage.truth.crashes(node)),
       crash(crashes.next().value_or(world::Interval::never())),
@@ -25,7 +25,7 @@ PingPair::Host::Host(const Stage& stage, NodeId node)
       stalls(stage.truth.stalls(node)),
       host_stalls(stage.truth.host_stalls(node)) {}
 
-void PingPair::Host::turn() {
+void PairHost::turn() {
   is_up = !is_up;
   if (is_up) crash = crashes.next().value_or(world::Interval::never());
   turns_at = is_up ? crash.start : crash.end;

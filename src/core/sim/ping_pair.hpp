@@ -2,52 +2,50 @@
 // One monitor that pings one node over a connection, and the node that answers.
 //
 // A late answer still arrives, so nothing here depends on how long the monitor waits. All waits are
-// therefore judged on the same pings. Both engines drive this class. They tell the account of the
-// faults, and the class reads its own copy of them.
+// therefore judged on the same pings.
 
 #include <cstdint>
 
 #include "base/fifo.hpp"
 #include "flatline/protocol/push.hpp"
-#include "sim/stage.hpp"
+#include "sim/asking_pair.hpp"
 #include "world/connection.hpp"
 
 namespace flatline::sim {
 
-class PingPair {
+/// One end of a pair.
+struct PairHost {
+  PairHost(const Stage& stage, NodeId node);
+  /// Crashes, or recovers.
+  void turn();
+
+  NodeId id;
+  world::Timeline crashes;
+  world::Interval crash;  // the one that goes on, or the next
+  SimInstant turns_at;
+  bool is_up = true;
+  world::TimelineView stalls, host_stalls;
+  SimInstant awake_until = SimInstant::before_all();  // no stall begins before this
+  std::int64_t unread = 0;                            // messages in its socket
+  SimInstant reads_at = SimInstant::never();          // when it wakes, if there are any
+  std::int64_t messages = 0;                          // measured: sent and received
+};
+
+class PingPair final : public AskingPair {
  public:
   /// `listener` may be null. REQUIRES: all outlive this.
   PingPair(Stage& stage, NodeId node, NodeId monitor, PairAccount& account, Listener* listener);
 
-  /// When the next thing happens.
-  [[nodiscard]] SimInstant next() const { return std::min(connection_.next(), next_of_programs_); }
-  /// Does all that happens before `until`. REQUIRES: the account knows all faults before `until`,
-  /// and none of them lies after next().
-  void run_until(SimInstant until);
-  /// The same with the same result, but exchanges that meet no trouble take one step each, unless
-  /// there is a listener.
-  void hurry_until(SimInstant until);
-  void report_to(Listener* listener) { listener_ = listener; }
-  /// Adds the measured messages.
-  void count_into(qos::Tally& tally) const;
+  [[nodiscard]] SimInstant next() const override {
+    return std::min(connection_.next(), next_of_programs_);
+  }
+  void run_until(SimInstant until) override;
+  void hurry_until(SimInstant until) override;
+  void report_to(Listener* listener) override { listener_ = listener; }
+  void count_into(qos::Tally& tally) const override;
 
  private:
-  struct Host {
-    Host(const Stage& stage, NodeId node);
-    /// Crashes, or recovers.
-    void turn();
-
-    NodeId id;
-    world::Timeline crashes;
-    world::Interval crash;  // the one that goes on, or the next
-    SimInstant turns_at;
-    bool is_up = true;
-    world::TimelineView stalls, host_stalls;
-    SimInstant awake_until = SimInstant::before_all();  // no stall begins before this
-    std::int64_t unread = 0;                            // messages in its socket
-    SimInstant reads_at = SimInstant::never();          // when it wakes, if there are any
-    std::int64_t messages = 0;                          // measured: sent and received
-  };
+  using Host = PairHost;
   // A ping whose answer the monitor has not read.
   struct Ping {
     SeqNo number{};

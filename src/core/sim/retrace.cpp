@@ -175,13 +175,14 @@ std::optional<RetracedAlarm> retrace(const scenario::Scenario& scenario, Duratio
   // Few settings wait for so many heartbeats that a second run must look further back.
   for (const std::int64_t beats_before : {1'000, 300'000}) {
     Stage stage(world, {setting}, wanted.replication);
-    stage.heard_from =
+    const SimInstant heard_from =
         std::max(stage.truth.begin(), wanted.start - times_within_run(push.interval, beats_before));
+    stage.heard = {{heard_from, SimInstant::never()}};
     // It stops between two heartbeats, so that the last one does not look lost.
     stage.end =
         std::min(wanted.end + times_within_run(push.interval, kBeatsAround) - push.interval / 2,
                  SimInstant{scenario.duration.ns});
-    AlarmRecorder recorder(push, wanted, stage.heard_from);
+    AlarmRecorder recorder(push, wanted, heard_from);
     stage.heard_by = &recorder;
     const std::vector<qos::Mistake> all =
         run_heard(stage, {wanted.replication, sender, sender + 1}).first_mistakes.of(row);
@@ -194,7 +195,7 @@ std::optional<RetracedAlarm> retrace(const scenario::Scenario& scenario, Duratio
     alarm = recorder.take();
     alarm.mistake = *found;
     complete_events(stage, alarm);
-    if (alarm.last_arrival || stage.heard_from == stage.truth.begin()) break;
+    if (alarm.last_arrival || heard_from == stage.truth.begin()) break;
   }
   return alarm;
 }

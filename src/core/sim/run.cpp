@@ -144,10 +144,17 @@ struct WatchedNode {
 };
 
 template <typename Pair>
-bool run_pair(Pair& pair, const Stage& stage, SimInstant until, const std::atomic<bool>* stop) {
-  if (until > stage.heard_from) [[unlikely]] {
-    if (!pair.run_until(stage.heard_from, stop)) return false;
+bool run_pair(Pair& pair, const Stage& stage, SimInstant since, SimInstant until,
+              const std::atomic<bool>* stop) {
+  for (const auto& [first, last] : stage.heard) {
+    if (last <= since) pair.report_to(nullptr);
+    if (first >= until || last <= since) continue;
+    if (first > since && !pair.run_until(first, stop)) return false;
     pair.report_to(stage.heard_by);
+    since = std::min(last, until);
+    if (!pair.run_until(since, stop)) return false;
+    if (since == until) return true;
+    pair.report_to(nullptr);
   }
   return pair.run_until(until, stop);
 }
@@ -162,11 +169,12 @@ bool run_nodes(std::vector<WatchedNode<Pair>>& nodes, const Stage& stage,
   const Duration slice = stage.view_slice(pairs);
   for (SimInstant now{}; now < stage.end;) {
     const SimInstant batch_end = std::min(SimInstant{batches.end_of(now.ns)}, stage.end);
+    const SimInstant since = now.ns == 0 ? SimInstant::before_all() : now;
     now = batch_end - now > slice ? now + slice : batch_end;
     for (const WatchedNode<Pair>& node : nodes) {
       SimInstant experiments = now;
       for (const auto& pair : node.pairs) {
-        if (!run_pair(*pair, stage, now, stop)) return false;
+        if (!run_pair(*pair, stage, since, now, stop)) return false;
         if (node.view) experiments = std::min(experiments, pair->settle_view(now));
       }
       if (node.view) node.view->merge(now, experiments);
@@ -187,8 +195,9 @@ qos::Tally run_pairs(Stage& stage, const Block& block, const std::atomic<bool>* 
   qos::Tally tally = stage.make_tally();
   Books books(world.batches(), block.replication, tally, true, world.times_detection());
   SilenceTally silences(stage.panel, tally);
-  // A view of several monitors must hear of each mistake.
-  if (stage.panel.shared() == 0) books.note_in(silences);
+  books.report_to(stage.chronicle);
+  // A view of several monitors must hear of each mistake, and so must a chronicle.
+  if (stage.panel.shared() == 0 && stage.chronicle == nullptr) books.note_in(silences);
   std::vector<WatchedNode<Pair>> nodes;
   std::size_t pairs = 0;
   for (std::size_t i = block.first; i < block.last; ++i) {

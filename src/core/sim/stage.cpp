@@ -5,6 +5,7 @@
 #include "detect/ping_counter.hpp"
 #include "flatline/base/draws.hpp"
 #include "flatline/world/steering.hpp"
+#include "sim/check_exchange.hpp"
 #include "sim/external/programs.hpp"
 #include "sim/membership/ledger.hpp"
 
@@ -50,7 +51,7 @@ qos::Notice notice_of(const PreparedWorld& world, const JudgedSetting& judged) {
                 value_in<Duration>(judged, "timeout").value_or(Duration{}) - push.interval;
     }
     if (!push.asks->connected && !push.asks->after_reply && in_vain > push.interval &&
-        value_in<Duration>(judged, "interval") == in_vain)
+        (push.asks->connects_anew() || judged.info == &detect::counter_on_grid()))
       in_vain += (in_vain - push.interval) * (failures - 1);
     // Ping and wait ends with its connection.
     if (!is_counter || failures > 1)
@@ -64,6 +65,24 @@ qos::Notice notice_of(const PreparedWorld& world, const JudgedSetting& judged) {
   return {0, static_cast<std::int64_t>(law.delay.mean_seconds() * 1e9) + law.shift.ns};
 }
 
+/// The settings of the panel. A health_check counts checks that open their own connections by the
+/// times of those checks.
+std::vector<JudgedSetting> judging_in(const scenario::Scenario& scenario,
+                                      std::vector<JudgedSetting> settings) {
+  if (scenario.team) return {};
+  if (!scenario.push.asks || !scenario.push.asks->connects_anew()) return settings;
+  const ChecksInVain checks(scenario.push);
+  for (JudgedSetting& judged : settings) {
+    for (std::size_t i = 0; judged.info->name == "health_check" && i < judged.setting.size(); ++i) {
+      const std::string& name = judged.info->parameters[i].name;
+      if (name == "interval") judged.setting[i] = checks.cycle;
+      if (name == "timeout")
+        judged.setting[i] = scenario.push.interval + checks.each - checks.cycle;
+    }
+  }
+  return settings;
+}
+
 }  // namespace
 
 Stage::Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& settings,
@@ -72,10 +91,10 @@ Stage::Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& se
       replication(replication_number),
       streams(prepared.scenario().seed, replication_number),
       truth(truth_of(prepared, streams, steering)),
-      panel(prepared.scenario().team ? std::vector<JudgedSetting>() : settings,
-            prepared.scenario().push.interval, sample_every(prepared.scenario()),
-            has_several_monitors(prepared.scenario().push),
-            any_pauses(truth, prepared.scenario().push.to)),
+      panel(judging_in(prepared.scenario(), settings), prepared.scenario().push.interval,
+            sample_every(prepared.scenario()), has_several_monitors(prepared.scenario().push),
+            any_pauses(truth, prepared.scenario().push.to),
+            prepared.scenario().push.asks && prepared.scenario().push.asks->connects_anew()),
       judge_scratch(panel),
       addresses(prepared.scenario().world.cluster.size()) {
   for (std::uint32_t i = 0; i < addresses.size(); ++i)

@@ -43,9 +43,9 @@ constexpr protocol::CatchUp catch_up_of(world::OnWake on_wake) {
   return protocol::CatchUp::last;
 }
 
-/// Whether monitors ping over connections (ping_pair.hpp).
+/// Whether monitors ask over connections (asking_pair.hpp).
 inline bool pings_over_connections(const protocol::PushSettings& push) {
-  return push.asks && push.asks->connected;
+  return push.asks && (push.asks->connected || push.asks->connects_anew());
 }
 
 class BlockPrograms;
@@ -86,9 +86,11 @@ struct Stage {
   Panel panel;
   JudgeScratch judge_scratch;
   BlockPrograms* programs = nullptr;  ///< Null if no detector is a program.
-  /// If it is set, the stream engine goes one by one from `heard_from` on, and reports messages.
+  Chronicle* chronicle = nullptr;     ///< Hears of every suspicion; null in measured runs.
+  /// In these stretches of time, sorted by their start, the stream engine goes one by one and
+  /// reports messages to `heard_by`.
+  std::vector<std::pair<SimInstant, SimInstant>> heard;
   Listener* heard_by = nullptr;
-  SimInstant heard_from = SimInstant::never();
   SimInstant end{world->scenario().duration.ns};  ///< Where the stream engine stops.
   RunBuffer run_buffer;
   std::int64_t passed_over = 0;  ///< Heartbeats that were counted and not simulated.

@@ -142,12 +142,13 @@ std::vector<Episode> episodes_of(const std::string& folder, const report::Conclu
 }
 
 Result<report::WrittenPage> write_page_with_beats(const std::string& folder,
-                                                  const report::Conclusion& conclusion) {
+                                                  const report::Conclusion& conclusion,
+                                                  const report::Story& story) {
   std::optional<sweep::Plan> plan = conclusion.choice.best ? plan_in(folder) : std::nullopt;
   const std::vector<Episode> episodes = episodes_in(plan, conclusion);
   return report::write_report(
       folder, conclusion, episodes,
-      plan ? alarm_for_page(folder, conclusion, *std::move(plan)) : std::nullopt);
+      plan ? alarm_for_page(folder, conclusion, *std::move(plan)) : std::nullopt, story);
 }
 
 }  // namespace flatline::study

@@ -118,7 +118,8 @@ void keep_few_senders(scenario::Scenario& scenario, std::size_t most) {
 void keep_few(scenario::Scenario& scenario, std::size_t most) {
   const protocol::PushSettings& push = scenario.push;
   if (scenario.team) return keep_sample(scenario);
-  if (!push.asks || push.asks->connected) keep_few_senders(scenario, most);
+  if (!push.asks || push.asks->connected || push.asks->connects_anew())
+    keep_few_senders(scenario, most);
 }
 
 void keep_few_of_team(scenario::Scenario& scenario) {

@@ -45,19 +45,6 @@ std::int64_t read_alarms(const std::string& folder, std::int64_t only, const Use
   return count;
 }
 
-sweep::Plan repeatable_plan(const std::string& folder) {
-  const results::Manifest manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
-  if (manifest.engine == kReplay)
-    fail(kInvalid, folder +
-                       " holds a replay, and a recording does not tell the fate of each heartbeat; "
-                       "expected a folder of run or sweep");
-  if (manifest.edition != results::kEdition)
-    fail(kInvalid, folder + " holds the numbers of another edition of flatline (" +
-                       manifest.version +
-                       "), and this one gives others; run the same command with a new --out");
-  return stored_plan(folder, manifest);
-}
-
 std::optional<qos::Mistake> mistake_in(const AlarmRow& row, const scenario::Scenario& scenario) {
   const auto node = scenario.world.cluster.find(row.text("monitored"));
   const auto monitor = scenario.world.cluster.find(row.text("monitor"));
@@ -83,7 +70,7 @@ ListedAlarm repeat_alarm(sweep::Plan plan, const AlarmRow& row, const std::strin
   if (world.scenario.team)
     fail(kInvalid, where + " is of " + row.text("label") +
                        ", whose members judge each other by their protocol; expected heartbeats "
-                       "that a detector judges. timeline.csv shows a part of the run");
+                       "that a detector judges. flatline timeline shows what its members did");
   if (detect::is_program(*setting.info))
     fail(kInvalid,
          where + " is of the program " + row.text("label") +
@@ -159,6 +146,19 @@ std::optional<report::ShownAlarm> nearest_alarm(const std::string& folder, const
 }
 
 }  // namespace
+
+sweep::Plan repeatable_plan(const std::string& folder) {
+  const results::Manifest manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
+  if (manifest.engine == kReplay)
+    fail(kInvalid, folder +
+                       " holds a replay, and a recording does not tell the fate of each heartbeat; "
+                       "expected a folder of run or sweep");
+  if (manifest.edition != results::kEdition)
+    fail(kInvalid, folder + " holds the numbers of another edition of flatline (" +
+                       manifest.version +
+                       "), and this one gives others; run the same command with a new --out");
+  return stored_plan(folder, manifest);
+}
 
 report::BeatChart ListedAlarm::chart(const std::string& setting) const {
   return {

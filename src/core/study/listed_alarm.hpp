@@ -19,6 +19,9 @@ struct ListedAlarm {
   [[nodiscard]] std::string cause_in_words() const;
 };
 
+/// The plan of a folder whose run can be simulated again. Throws Failure with the reason otherwise.
+sweep::Plan repeatable_plan(const std::string& folder);
+
 /// Rows count from 1. Throws Failure with the reason if the alarm cannot be simulated again, or
 /// does not recur.
 ListedAlarm listed_alarm(const std::string& folder, std::int64_t number);
@@ -29,8 +32,9 @@ std::optional<report::ShownAlarm> alarm_for_page(const std::string& folder,
                                                  const report::Conclusion& conclusion,
                                                  sweep::Plan plan);
 
-/// Writes the page with that alarm and the episodes.
+/// Writes the page with that alarm, the episodes and the story.
 Result<report::WrittenPage> write_page_with_beats(const std::string& folder,
-                                                  const report::Conclusion& conclusion);
+                                                  const report::Conclusion& conclusion,
+                                                  const report::Story& story);
 
 }  // namespace flatline::study

@@ -10,6 +10,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
+#include "scenario/axis_places.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
 #include "study/set_in_axes.hpp"
@@ -46,10 +47,13 @@ scenario::Document with_setting(scenario::Document document, const std::string& 
       const scenario::Node& ways = *changed->root().find("sweep")->find("watch");
       return value_or_fail(changed->with("/watch", scenario::json_of(ways), source), kUsage);
     }
-    if (places) fail(kUsage, source + ": no way in \"watch\" has this key");
+    if (places || is_inside_watch(key)) fail(kUsage, source + ": no way in \"watch\" has this key");
   }
-  for (const std::string& place : places_of_key(document, key))
-    document = value_or_fail(document.with(place, value, source), kUsage);
+  auto changed = scenario::with_value_at(document, places_of_key(document, key), value, source);
+  const bool narrows = document.watches_in_several_ways() && scenario::is_axis_of_ways(key);
+  document = narrows
+                 ? without_idle_axes(document, value_or_fail(std::move(changed), kUsage), source)
+                 : value_or_fail(std::move(changed), kUsage);
   const scenario::Document before = document;
   if (const scenario::Node* const axes = before.root().find("sweep")) {
     for (const scenario::Member& axis : axes->members)

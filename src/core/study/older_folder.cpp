@@ -103,7 +103,7 @@ void write_tables(const std::string& path, const sweep::Plan& plan, const KnownP
   manifest.version = begun->version;
   manifest.edition = known.edition;
   results::FinishedFiles files = sweep::earlier_files(plan, folder, missing);
-  static_assert(results::kEdition == 8, "do editions 6 to 8 still have today's columns?");
+  static_assert(results::kEdition == 10, "do editions 6 to 10 still have today's columns?");
   if (known.edition < results::kFirstWithOneOffs) {
     manifest.swept.reset();
   } else {

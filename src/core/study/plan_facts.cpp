@@ -61,6 +61,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
       out.columns.back().today = value_at_place(written.value(), axis->places.front());
     sweeps_transport = sweeps_transport || key == "transport";
   }
+  out.is_run = !all.is_swept;
   out.pull = pulling_of(plan, columns);
   out.names_pull = std::any_of(plan.judges.begin(), plan.judges.end(), [](const auto& judge) {
     return !judge.by_protocol && judge.label == "pull";

@@ -6,20 +6,12 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
+#include "study/starter_parts.hpp"
 
 namespace flatline::study {
 namespace {
-
-constexpr std::string_view kStarterHead =
-    R"(// Your cluster, what goes wrong in it, and the settings to compare.
-// Faults and loss are examples, not measurements: replace them with your own.
-<scaled>// To look up a key: flatline explain scenario KEY
-{
-)";
 
 constexpr std::string_view kPushText = R"(  "name": "my cluster",
   // Every worker sends heartbeats to the monitor, each up to 10 % off its time.
@@ -95,15 +87,6 @@ constexpr std::string_view kPingText = R"(  "name": "my service",
               "false_alarms <= 1 per node-month"],
 )";
 
-constexpr std::string_view kStarterTail =
-    R"(  // The choice must meet them with faults 1.5 times as frequent and as long.
-  "headroom": 1.5,
-
-  // The run measures detection times. Rare false alarms are estimated.
-  "duration": <duration>, "down_to": "1/year"
-}
-)";
-
 constexpr std::string_view kLinkText =
     R"(  // Delays vary. A link loses 0.5 % of messages, and 70 % in hourly bursts.
   "link": {
@@ -123,11 +106,6 @@ constexpr std::string_view kFallLines =
     "fall": [1, 3, 5],
 )";
 
-using Times = std::vector<Duration>;
-// The places in a text, and what goes there. A value may hold the places that follow it.
-using Blanks = std::vector<std::pair<std::string_view, std::string>>;
-
-constexpr Duration kShortestInterval = milliseconds(1), kLongestInterval = hours(1);
 constexpr Duration kLongestTimeout = hours(24);
 constexpr std::int64_t kMostWorkers = 100'000;
 constexpr std::int64_t kUsualMisses = 3, kMostMisses = 1000;
@@ -135,43 +113,6 @@ constexpr std::int64_t kMostBeatsTried = 50;
 constexpr std::int64_t kLargeFleet = 1000, kSampledNodes = 200;
 constexpr Duration kUsualPingInterval = seconds(25), kUsualWait = seconds(20);
 constexpr Duration kLongestWait = hours(1);
-// TCP waits at least 200 ms before it sends again, however fast the network is. This time outlasts
-// five losses in a row.
-constexpr Duration kSeveralResends = seconds(5);
-
-// The times that people choose, in ascending order.
-const Times& usual_times() {
-  static const Times all = [] {
-    Times out;
-    for (const int us : {500, 1000, 1500}) out.push_back(Duration{us * std::int64_t{1000}});
-    for (const int ms : {2, 3, 5, 7, 10, 15, 20, 30, 50, 75, 100, 150, 200, 250, 300, 500, 750})
-      out.push_back(milliseconds(ms));
-    out.push_back(seconds(1));
-    out.push_back(milliseconds(1500));
-    for (const int s : {2, 3, 4, 5, 7, 10, 15, 20, 30, 45, 60, 90}) out.push_back(seconds(s));
-    for (const int m : {2, 3, 4, 5, 7, 10, 15, 20, 30, 45, 60, 90}) out.push_back(minutes(m));
-    for (const int h : {2, 3, 4, 6, 8, 12, 24}) out.push_back(hours(h));
-    for (const int d : {2, 3, 5, 7, 10, 14, 20, 30, 60, 90, 180, 365}) out.push_back(days(d));
-    return out;
-  }();
-  return all;
-}
-
-double ratio_between(Duration a, Duration b) {
-  return std::max(a, b).seconds() / std::min(a, b).seconds();
-}
-
-Duration round_near(Duration time) {
-  return *std::min_element(usual_times().begin(), usual_times().end(), [&](Duration a, Duration b) {
-    return ratio_between(a, time) < ratio_between(b, time);
-  });
-}
-
-Duration round_above(Duration time) {
-  const auto found = std::lower_bound(usual_times().begin(), usual_times().end(), time);
-  return found == usual_times().end() ? usual_times().back() : *found;
-}
-
 // A time with two digits of seconds, minutes or hours. `round` makes a whole number of them.
 template <typename Round>
 Duration in_two_digits(Duration time, Round round) {
@@ -183,100 +124,6 @@ Duration in_two_digits(Duration time, Round round) {
 
 Duration just_below(Duration time) {
   return in_two_digits(time, [](double steps) { return std::floor(steps); });
-}
-
-// Phi waits ln 10 intervals for each unit of its threshold. It gets the range of the timeouts.
-std::string thresholds_beside(const Times& timeouts, Duration shortest_interval) {
-  constexpr double kLn10 = 2.3;
-  constexpr std::size_t kMostThresholds = 9;
-  const double unit_s = kLn10 * shortest_interval.seconds();
-  std::vector<std::string> all;
-  for (double threshold = 1; all.size() < kMostThresholds; threshold *= 2) {
-    if (!all.empty() && threshold * unit_s > timeouts.back().seconds()) break;
-    for (const double one : {threshold, 1.5 * threshold}) {
-      if (one * unit_s >= timeouts.front().seconds() && all.size() < kMostThresholds)
-        all.push_back(format_number(one));
-    }
-  }
-  return joined(all, ", ");
-}
-
-// The values of an axis: `kept`, and the round times from `least` to `most`. While there are too
-// many, the value whose neighbours are closest together is dropped.
-Times axis_between(Duration least, Duration most, const Times& kept, std::size_t most_values = 10) {
-  constexpr double kTooClose = 1.15;
-  Times out = kept;
-  for (const Duration time : usual_times()) {
-    const auto is_close = [&](Duration other) { return ratio_between(time, other) < kTooClose; };
-    if (time >= least && time <= most && std::none_of(kept.begin(), kept.end(), is_close))
-      out.push_back(time);
-  }
-  std::sort(out.begin(), out.end());
-  while (out.size() > most_values) {
-    const auto gap_without = [&](std::size_t i) {
-      const bool is_kept = std::find(kept.begin(), kept.end(), out[i]) != kept.end();
-      return is_kept ? HUGE_VAL : ratio_between(out[i - 1], out[i + 1]);
-    };
-    std::size_t closest = 1;
-    for (std::size_t i = 2; i + 1 < out.size(); ++i) {
-      if (gap_without(i) < gap_without(closest)) closest = i;
-    }
-    out.erase(out.begin() + static_cast<std::ptrdiff_t>(closest));
-  }
-  return out;
-}
-
-// The length of a run with so many heartbeats. The default takes about a second.
-Duration run_length(const Times& intervals, std::int64_t nodes, Duration longest_timeout,
-                    double heartbeats = 4e6) {
-  double per_second = 0;
-  for (const Duration interval : intervals)
-    per_second += static_cast<double>(nodes) / interval.seconds();
-  const double wanted = std::min(heartbeats / per_second, days(365).seconds());
-  const Duration least = std::min(intervals.back() * 10, longest_timeout * 2);
-  return round_near(std::max(Duration{static_cast<std::int64_t>(wanted * 1e9)}, least));
-}
-
-std::string json_time(Duration time) {
-  const bool is_days = time >= days(1) && time.ns % days(1).ns == 0;
-  return "\"" + (is_days ? std::to_string(time.ns / days(1).ns) + "d" : format_duration(time)) +
-         "\"";
-}
-
-std::string axis_lines(const std::string& name, const Times& times, const char* end = "],") {
-  std::string values;
-  for (const Duration time : times) values += (values.empty() ? "" : ", ") + json_time(time);
-  std::string lines =
-      layout::paragraph(values + end, layout::kUsualWidth, "    \"" + name + "\": [");
-  lines.pop_back();
-  return lines;
-}
-
-void require_sense(const Starter& starter) {
-  const std::optional<Duration>&interval = starter.interval, &timeout = starter.timeout;
-  const std::int64_t nodes = starter.nodes;
-  const Duration longest = starter.ping ? kLongestWait : kLongestTimeout;
-  if (interval && (*interval < kShortestInterval || *interval > kLongestInterval))
-    fail(kUsage, "--interval " + format_duration(*interval) + " is too " +
-                     (*interval < kShortestInterval ? "short" : "long") +
-                     " for a heartbeat; expected a time from 1ms to 1h");
-  if (timeout && (*timeout <= kShortestInterval || *timeout > longest))
-    fail(kUsage, "--timeout " + format_duration(*timeout) + " is too " +
-                     (*timeout > longest ? "long" : "short") +
-                     "; expected a time above 1ms, up to " + (starter.ping ? "1h" : "24h"));
-  if (!starter.ping && interval && timeout && *timeout <= *interval)
-    fail(kUsage, "--timeout " + format_duration(*timeout) +
-                     " ends before the next heartbeat comes; expected a time above --interval " +
-                     format_duration(*interval) +
-                     ". If it is the wait for the answer to a ping, add --ping");
-  if (interval && timeout && *timeout > *interval * kMostMisses)
-    fail(kUsage, "--timeout " + format_duration(*timeout) + " waits for more than " +
-                     std::to_string(kMostMisses) + " heartbeats of --interval " +
-                     format_duration(*interval) +
-                     "; expected a shorter timeout or a longer interval");
-  if (nodes < 1 || nodes > kMostWorkers)
-    fail(kUsage, "--nodes " + std::to_string(nodes) + " is too " + (nodes < 1 ? "few" : "many") +
-                     "; expected a number from 1 to " + std::to_string(kMostWorkers));
 }
 
 Duration interval_of(const Starter& starter) {
@@ -295,8 +142,8 @@ Times intervals_around(Duration interval) {
 std::int64_t calmer_for(const Starter& starter) {
   const Duration interval =
       std::max(interval_of(starter), starter.timeout.value_or(Duration{}) / kUsualMisses);
-  const Duration usual = starter.ping ? seconds(5) : milliseconds(300);
-  return interval >= usual ? 1 : interval >= usual / 10 ? 10 : 100;
+  const Duration usual = starter.ping ? seconds(5) : kUsualBeat;
+  return calmer_at(interval, usual);
 }
 
 bool is_over_tcp(const Starter& starter) {
@@ -305,10 +152,6 @@ bool is_over_tcp(const Starter& starter) {
 
 std::int64_t simulated_of(const Starter& starter) {
   return starter.nodes >= kLargeFleet ? kSampledNodes : starter.nodes;
-}
-
-std::string time_down(Duration longest_timeout) {
-  return json_time(round_above(std::max(minutes(3), longest_timeout * 5)));
 }
 
 Blanks push_blanks(const Starter& starter) {
@@ -386,11 +229,9 @@ Blanks ping_blanks(const Starter& starter) {
 }
 
 Blanks common_blanks(const Starter& starter) {
-  const std::string remark = remark_on_starter(starter);
   const std::string sample =
       std::string(kSampleComment) + "  \"sample_nodes\": " + std::to_string(kSampledNodes) + ",\n";
-  return {{"<scaled>", remark.empty() ? "" : "// " + remark + "\n"},
-          {"<nodes>", std::to_string(starter.nodes)},
+  return {{"<nodes>", std::to_string(starter.nodes)},
           {"<sample>", simulated_of(starter) < starter.nodes ? sample : ""},
           {"<link>", std::string(kLinkText)},
           {"<transport>", is_over_tcp(starter) ? R"("tcp")" : R"("udp")"},
@@ -400,22 +241,43 @@ Blanks common_blanks(const Starter& starter) {
 
 }  // namespace
 
+void require_sense(const Starter& starter) {
+  const std::optional<Duration>&interval = starter.interval, &timeout = starter.timeout;
+  const std::int64_t nodes = starter.nodes;
+  const Duration longest = starter.ping ? kLongestWait : kLongestTimeout;
+  if (interval && (*interval < kShortestInterval || *interval > kLongestInterval))
+    fail(kUsage, "--interval " + format_duration(*interval) + " is too " +
+                     (*interval < kShortestInterval ? "short" : "long") +
+                     " for a heartbeat; expected a time from 1ms to 1h");
+  if (timeout && (*timeout <= kShortestInterval || *timeout > longest))
+    fail(kUsage, "--timeout " + format_duration(*timeout) + " is too " +
+                     (*timeout > longest ? "long" : "short") +
+                     "; expected a time above 1ms, up to " + (starter.ping ? "1h" : "24h"));
+  if (!starter.ping && interval && timeout && *timeout <= *interval)
+    fail(kUsage, "--timeout " + format_duration(*timeout) +
+                     " ends before the next heartbeat comes; expected a time above --interval " +
+                     format_duration(*interval) +
+                     ". If it is the wait for the answer to a ping, add --ping");
+  if (interval && timeout && *timeout > *interval * kMostMisses)
+    fail(kUsage, "--timeout " + format_duration(*timeout) + " waits for more than " +
+                     std::to_string(kMostMisses) + " heartbeats of --interval " +
+                     format_duration(*interval) +
+                     "; expected a shorter timeout or a longer interval");
+  if (nodes < 1 || nodes > kMostWorkers)
+    fail(kUsage, "--nodes " + std::to_string(nodes) + " is too " + (nodes < 1 ? "few" : "many") +
+                     "; expected a number from 1 to " + std::to_string(kMostWorkers));
+}
+
 std::string remark_on_starter(const Starter& starter) {
-  const std::int64_t calmer = calmer_for(starter);
-  if (calmer == 1) return {};
-  return "For this fast network, delays and faults are " + std::to_string(calmer) +
-         " times shorter than usual.";
+  return remark_on_calm(calmer_for(starter));
 }
 
 std::string starter_scenario(const Starter& starter) {
   require_sense(starter);
-  std::string text(kStarterHead);
-  text.append(starter.ping ? kPingText : kPushText).append(kStarterTail);
-  for (const Blanks& blanks :
-       {common_blanks(starter), starter.ping ? ping_blanks(starter) : push_blanks(starter)}) {
-    for (const auto& [name, value] : blanks) text.replace(text.find(name), name.size(), value);
-  }
-  return text;
+  Blanks blanks = common_blanks(starter);
+  for (auto& blank : starter.ping ? ping_blanks(starter) : push_blanks(starter))
+    blanks.push_back(std::move(blank));
+  return starter_text(starter.ping ? kPingText : kPushText, calmer_for(starter), blanks);
 }
 
 }  // namespace flatline::study

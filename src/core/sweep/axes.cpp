@@ -21,6 +21,11 @@ bool loses_messages(const world::LinkRule& rule) {
 
 }  // namespace
 
+std::string PlacedAxis::name_in_cell() const {
+  const auto into = scenario::pointer_into_way(axis.name);
+  return into ? into->pointer : axis.name;
+}
+
 std::string PlacedAxis::key() const {
   return leaf_of(places.front());
 }
@@ -47,7 +52,8 @@ void PlanSummary::add(const scenario::Scenario& world) {
                   !model.faults.scheduled_partitions.empty() ||
                   !model.faults.random_partitions.empty();
   has_only_pings = has_only_pings && pull != nullptr && pull->fall == 1;
-  has_only_connections = has_only_connections && pull != nullptr && is_all_tcp;
+  has_only_connections =
+      has_only_connections && pull != nullptr && is_all_tcp && !pull->asks.connects_anew();
   const scenario::NodeSample* sample = world.node_sample.get();
   std::uint64_t size = 0;
   for (const world::NodeGroup& group : sample != nullptr ? sample->groups : model.cluster.groups())

@@ -8,15 +8,23 @@
 #include <vector>
 
 #include "flatline/sweep/plan.hpp"
+#include "scenario/axis_places.hpp"
 
 namespace flatline::sweep {
 
-struct PlacedAxis {
+/// In a world whose protocol lacks its key, its value in World::values is empty.
+struct PlacedAxis : scenario::AxisPlaces {
   scenario::Axis axis;
-  std::vector<std::string> places;  ///< The JSON pointers that it writes to.
   bool of_detectors = false;        ///< Otherwise it is one of Plan::world_axes.
   bool is_setting = false;          ///< An operator sets it. Otherwise it is a condition.
 
+  /// Whether it multiplies the worlds of this protocol. A condition multiplies all, so that each
+  /// protocol has rows under each condition.
+  [[nodiscard]] bool applies_to(std::size_t way) const {
+    return !is_setting || !places_in(way).empty();
+  }
+  /// Its name for --set, in a scenario that has only the protocol of one cell.
+  [[nodiscard]] std::string name_in_cell() const;
   /// The scenario's key at its places: "timeout".
   [[nodiscard]] std::string key() const;
   /// Whether it sets this key of the detector with this place in the scenario's list.

@@ -15,4 +15,8 @@ namespace flatline::sweep {
 std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& options,
                                               const std::vector<WantedRate>& wanted = {});
 
+/// cells_table() with the detection times of `crashes`. Without them, a team has only its own.
+results::Table cells_with(const Plan& plan, const World& world, const qos::Tally& tally,
+                          std::optional<qos::Tally> crashes = std::nullopt);
+
 }  // namespace flatline::sweep

@@ -64,17 +64,23 @@ const qos::Estimate& monthly_of(const std::vector<qos::Estimate>& measures) {
   return measures[qos::measure_index("false_alarms_per_node_month")];
 }
 
+// The tally of a team has rows that no table shows.
+std::size_t tallied_rows(const std::vector<sim::JudgedRow>& rows) {
+  return std::ranges::max_element(rows, {}, &sim::JudgedRow::tallied)->tallied + 1;
+}
+
 std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows,
                                     const std::vector<WantedRate>& wanted) {
-  std::vector<rare::RowGoal> goals(rows.size(), {wanted.empty()});
+  std::vector<rare::RowGoal> goals(tallied_rows(rows), {wanted.empty(), 0, false, false});
   for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
     std::vector<std::string> states;
     for (; end < rows.size() && rows[end].setting == rows[first].setting; ++end)
       states.emplace_back(name_of(rows[end].state));
+    goals[rows[first + results::judged_state(states, "").value_or(0)].tallied].is_main = true;
     for (const auto& [state, limit, is_rough] : wanted) {
       rare::RowGoal& goal =
           goals[rows[first + results::judged_state(states, state).value_or(0)].tallied];
-      goal.is_wanted = true;
+      goal.is_wanted = goal.is_main = true;
       goal.is_rough = is_rough;
       if (limit > 0) goal.limit = goal.limit > 0 ? std::min(goal.limit, limit) : limit;
     }
@@ -122,8 +128,8 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
   out.world_ = &world;
   out.down_to_ = scenario::parse_down_to(*world.scenario.down_to).value();
   const std::vector<sim::JudgedRow> rows = judged_rows(world);
-  out.rates_.assign(rows.size(), {{}, "the estimate cannot serve a program"});
-  out.tripped_by_.resize(rows.size());
+  out.rates_.assign(tallied_rows(rows), {{}, "the estimate cannot serve a program"});
+  out.tripped_by_.resize(out.rates_.size());
   if (settings.empty()) return out;
   const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
   rare::Task task{out.down_to_, go_on, {}, goals_of(estimated, wanted)};

@@ -28,6 +28,7 @@ results::Cell as_cell(const std::optional<Duration>& duration) {
 }
 
 results::Cell axis_cell(const std::string& text) {
+  if (text.empty()) return {};
   if (const auto duration = parse_duration(text); duration.ok()) return duration.value().seconds();
   if (const auto count = parse_count(text); count.ok()) return count.value();
   if (const auto number = parse_number(text); number.ok()) return number.value();
@@ -170,6 +171,10 @@ std::vector<sim::JudgedRow> judged_rows(const World& world) {
 }
 
 std::vector<std::vector<results::Cell>> parameter_rows(const Plan& plan, const World& world) {
+  const auto shown = [&](const std::vector<std::string>& values) {
+    return plan.planner ? plan.planner->shown(values) : values;
+  };
+  const std::vector<std::string> of_world = shown(world.values);
   std::vector<std::vector<results::Cell>> rows;
   for (const sim::JudgedRow& judged : judged_rows(world)) {
     const Cell& cell = world.cells[judged.setting];
@@ -177,7 +182,7 @@ std::vector<std::vector<results::Cell>> parameter_rows(const Plan& plan, const W
     std::vector<results::Cell> row{static_cast<std::int64_t>(world.first_cell + judged.setting),
                                    entry.info->name, entry.label,
                                    std::string(name_of(judged.state))};
-    for (const std::string& value : cell.values.empty() ? world.values : cell.values)
+    for (const std::string& value : cell.values.empty() ? of_world : shown(cell.values))
       row.push_back(axis_cell(value));
     for (const DetectorEntry& judge : plan.judges) {
       if (judge.label != entry.label) {

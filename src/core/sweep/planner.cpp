@@ -14,6 +14,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/stored.hpp"
 #include "flatline/sweep/strands.hpp"
+#include "sweep/counted_checks.hpp"
 #include "sweep/message_rate.hpp"
 
 namespace flatline::sweep {
@@ -30,6 +31,13 @@ std::vector<std::size_t> choice_of(const std::vector<std::size_t>& sizes, std::u
   std::vector<std::size_t> choice(sizes.size(), 0);
   for (std::size_t i = sizes.size(); i-- > 0; number /= sizes[i]) choice[i] = number % sizes[i];
   return choice;
+}
+
+std::uint64_t number_of_choice(const std::vector<std::size_t>& sizes,
+                               const std::vector<std::size_t>& choice) {
+  std::uint64_t number = 0;
+  for (std::size_t i = 0; i < sizes.size(); ++i) number = number * sizes[i] + choice[i];
+  return number;
 }
 
 double pairs_of(const Scenario& scenario) {
@@ -179,10 +187,10 @@ Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
   }
   plan.durations.assign(plan.world_axes.size(), true);
   hash_.update("at once " + std::to_string(cells_at_once) + "\n");
-  for_each_combination(world_sizes(), [&](const Choice& choice) {
-    if (problems.size() <= kMostProblems) add_world(plan, choice, problems);
-    ++combination_;
-  });
+  Choice choice(axes_.size(), 0);
+  do {
+    add_world(plan, choice, problems);
+  } while (problems.size() <= kMostProblems && advance(choice));
   if (!problems.empty()) return problems;
   if (plan.cells == 0) {
     return Problem{
@@ -208,6 +216,7 @@ World Planner::world(const Plan& plan, const WorldOutline& outline) const {
                 [&](Cell cell, const Values&) { world.cells.push_back(std::move(cell)); });
   FLATLINE_CHECK(problems.empty() && world.cells.size() == outline.cells,
                  "a world has the cells that were planned");
+  if (has_checks_by_cell(world.scenario, axes_)) follow_counter(world, axes_);
   return world;
 }
 
@@ -237,19 +246,20 @@ bool Planner::accepts(const std::string& axis) const {
 void Planner::place_axes(bool all, Problems& problems) {
   for (const scenario::Axis& axis : base_.sweep.axes) {
     if (!all && axis.name != "watch") continue;
-    auto places = with_sweep_.places(axis.name);
+    auto places = scenario::axis_places(with_sweep_, axis.name);
     if (!places.ok()) {
       problems.insert(problems.end(), places.problems().begin(), places.problems().end());
       continue;
     }
-    PlacedAxis placed{axis, places.value(), false};
+    PlacedAxis placed{places.value(), axis};
     placed.of_detectors =
         std::all_of(placed.places.begin(), placed.places.end(),
                     [](const std::string& p) { return detector_of(p).has_value(); });
     placed.is_setting =
         placed.of_detectors ||
         std::all_of(placed.places.begin(), placed.places.end(), scenario::is_setting);
-    if (placed.sets_in_pull("timeout")) wait_axis_ = axes_.size();
+    if (!wait_axis_ && placed.sets_in_pull("timeout")) wait_axis_ = axes_.size();
+    if (scenario::is_axis_of_ways(axis.name)) way_axis_ = axes_.size();
     axes_.push_back(std::move(placed));
   }
   if (!all || base_.sweep.where.empty()) return;
@@ -268,14 +278,34 @@ Planner::Choice Planner::world_sizes() const {
   return sizes;
 }
 
+// The axis of protocols stands before the axes of their keys, so those begin anew with each.
+bool Planner::advance(Choice& choice) const {
+  for (std::size_t i = axes_.size(); i-- > 0; choice[i] = 0) {
+    const PlacedAxis& axis = axes_[i];
+    if (!axis.of_detectors && axis.applies_to(way_of(choice)) &&
+        ++choice[i] < axis.axis.values.size())
+      return true;
+  }
+  return false;
+}
+
+Planner::Values Planner::values_of(const Choice& choice) const {
+  Values values(axes_.size());
+  for (std::size_t i = 0; i < axes_.size(); ++i) {
+    if (!axes_[i].of_detectors && axes_[i].applies_to(way_of(choice))) values[i] = choice[i];
+  }
+  return values;
+}
+
 void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   const auto made = read(choice);
   if (!made.ok()) {
-    problems.insert(problems.end(), made.problems().begin(), made.problems().end());
+    if (!is_left_out(choice))
+      problems.insert(problems.end(), made.problems().begin(), made.problems().end());
     return;
   }
   const World& world = made.value();
-  if (wait_axis_ && shares_waits(world) && choice[*wait_axis_] > 0) return;
+  if (shares_waits(world, choice) && !is_first_wait(choice)) return;
   for (const DetectorEntry& entry : world.scenario.detectors) {
     const auto is_same = [&](const DetectorEntry& judge) { return judge.label == entry.label; };
     if (std::none_of(plan.judges.begin(), plan.judges.end(), is_same)) plan.judges.push_back(entry);
@@ -285,10 +315,11 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   std::int64_t samples = 0;
   std::string identity;
   const bool several = sim::has_several_monitors(world.scenario.push);
+  const std::size_t at_once = has_checks_by_cell(world.scenario, axes_) ? 1 : cells_at_once_;
   for_each_cell(world, choice, 0, kAll, problems, [&](const Cell& cell, const Values&) {
-    if (cells % cells_at_once_ == 0) {
+    if (cells % at_once == 0) {
       WorldOutline& outline = plan.worlds.emplace_back();
-      outline.combination = combination_;
+      outline.combination = number_of_choice(world_sizes(), choice);
       outline.skipped_cells = cells;
       outline.first_cell = plan.cells + cells;
       outline.coupled = sim::needs_events(world.scenario);
@@ -313,7 +344,8 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   plan.cells += cells;
   for (std::size_t w = before; w < plan.worlds.size(); ++w) plan.rows += plan.worlds[w].rows;
   for (std::size_t i = 0; i < world.values.size(); ++i) {
-    if (!parse_duration(world.values[i]).ok()) plan.durations[i] = false;
+    if (!world.values[i].empty() && !parse_duration(world.values[i]).ok())
+      plan.durations[i] = false;
     identity += world.values[i] + ",";
   }
   hash_.update(
@@ -331,12 +363,11 @@ Result<World> Planner::read(const Choice& choice) const {
   for (std::size_t i = 0; i < axes_.size(); ++i) {
     if (axes_[i].of_detectors) continue;
     const std::string& value = axes_[i].axis.values[choice[i]];
-    world.values.push_back(value);
-    for (const std::string& place : axes_[i].places) {
-      auto next = document.with(place, value, "axis " + axes_[i].axis.name);
-      if (!next.ok()) return next.problems();
-      document = std::move(next).value();
-    }
+    world.values.push_back(axes_[i].applies_to(way_of(choice)) ? value : "");
+    auto next = scenario::with_value_at(document, axes_[i].places_in(way_of(choice)), value,
+                                        "axis " + axes_[i].axis.name);
+    if (!next.ok()) return next.problems();
+    document = std::move(next).value();
   }
   auto scenario = scenario::read_scenario(document, base_folder_, options_);
   if (!scenario.ok()) return scenario.problems();

@@ -46,6 +46,8 @@ class Planner : public std::enable_shared_from_this<Planner> {
                                                     std::size_t cell) const;
   /// Whether the scenario can be planned with this axis, which is written as for --axis.
   [[nodiscard]] bool accepts(const std::string& axis) const;
+  /// The values of a world as its rows show them.
+  [[nodiscard]] std::vector<std::string> shown(std::vector<std::string> values) const;
 
  private:
   using Choice =
@@ -59,6 +61,19 @@ class Planner : public std::enable_shared_from_this<Planner> {
   void name_files(Plan& plan) const;
   void place_axes(bool all, Problems& problems);
   [[nodiscard]] Choice world_sizes() const;
+  [[nodiscard]] std::size_t way_of(const Choice& choice) const {
+    return way_axis_ ? choice[*way_axis_] : 0;
+  }
+  /// Moves on to the next combination of the axes that apply to its protocol. False after the last.
+  bool advance(Choice& choice) const;
+  /// The world axes that apply to a combination.
+  [[nodiscard]] Values values_of(const Choice& choice) const;
+  /// Whether `where` leaves out all cells of a combination, which then need not be valid.
+  [[nodiscard]] bool is_left_out(const Choice& choice) const {
+    return !where_.holds(values_of(choice));
+  }
+  /// Whether no shorter wait has made the world that all waits share.
+  [[nodiscard]] bool is_first_wait(Choice choice) const;
   void add_world(Plan& plan, const Choice& choice, Problems& problems);
   /// The scenario and the values of a combination, without cells.
   [[nodiscard]] Result<World> read(const Choice& choice) const;
@@ -71,7 +86,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
                          std::size_t first, std::size_t last, Problems& problems,
                          const UseCell& use) const;
   /// Whether the world can serve all values of the axis of waits.
-  [[nodiscard]] static bool shares_waits(const World& world);
+  [[nodiscard]] bool shares_waits(const World& world, const Choice& choice) const;
   /// Fails if a world is too long with its automatic warm-up.
   std::optional<Problem> settle_warm_up(Plan& plan);
 
@@ -82,13 +97,13 @@ class Planner : public std::enable_shared_from_this<Planner> {
   scenario::ReadOptions options_;
   std::vector<PlacedAxis> axes_;
   std::optional<std::size_t> wait_axis_;  // the axis of the timeout of `pull`
+  std::optional<std::size_t> way_axis_;   // the axis of protocols
   scenario::Condition where_;
   PlanSummary summary_;
 
   // While the worlds are counted.
   bool names_files_ = false;  // the scenario or an axis does
   std::size_t cells_at_once_ = 0;
-  std::uint64_t combination_ = 0;
   std::vector<double> automatic_;  // by world: heartbeats that a second of automatic warm-up adds
   Duration longest_{};             // of the worlds with an automatic warm-up
   results::Sha256 hash_;

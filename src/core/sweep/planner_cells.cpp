@@ -90,21 +90,51 @@ void write(DetectorEntry& entry, std::size_t detector, const std::vector<std::st
 }  // namespace
 
 // Over connections, the pings do not depend on how long the monitor waits for the answers.
-bool Planner::shares_waits(const World& world) {
+bool Planner::shares_waits(const World& world, const Choice& choice) const {
   const std::optional<protocol::Asking>& asks = world.scenario.push.asks;
-  return asks && asks->connected;
+  return wait_axis_ && axes_[*wait_axis_].applies_to(way_of(choice)) && asks && asks->connected;
+}
+
+bool Planner::is_first_wait(Choice choice) const {
+  for (std::size_t& wait = choice[*wait_axis_]; wait > 0;) {
+    --wait;
+    if (!is_left_out(choice) || read(choice).ok()) return false;
+  }
+  return true;
+}
+
+// A row has a column for each axis, so its protocol is shown without the keys that axes replace.
+std::vector<std::string> Planner::shown(std::vector<std::string> values) const {
+  if (!way_axis_) return values;
+  const auto is_of_world = [](const PlacedAxis& axis) { return !axis.of_detectors; };
+  std::string& text = values[static_cast<std::size_t>(std::count_if(
+      axes_.begin(), axes_.begin() + static_cast<std::ptrdiff_t>(*way_axis_), is_of_world))];
+  const std::vector<std::string>& all = axes_[*way_axis_].axis.values;
+  const auto way = static_cast<std::size_t>(std::ranges::find(all, text) - all.begin());
+  if (std::ranges::all_of(axes_, [](const PlacedAxis& axis) { return axis.by_way.empty(); }))
+    return values;
+  scenario::Document rest = document_.with("/watch", text, "").value();
+  for (const PlacedAxis& axis : axes_) {
+    for (const std::string& place : axis.places_in(way)) {
+      if (place.starts_with("/watch/") && std::ranges::count(place, '/') > 2)
+        rest = rest.without(place);
+    }
+  }
+  text = scenario::json_of(*rest.root().find("watch"));
+  return values;
 }
 
 void Planner::for_each_cell(const World& world, const Choice& world_choice, std::size_t first,
                             std::size_t last, Problems& problems, const UseCell& use) const {
   std::size_t number = 0;
-  if (!wait_axis_ || !shares_waits(world))
+  if (!shares_waits(world, world_choice))
     return for_each_own_cell(world, world_choice, number, first, last, problems, use);
   Choice choice = world_choice;
   std::size_t& wait = choice[*wait_axis_];
   for (wait = 0; wait < axes_[*wait_axis_].axis.values.size() && number < last; ++wait) {
     const Result<World> with_wait = read(choice);
     if (!with_wait.ok()) {
+      if (is_left_out(choice)) continue;
       problems.insert(problems.end(), with_wait.problems().begin(), with_wait.problems().end());
       return;
     }
@@ -134,11 +164,10 @@ void Planner::for_each_own_cell(const World& world, const Choice& world_choice, 
       affects.push_back(writes_here);
       sizes.push_back(writes_here ? axis.axis.values.size() : 1);
     }
-    Values values(axes_.size());
+    Values values = values_of(world_choice);
     for_each_combination(sizes, [&](const Choice& choice) {
       if (number >= last) return;
       for (std::size_t i = 0; i < axes_.size(); ++i) {
-        if (!axes_[i].of_detectors) values[i] = world_choice[i];
         if (affects[i]) values[i] = choice[i];
       }
       if (!where_.holds(values) || number++ < first) return;

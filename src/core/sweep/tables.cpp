@@ -14,6 +14,7 @@
 #include "flatline/sweep/slice.hpp"
 #include "flatline/sweep/timeline.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/cells_in_memory.hpp"
 #include "sweep/estimated.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/world_measurer.hpp"
@@ -198,7 +199,7 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
 results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Tally& tally,
                              const std::optional<Estimated>& estimated = std::nullopt,
                              const qos::Tally* recurring = nullptr) {
-  const WorldMeasurer measurer(world, tally);
+  const WorldMeasurer measurer(world, tally, crash_experiments(world, tally, plan.worlds.size()));
   std::optional<OneOffSplit> split;
   if (recurring != nullptr && summary_of(plan).has_one_offs)
     split.emplace(plan, world, tally, *recurring);
@@ -238,8 +239,9 @@ std::string cell_lines(const Plan& plan, const World& world, const Sum& sum,
   return piece_of(plan, world, sum.tally, estimated, &sum.recurring).front();
 }
 
-results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
-  const WorldMeasurer measurer(world, tally);
+results::Table cells_with(const Plan& plan, const World& world, const qos::Tally& tally,
+                          std::optional<qos::Tally> crashes) {
+  const WorldMeasurer measurer(world, tally, std::move(crashes));
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
   results::Table table{cell_columns(plan), parameter_rows(plan, world)};
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
@@ -249,6 +251,10 @@ results::Table cells_table(const Plan& plan, const World& world, const qos::Tall
     table.rows[r].resize(table.columns.size());
   }
   return table;
+}
+
+results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
+  return cells_with(plan, world, tally, crash_experiments(world, tally, plan.worlds.size()));
 }
 
 results::FinishedFiles files_of(const Plan& plan, const World& world, const qos::Tally& tally,

@@ -8,8 +8,10 @@
 #include "base/time_units.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "flatline/sim/knowledge.hpp"
+#include "rare/teams/team_estimate.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/uncertainty/ping_phases.hpp"
+#include "sim/uncertainty/team_crashes.hpp"
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {
@@ -18,11 +20,21 @@ namespace {
 using qos::Estimate;
 using scenario::NodeSample;
 
-qos::Knowledge knowledge_for(const scenario::Scenario& scenario, const std::vector<Cell>& cells) {
+std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells) {
   std::vector<sim::JudgedSetting> settings;
   settings.reserve(cells.size());
   for (const Cell& cell : cells) settings.push_back(cell.judged);
-  return sim::knowledge_of(scenario, settings);
+  return settings;
+}
+
+qos::Knowledge knowledge_for(const scenario::Scenario& scenario, const std::vector<Cell>& cells) {
+  return sim::knowledge_of(scenario, settings_in(cells));
+}
+
+std::int64_t crashes_in(const qos::Tally& of_team) {
+  qos::Wide crashes = 0;
+  for (const qos::CommonBatch& batch : of_team.of_nodes) crashes += batch.span_ns;
+  return static_cast<std::int64_t>(crashes);
 }
 
 // Small whole numbers in the proportion of the strata's weights, because a tally holds integers.
@@ -100,8 +112,30 @@ double seconds_watched(const qos::Tally& tally, std::size_t row) {
 
 }  // namespace
 
-WorldMeasurer::WorldMeasurer(const World& world, const qos::Tally& tally)
-    : scenario_(world.scenario), tally_(&tally) {
+// The budget counts events, so that no clock decides a result.
+std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,
+                                            std::size_t worlds) {
+  constexpr double kOfMessageNs = 100, kOfSweepNs = 2e9, kOfEstimateNs = 1e10;
+  if (!world.scenario.team || static_cast<double>(crashes_in(tally)) >=
+                                  rare::kCrashesForBound * sim::crashes_together(world.scenario))
+    return std::nullopt;
+  const double budget_ns =
+      std::max(kOfMessageNs * static_cast<double>(tally.messages),
+               world.scenario.down_to ? kOfEstimateNs : kOfSweepNs / static_cast<double>(worlds));
+  std::optional<qos::Tally> found =
+      rare::crash_experiments(world.scenario, settings_in(world.cells), budget_ns);
+  if (found && crashes_in(*found) <= crashes_in(tally)) found.reset();
+  return found;
+}
+
+WorldMeasurer::WorldMeasurer(const World& world, const qos::Tally& tally,
+                             std::optional<qos::Tally> crashes)
+    : scenario_(world.scenario), tally_(&tally), crashes_(std::move(crashes)) {
+  if (crashes_) {
+    qos::Knowledge knowledge;
+    knowledge.crashes_together = sim::crashes_together(scenario_);
+    of_crashes_ = std::make_unique<qos::Measurer>(*crashes_, knowledge);
+  }
   if (has_strata(scenario_)) {
     weigh_strata(world);
     return;
@@ -140,6 +174,17 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
         of_all_->measure_with_distribution(row, scenario_.duration, scenario_.replications, points);
   } else {
     out.measures = of_all_->measure(row, scenario_.duration, scenario_.replications);
+  }
+  if (of_crashes_) {
+    // The measures of detection come first.
+    static const auto kOfDetection = static_cast<std::ptrdiff_t>(qos::measure_index("mistakes"));
+    qos::MeasuredRow timed = of_crashes_->measure_with_distribution(
+        row, scenario_.duration, qos::BatchPlan::kBatches, std::max<std::size_t>(2, points));
+    // The experiments wait only so long, and the run may have reached a slower state.
+    const bool is_reached =
+        timed.measures[qos::measure_index("detection_time_max_s")].mean.has_value();
+    if (is_reached) std::copy_n(timed.measures.begin(), kOfDetection, out.measures.begin());
+    if (is_reached && points > 0) out.distribution = std::move(timed.distribution);
   }
   if (row >= tally_->pair_rows) sim::allow_for_ping_phases(scenario_, out.measures);
   if (!strata_.empty()) blend_strata(out.measures, row);

@@ -13,10 +13,17 @@
 
 namespace flatline::sweep {
 
+/// Further crashes for a team whose `tally` has too few. Empty for any other world, and if the
+/// budget allows for no more than it has. The plan has `worlds` worlds, which share a budget.
+std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,
+                                            std::size_t worlds);
+
 class WorldMeasurer {
  public:
-  /// `tally` is the sum of run_block() over the world. REQUIRES: both outlive this.
-  WorldMeasurer(const World& world, const qos::Tally& tally);
+  /// `tally` is the sum of run_block() over the world. With `crashes`, those give the detection
+  /// times. REQUIRES: `world` and `tally` outlive this.
+  WorldMeasurer(const World& world, const qos::Tally& tally,
+                std::optional<qos::Tally> crashes = std::nullopt);
   WorldMeasurer(const WorldMeasurer&) = delete;
   WorldMeasurer& operator=(const WorldMeasurer&) = delete;
 
@@ -36,7 +43,8 @@ class WorldMeasurer {
   qos::Tally weighted_;
   const qos::Tally* tally_;  // weighted_, or the world's own
   double fleet_factor_ = 1;  // the fleet's nodes over those that *tally_ counts
-  std::unique_ptr<qos::Measurer> of_all_;
+  std::optional<qos::Tally> crashes_;
+  std::unique_ptr<qos::Measurer> of_all_, of_crashes_;
   std::vector<std::unique_ptr<qos::Measurer>> of_strata_;
 };
 

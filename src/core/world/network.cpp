@@ -4,6 +4,7 @@
 #include <set>
 
 #include "flatline/world/extra_delay.hpp"
+#include "world/message_steering.hpp"
 
 namespace flatline::world {
 
@@ -69,11 +70,14 @@ std::vector<std::size_t> kinds_of_nodes(const Model& model) {
 std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const {
   auto path = std::make_unique<Path>();
   LinkLaw law = links_->law(from, to);
-  path->remembers = truth_->steering() != nullptr || law.bursts || law.duplicate > 0 ||
-                    law.order == Order::fifo || law.correlation_time.ns > 0 || law.record ||
-                    law.queue.bytes_per_second > 0 || law.transport == Transport::tcp ||
-                    !truth_->hold_ups(from, to).empty() ||
+  const auto* of_messages = dynamic_cast<const MessageSteering*>(truth_->steering());
+  path->remembers = (truth_->steering() != nullptr && of_messages == nullptr) || law.bursts ||
+                    law.duplicate > 0 || law.order == Order::fifo || law.correlation_time.ns > 0 ||
+                    law.record || law.queue.bytes_per_second > 0 ||
+                    law.transport == Transport::tcp || !truth_->hold_ups(from, to).empty() ||
                     !truth_->route_shifts(from, to).empty() || !truth_->backlogs(from, to).empty();
+  if (!path->remembers && of_messages != nullptr && of_messages->steers_messages())
+    path->remembers = path->is_only_steered = true;
   path->delay = std::move(law.delay);
   path->shift = law.shift;
   path->may_lose = law.loss > 0;
@@ -81,6 +85,19 @@ std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const 
   if (!path->always_loses) path->threshold = random::threshold_for(law.loss);
   path->cuts = TimelineView(truth_->partitions(from, to));
   return path;
+}
+
+Passage Network::transmit_steered(SimInstant t, Path& path, const random::Stream& draws,
+                                  std::uint64_t index, NodeId from, NodeId to) const {
+  if (path.cuts.covers(t)) return {Fate::cut, {}, {}};
+  const std::optional<Transmission> decided =
+      static_cast<MessageSteering*>(truth_->steering())->transmit(from, to, t);
+  if (decided ? decided->is_lost : path.loses(draws.bits(2 * index + 1)))
+    return {Fate::lost, {}, {}};
+  const bool has_delay = decided && decided->delay;
+  return {Fate::delivered,
+          path.arrival(t, has_delay ? decided->delay->time.ns : path.delay(draws.bits(2 * index))),
+          {}};
 }
 
 Passage Network::transmit_by_link(SimInstant t, std::uint64_t index, NodeId from, NodeId to,

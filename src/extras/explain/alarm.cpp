@@ -7,6 +7,7 @@
 #include "build_info.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
+#include "story/story.hpp"
 #include "study/listed_alarm.hpp"
 #include "sweep/axes.hpp"
 
@@ -159,7 +160,9 @@ std::vector<std::string> alarm_summary(const ListedAlarm& alarm, const std::stri
                   std::string(name_of(alarm.state)) + "\". Others are not shown.");
   if (scenario.push.asks && scenario.push.asks->connected)
     out.emplace_back("The simulation keeps the connection open after the deadline.");
-  if (scenario.push.asks && !scenario.push.asks->connected)
+  if (scenario.push.asks && scenario.push.asks->connects_anew())
+    out.emplace_back("Each check opens a connection. Its losses are shown at its beginning.");
+  else if (scenario.push.asks && !scenario.push.asks->connected)
     out.push_back("An answer counts as arrived only within " +
                   report::exact_time(scenario.push.asks->timeout.seconds()) + " of its ping.");
   if (scenario.push.gossips)
@@ -183,6 +186,7 @@ Answer explain_alarm(const std::string& folder, std::int64_t number) {
   answer.page.kind = "flatline explain alarm";
   answer.page.title = "False alarm " + std::to_string(number) + " of " + folder;
   answer.page.version = FLATLINE_VERSION;
+  answer.page.facts = story::simulated_in(std::vector{alarm.world});
   answer.page.summary = alarm_summary(alarm, setting);
   answer.page.tables = {story_table(alarm, story)};
   answer.page.beats = alarm.chart(setting);

@@ -8,6 +8,8 @@
 #include "flatline/scenario/troubles.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "story/story.hpp"
+#include "sweep/cells_in_memory.hpp"
 
 namespace flatline::study {
 
@@ -104,7 +106,7 @@ std::vector<results::Table> simulate(const std::vector<sweep::Plan>& plans,
   const sweep::Executed done = sweep::execute_in_memory(
       plans,
       [&](std::size_t plan, const sweep::World& world, const qos::Tally& tally) {
-        pieces[plan].emplace_back(world.first_cell, cells_table(plans[plan], world, tally));
+        pieces[plan].emplace_back(world.first_cell, sweep::cells_with(plans[plan], world, tally));
       },
       options);
   if (done.outcome == sweep::Outcome::interrupted)
@@ -163,6 +165,9 @@ Answer explain_causes(const Loaded& loaded, const sweep::ExecuteOptions& execute
       causes_of(simulate(plans_of(loaded, troubles), execute), troubles, asked_states(loaded));
   Answer answer;
   answer.page = page_of(causes, loaded.scenario);
+  for (std::string& line :
+       story::simulated_in(std::vector{sweep::World{{}, loaded.scenario, {}, {}}}))
+    answer.page.facts.push_back(std::move(line));
   answer.rows = rows_of(causes);
   return answer;
 }

@@ -51,10 +51,13 @@ const Rows& values() {
        "is an error. A frequency stands for its period: `10Hz` is `100ms`."},
       {"number", "`0.01`, or a percentage in quotes: `\"1%\"`."},
       {"whole number", "Written without a decimal point or exponent, and read exactly."},
-      {"node", "`\"worker/3\"`: the name of its group and its index."},
+      {"node",
+       "`\"worker/3\"`: the name of its group and its index. Where a scenario has one group, the "
+       "number `3` is enough."},
       {"nodes",
        "A node, a group or a place, or a list of these. The name of a group or place stands for "
-       "all its members."},
+       "all its members. Where a scenario has one group, so does `\"all\"`, unless a place has "
+       "that name."},
       {"distribution",
        "The distribution from which a duration is drawn: by name with its parameters, a range such "
        "as `20ms..40ms` (uniform), or a fixed duration."}};
@@ -85,7 +88,9 @@ const Rows& settings() {
        "A key of the simulated network or its nodes. `jitter` means the `ratio` of sending. "
        "`delay`, `loss`, `duplicate`, `order`, `transport` and `correlation_time` mean those in "
        "the file, of all links; if the file has none, they mean those of `link`."},
-      {"`round_trip`", "Twice the `delay`, only for `--set`: `round_trip=80ms` is `delay=40ms`."},
+      {"`round_trip`",
+       "Twice the `delay`: `round_trip=80ms` is `delay=40ms`. Each replaces the other, and the "
+       "`jitter` of a link stays."},
       {"`3x.timeout`, `3x.dead_after`",
        "A label and a parameter: the parameter of this one detector."},
       {"`/links/0/loss`", "A JSON pointer."}};
@@ -100,7 +105,7 @@ const Rows& conditions() {
       {"`order == fifo`", "A word is compared with the words of its axis."},
       {"`timeout > 3s and not loss == 0`",
        "`and`, `or` and `not` join comparisons. If a comparison names an axis that does not affect "
-       "a detector, it is true for the rows of that detector, also under `not`."}};
+       "a detector or a protocol, it is true for their rows, also under `not`."}};
   return all;
 }
 
@@ -132,7 +137,8 @@ std::vector<report::PageTable> first_tables() {
              "one axis may choose a distribution and the next may set a parameter of it, but not "
              "the other way round. An axis over a detector sets one of its parameters. To compare "
              "whole detectors, list them in `detectors`: each gets its own rows. An axis is "
-             "refused if all its values give the same run. `where` leaves out combinations:"},
+             "refused if all its values give the same run. `where` leaves out combinations, "
+             "which then need not be valid:"},
             "condition", conditions())};
 }
 

@@ -31,9 +31,10 @@ spec:
   backoffLimitPerIndex: 3
   podFailurePolicy:
     rules:
-      # The command line or the scenario is wrong: no shard will ever succeed.
+      # The command line or the scenario is wrong, or the folder is another sweep's or cannot be
+      # written: no shard will ever succeed.
       - action: FailJob
-        onExitCodes: {operator: In, values: [2, 3]}
+        onExitCodes: {operator: In, values: [2, 3, 4]}
       # Stopped, or its node is needed: a new pod goes on where it was. This is no failure.
       - action: Ignore
         onExitCodes: {operator: In, values: [75]}
@@ -121,8 +122,12 @@ std::string block(const std::string& json) {
 }  // namespace
 
 std::string kubernetes_merge_command(const Submission& what) {
-  return "kubectl wait --for=condition=complete --timeout=-1s job/" + what.name +
-         " && kubectl patch job/" + what.name + R"(-merge -p '{"spec":{"suspend":false}}')";
+  // kubectl wait would go on waiting for a Job that has failed.
+  const std::string job = "job/" + what.name;
+  return "until kubectl get " + job + " -o jsonpath='{.status.conditions[*].type}'" +
+         " | grep -Ew 'Complete|Failed'; do sleep 10; done; " +
+         "kubectl wait --for=condition=complete --timeout=0s " + job + " && kubectl patch " + job +
+         R"(-merge -p '{"spec":{"suspend":false}}')";
 }
 
 std::string kubernetes_manifest(const Submission& what, const KubernetesWishes& wishes) {

@@ -111,7 +111,7 @@ class CauseFinder {
     is_unspared_ = !std::ranges::all_of(log_.regularities, &trace::Regularity::is_spared);
     by_node();
     by_pauses(pauses);
-    if (const std::int64_t beyond = beyond_timeout_in(log_); beyond > 0 && !is_unspared_)
+    if (const std::int64_t beyond = beyond_timeout_in(log_); beyond > 0)
       sentences_.push_back(of_all(beyond, all_) + (beyond == 1 ? " has" : " have") +
                            " a reason that no timeout spares, such as a closed connection.");
     by_symptoms();
@@ -158,7 +158,7 @@ class CauseFinder {
                     (one.is_spared ? " A longer wait helps only if a job pauses the node."
                      : one.kind == Kind::age
                          ? " Expect no gain from a longer wait."
-                         : " A longer wait may not spare them, so they count at every timeout."));
+                         : " A longer wait spares them only if the nodes were just silent."));
     }
     return out;
   }

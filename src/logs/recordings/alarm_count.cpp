@@ -5,6 +5,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "recordings/regular_alarms.hpp"
 
 namespace flatline::study {
 
@@ -33,7 +34,8 @@ std::vector<const trace::Alarm*> alarms_beyond(const trace::AlarmLog& log, Durat
   for (const trace::Alarm& alarm : log.alarms) {
     if (alarm.fate == trace::Fate::crashed || alarm.fate == trace::Fate::planned) continue;
     const bool is_spared = spared.ns > 0 && alarm.fate == trace::Fate::alive &&
-                           !alarm.beyond_timeout && alarm.length_ns <= spared.ns;
+                           !alarm.beyond_timeout && !alarm.may_remain &&
+                           alarm.length_ns <= spared.ns;
     if (!is_spared) out.push_back(&alarm);
   }
   return out;
@@ -58,7 +60,20 @@ WatchedDays days_of(const trace::AlarmLog& log) {
   return out;
 }
 
+bool points_to_timer(const trace::AlarmLog& log, double wait_s) {
+  constexpr double kFewWaits = 4;
+  using Kind = trace::Regularity::Kind;
+  return std::ranges::any_of(log.regularities, [&](const trace::Regularity& one) {
+    return one.kind == Kind::age ||
+           (one.kind == Kind::period && one.shortest.seconds() <= kFewWaits * wait_s);
+  });
+}
+
 Count count_beyond(const trace::AlarmLog& log, Duration spared) {
+  return count_beyond(log, spared, true);
+}
+
+Count count_beyond(const trace::AlarmLog& log, Duration spared, bool regular_ones_stay) {
   if (log.leader_changes) {
     Count out = plain_count(alarms_in(log) - log.count(trace::Fate::planned) -
                             log.count(trace::Fate::crashed));
@@ -69,7 +84,12 @@ Count count_beyond(const trace::AlarmLog& log, Duration spared) {
   std::vector<const trace::Alarm*> left = alarms_beyond(log, spared);
   const Count possible = tally_of(log, left).count(days);
   std::erase_if(left, [](const trace::Alarm* alarm) { return alarm->fate != trace::Fate::alive; });
-  const auto expected = static_cast<double>(left.size());
+  const auto is_outlasted = [&](const trace::Alarm* alarm) {
+    return spared.ns > 0 && !alarm->beyond_timeout && alarm->length_ns <= spared.ns;
+  };
+  const auto expected = static_cast<double>(
+      std::ssize(left) - (regular_ones_stay ? 0 : std::ranges::count_if(left, is_outlasted)));
+  std::erase_if(left, is_outlasted);
   std::erase_if(left, [&](const trace::Alarm* alarm) {
     return spared.ns > 0 && !alarm->beyond_timeout && !alarm->has_length;
   });

@@ -154,11 +154,15 @@ FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders
   }
   const std::string every = report::exact_time(fitted.interval.seconds(), 3);
   if (fitted.received < request.fewest_beats) {
+    // The file may have been misread.
+    const trace::TraceFacts& facts = senders.front().scan.facts;
+    std::string reading = facts.guess.empty() ? "" : "\n" + facts.guess;
+    for (const trace::Doubt& doubt : facts.doubts) reading += "\nDoubt: " + doubt.text;
     fail(kInvalid, request.input.path + ": " + std::to_string(fitted.received) +
                        " heartbeats are too few for a fit; expected at least " +
                        std::to_string(kFewestBeats) + ", which take " +
                        report::exact_time(fitted.interval.seconds() * kFewestBeats, 3) +
-                       " at one every " + every);
+                       " at one every " + every + reading);
   }
   const FitName name = name_of_fit(request);
   FitParts parts;
@@ -201,7 +205,7 @@ Fitted fit_trace(const FitRequest& request) {
   const Model model = model_of(senders, request.interval, request.options);
   FitParts parts = parts_of(request, senders, model);
   if (!request.checks_itself) return put_together(request, std::move(parts));
-  const FitCheck replayed = replayed_curves(request.input, model.all);
+  const FitCheck replayed = replayed_curves(request, model.all);
   parts.comparison = compared(replayed, parts.scenario);
   if (parts.comparison.differs() && request.options.laws != fit::LawChoice::family) {
     fit::TraceFitOptions options = request.options;

@@ -21,6 +21,7 @@ namespace flatline::study {
 namespace {
 
 constexpr double kFactor = 2;  // by which counts may differ and still agree
+constexpr double kLater = 1.04;  // the same for detection times
 // The scenario runs a hundred times as long as the recording. A long recording gets less, down to
 // twice its length, so that about kUsualWork heartbeats are simulated.
 constexpr double kMostTimes = 100, kFewestTimes = 2, kUsualWork = 1e6, kMostWork = 1e7;
@@ -76,12 +77,18 @@ std::vector<Counted> counted(const sweep::World& world, const qos::Tally& tally)
   return out;
 }
 
+qos::Estimate detection_time(const sweep::World& world, const qos::Tally& tally, std::size_t cell) {
+  return qos::measure(tally, sweep::judged_rows(world)[cell].tallied, world.scenario.duration, 1)
+      .at(qos::measure_index("detection_time_p99_s"));
+}
+
 // Gives the reason if the recording cannot be replayed, and then leaves no points.
 std::string replay_curve(const TraceInput& input, ComparedCurve& curve) try {
   Judged judged = judged_of({{curve.detector}, curve.settings, {axis_of(curve)}, "", ""});
-  const sweep::World world = judged.world;
+  sweep::World world = judged.world;
   Replay replay(std::move(judged), input);
   replay.run();
+  world.scenario.duration = replay.plan().base.duration;
   const std::vector<Counted> cells = counted(world, replay.tally());
   for (std::size_t i = 0; i < cells.size(); ++i) {
     const qos::Estimate rate = qos::rate_of_events(cells[i].alarms, cells[i].hours);
@@ -90,6 +97,11 @@ std::string replay_curve(const TraceInput& input, ComparedCurve& curve) try {
                               rate.lo.value_or(report::kAbsent), rate.hi.value_or(report::kAbsent)};
   }
   curve.hours = cells.front().all_hours();
+  if (curve.detection) {
+    const qos::Estimate time = detection_time(world, replay.tally(), curve.detection->point);
+    curve.detection->recorded_s = time.mean.value_or(report::kAbsent);
+    if (!std::isfinite(curve.detection->recorded_s)) curve.detection.reset();
+  }
   return "";
 } catch (const Failure& failure) {
   curve.points.clear();
@@ -122,11 +134,15 @@ void simulate_curve(const FittedScenario& fitted, ComparedCurve& curve) {
   const double each_s = work * push.interval.seconds() / static_cast<double>(push.from.size());
   world.scenario.duration = {
       std::llround(std::clamp(each_s, 1e-6, kLongestTime.seconds() / 2) * 1e9)};
-  world.times_detection = false;
+  world.times_detection = curve.detection.has_value();
   const std::array plans{sweep::plan_of({std::move(world)})};
   std::vector<Counted> cells;
   const auto use = [&](std::size_t, const sweep::World& done, const qos::Tally& tally) {
     cells = counted(done, tally);
+    if (!curve.detection) return;
+    curve.detection->expected_s =
+        detection_time(done, tally, curve.detection->point).mean.value_or(report::kAbsent);
+    if (std::isnan(curve.detection->expected_s)) curve.detection.reset();
   };
   sweep::execute_in_memory(plans, use, {sweep::suitable_engine(plans[0]), 1, nullptr, {}});
   for (std::size_t i = 0; i < cells.size(); ++i) {
@@ -160,12 +176,22 @@ std::vector<ComparedPoint> differing(const ComparedCurve& curve) {
   return out;
 }
 
+bool ComparedDetection::agrees() const {
+  const double own = expected_s - added_s;
+  return own <= kLater * recorded_s + step_s && recorded_s <= kLater * own + step_s;
+}
+
+bool FitCheck::detection_differs() const {
+  return timeouts.detection && !timeouts.detection->agrees();
+}
+
 bool FitCheck::differs() const {
   return !differing(timeouts).empty() || !differing(phi).empty();
 }
 
-FitCheck replayed_curves(const TraceInput& input, const fit::TraceFit& fit) {
+FitCheck replayed_curves(const FitRequest& request, const fit::TraceFit& fit) {
   constexpr std::int64_t kWindow = 100;
+  const TraceInput& input = request.input;
   FitCheck out;
   std::int64_t most_beats = 0;
   std::vector<Duration> gaps;
@@ -189,6 +215,16 @@ FitCheck replayed_curves(const TraceInput& input, const fit::TraceFit& fit) {
     out.rounded_up_to = least + fit.rounding;
   out.timeouts.points = timeouts_of(fit.interval.seconds(), least.seconds(), gaps);
   if (out.timeouts.points.empty()) return {.why_not = "the interval is too long to simulate"};
+  // A difference in detection time is much the same at every timeout, so it weighs most at the
+  // shortest one that a user may choose.
+  const double shortest = std::max(out.longest_silence / 2, least * 2).seconds();
+  const auto chosen =
+      std::ranges::lower_bound(out.timeouts.points, shortest, {}, &ComparedPoint::value);
+  if (chosen != out.timeouts.points.end())
+    out.timeouts.detection = {
+        .point = static_cast<std::size_t>(chosen - out.timeouts.points.begin()),
+        .added_s = request.options.least_delay.seconds(),
+        .step_s = fit.rounding.seconds()};
   out.why_not = replay_curve(input, out.timeouts);
   if (!out.why_not.empty()) return out;
   out.phi.settings = {

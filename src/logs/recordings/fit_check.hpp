@@ -1,12 +1,14 @@
 #pragma once
-// Holds a fitted scenario against a replay of its recording: do both make the same false alarms?
+// Holds a fitted scenario against a replay of its recording: do both make the same false alarms,
+// and detect crashes as soon?
 
 #include <cstdint>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "flatline/recordings/trace_scan.hpp"
+#include "flatline/recordings/fit.hpp"
 #include "flatline/report/page_of_charts.hpp"
 #include "recordings/fit_scenario.hpp"
 
@@ -21,12 +23,23 @@ struct ComparedPoint {
   bool agrees = true;
 };
 
+/// The time within which one timeout detects 99 % of crashes.
+struct ComparedDetection {
+  std::size_t point = 0;  ///< The timeout's place in its curve.
+  double recorded_s = 0, expected_s = 0;
+  double added_s = 0;  ///< What the user has added to the delays of the scenario.
+  double step_s = 0;   ///< Of the recorded stamps, if they are coarse.
+
+  [[nodiscard]] bool agrees() const;
+};
+
 /// One detector along one parameter.
 struct ComparedCurve {
   std::string detector, parameter;
   std::vector<std::string> settings = {};  ///< KEY=VALUE of its other parameters.
   std::vector<ComparedPoint> points = {};  ///< Ascending; empty if it could not be replayed.
   double hours = 0;                        ///< Of the recording.
+  std::optional<ComparedDetection> detection = {};
 };
 
 bool is_phi(const ComparedCurve& curve);
@@ -42,18 +55,20 @@ struct FitCheck {
   Duration rounded_up_to{};  ///< Gaps up to this may come from stamps in whole seconds.
   std::string why_not = {};  ///< Why nothing was compared; empty if it was.
 
+  /// Whether the false alarms differ.
   [[nodiscard]] bool differs() const;
+  [[nodiscard]] bool detection_differs() const;
 };
 
 /// The recording's side. Timeouts go from just above the interval to beyond the longest silence.
-FitCheck replayed_curves(const TraceInput& input, const fit::TraceFit& fit);
+FitCheck replayed_curves(const FitRequest& request, const fit::TraceFit& fit);
 /// Adds the scenario's side.
 FitCheck compared(FitCheck replayed, const FittedScenario& scenario);
 /// Whether `one` differs at far fewer settings than `other`.
 bool is_much_closer(const FitCheck& one, const FitCheck& other);
 
 /// Puts the verdict before all other sentences, and the curves before all other charts.
-void add_comparison(const FitCheck& comparison, const TraceInput& input, report::ChartPage& page);
+void add_comparison(const FitCheck& comparison, const FitRequest& request, report::ChartPage& page);
 nlohmann::ordered_json json_of(const FitCheck& comparison);
 
 }  // namespace flatline::study

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/shell_path.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "recordings/fit_charts.hpp"
@@ -45,6 +46,9 @@ std::string verdict_of(const FitCheck& comparison) {
   if (!comparison.why_not.empty())
     return "The fitted scenario was not compared with a replay, because " + comparison.why_not +
            ".";
+  if (!comparison.differs() && comparison.detection_differs())
+    return "The fitted scenario does not agree with a replay of the recording on detection times, "
+           "though it does on false alarms, so take these times from flatline replay.";
   if (!comparison.differs()) {
     return fmt::format(
         "The fitted scenario agrees with a replay of the recording, for timeouts from {} on{}.",
@@ -84,9 +88,19 @@ std::string details_of(const ComparedCurve& curve) {
   return out;
 }
 
-std::string replay_command(const TraceInput& input, const ComparedCurve& curve) {
+std::string detection_text(const ComparedCurve& curve, const ComparedDetection& detection) {
+  return fmt::format(
+      "With a timeout of {}, 99 % of crashes are detected within {} in the recording and within {} "
+      "in the scenario.",
+      value_text(curve, curve.points[detection.point]), report::exact_time(detection.recorded_s, 3),
+      report::exact_time(detection.expected_s, 3));
+}
+
+std::string replay_command(const FitRequest& request, const ComparedCurve& curve) {
+  const TraceInput& input = request.input;
   const trace::ArrivalOptions& columns = input.columns;
-  std::string out = "flatline replay " + for_shell(input.path);
+  std::string out = "flatline replay " + path_for_shell(input.path);
+  for (const std::string& path : request.rotated) out += " " + path_for_shell(path);
   for (const auto& [option, value] : {std::pair("column", columns.column),
                                       {"unit", columns.unit},
                                       {"rtt", columns.round_trips},
@@ -146,15 +160,19 @@ nlohmann::ordered_json curve_json(const ComparedCurve& curve) {
 
 }  // namespace
 
-void add_comparison(const FitCheck& comparison, const TraceInput& input, report::ChartPage& page) {
+void add_comparison(const FitCheck& comparison, const FitRequest& request,
+                    report::ChartPage& page) {
   std::vector<std::string> sentences{verdict_of(comparison)};
   if (comparison.why_not.empty()) {
     for (const ComparedCurve* curve : {&comparison.timeouts, &comparison.phi}) {
-      if (differing(*curve).empty()) continue;
-      sentences.push_back(details_of(*curve));
+      const std::size_t before = sentences.size();
+      if (!differing(*curve).empty()) sentences.push_back(details_of(*curve));
+      if (curve->detection && !curve->detection->agrees())
+        sentences.push_back(detection_text(*curve, *curve->detection));
+      if (sentences.size() == before) continue;
       if (page.closing.empty())
         page.closing = {"To judge settings on the recording itself:  " +
-                        replay_command(input, *curve)};
+                        replay_command(request, *curve)};
     }
     if (const std::vector<ComparedPoint> points = differing(comparison.timeouts); !points.empty()) {
       if (points.front().value < comparison.rounded_up_to.seconds())
@@ -183,10 +201,16 @@ void add_comparison(const FitCheck& comparison, const TraceInput& input, report:
 nlohmann::ordered_json json_of(const FitCheck& comparison) {
   nlohmann::ordered_json out{{"agrees", nullptr}, {"verdict", verdict_of(comparison)}};
   if (!comparison.why_not.empty()) return out;
-  out["agrees"] = !comparison.differs();
+  out["agrees"] = !comparison.differs() && !comparison.detection_differs();
   out["longest_silence_s"] = comparison.longest_silence.seconds();
   out["timeouts"] = curve_json(comparison.timeouts);
   out["phi"] = curve_json(comparison.phi);
+  out["detection_time_p99"] = nullptr;
+  if (const auto& detection = comparison.timeouts.detection)
+    out["detection_time_p99"] = {{"timeout_s", comparison.timeouts.points[detection->point].value},
+                                 {"recording_s", detection->recorded_s},
+                                 {"scenario_s", number(detection->expected_s)},
+                                 {"agrees", detection->agrees()}};
   return out;
 }
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "build_info.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/results/edition.hpp"
 #include "flatline/results/sha256.hpp"
@@ -81,7 +82,8 @@ nlohmann::ordered_json json_of(const std::vector<fit::Feature>& features) {
 }
 
 FitName name_of_fit(const FitRequest& request) {
-  const std::string file = std::filesystem::path(request.input.path).filename().string();
+  // The name stands in a comment of the scenario, which a line break would end.
+  const std::string file = printable(std::filesystem::path(request.input.path).filename().string());
   return {file, slug(file.substr(0, file.find('.')))};
 }
 
@@ -97,7 +99,7 @@ Fitted put_together(const FitRequest& request, FitParts parts) {
   all["remarks"] = remarks;
   if (request.checks_itself) {
     all["against_replay"] = json_of(parts.comparison);
-    add_comparison(parts.comparison, request.input, parts.page);
+    add_comparison(parts.comparison, request, parts.page);
   }
   answer.json = all.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
   answer.rows = numbers_rows(parts.fitted);

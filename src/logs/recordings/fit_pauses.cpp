@@ -50,7 +50,9 @@ trace::PauseLog pauses_to_fit(const FitRequest& request) {
                   [](const trace::Pause& pause) { return pause.length_ns > 0; }))
     return read->log;
   std::vector<std::string> files = read ? read->paths : std::vector{request.input.path};
-  files.insert(files.end(), request.rotated.begin(), request.rotated.end());
+  for (const std::string& part : request.rotated) {
+    if (std::ranges::count(files, part) == 0) files.push_back(part);
+  }
   return value_or_fail(trace::read_pauses(files, options), kInvalid);
 }
 

@@ -138,10 +138,12 @@ std::vector<std::string> sentences_on_alarms(const trace::AlarmLog& log) {
   const auto left = [&](int longer) {
     return std::to_string(std::llround(count_beyond(log, seconds(longer)).expected));
   };
-  out.push_back(tells_lengths(log) ? "With a timeout longer by 10 s, " + left(10) +
-                                         " of the false alarms would be left; by 30 s, " +
-                                         left(30) + "; by 60 s, " + left(60) + "."
-                                   : "The record does not say how long most of them lasted.");
+  const bool is_unsure = std::ranges::any_of(log.alarms, &trace::Alarm::may_remain);
+  out.push_back(tells_lengths(log)
+                    ? "With a timeout longer by 10 s, " + left(10) + " of the false alarms " +
+                          (is_unsure ? "might" : "would") + " be left; by 30 s, " + left(30) +
+                          "; by 60 s, " + left(60) + "."
+                    : "The record does not say how long most of them lasted.");
   return out;
 }
 

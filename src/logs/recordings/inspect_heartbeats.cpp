@@ -7,6 +7,7 @@
 #include "flatline/report/units.hpp"
 #include "flatline/study/failure.hpp"
 #include "recordings/inspect_parts.hpp"
+#include "recordings/left_out.hpp"
 
 namespace flatline::study {
 namespace {
@@ -52,7 +53,7 @@ Sender sender_of(const TraceInput& input, const TraceScan& scan) {
   });
   // The numbers of rows do not count the time in which nothing was written.
   const Duration interval = scan.has_seq && !scan.facts.numbered_by_rows
-                                ? scan.mean_interval()
+                                ? numbered_interval_of(input, scan)
                                 : usual_gap(steps.empty() ? gaps : steps);
   out.interval_s = interval.seconds();
   for (const std::int64_t gap : gaps) {

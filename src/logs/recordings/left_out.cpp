@@ -165,6 +165,26 @@ Duration usual_gap_of(const TraceInput& sender) {
   return gaps.empty() ? Duration{} : gaps[(gaps.size() - 1) / 2];
 }
 
+Duration numbered_interval_of(const TraceInput& sender, const TraceScan& scan) {
+  constexpr std::int64_t kBreak = 4;  // intervals that no number accounts for
+  const Duration usual = usual_gap_of(sender), mean = scan.mean_interval();
+  Duration time = scan.last - scan.first;
+  std::int64_t places = scan.distinct_span - 1;
+  std::optional<trace::Arrival> last;
+  for_each_arrival(sender, [&](const trace::Arrival& now, std::int64_t) {
+    const std::int64_t steps = last ? now.seq.value_or(0) - last->seq.value_or(0) : 0;
+    if (steps > 0 && (now.at - last->at) / (steps + kBreak) > usual) {
+      time -= now.at - last->at;
+      places -= steps;
+    }
+    if (!last || steps > 0) last = now;
+  });
+  // Heartbeats that were held up and then came at once leave the mean right.
+  const Duration without_breaks = places > 0 ? time / places : mean;
+  return std::abs((without_breaks - usual).ns) * 2 < std::abs((mean - usual).ns) ? without_breaks
+                                                                                 : mean;
+}
+
 Duration longest_absence(Duration interval) {
   return std::max(trace::kLongestAbsence,
                   std::min(interval, kLongestTime / kMissedInCrash) * kMissedInCrash);

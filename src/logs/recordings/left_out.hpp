@@ -11,6 +11,9 @@ namespace flatline::study {
 
 /// The median of a sender's first gaps, which silences hardly change; 0 if it has no gap.
 Duration usual_gap_of(const TraceInput& sender);
+/// The mean time from one number to the next, without the breaks in which the numbers stood still.
+/// REQUIRES: scan.has_seq.
+Duration numbered_interval_of(const TraceInput& sender, const TraceScan& scan);
 /// A longer silence is taken for a crash: an hour, and at least ten intervals.
 Duration longest_absence(Duration interval);
 

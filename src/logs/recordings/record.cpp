@@ -16,6 +16,7 @@
 #include "flatline/study/verdict_words.hpp"
 #include "recordings/alarm_setting.hpp"
 #include "recordings/left_out.hpp"
+#include "recordings/regular_alarms.hpp"
 #include "recordings/silences.hpp"
 
 namespace flatline::study {
@@ -274,7 +275,8 @@ Record::Record(std::shared_ptr<const Observed> observed,
 Count Record::count(const Tried& setting, const Tried& ran) const {
   if (!parts_->silences) {
     const LongerWait wait = parts_->longer_wait(setting, ran);
-    Count out = count_beyond(observed().alarms(), wait.spared);
+    const trace::AlarmLog& log = observed().alarms();
+    Count out = count_beyond(log, wait.spared, points_to_timer(log, wait.ran_s));
     out.may_be_more = wait.by_s < 0;
     return out;
   }

@@ -1,17 +1,32 @@
 #include "flatline/recordings/recording.hpp"
 
+#include <algorithm>
+
 #include "build_info.hpp"
 #include "flatline/sim/record.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/trace/recording.hpp"
 
 namespace flatline::study {
+namespace {
+
+// Arrivals are recorded in true time, and send times by the sender's clock.
+bool sends_true_time(const scenario::Scenario& scenario) {
+  const NodeId sender = scenario.push.from[scenario.push.first_watched()];
+  return std::ranges::none_of(scenario.world.clocks, [&](const auto& rule) {
+    return std::ranges::count(rule.nodes, sender) > 0 &&
+           (rule.drift_ppm.value_or(0) != 0 || rule.drift_spread_ppm.value_or(0) != 0 ||
+            rule.wander_ppm.value_or(0) != 0);
+  });
+}
+
+}  // namespace
 
 bool write_recording(const std::string& path, const sweep::World& world) {
   const scenario::Scenario& scenario = world.scenario;
   trace::RecordingHeader header;
   header.interval = scenario.push.interval;
-  header.one_clock = true;
+  header.one_clock = sends_true_time(scenario);
   header.notes = {"simulated by flatline " FLATLINE_VERSION " from \"" + scenario.name +
                   "\", seed " + std::to_string(scenario.seed)};
   auto writer = value_or_fail(trace::RecordingWriter::create(path, header), kInputOutput);

@@ -233,6 +233,16 @@ std::vector<std::string> Replay::remarks() const {
   return out;
 }
 
+std::vector<std::string> Replay::doubts() const {
+  std::vector<std::string> out;
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    if (i > 0 && parts_[i].trace == parts_[i - 1].trace) continue;
+    for (const std::string& doubt : sentences_on(parts_[i].scan.facts.doubts))
+      out.push_back(i == 0 ? doubt : trace_name(inputs_, parts_[i].trace) + ": " + doubt);
+  }
+  return out;
+}
+
 void Replay::run() {
   for (auto first = parts_.begin(); first != parts_.end();) {
     const auto end = std::find_if(first, parts_.end(),

@@ -112,7 +112,8 @@ void Silences::take_heartbeats(const Observed& observed) {
     // Without sequence numbers, silences stretch the mean gap.
     const Duration usual = usual_gap_of(sender);
     Node node{name_of(sender), scanned.last - scanned.first,
-              scanned.has_seq ? scanned.mean_interval() : usual, longest_absence(usual)};
+              scanned.has_seq ? numbered_interval_of(sender, scanned) : usual,
+              longest_absence(usual)};
     days_.add(scanned.first - zero_, scanned.last - zero_);
     Duration last = scanned.first - zero_;
     for_each_arrival(sender, [&](const trace::Arrival& arrival, std::int64_t) {

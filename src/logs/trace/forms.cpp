@@ -140,6 +140,17 @@ bool is_table_of_times(std::span<const std::string_view> lines) {
   return shape.width > 1;
 }
 
+// Whether the lines are rows of a table whose cells keep the words of ping. A cell with a whole
+// line of ping is read as that, unless the user names columns.
+bool is_table_of_pings(std::span<const std::string_view> lines, bool names_columns) {
+  const TableShape shape = shape_of(lines);
+  if (shape.columns.empty() || shape.delimiter == ' ' || !is_table_of_times(lines)) return false;
+  const auto is_line = [](const std::string& cell) { return std::ranges::count(cell, '=') > 1; };
+  return names_columns || std::ranges::none_of(shape.sample, [&](const auto& row) {
+           return std::ranges::any_of(row, is_line);
+         });
+}
+
 // A matrix has as many rows as columns.
 bool is_matrix(std::span<const std::string_view> lines) {
   std::size_t rows = 0, columns = 0;
@@ -200,6 +211,9 @@ Result<Opened> open_trace(LineReader lines, bool unwraps) {
                  });
   out.format = recognised(ahead);
   if (out.format == Format::log && is_table_of_times(ahead)) out.format = Format::table;
+  if ((out.format == Format::ping || out.format == Format::ping_windows) &&
+      is_table_of_pings(ahead, !unwraps))
+    out.format = Format::table;
   if (out.format == Format::table && is_matrix(ahead)) out.format = Format::matrix;
   // The header of a table with a column for each node may fill the whole look-ahead.
   constexpr std::size_t kFewLines = 16;

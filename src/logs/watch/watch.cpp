@@ -114,6 +114,7 @@ class Watcher {
   // A problem is not final while more lines may still resolve it.
   void read_beginning(bool is_last, bool is_enough) {
     Result<trace::ArrivalReader> reader = open_beginning();
+    if (reader) reader.value().report_damage();
     std::optional<Problem> problem = reader ? judge(reader.value()) : reader.problems().front();
     may_follow_ = trace::can_be_followed(log_.beginning(),
                                          reader ? reader.value().facts() : trace::TraceFacts{});

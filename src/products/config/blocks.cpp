@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "config/hidden_settings.hpp"
@@ -157,6 +158,19 @@ void add_filled_in(const Text& text, const Way& way, std::vector<Block>& blocks)
 
 }  // namespace
 
+void add_implied(const Text& text, const Way& way, std::size_t scope, Block& block) {
+  for (const auto& [setting, word] : way.implies) {
+    const auto is_key = [&, key = word.substr(0, word.size() - 1)](const Word& one) {
+      return one.assigns && one.scope == scope && one.name == key;
+    };
+    const auto inside = std::span(text.words()).first(text.scopes()[scope].end);
+    if (word.ends_with('=')
+            ? std::ranges::any_of(inside.subspan(text.scopes()[scope].first), is_key)
+            : text.mentions(word, scope))
+      block.traits.push_back({kImplied, setting, block.file, block.line});
+  }
+}
+
 std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
                               const std::vector<Hit>& hits,
                               const std::function<bool(std::size_t)>& is_off) {
@@ -175,6 +189,7 @@ std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, co
     for (const Given& doubt : hidden.in_block(text, scope)) fill(block, doubt);
     mark_not_simulated(text, way, scope, block);
     add_traits(text, way, scope, block);
+    add_implied(text, way, scope, block);
     out.push_back(std::move(block));
   }
   add_filled_in(text, way, out);

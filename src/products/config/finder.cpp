@@ -395,7 +395,10 @@ class Search {
     const std::string word = way_.by_line && text.is_code() ? std::to_string(hit.word) : "";
     const auto [known, is_new] = numbers_.try_emplace(
         place_of(text, scope) + (way_.apart ? "" : kind) + word, places_.size());
-    if (is_new) places_.push_back({"", text.file(), hit.given.line, {}});
+    if (is_new) {
+      places_.push_back({"", text.file(), hit.given.line, {}});
+      add_implied(text, way_, scope, places_.back());
+    }
     return known->second;
   }
 

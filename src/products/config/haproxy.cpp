@@ -332,6 +332,8 @@ class HaproxyReader {
     if (!find("asks") && !find("expects") && block.find(kInserted) == nullptr) {
       const bool shakes_hands = server.options.find("ssl", server.branches).has_value();
       block.traits.push_back({kOnlyCase, "gone", server.file, server.line});
+      if (!shakes_hands)
+        block.traits.push_back({kImplied, "exchange=connect", server.file, server.line});
       if (!shakes_hands && !servers_.empty())
         block.traits.push_back({kRemark,
                                 "The check only connects, so a server that hangs stays UP. The "

@@ -22,6 +22,9 @@ std::vector<Block> sentinel_blocks(const HiddenSettings& hidden, const std::vect
                                    const Text& text, const std::vector<Wanted>& wanted,
                                    const std::vector<Hit>& named);
 
+/// Adds the traits of the values that the block at `scope` implies.
+void add_implied(const Text& text, const Way& way, std::size_t scope, Block& block);
+
 /// A Block for each block of the text at the way's `under` paths, unless `is_off` holds for its
 /// scope.
 std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,

@@ -325,8 +325,17 @@ std::string scenario_axis(const systems::System& system, const std::string& text
   const auto with = [&](const std::string& value) {
     return value_or_blame(system.with(name, value), source);
   };
-  const auto places =
-      name == "version" ? std::vector<systems::Place>{} : with(values.back()).places(name);
+  // The plan lets the checks follow an axis on their counter (sweep/counted_checks.hpp).
+  const auto places_at = [&](const std::string& value) {
+    std::vector<systems::Place> all = with(value).places(name);
+    std::erase_if(all, [is_alone = all.size() == 1](const systems::Place& place) {
+      return !is_alone && (place.pointer == "/watch/pull/timeout" ||
+                           place.pointer == "/watch/pull/interval_after_failure");
+    });
+    const bool is_of_counter = !all.empty() && all.front().pointer.starts_with("/detectors/");
+    return is_of_counter ? all : with(value).places(name);
+  };
+  const auto places = name == "version" ? std::vector<systems::Place>{} : places_at(values.back());
   if (name != "version" && name != "machines" && places.empty())
     fail(kUsage, source + ": " + name + " matters only after the verdict; expected flatline tune " +
                      system.name() + " --axis " + name + "=... without a target");
@@ -340,7 +349,7 @@ std::string scenario_axis(const systems::System& system, const std::string& text
   const bool is_clear = meant.ok() && meant.value() == std::vector<std::string>{pointer};
   std::string out;
   for (const std::string& value : values)
-    out += (out.empty() ? "=" : ",") + with(value).places(name).front().value;
+    out += (out.empty() ? "=" : ",") + places_at(value).front().value;
   return (is_clear ? word : pointer) + out;
 }
 

@@ -15,12 +15,12 @@
 namespace flatline::study {
 namespace {
 
-// Whether the command names this product, with these values of --set and no others.
+// Whether the command names this product, with these values of the option and no others.
 bool has_same_settings(const std::string& command, const std::string& product,
-                       const std::vector<std::string>& set) {
+                       const std::vector<std::string>& set, const char* option = " --set") {
   const std::string line = command + " ";
   std::size_t count = 0;
-  for (std::size_t at = 0; (at = line.find(" --set", at)) != std::string::npos; ++at) ++count;
+  for (std::size_t at = 0; (at = line.find(option, at)) != std::string::npos; ++at) ++count;
   const auto has_word = [&](const std::string& word) {
     return line.find(word + " ") != std::string::npos ||
            line.find(word + "' ") != std::string::npos;
@@ -48,6 +48,12 @@ std::vector<std::string> troubles_in(const std::string& folder, const scenario::
   return out;
 }
 
+// Whether the product's nodes watched each other in another way, which no override can restore.
+bool was_watched_otherwise(const scenario::Scenario& then, const scenario::Scenario& today) {
+  return then.name == today.name && then.seed == today.seed && !today.team &&
+         (then.watch.index() != today.watch.index() || then.push.interval != today.push.interval);
+}
+
 }  // namespace
 
 std::string as_begun(const std::string& given, const std::string& folder) {
@@ -68,14 +74,23 @@ Loaded load_as_begun(const std::string& given, const std::string& folder, Overri
       results::has_changed_scenario(folder))
     return today;
   try {
-    const std::vector<std::string> troubles = troubles_in(folder, today.scenario);
-    if (troubles.empty()) return today;
-    overrides.set.insert(overrides.set.end(), troubles.begin(), troubles.end());
-    Loaded then = load(input, overrides);
+    Loaded then = load(folder + "/scenario.json", {});
+    const Noted noted = noted_in(folder);
+    const bool keeps_all = has_same_settings(noted.command, given, overrides.axes, " --axis") &&
+                           was_watched_otherwise(then.scenario, today.scenario);
+    if (keeps_all) {
+      then.system = today.system;
+    } else {
+      const std::vector<std::string> troubles = troubles_in(folder, today.scenario);
+      if (troubles.empty()) return today;
+      overrides.set.insert(overrides.set.end(), troubles.begin(), troubles.end());
+      then = load(input, overrides);
+    }
     if (then.system)
       then.system = then.system->with_remark(
-          folder + " was begun when flatline assumed other faults, links or durations for " +
-          given + ", and keeps them. For today's, run the same command with a new --out.");
+          folder + " was begun when flatline assumed other " +
+          (keeps_all ? "heartbeats or checks" : "faults, links or durations") + " for " + given +
+          ", and keeps them. For today's, run the same command with a new --out.");
     return then;
   } catch (const Failure&) {
     return today;  // The caller then refuses the folder, because its plan differs.

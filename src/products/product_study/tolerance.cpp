@@ -40,6 +40,8 @@ std::optional<double> verdict_time_in(InterruptionTrials& trials, double work_s)
     trials.prepare(length, length);
     const auto outcome = trials.run(Victim::watched, trial, length);
     has_alarm = outcome.has_alarm;
+    // A monitor that never trusts the node gives no verdict, however long the interruption is.
+    if (has_alarm && !outcome.onset_s && trials.run(Victim::watched, trial, 0).has_alarm) break;
     // Ignore an alarm that also comes without the interruption, unless that keeps happening.
     if (outcome.onset_s &&
         (!trials.run(Victim::watched, trial, 0).has_alarm || ++unprovoked == kMostUnprovoked))

@@ -307,7 +307,10 @@ InterruptionTrials::Outcome InterruptionTrials::outcome_of(const qos::Tally& tal
   const qos::RowBatch& batch = tally.rows[setup.row].batches.front();
   outcome.alarms = batch.mistakes;
   // A detector that never trusted the node counts no mistake, but the trial is not survived.
-  outcome.has_alarm = !quiet_.team && batch.mistakes == 0 && batch.suspected_ns > 0;
+  const bool is_unanswered = quiet_.push.asks && batch.unknown_ns > 0 &&
+                             batch.unknown_ns == tally.common.front().both_up_ns;
+  outcome.has_alarm =
+      !quiet_.team && batch.mistakes == 0 && (batch.suspected_ns > 0 || is_unanswered);
   // A pairwise state is the view of a single monitor, so one monitor is chosen as the witness.
   std::optional<NodeId> witness;
   if (runs_all_nodes() && is_of_pairs(state_) && victim == Victim::watched) {

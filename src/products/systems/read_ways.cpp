@@ -31,6 +31,8 @@ config::Disuse disuse_of(Reader& reader, const Spot& spot) {
           reader.text(spot, "why", true)};
 }
 
+constexpr Words4 kBlocks{"merged", "each", "apart", "by_line"};
+
 config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   config::Way way;
   if (!reader.object(spot,
@@ -41,7 +43,8 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
                       "largest", "not_behind", "not_simulated", "needs",      "in_yaml",
                       "roles",   "unlike",     "includes",      "whole_with", "unset",
                       "same",    "only",       "refuses",       "rooted",     "lacks_defaults",
-                      "unknown", "off",        "sections",      "traits",     "disuse"}))
+                      "unknown", "off",        "sections",      "traits",     "disuse",
+                      "implies"}))
     return way;
   way.signs = reader.texts(spot, "signs");
   way.unless = reader.texts(spot, "unless");
@@ -62,8 +65,7 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   way.not_behind = reader.text(spot, "not_behind");
   way.not_simulated = pairs_of(reader, spot, "not_simulated", nullptr);
   way.as = reader.text(spot, "as");
-  const std::size_t blocks =
-      reader.word(reader.get(spot, "blocks"), Words4{"merged", "each", "apart", "by_line"});
+  const std::size_t blocks = reader.word(reader.get(spot, "blocks"), kBlocks);
   way.each = blocks == 1;
   way.apart = blocks == 2;
   way.by_line = blocks == 3;
@@ -89,6 +91,7 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   way.unknown = pairs_of(reader, spot, "unknown", nullptr);
   way.off = pairs_of(reader, spot, "off", &product);
   way.sections = reader.texts(spot, "sections");
+  way.implies = pairs_of(reader, spot, "implies", nullptr);
   way.traits = reader.texts(spot, "traits");
   way.disuse = disuse_of(reader, reader.get(spot, "disuse"));
   way.is_rooted = reader.flag(spot, "rooted");

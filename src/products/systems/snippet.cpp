@@ -1,6 +1,7 @@
 // Lines to paste, with the file and the place that they belong to.
 
 #include <algorithm>
+#include <cmath>
 
 #include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
@@ -31,6 +32,16 @@ std::string where_it_goes(const Snippet& snippet) {
   return out;
 }
 
+// Go multiplies a unit of time only by a whole number.
+std::string in_go(double amount) {
+  const std::int64_t ns = std::llround(amount);
+  for (const auto& [unit, name] :
+       {std::pair(seconds(1), "Second"), {milliseconds(1), "Millisecond"}}) {
+    if (ns % unit.ns == 0) return std::to_string(ns / unit.ns) + " * time." + name;
+  }
+  return std::to_string(ns) + " * time.Nanosecond";
+}
+
 }  // namespace
 
 std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& comment) const {
@@ -58,11 +69,12 @@ std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& commen
       const std::optional<Unit> unit = name.ends_with(" in s")    ? std::optional(Unit::s)
                                        : name.ends_with(" in ms") ? std::optional(Unit::ms)
                                                                   : std::nullopt;
-      const auto place = product_->place_of(unit ? name.substr(0, name.rfind(" in ")) : name);
+      const auto place = product_->place_of(name.substr(0, name.rfind(" in ")));
       if (!place) return {name == "name" ? called_ : "{" + name + "}", false, false};
       const double amount = settings.granted(*place);
-      const std::string value = unit ? format_number(amount / step_of(*unit))
-                                     : format_amount(product_->facts[*place], amount);
+      const std::string value = name.ends_with(" in Go") ? in_go(amount)
+                                : unit                   ? format_number(amount / step_of(*unit))
+                                       : format_amount(product_->facts[*place], amount);
       // The profile names the block of the other settings, so it never decides alone what is shown.
       if (place == product_->profile) return {value, false, false};
       has_news = has_news || is_wanted(snippet, *place);

@@ -10,8 +10,7 @@ from program import flowing, main
 from tiers import slow
 
 # Their heartbeats are datagrams, or packets that nobody sends again in time.
-WITHOUT_RETRIES = {"bfd", "chitchat", "consul", "corosync", "heartbeat", "keepalived", "kubernetes-probes", "serf",
-                   "tcp-keepalive"}
+WITHOUT_RETRIES = {"bfd", "chitchat", "consul", "corosync", "heartbeat", "keepalived", "serf", "tcp-keepalive"}
 # The product, its interval, the pause that is survived, and the longest time to notice a crash, in seconds.
 VARIANTS = {"ws": ("websocket", 30, 30, 60), "websockets": ("websocket", 20, 20, 50),
             "uvicorn": ("websocket", 20, 20, 40), "ssh": ("websocket", 15, 45, 60),

@@ -92,7 +92,7 @@ class ExactSetting(ProgramTest):
         for limit in ("200/day", "5/day"):
             answer = self.tuned(scenario, targets=["--at-most", limit])
             self.assertEqual(answer["verdict"], "met")
-            self.assertRegex(answer["sentences"][1], "does not outlast the stall at 10")
+            self.assertRegex(answer["sentences"][1], "has false alarms during the stall at 10")
 
     @slow
     def test_the_scenario_of_the_answer_has_the_chosen_wait(self):

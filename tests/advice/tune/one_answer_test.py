@@ -190,12 +190,14 @@ class OneAnswer(ProgramTest):
 
     def test_a_fault_that_comes_once_is_named_beside_the_rate(self):
         self.write("s.json", {**SLOW["a fault that comes once"][0], "sweep": {"timeout": ["6500ms"]}})
-        self.assertIn("does not outlast the stall at 1 h", " ".join(self.tuned(*MONTHLY)[1]["sentences"]))
+        self.assertIn("has false alarms during the stall at 1 h", " ".join(self.tuned(*MONTHLY)[1]["sentences"]))
 
-    def test_a_setting_that_rests_on_a_tie_says_so(self):
+    def test_a_setting_that_rests_on_a_tie_misses(self):
         # A timeout of 3 s errs after three losses in a row, 2.6 times a month. With any jitter two are enough.
         self.write("s.json", grid(link={"delay": "1ms", "loss": 0.01}, faults=[], sweep={"timeout": ["3s"]}))
-        self.assertIn("exactly at the deadline", " ".join(self.tuned("--at-most", "20/month")[1]["sentences"]))
+        answer = self.tuned("--at-most", "20/month")[1]
+        self.assertEqual(answer["verdict"], "missed")
+        self.assertAlmostEqual(answer["false_alarms_per_node_month"]["value"] / 257, 1, delta=0.15)
 
     def test_a_limit_below_the_depth_of_the_file_asks_for_more(self):
         self.write("s.json", grid(link={"delay": "1ms"}, sweep={"timeout": ["12s"]}))

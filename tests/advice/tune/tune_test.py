@@ -246,15 +246,12 @@ class Tune(ProgramTest):
             self.assertEqual('Your count is read as that of each node. For all 30 together: '
                              '--seen "360/month per cluster"' in words, is_asked, told)
 
-    def test_members_have_to_crash_to_tell_how_soon_that_is_noticed(self):
-        scenario = small(nodes={"member": 5}, watch={"raft": {"members": "member"}})
+    def test_members_have_to_crash_only_where_no_estimate_serves(self):
+        scenario = small(nodes={"member": 3}, watch={"raft": {"members": "member"}}, link={}, duration="1m")
         del scenario["detectors"]
-        path = self.write("s.json", scenario)
-        self.refuse(3, ["tune", path, "--within", "5s"], 'add a "crash" to "faults"')
-        for wish in ([], ["--within", "5s"]):
-            done = self.flatline("run", path, "--out", "r", *wish)
-            self.assertIn('add a "crash" to "faults"', " ".join(done.err.split()))
-            self.assertNotIn("longer", done.err)
+        self.assertIn("within 1.8 s", self.succeed("tune", self.write("s.json", scenario), "--within", "9s").out)
+        self.write("s.json", {**scenario, "evidence": {"record": "30m"}})
+        self.refuse(3, ["tune", "s.json", "--within", "9s"], 'add a "crash" to "faults"')
 
     def test_options_that_make_no_sense_are_refused_with_what_would(self):
         path = self.write("s.json", lossy())

@@ -27,6 +27,7 @@ CALLS = {
              ["alarms.csv", "--system", "haproxy", "--at-most", "1/day"],
              ["haproxy", "--within", "30s", "--at-most", "1/month", "--preview"]],
     "check": [["haproxy.cfg", "--evidence", "alarms.csv", "--at-most", "1/day"]],
+    "timeline": [["s.json"]],
     "run": [["s.json"], ["s.json", "--within", "1m"]],
     "sweep": [["s.json", "--axis", "timeout=2s,4s"]],
     "status": [["done"], ["begun"]],

@@ -68,11 +68,7 @@ class Jitter(ScenarioTest):
         pull = {"from": "monitor", "to": "worker", "interval": "10s", "timeout": "1s", "jitter": 0.1}
         self.refuse(3, ["validate", self.write("s.json", small(watch={"pull": pull}))], "/watch/pull/jitter", "timeout")
 
-    def test_a_link_and_a_product_show_the_line_to_write(self):
-        line = '"delay": {"uniform": ["26ms", "34ms"]}'
-        self.write("s.json", small(link={"delay": "30ms", "jitter": "4ms"}))
-        self.refuse(3, ["validate", "s.json"], line)
-        self.resolved(small(link=json.loads("{" + line + "}")))
+    def test_a_product_shows_the_line_to_write(self):
         for kind in ("raft", "memberlist", "vrrp", "totem"):
             self.write("s.json", small(watch={kind: {"members": "worker", "jitter": 0.1}}))
             self.refuse(3, ["validate", "s.json"], "timers of its product", '"link": {"delay": {"uniform"')

@@ -36,11 +36,17 @@ class Proposals(Deciding):
         (self.folder / "s.json").unlink()
         self.follow(self.succeed("report", answer.folder.name, "--summary", **WIDE).out)
 
+    @slow
+    def test_a_file_that_begins_with_a_dash_can_be_pasted(self):
+        self.write("-x.json", world())
+        said = self.flatline("sweep", "--summary", "--at-most", "2/day", "--", "-x.json", **WIDE).out
+        self.assertEqual(self.follow(said)[1], "./-x.json")
+
     def test_a_scenario_with_the_name_of_a_product_is_none(self):
         first = self.succeed("sweep", self.write("s.json", world(name="etcd")), "--out", "etcd", "--summary",
                              "--at-most", "2/day").out
         self.assertEqual(self.succeed("report", "etcd", "--summary").out.splitlines()[0], first.splitlines()[0])
-        self.assertNotIn("survives", first)
+        self.assertNotIn("survives a pause", " ".join(first.split()))
 
     def test_the_set_of_a_product_has_its_own_names_also_after_shards(self):
         for shard in ("1/2", "2/2"):

@@ -88,7 +88,7 @@ class Terminal(ProgramTest):
             self.assertEqual(self.succeed(*arguments, COLUMNS="40").out, self.succeed(*arguments, **WIDE).out)
 
     def test_an_error_with_a_line_number_is_broken_only_on_a_terminal(self):
-        self.write("s.json", small(link={"delay": "30ms", "jitter": "4ms"}))
+        self.write("s.json", small(link={"delay": "30ms", "sigma": "4ms"}))
         (line,) = self.flatline("validate", "s.json", COLUMNS="50").err.strip().splitlines()
         self.assertRegex(line, r"s\.json:\d+: ")
         shown = self.rest_of(*self.start_on_terminal(50, "validate", "s.json"))

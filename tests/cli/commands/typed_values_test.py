@@ -26,6 +26,17 @@ class Typed(ProgramTest):
                 seconds = float(number) * SECONDS[unit]
                 self.assertAlmostEqual(self.ttl(f"{number} {unit}"), seconds, delta=1e-6 * seconds)
 
+    def test_a_rate_may_have_an_exponent(self):
+        for text in ("1e-3/month", "1E-03 per node-month", "0.1e-2 a month"):
+            self.assertEqual(self.target(text), self.target("0.001/month"))
+
+    def test_a_heavy_tail_is_cut_off_and_that_is_said(self):
+        for shape, is_cut in ((1.5, True), (1, True), (3, False)):
+            length = {"pareto": {"shape": shape, "scale": "600ms"}}
+            pauses = {"stall": {"nodes": "worker", "mean_time_between": "5m", "length": length}}
+            said = self.succeed("run", self.write("s.json", small(faults=[pauses]))).err
+            self.assertEqual("cut off at 36 years" in said, is_cut, shape)
+
     def test_what_lease_prints_can_be_typed(self):
         self.check_times(self.succeed("explain", "lease", "--ttl", "15s").out, 4)
 

@@ -117,6 +117,15 @@ class World:
             keys["loss"] = self.loss()
         return keys | self.some(0.25, order="fifo")
 
+    def connect_anew(self, link):
+        link["delay"] = self.time(self.wait / 50)  # The estimate refuses delays that can fail a check.
+        link.pop("correlation_time", None)
+        self.watch |= {"connection": "each_check",
+                       **self.some(0.4, exchange="connect", connect_timeout=self.time(self.wait / 2),
+                                   answer_timeout=self.time(self.wait * 2))}
+        if self.sometimes(0.4):
+            self.watch |= {"next": "after_reply", "interval_after_failure": self.time(0.5)}
+
     def add_links(self):
         link = self.scenario["link"] = self.link()
         self.is_tcp = 0.2 <= self.interval_s and self.sometimes(0.13)
@@ -125,6 +134,8 @@ class World:
             link.pop("order", None)
             link |= {"transport": "tcp", **self.some(0.2, tcp={"first_timeout": "300ms", "retries": 6,
                                                                "longest_timeout": "30s"})}
+            if self.way == "pull" and self.sometimes(0.6):
+                self.connect_anew(link)
         elif self.sometimes(0.2):
             rule = self.link() | {"from": "node/0", "to": self.monitor, "both_ways": self.sometimes(0.5)}
             if "correlation_time" in link and "delay" in rule or "mixture" in link.get("delay", ""):
@@ -181,7 +192,7 @@ class World:
                              "fall": round(wait), "rise": self.pick(1, 2)}}[kind]
 
     def add_detectors(self):
-        if self.way == "pull" and self.sometimes(0.85):
+        if self.way == "pull" and (self.sometimes(0.85) or "connection" in self.watch):
             return
         kind = self.pick("fixed_timeout", "fixed_timeout", self.pick(*LEARNERS), self.pick(*LEARNERS),
                          self.pick(*OTHERS))

@@ -20,8 +20,9 @@ OFF, SEEDS_OF_A_MISS = 1.5, 3
 # What no world says, and why.
 LEFT_OUT = {
     "headroom",  # It decides no row.
-    "evidence", "stretches", "load", "packet_bytes", "sfd", "gossip", "swim", "memberlist", "raft", "lease", "quorum",
-    "controller", "vrrp", "totem",  # The estimate refuses them.
+    "evidence", "stretches", "load", "packet_bytes", "sfd",  # The estimate refuses them.
+    "gossip", "swim", "memberlist", "raft", "lease", "quorum", "controller", "vrrp", "totem",  # See random_teams.py.
+    "round_trip",  # It is read as a delay.
     "times", "recover_after", "stagger", "slow_start",  # They have no rate.
     "$schema", "why", "expect", "targets", "sweep", "warm_up", "replications", "detection_times", "sample_nodes",
     "unit", "count"}  # They change nothing that happens to a node.

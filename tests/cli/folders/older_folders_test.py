@@ -11,7 +11,7 @@ from tiers import slow
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 8  # of today's numbers
+EDITION = 10  # of today's numbers
 
 
 class Older(ProgramTest):
@@ -175,8 +175,9 @@ class Fifth(ProgramTest):
         self.assertIn(EARLIER, before.err)
         # An older folder has no trials of the fault, so its answer claims less.
         self.assertEqual(flowing(before.out.split("\n\n")[0]),
-                         flowing(now.out.split("\n\n")[0]).replace("that does is", "that did in this run is"))
-        self.assertIn("does not outlast the stall at 10 min", before.out)
+                         flowing(now.out.split("\n\n")[0]).replace("avoids them is", "avoided them in this run is")
+                         .replace("It survives 1 lost heartbeat in a row. ", ""))
+        self.assertIn("has false alarms during the stall at 10 min", before.out)
         choice = json.loads((self.folder / "finished/conclusion.json").read_text())["choice"]
         self.assertIn("fixed_timeout.timeout=3s", choice["set"])
 
@@ -203,7 +204,7 @@ class Sixth(ProgramTest):
             left.extractall(self.folder)
         shown = self.succeed("report", "finished", "--at-most", "1/day", "--summary")
         self.assertIn(EARLIER, shown.err)
-        self.assertIn("does not outlast the stall at 10 min", shown.out)
+        self.assertIn("has false alarms during the stall at 10 min", shown.out)
         for folder in ("new", "half-done"):
             self.succeed("sweep", "lossy.json", "--out", folder)
         self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
@@ -217,6 +218,25 @@ class Sixth(ProgramTest):
 class Seventh(Sixth):
     """Folders of edition 7, with other episodes over TCP."""
     edition = 7
+
+
+class Eighth(ProgramTest):
+    """Folders of edition 8, whose balancers kept one connection, and whose ZooKeeper pinged every 10 s at most."""
+
+    def test_products_open_and_go_on_as_they_were_begun(self):
+        with tarfile.open(DATA / "folders-edition-8.tar.gz") as left:
+            left.extractall(self.folder)
+        self.assertIn(EARLIER, self.succeed("report", "finished", "--summary").err)
+        for folder, arguments in (("alb", ("aws-alb", "--axis", "HealthCheckTimeoutSeconds=2,5")),
+                                  ("zookeeper", ("zookeeper", "--set", "maxSessionTimeout=60000",
+                                                 "--set", "sessionTimeout=60000"))):
+            done = self.succeed("sweep", *arguments, "--set", "duration=1h", "--out", folder)
+            self.assertIn("other heartbeats or checks", " ".join((done.err + done.out).split()))
+            self.assertEqual(self.edition_of(folder), EDITION)
+            self.assertTrue((self.folder / folder / "earlier-8/shard-1-of-2").exists())
+
+    def edition_of(self, folder):
+        return json.loads((self.folder / folder / "manifest.json").read_text())["edition"]
 
 
 if __name__ == "__main__":

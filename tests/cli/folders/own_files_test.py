@@ -22,6 +22,7 @@ CALLS = {
     "tune": (["alarms.csv", "--system", "haproxy", "--at-most", "1/day"], "alarms.csv"),
     "check": (["haproxy.cfg", "--evidence", "alarms.csv", "--at-most", "1/day"], "haproxy.cfg"),
     "run": (["s.json"], "s.json"),
+    "timeline": (["s.json"], "s.json"),
     "sweep": (["s.json", "--axis", "threshold=2,4"], "s.json"),
     "compare": (["s.json", "t.json"], "t.json"),
     "bound": (["--seen", "0", "--in", "3h"], None),

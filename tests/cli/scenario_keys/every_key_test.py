@@ -274,6 +274,10 @@ CASES |= {
         for pause in ("5s", "20s")),
 }
 
+TRIPS = ({"round_trip": "20ms"}, {"round_trip": "400ms"})
+CASES["link.round_trip"] = tuple(scenario(link=trip) for trip in TRIPS)
+CASES["link_rule.round_trip"] = tuple(rule(**trip) for trip in TRIPS)
+
 RECORD = {"delay": {"empirical": "record.csv"}}  # with a slow time in it
 STRETCHES = {"length": "5s", "spacing": "200ms"}
 for of, make in (("link", link), ("link_rule", rule)):
@@ -281,6 +285,7 @@ for of, make in (("link", link), ("link_rule", rule)):
         of + ".stretches": (make(**RECORD), make(**RECORD, stretches=STRETCHES)),
         of + ".correlation_time": (make(delay=BASE["link"]["delay"]),
                                    make(delay=BASE["link"]["delay"], correlation_time="5s")),
+        of + ".jitter": (make(delay="200ms"), make(delay="200ms", jitter="150ms")),
         of + ".queue": (make(), make(queue={"bytes_per_second": 2000})),
         of + ".transport": (make(), make(transport="tcp")),
         of + ".tcp": (make(loss=0.3, transport="tcp"),

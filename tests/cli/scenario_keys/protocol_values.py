@@ -121,6 +121,16 @@ def protocol_cases():
     cases |= acting_cases()
     checks = {"from": "m", "to": "n", "interval": "2s"}
     cases["pull.deep"] = tuple(world({"pull": {**checks, "deep": deep}}, faults=[GRAY]) for deep in (False, True))
+    lossy = {"delay": "10ms", "loss": 0.3, "transport": "tcp"}
+    own = {**checks, "connection": "each_check", "next": "after_reply", "timeout": "3s"}
+    for key, values in (("connection", ("kept", "each_check")), ("exchange", ("request", "connect")),
+                        ("connect_timeout", ("3s", "1s")), ("answer_timeout", ("0s", "5s")),
+                        ("interval_after_failure", ("2s", "1s"))):
+        cases["pull." + key] = tuple(world({"pull": {**own, key: value}}, link=lossy) for value in values)
+    stall = {"stall": {"nodes": "m", "mean_time_between": "1m", "length": "20s"}}
+    cases["pull.on_monitor_wake"] = tuple(
+        world({"pull": {**own, "on_monitor_wake": first}}, faults=[stall],
+              detectors=[{"fixed_timeout": {"timeout": "10s"}}]) for first in ("drain", "timers"))
     for product, key, values in (("paper", "election_timeout_max", ("auto", "1s")),
                                  ("hashicorp", "leader_lease_timeout", ("auto", "100ms"))):
         cases["raft." + key] = tuple(world({"raft": {"members": "n", "product": product, key: value}})

@@ -139,10 +139,22 @@ class Headroom(Deciding):
         self.assertRegex(found.text, r"under all conditions(.*\n)+  timeout \d+ s .*\n> timeout ")
 
     @slow
+    def test_a_rival_needs_the_same_headroom_as_the_choice(self):
+        fastest = next(one for one in TIMEOUTS if monthly(one, 1.5) < DAILY)
+        for rival, headroom in (("14s", None), ("28s", 1.5)):
+            found = self.ask(world(**{**GRID, "sweep": {"own.timeout": [f"{one}s" for one in TIMEOUTS],
+                                                        "rival.timeout": ["14s", rival][:2 if headroom else 1]}},
+                                   headroom=1.5, detectors=[{"fixed_timeout": {"timeout": "9s"}, "label": label}
+                                                            for label in ("own", "rival")]))
+            self.assertEqual([(one["set"], one["targets"], one["headroom"]) for one in found.json["contenders"]],
+                             [([f"own.timeout={fastest}s"], "met", 1.5), ([f"rival.timeout={rival}"], "met", headroom)])
+            self.assertEqual("no headroom" in found.text, headroom is None)
+
+    @slow
     def test_the_largest_headroom_is_tried_next(self):
-        self.assertTrue(monthly(60, 2) < DAILY < monthly(60, 5))
+        self.assertTrue(monthly(60, 4) < DAILY < monthly(60, 5))
         found = self.ask(world(**GRID), "--headroom", "5", within="70s")
-        self.assertEqual((found.choice["set"], found.choice["headroom"]), (["timeout=60s"], 2))
+        self.assertEqual((found.choice["set"], found.choice["headroom"]), (["timeout=60s"], 4))
         self.assertIn("no setting shows that much", found.text)
 
     def test_faults_that_would_overlap_leave_less_headroom(self):

@@ -3,7 +3,7 @@
 
 import json
 
-from program import ProgramTest, flowing, main, small
+from program import WIDE, ProgramTest, flowing, main, small
 from tiers import slow
 
 GRID = small(link={"delay": "20ms", "loss": 0.02}, down_to="1/year",
@@ -26,11 +26,24 @@ class Summary(ProgramTest):
         self.write("s.json", GRID)
         piped = self.succeed("sweep", "s.json", "--out", "r").out
         self.assertEqual(sum(line.startswith("fixed_timeout") for line in piped.splitlines()), 8)
+        self.environment.update(WIDE)
         self.assertEqual(self.on_terminal("sweep", "s.json", "--out", "r", "--all", "-q"), (0, piped.splitlines()))
         self.assertEqual(len(json.loads("".join(self.on_terminal("sweep", "s.json", "--out", "r", "-q", "--format",
                                                                  "json")[1]))), 8)
         self.assertFalse((self.folder / "r" / "report.html").exists())
         self.refuse(2, ["sweep", "s.json", "--all", "--summary"], "--summary and --all")
+
+    def test_every_row_fits_a_narrow_terminal(self):
+        self.write("s.json", GRID)
+        code, lines = self.on_terminal("sweep", "s.json", "--out", "r", "--all", "-q")
+        self.assertEqual((code, len([line for line in lines if line.startswith("fixed_timeout")])), (0, 8), lines)
+        # Two lost heartbeats in a row begin 0.98 * 0.02^2 times a second, which is 1.4 times an hour, within 15 %.
+        self.assertRegex("\n".join(lines), r"interval 1 s, timeout 2 s +2.01 s +1\.[2-6] an hour")
+        self.assertIn("Only the main columns fit", lines[-1])
+        several = ("sweep", "partition-and-crash", "--out", "p", "--all", "-q", "--axis", "timeout=2s,5s", *TARGETS)
+        lines += self.on_terminal(*several)[1]
+        self.assertLessEqual(max(map(len, lines)), 80, lines)
+        self.assertEqual(sum(" majority " in line for line in lines), self.flatline(*several).out.count(" majority "))
 
     def test_the_exit_code_does_not_depend_on_the_view(self):
         self.write("s.json", GRID)

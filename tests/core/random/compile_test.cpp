@@ -84,23 +84,23 @@ TEST_CASE("negative or endless durations are refused") {
         "the upper end of the uniform distribution lies below its lower end");
 }
 
-TEST_CASE("a tail beyond 36 years is refused, one just within is not") {
+TEST_CASE("a tail is cut off at 36 years, unless more than one of a million draws pass them") {
   const auto tail_of = [](const std::string& family) {
-    return "the tail of this " + family + " distribution passes 36 years before probability 2^-56";
+    return "the tail of this " + family + " distribution passes 36 years in more than one of a million draws";
   };
   const std::string message = tail_of("pareto");
-  // The last knot of a Pareto law of shape 1 is 2^56 scales: 16 ns reach 2^60 ns, and no more is allowed.
-  CHECK(refusal(pareto(nanoseconds(16), 1)) == "accepted");
-  CHECK(refusal(pareto(nanoseconds(17), 1)) == message);
-  Distribution shifted = pareto(nanoseconds(16), 1);
-  shifted.plus = nanoseconds(1);
+  // One of a million draws of a Pareto law of shape 1 passes a million scales, and 36 years are 1.153e9 s.
+  CHECK(compile(pareto(seconds(1152), 1)).value().max_ns() == kLongestTime.ns);
+  CHECK(refusal(pareto(seconds(1153), 1)) == message);
+  Distribution shifted = pareto(seconds(1152), 1);
+  shifted.plus = days(11);
   CHECK(refusal(shifted) == message);
   CHECK(refusal(pareto(nanoseconds(1), 1e-300)) == message);
   CHECK(refusal(lognormal(seconds(1), 1e300)) == tail_of("lognormal"));
   CHECK(refusal(weibull(nanoseconds(1), 1e-300)) == tail_of("weibull"));
-  CHECK(refusal(exponential(days(400))) == tail_of("exponential"));
-  CHECK(refusal(normal({}, days(2000))) == tail_of("normal"));
-  CHECK(refusal(gamma(days(400), 1)) == tail_of("gamma"));
+  CHECK(refusal(exponential(days(1000))) == tail_of("exponential"));
+  CHECK(refusal(normal({}, days(3000))) == tail_of("normal"));
+  CHECK(refusal(gamma(days(1000), 1)) == tail_of("gamma"));
 }
 
 TEST_CASE("empirical and mixture laws say what they lack") {

@@ -224,11 +224,9 @@ class DownTo(ProgramTest):
         self.assertEqual((row["tripped_by"], row["mistakes"], row[RATE]), ("stall at 1h (5 times)", 5, None))
 
     def test_refusals_name_the_reason(self):
-        members = {"nodes": {"node": 5}}
         for reason, changes in {
-            "act on what they detect": {**members, "watch": {"swim": {"members": "node", "period": "1s"}},
-                                        "detectors": None},
-            "gossip takes random ways": {**members, "watch": {"gossip": {"members": "node", "style": "cassandra"}}},
+            "more than 2000 members": {"nodes": {"node": 2001}, "watch": {"swim": {"members": "node"}},
+                                       "detectors": None},
             "queue": {"link": {"queue": {"bytes_per_second": 100000, "load": 0.5}}},
             "correlated": {"link": {"delay": {"exponential": {"mean": "20ms"}}, "correlation_time": "1m"}},
             "keeps its place": {"faults": [{"stall": {"nodes": "worker", "at": at, "length": "1s", "every": "10m"}}

@@ -2,6 +2,7 @@
 """The conclusion of a table: which setting it names, and that it claims no more than the table shows."""
 
 import csv
+import json
 import re
 
 from grids import GRIDS, grid, PAUSES, TIMEOUTS
@@ -17,13 +18,19 @@ def words(text):
 
 
 class Concluding(ProgramTest):
-    def summary(self, folder, *targets):
+    def summary(self, folder, *targets, most_lines=20):
         text = self.succeed("report", folder, "--summary", *targets).out
-        lines = text.splitlines()[:-1]  # The last one names the page.
-        self.assertLessEqual(len(lines), 20, text)
-        self.assertLessEqual(max(map(len, lines)), 80, text)
         page = (self.folder / folder / "report.html").read_text(encoding="utf-8")
-        self.assertTrue(words(text).startswith(words(re.search("<h1>(.*)</h1>", page)[1]) + "."), text)
+        after_story = re.search('<h2 id="verdict-name">(.*)</h2>', page)
+        if after_story:
+            story = self.succeed("timeline", folder).out + "\n"
+            self.assertTrue(text.startswith(story), text)
+            text = text.removeprefix(story)
+        lines = text.splitlines()[:-1]  # The last one names the page.
+        self.assertLessEqual(len(lines), most_lines, text)
+        self.assertLessEqual(max(map(len, lines)), 80, text)
+        headline = after_story or re.search("<h1>(.*)</h1>", page)
+        self.assertTrue(words(text).startswith(words(headline[1]) + "."), text)
         return words(text)
 
 
@@ -118,12 +125,43 @@ class GivenTables(Concluding):
         self.table((1, 5, 5, quiet), (1, "8", 4, quiet))
         self.assertRegex(self.summary("r"), r"^Use phi_normal with threshold 8\..* Next best: timeout 5 s\.")
 
+    def contenders(self):
+        return [(one["label"], one["cell"], one["set"][-1], one["targets"])
+                for one in json.loads((self.folder / "r/conclusion.json").read_text())["contenders"]]
+
+    def test_each_detector_has_a_row_and_a_reason_why_it_loses(self):
+        quiet, noisy = (0.5, 0.4, 0.7), (40, 30, 50)
+        self.table(*[(1, t, t, noisy if t < 5 else quiet) for t in (2, 3, 5, 6, 7)],
+                   (1, "2", 4, noisy), (1, "4", 8, quiet), (1, "8", 16, quiet))
+        text = self.summary("r", "--within", "20s", "--at-most", "1/month")
+        self.assertIn("phi_normal loses: its best setting is slower.", text)
+        self.assertIn("phi 4 8 s 6 a year 10 met", text)
+        self.assertEqual(self.contenders(), [("fixed_timeout", 2, "fixed_timeout.timeout=5s", "met"),
+                                             ("phi_normal", 6, "phi_normal.threshold=4", "met")])
+        chart = (self.folder / "r/contenders.svg").read_text()
+        self.assertEqual(chart.count('class="ring"'), 2)
+        self.assertIn(">phi 4</text>", chart)
+        text = self.summary("r", "--within", "6s", "--at-most", "1/month")
+        self.assertIn("The nearest setting of phi_normal is too slow.", text)
+        self.assertEqual(self.contenders()[1][1::2], (6, "missed"))
+
+    def test_a_choice_between_alike_detectors_is_too_close_to_call(self):
+        quiet = (0.5, 0.4, 0.7)
+        for time, is_close in ((4.7, True), (5.4, True), (6, False)):
+            self.table((1, 5, 5, quiet), (1, "8", time, quiet))
+            self.assertEqual("too close to call" in self.summary("r"), is_close)
+
+    def test_a_rate_from_very_few_false_alarms_is_marked(self):
+        self.table((1, 2, 2, (600, 70, 2200)), (1, 5, 5, (0.5, 0.4, 0.7)))
+        self.assertRegex(self.summary("r"), "2 s ~20 a day .* 5 s 6 a year .* A rate with ~ is rough")
+
     def test_an_estimated_rate_is_a_rate_although_none_was_counted(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (1, 20, 20, (None, None, 0.05)), estimated="down to 1/year",
                    tripped_by="partition at 1h", mistakes_by_loss=0, share_by_loss=1)
         text = self.summary("r")
         self.assertIn("about 6 times a year", text)
-        self.assertIn("outlast the partition at 1 h, which the rates leave out. No setting that was tried does.", text)
+        self.assertIn("has false alarms during the partition at 1 h. The rates omit such one-off faults. No setting "
+                      "that was tried avoids them.", text)
         self.assertNotIn("none seen", text)
         self.assertIn("lost messages", (self.folder / "r/causes.svg").read_text())
 
@@ -131,7 +169,7 @@ class GivenTables(Concluding):
         for column, said in (("stall at 10m with partition at 2h", "the stall at 10 min with the partition at 2 h"),
                              ("stall at 1m (3 times)", "the stall at 60 s (3 times)")):
             self.table((1, 5, 5, (0.5, 0.4, 0.7)), estimated="down to 1/year", tripped_by=column)
-            self.assertIn(f"does not outlast {said}, which the rates leave out", self.summary("r"))
+            self.assertIn(f"has false alarms during {said}. The rates omit", self.summary("r"))
 
     def test_the_winner_of_a_tie_is_not_called_the_fastest(self):
         quiet = (0.5, 0.4, 0.7)
@@ -196,8 +234,9 @@ class Simulated(Concluding):
         for within, most in (("2s", "1/month"), ("4s", "1/month"), ("4s", "2/day"), ("p50:1s", "50/day per cluster")):
             targets = ("--within", within, "--at-most", most)
             code = self.flatline("sweep", "s.json", "--out", "r", *targets).code
-            text = self.summary("r")  # The folder remembers the targets.
-            self.assertEqual(text, self.summary("r", *targets))
+            # Two detectors and two conditions have a row each, and each name takes two lines.
+            text = self.summary("r", most_lines=24)  # The folder remembers the targets.
+            self.assertEqual(text, self.summary("r", *targets, most_lines=24))
             self.assertEqual(code == 0, text.startswith("Send"), text)
             seen.add(code)
         self.assertEqual(seen, {0, 10})
@@ -209,7 +248,7 @@ class Simulated(Concluding):
         self.succeed("sweep", self.write("a.json", grid("a", faults=[partition], **calm)), "--out", "a")
         text = self.summary("a")
         self.assertIn("Fastest without a false alarm, apart from the partition at 1 h: timeout 3 s.", text)
-        self.assertIn("The fastest setting that does is timeout 40 s", text)
+        self.assertIn("The fastest setting that avoids them is timeout 40 s", text)
         # Beside random partitions, the rates are those of the same run without it.
         rates = []
         for name, faults in (("b", [random, partition]), ("c", [random])):
@@ -223,7 +262,7 @@ class Simulated(Concluding):
         for duration, is_named in (("20m", True), ("1d", False)):
             self.succeed("run", self.write("s.json", small(faults=[stall], duration=duration)), "--out", duration)
             text = self.summary(duration)
-            self.assertEqual("The detection times include crashes during the stall at 10 min." in text, is_named, text)
+            self.assertEqual("a crash at any moment, also during the stall at 10 min." in text, is_named, text)
             self.assertEqual(float(re.search(r"crashes within (?:about )?([\d.]+) s", text)[1]) > 20, is_named, text)
 
     def test_it_says_so_if_only_a_scripted_fault_misses_the_targets(self):
@@ -241,7 +280,7 @@ class Simulated(Concluding):
         for within in ("p50:6s", "p50:9s"):
             for most in ("1/month", "10/day"):
                 without, text = (self.summary(name, "--within", within, "--at-most", most) for name in "ab")
-                self.assertIn("which the rates leave out", text)
+                self.assertIn("The rates omit such one-off faults", text)
                 for part in (r"^[^.]*", r"less than [^ ]* times a day", r"> timeout .*? (met|undecided|missed)"):
                     self.assertEqual(re.search(part, without)[0], re.search(part, text)[0])
 
@@ -258,17 +297,26 @@ class Simulated(Concluding):
         self.succeed("run", self.write("s.json", grid("s", **world)), "--out", "r")
         self.assertNotIn("group", self.summary("r"))
 
-    def test_the_table_of_conditions_marks_the_choice_and_says_what_it_leaves_out(self):
+    def test_the_table_of_conditions_marks_the_choice_and_has_a_row_for_each(self):
         self.write("s.json", grid("s", duration="20m", faults=[PAUSES], link={"delay": "20ms", "loss": 0}, sweep={
             "loss": [0.001, 0.02, 0.1], "pause_length": ["200ms", "1s", "2s"], "interval": ["500ms", "1s"],
             "timeout": ["3s", "30s"]}))
         self.succeed("sweep", "s.json", "--out", "r")
-        text = self.summary("r")
-        shown = int(re.search(r"best under (\d) of 9 conditions", text)[1])
-        self.assertEqual(len(re.findall(r"loss [\d.]+ %, pause length", text)), shown)
+        text = self.summary("r", most_lines=20 + 2 * 8)  # A name takes two lines here.
+        self.assertEqual(len(re.findall(r"loss [\d.]+ %, pause length", text)), 9)
+        self.assertIn(">loss 10 %, pause length 2 s<", (self.folder / "r/conditions.svg").read_text())
         self.assertIn("> all conditions: timeout", text)
         self.assertIn("loss 0.1 %, pause length 200 ms:", text)
         self.assertNotRegex(self.succeed("report", "r", "--summary").out, r"(?m)^  .*(every|timeout|length)$")
+
+    def test_a_flat_curve_of_phi_normal_is_explained_and_the_cure_works(self):
+        for least, is_flat in (("1ms", True), ("1s", False)):
+            self.succeed("sweep", self.write("s.json", grid(
+                "s", duration="2h", faults=[], link={"delay": "10ms..30ms", "loss": 0.02},
+                detectors=[{"fixed_timeout": {"timeout": "5s"}},
+                           {"phi_normal": {"threshold": 8, "min_deviation": least}}],
+                sweep={"threshold": [1, 2, 4, 8]})), "--out", least)
+            self.assertEqual("A larger min_deviation would help" in self.summary(least), is_flat)
 
     def test_the_rates_shown_are_those_of_the_stricter_target(self):
         self.write("s.json", grid("s", duration="1h", targets=["false_alarms <= 1 per node-month"]))
@@ -296,7 +344,8 @@ class Simulated(Concluding):
         for number, scenario in enumerate(shapes):
             self.succeed("sweep", self.write("s.json", scenario), "--out", f"r{number}")
             for targets in ((), ("--within", "2s", "--at-most", "1/year")):
-                self.summary(f"r{number}", *targets)
+                # The last shape has a row for each of 12 conditions, and its name takes three lines.
+                self.summary(f"r{number}", *targets, most_lines=20 if number < 3 else 20 + 3 * 12)
 
 
 if __name__ == "__main__":

@@ -98,6 +98,26 @@ class Labels(ProgramTest):
         self.assertEqual(self.page.complaints(), [])
         self.assertEqual([url for url in self.page.requests() if not url.startswith("file:")], [])
 
+    def box(self, query):
+        return self.page.evaluate(f"""Array.from(document.querySelectorAll('{query}')).map(function (node) {{
+            return node.getBoundingClientRect().toJSON(); }}).filter(function (box) {{ return box.width; }})[0]""")
+
+    @slow
+    def test_the_first_screen_of_init_has_the_whole_main_chart(self):
+        self.succeed("init")
+        self.succeed("sweep", "scenario.json", "--out", "r", "--summary", "--no-margins")
+        self.page.open(self.folder / "r/report.html")
+        self.page.call("Emulation.setEmulatedMedia", media="screen")
+        for width, edge, most in ((390, "top", 620), (1280, "bottom", 720)):
+            self.page.call("Emulation.setDeviceMetricsOverride", width=width, height=720, deviceScaleFactor=1,
+                           mobile=False)
+            self.assertLess(self.box("#contenders svg")[edge], most)
+            for text in ("h1", ".lead", ".setup"):
+                self.assertLess(self.box(text)["bottom"], 720)
+        ring = self.box("#contenders .ring")
+        self.page.call("Input.dispatchMouseEvent", type="mouseMoved", x=ring["left"] + 8, y=ring["bottom"] + 3)
+        self.assertIn("detects 99 % of crashes", self.page.evaluate("document.getElementById('tip').textContent"))
+
     @slow
     def test_six_shapes_of_grids(self):
         for name, scenario in GRIDS.items():

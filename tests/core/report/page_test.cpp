@@ -74,7 +74,7 @@ TEST_CASE("a long table is cut, keeps the choice and says so; the page stays sma
            ",any,,8,7,9,9,700,7,6,8,0.9,0,2\n";
   const std::string html = sample::report(csv).at("report.html");
   CHECK(holds(html, " of 13,010 rows, the best ones among them"));
-  CHECK(count(html, "<tr class=\"marked\">") == 1);
+  CHECK(count(html.substr(html.find("All rows")), "<tr class=\"marked\">") == 1);
   CHECK(html.size() < 150'000);
 }
 

@@ -6,9 +6,12 @@ import re
 import shlex
 
 from program import ProgramTest, main
-from tiers import slow
+from tiers import exhaustive, slow
 
 SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600, "d": 86400}
+# The keys of each protocol's period and wait.
+WAYS = {"all_to_all": ("interval", "timeout"), "ring": ("interval", "timeout"), "gossip": ("interval", "timeout"),
+        "swim": ("period", "suspicion"), "raft": ("heartbeat_interval", "election_timeout")}
 
 
 def seconds(text):
@@ -67,7 +70,7 @@ class Init(ProgramTest):
     def test_so_it_does_for_a_fleet_that_is_pinged_and_on_one_screen(self):
         self.succeed("init", "--ping", "--interval", "25s", "--timeout", "20s", "--nodes", "50000")
         text = self.succeed("sweep", "scenario.json", "--summary").out
-        self.assertRegex(text, r"(?s)^Ping every .*\n> [^\n]* met\n.*200 of 50,000 nodes were simulated")
+        self.assertRegex(text, r"(?s)^Ping every .*\n> [^\n]* met\n.*200 of 50,000 nodes were\ssimulated")
         self.assertLessEqual(len(text.splitlines()), 22)
 
     @slow
@@ -134,6 +137,58 @@ class Init(ProgramTest):
                                (["--ping", "--timeout", "2h"], "up to 1h"), (["--transport", "quic"], "tcp"),
                                ([""], "empty")):
             self.refuse(2, ["init", *options], cause)
+
+    def test_push_and_pull_are_the_forms_without_watch(self):
+        self.assertEqual(self.succeed("init", "-", "--watch", "push").out, self.succeed("init", "-").out)
+        self.assertEqual(self.succeed("init", "-", "--watch", "pull").out, self.succeed("init", "-", "--ping").out)
+
+    def test_each_protocol_takes_the_times_as_its_period_and_wait(self):
+        for name, (period, wait) in WAYS.items():
+            for interval, timeout, nodes in (("1ms", "7ms", 3), ("333ms", "12.345s", 40), ("1m", "1h", 7)):
+                with self.subTest(name=name, interval=interval):
+                    text = self.succeed("init", "-", "--watch", name, "--interval", interval, "--timeout", timeout,
+                                        f"--nodes={nodes}").out
+                    self.assertLess(len(text.splitlines()), 60)
+                    self.assertLessEqual(max(map(len, text.splitlines())), 80)
+                    scenario = parsed(text)
+                    keys = {**scenario["watch"][name], **scenario.get("detectors", [{}])[0].get("fixed_timeout", {})}
+                    self.assertEqual(scenario["nodes"], {"node": nodes})
+                    for key, given in ((period, interval), (wait, timeout)):
+                        self.assertEqual(seconds(keys[key]), seconds(given))
+                        self.assertIn(seconds(given), map(seconds, scenario["sweep"][key]))
+                    self.succeed("validate", self.write("s.json", text))
+
+    def test_several_names_give_one_scenario_with_the_axes_of_each(self):
+        for names in (["push", "pull", *WAYS], ["raft", "pull"], ["swim", "gossip"]):
+            text = self.succeed("init", "-", "--watch", ",".join(names)).out
+            scenario = parsed(text)
+            self.assertEqual([next(iter(way)) for way in scenario["watch"]], names)
+            self.assertLessEqual({key for name in names for key in WAYS.get(name, ())}, set(scenario["sweep"]))
+            self.assertEqual("threshold" in scenario["sweep"], "gossip" in names)
+            self.succeed("validate", self.write("s.json", text))
+
+    def test_a_wrong_protocol_is_refused_with_its_cause(self):
+        for options, cause in (("ping", '"pull"'), ("swim,", "one of push"), ("swim,swim", "twice"),
+                               ("swim --ping", "--watch pull"), ("ring --nodes 2", "from 3"),
+                               ("raft --interval 1s --timeout 3s", "five heartbeats")):
+            self.refuse(2, ["init", "--watch", *options.split()], cause)
+
+    @slow
+    def test_a_setting_of_the_quick_protocols_meets_the_targets_with_headroom(self):
+        self.check_met("ring", "raft")
+
+    @exhaustive
+    def test_so_does_one_of_each_other_protocol(self):
+        self.check_met("all_to_all", "gossip", "swim")
+
+    def check_met(self, *names):
+        for name in names:
+            with self.subTest(name=name):
+                self.succeed("init", f"{name}.json", "--watch", name)
+                self.succeed("sweep", f"{name}.json", "--summary", "--out", name)
+                conclusion = json.loads((self.folder / name / "conclusion.json").read_text())
+                self.assertEqual(conclusion["choice"]["targets"], "met")
+                self.assertGreaterEqual(conclusion["choice"]["headroom"], 1.5)
 
     def test_it_never_replaces_a_file(self):
         self.succeed("init")

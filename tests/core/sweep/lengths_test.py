@@ -41,8 +41,6 @@ class Lengths(FleetTest):
     def test_messages_show_how_a_uniform_distribution_is_written(self):
         cuts = [{"partition": {**TUNNELS, "length": {"uniform": {"min": "10s", "max": "60s"}}}}]
         self.refuse(3, ["run", self.write("s.json", fleet(3, faults=cuts))], '["10s", "60s"]')
-        self.refuse(3, ["run", self.write("s.json", fleet(3, link={"delay": "20ms", "jitter": "5ms"}))],
-                    '{"uniform": ["15ms", "25ms"]}')
 
     def test_a_scenario_has_the_name_of_its_file(self):
         scenario = fleet(3)

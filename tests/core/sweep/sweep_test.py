@@ -42,8 +42,8 @@ class Axes(ProgramTest):
 
     def test_an_axis_over_a_whole_detector_or_its_guard_is_refused(self):
         one, other = {"fixed_timeout": {"timeout": "2s"}}, {"nfd_s": {"shift": "1s"}}
-        self.check_refused({"/detectors/0": [one, other]}, "/sweep/~1detectors~10", "side by side")
-        self.check_refused({"/detectors": [[one], [other, one]]}, "/sweep/~1detectors", "side by side")
+        self.check_refused({"/detectors/0": [one, other]}, '/sweep/"/detectors/0"', "side by side")
+        self.check_refused({"/detectors": [[one], [other, one]]}, '/sweep/"/detectors"', "side by side")
         self.check_refused({"/detectors/0/fixed_timeout": [{"timeout": "2s"}, {"timeout": "3s"}]}, "side by side")
         self.check_refused({"/detectors/0/label": ["a", "b"]}, "cannot set /detectors/0/label")
         self.check_refused({"/detectors/0/guard": [{"pause": "1s"}, {"pause": "9s"}]}, '"pause" and "hold"')

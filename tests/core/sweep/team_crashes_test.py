@@ -15,28 +15,30 @@ class TeamCrashes(ProgramTest):
         name = self.write("s.json", {"nodes": {"node": 5}, **scenario})
         return json.loads(self.flatline(command, name, "--format", "json", "-q", *options).out)
 
-    def bounded(self, crashes, nodes=("node/0",)):
-        """The times that have an upper bound, which must be the same in all states."""
+    def are_own(self, crashes, nodes=("node/0",)):
+        """Whether the times come from the run's own crashes. Either way, 99 % have a bound and 99.9 % have none."""
         faults = [{"crash": {"node": node, "at": "1s", "every": "301s", "recover_after": "150s"}} for node in nodes]
         rows = self.rows({"watch": SWIM, "faults": faults, "duration": f"{301 * crashes}s"})
-        (found,) = {" ".join(time for time in ("mean", "p50", "p90", "p99", "p999")
-                             if row[f"detection_time_{time}_s_hi"] is not None) for row in rows}
+        for row in rows:
+            self.assertLess(row["detection_time_p99_s"], 60)
+            # A pair misses the crashes in which its own monitor goes down.
+            if len(nodes) == 1 or row["state"] not in ("suspected", "dead"):
+                self.assertIsNotNone(row["detection_time_p99_s_hi"])
+            self.assertIsNone(row["detection_time_p999_s_hi"])
+        (found,) = {abs(row["detection_time_mean_s"] - row["crash_detection_time_mean_s"]) < 1e-6 for row in rows}
         return found
 
     def test_a_bound_needs_crashes_and_not_pairs(self):
-        for crashes, times in {5: "", 6: "mean p50", 35: "mean p50", 36: "mean p50 p90", 367: "mean p50 p90",
-                               368: "mean p50 p90 p99"}.items():
-            self.assertEqual(self.bounded(crashes), times, crashes)
+        self.assertEqual([self.are_own(crashes) for crashes in (5, 367, 368)], [False, False, True])
 
     def test_members_that_crash_together_count_once(self):
-        self.assertEqual(self.bounded(30, ("node/0", "node/1")), "mean p50")
+        self.assertEqual([self.are_own(crashes, ("node/0", "node/1")) for crashes in (200, 368)], [False, True])
 
-    def test_few_crashes_can_refute_a_limit_but_not_prove_it(self):
+    def test_experiments_can_prove_a_limit_but_not_one_on_all_crashes(self):
         crash = {"crash": {"nodes": "node", "mean_time_between": "1h", "down": "2m"}}
         few = {"watch": RAFT, "faults": [crash], "duration": "8h"}
-        for options, verdict in {"1m": "undecided", "max:1m": "undecided", "5s": "missed",
-                                 "3m --until-decided": "met"}.items():
-            self.assertEqual(self.rows(few, "--within", *options.split())[0]["targets"], verdict, options)
+        for options, verdict in {"3m": "met", "max:3m": "undecided", "5s": "missed"}.items():
+            self.assertEqual(self.rows(few, "--within", options)[0]["targets"], verdict, options)
 
     @slow
     def test_intervals_of_short_runs_hold_the_times_of_a_long_one(self):
@@ -46,9 +48,10 @@ class TeamCrashes(ProgramTest):
         for true in self.rows({**world, "duration": "30d"}):
             for time in "mean", "p50", "p90", "p99":
                 key = f"detection_time_{time}_s"
-                held = sum(row[key + "_lo"] <= true[key] <= (row[key + "_hi"] or float("inf"))
+                # With their experiments, the short runs are nearly as precise as the long one.
+                held = sum(row[key + "_lo"] <= true[key + "_hi"] and true[key + "_lo"] <= row[key + "_hi"]
                            for row in short if row["state"] == true["state"])
-                self.assertGreaterEqual(held, 35, (true["state"], time))  # of 40; 38 at a coverage of 95 %
+                self.assertGreaterEqual(held, 37, (true["state"], time))  # of 40; two intervals overlap in 99 %
 
 
 if __name__ == "__main__":

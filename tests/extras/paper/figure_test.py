@@ -2,6 +2,7 @@
 """figure draws every point of every condition, with formulas beside them, in files that LaTeX takes as they are."""
 
 import csv
+import os
 import re
 import shutil
 import subprocess
@@ -59,6 +60,37 @@ class Figure(ProgramTest):
             texts = {text.text for text in ElementTree.parse(self.folder / "out/figure.svg").iter(f"{SVG}text")}
             self.assertEqual(texts & {"none seen", "upper bound"}, {legend})
             self.assertIn(caption, " ".join((self.folder / "out/figure.tex").read_text().split()))
+
+    @slow
+    @unittest.skipUnless(shutil.which("rsvg-convert"), "rsvg-convert is not installed")
+    def test_pdf_and_png_follow_the_figure_and_leave_the_page_its_pictures(self):
+        out, real = self.folder / "out", {"PATH": os.environ["PATH"]}
+        self.succeed("sweep", self.write("s.json", small()), "--out", "out", "--summary", **real)
+        of_page = set(out.glob("*.png"))
+        self.assertIn("figure.pdf", self.succeed("figure", "out", **real).err)
+        pdf = (out / "figure.pdf").read_bytes()
+        self.assertEqual((pdf[:4], (out / "figure.png").read_bytes()[:4]), (b"%PDF", b"\x89PNG"))
+        self.succeed("report", "out", **real)
+        self.assertGreater(set(out.glob("*.png")), of_page)
+        self.succeed("figure", "out", "--format", "pdf", "--png", **real)
+        self.assertEqual((out / "figure.pdf").read_bytes(), pdf)
+        self.assertGreater(set(out.glob("*.png")), of_page)
+        self.succeed("figure", "out", "--bands")
+        self.assertFalse((out / "figure.pdf").exists(), "without a converter, the PDF would be out of date")
+
+    def test_without_a_converter_pdf_and_png_say_what_to_install(self):
+        self.drawn(small())
+        self.assertIn("rsvg-convert", self.said)
+        for asked in ("--pdf", "--png", "--format=pdf", "--format=PNG"):
+            done = self.flatline("figure", "out", asked, PATH=str(self.folder))
+            self.assertEqual((done.code, "apt install librsvg2-bin" in done.err), (4, True), done)
+
+    def test_a_terminal_gets_the_points_only_on_request(self):
+        self.drawn(CHEN)
+        code, lines = self.on_terminal("figure", "out", "-q")
+        self.assertEqual((code, len(lines), lines[0][:15]), (0, 1, "Drew 10 points."), lines)
+        self.assertEqual(self.on_terminal("figure", "out", "-q", "--format", "table")[1],
+                         self.succeed("figure", "out").out.splitlines())
 
     def test_each_condition_has_its_panels_with_all_points(self):
         rows = self.drawn(CHEN)

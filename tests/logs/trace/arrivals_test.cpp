@@ -113,7 +113,7 @@ TEST_CASE("ArrivalReader: a column that is not clear or not there names those th
   CHECK(read_table("seq,start_ns,end_ns\n1,2,3\n", {}).problem ==
         "t:1: which column to read is not clear; expected one of seq, start_ns, end_ns\n");
   CHECK(read_table("rx_ns,rx_us\n1,2\n", {}).problem.find("which column") != std::string::npos);
-  CHECK(read_table("1,2\n", in_unit("ns")).problem ==
+  CHECK(read_table("1,2\n3,4\n", in_unit("ns")).problem ==
         "t:1: which column to read is not clear; expected a number from 1 to 2, since the file has "
         "no "
         "header\n");

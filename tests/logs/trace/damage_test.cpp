@@ -48,7 +48,7 @@ std::string ping() {
 }
 
 // Whether all of it could be read.
-bool read_whole(const std::string& path) {
+bool read_whole(const std::string& path, bool reports_damage = false) {
   const auto check = [&](const Problems& problems) {
     REQUIRE(problems.size() == 1);
     REQUIRE(problems[0].file == path);
@@ -58,6 +58,7 @@ bool read_whole(const std::string& path) {
   };
   Result<ArrivalReader> reader = ArrivalReader::open(path, {});
   if (!reader) return check(reader.problems());
+  if (reports_damage) reader.value().report_damage();
   std::optional<LocalInstant> last;
   bool ordered = true;
   while (true) {
@@ -92,7 +93,7 @@ TEST_CASE("ArrivalReader: damaged files give arrivals or a problem with its line
           bytes[random.below(bytes.size())] = static_cast<char>(random.below(256));
         }
         write_plain(path, bytes);
-        (read_whole(path) ? whole : refused) += 1;
+        (read_whole(path, i % 4 < 2) ? whole : refused) += 1;
       }
       // Both happen, so that neither half of the test is idle. A table in gzip is only read whole
       // if a byte was changed into itself.

@@ -31,9 +31,12 @@ class FactsTest(ProductTest):
 
 
 class Limits(FactsTest):
-    def test_a_network_load_balancer_wants_the_interval_above_the_timeout(self):
+    def test_a_network_load_balancer_lets_only_a_tcp_check_wait_for_a_whole_interval(self):
         self.assertEqual(self.values("aws-nlb", "HealthCheckIntervalSeconds=10")["HealthCheckTimeoutSeconds"], "9")
-        self.refuses("aws-nlb", "HealthCheckTimeoutSeconds=30", "below HealthCheckIntervalSeconds (30)")
+        self.takes("aws-nlb", "HealthCheckTimeoutSeconds=30")
+        self.refuses("aws-nlb", "HealthCheckTimeoutSeconds=31", "30")
+        self.refuse(2, ["validate", "aws-nlb", "--set", "HealthCheckTimeoutSeconds=30", "--set", "exchange=request"],
+                    "29")
 
     def test_opensearch_takes_150_seconds_at_most(self):
         timeout = "cluster.fault_detection.follower_check.timeout"

@@ -100,5 +100,5 @@ TEST_CASE("a setting that moves heartbeats moves them as far as the product does
     return named("zookeeper").with("sessionTimeout", timeout).value().places("sessionTimeout")[1];
   };
   CHECK(interval_of("12000").value == "4s");
-  CHECK(interval_of("40000").value == "10s");
+  CHECK(interval_of("39000").value == "13s");
 }

@@ -134,6 +134,8 @@ VALUES = {
         "sessionTimeout": ("40000", None), "addresses": ("1", "0")},
     "zookeeper-servers": {"syncLimit": ("10", "0"), "tickTime": ("3000", "0")},
 }
+for checker in ("aws-alb", "aws-elb-classic", "aws-nlb", "consul-checks", "haproxy", "kubernetes-probes"):
+    VALUES[checker]["exchange"] = ("connect", "ping")
 VALUES["managed-kubernetes"] = VALUES["kubernetes"]
 VALUES["opensearch"] = VALUES["elasticsearch"]
 

@@ -31,7 +31,8 @@ GROUPS = {
         "sweep": "base random detect engine world protocol qos scenario sim rare results",
         "report": "base qos results",
         "study": "base random detect world qos oracle scenario sim results sweep report",
-        "conclusion": "base random detect world qos scenario sim rare results sweep report study",
+        "story": "base random detect world protocol qos scenario sim results sweep report study",
+        "conclusion": "base random detect world qos scenario sim rare results sweep report study story",
     },
     "products": {
         "config": "base",
@@ -47,12 +48,12 @@ GROUPS = {
         "watch": "base detect qos scenario sim report study product_study trace live recordings",
     },
     "advice": {
-        "tune": "base random world qos oracle scenario sim rare results sweep report study conclusion systems "
-                "product_study trace recordings",
+        "tune": "base random world qos oracle scenario sim rare results sweep report study story conclusion "
+                "systems product_study trace recordings",
         "check": "base qos scenario sweep report study conclusion config systems product_study trace recordings tune",
     },
     "extras": {
-        "explain": "base detect qos oracle scenario results sweep report study systems product_study",
+        "explain": "base detect qos oracle scenario results sweep report study story systems product_study",
         "evidence": "base qos scenario sim results sweep report study product_study",
         "shards": "base results sweep report study product_study",
         "paper": "base detect world protocol qos oracle scenario sim results sweep report study product_study "
@@ -70,13 +71,16 @@ OWNERS = {
 }
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_double.hpp",
-          "base/time_units.hpp", "conclusion/decision.hpp",
+          "base/shell_path.hpp", "base/time_units.hpp", "conclusion/decision.hpp",
           "conclusion/headroom.hpp", "conclusion/incidents.hpp", "conclusion/node_groups.hpp",
           "report/choice/choosing.hpp", "report/choice/robustness.hpp", "report/text/robustness_words.hpp",
           "conclusion/doubts.hpp", "conclusion/lot_judge.hpp", "config/reach.hpp",
           "config/switches.hpp", "config/word_kinds.hpp",
           "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
           "protocol/timer_jitter.hpp", "rare/scripted.hpp", "rare/vouched.hpp", "recordings/alarm_setting.hpp",
+          "rare/occurrences/analytic_bound.hpp", "rare/occurrences/occurrence_tally.hpp",
+          "rare/occurrences/occurrences.hpp", "rare/occurrences/random_faults.hpp", "rare/occurrences/rate_sum.hpp",
+          "recordings/regular_alarms.hpp", "recordings/replayed_crashes.hpp",
           "recordings/left_out.hpp", "report/adapter/one_offs.hpp", "report/choice/grid_gap.hpp",
           "report/input/facts.hpp", "report/input/recurring.hpp", "report/text/conclusion_words.hpp",
           "report/text/next_step.hpp", "report/text/one_off_words.hpp", "report/text/summary_lead.hpp",
@@ -90,8 +94,12 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp",
           "tune/output/spare_sentences.hpp", "tune/request/set_values.hpp", "world/connection.hpp",
           "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp",
+          "sim/check_exchange.hpp", "sweep/counted_checks.hpp", "scenario/axis_places.hpp",
+          "study/starter_watch.hpp", "report/text/fitted_rows.hpp", "report/choice/contenders.hpp",
           "explain/alarm.hpp", "report/html/shown_alarm.hpp", "sim/retrace.hpp", "study/listed_alarm.hpp",
-          "sweep/alarm_timeline.hpp"}
+          "sweep/alarm_timeline.hpp", "report/story/story_view.hpp", "sim/chronicle.hpp", "story/story.hpp",
+          "rare/teams/team_estimate.hpp", "sim/short_run.hpp", "world/message_steering.hpp",
+          "world/fault_history.hpp", "report/text/conclusion_json.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

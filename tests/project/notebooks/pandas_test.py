@@ -12,7 +12,7 @@ import unittest
 from pathlib import Path
 
 import pythons
-from module_test import SCENARIO
+from module_test import ONE_DETECTOR, SCENARIO
 
 
 class Pandas(unittest.TestCase):
@@ -62,6 +62,50 @@ class Pandas(unittest.TestCase):
             self.assertEqual(flatline.named(rows), flatline.named(self.results.rows))
         with self.assertRaisesRegex(ValueError, "no column detection_time_p99_s"):
             flatline.curves(table[["label"]])
+
+    def test_each_condition_has_its_front_and_its_line(self):
+        results = flatline.sweep({**ONE_DETECTOR, "sweep": {"timeout": ["1500ms", "2500ms"], "loss": [0.02, 0.09]}})
+        table = flatline.table(results)
+        for rows in (results, results.rows, table[table["label"] == "fixed"], flatline.frame(results)):
+            self.assertEqual([(row["condition"], row["fixed.timeout_s"]) for row in flatline.front(rows)],
+                             [("loss 0.02", 1.5), ("loss 0.02", 2.5), ("loss 0.09", 1.5), ("loss 0.09", 2.5)])
+
+        def lines(axes):
+            return [(line.get_color(), list(line.get_ydata())) for line in axes.lines if len(line.get_xdata()) == 2]
+
+        rates = table.pivot(index="loss", columns="fixed.timeout_s", values=flatline.ALARMS).values
+        axes = flatline.plot(results)
+        self.assertEqual(lines(axes), list(zip(flatline.COLOURS, rates.tolist())))
+        self.assertEqual([text.get_text() for text in axes.get_legend().get_texts()], ["loss 0.02", "loss 0.09"])
+        axes = flatline.plot(results, by="label", joined=True)
+        self.assertEqual(sorted(heights for _, heights in lines(axes)), rates.tolist())
+        self.assertEqual(sorted(text.get_text() for text in axes.texts), ["loss 0.02", "loss 0.09"])
+        axes = flatline.plot(results, x="loss", by="fixed.timeout_s", joined=True)
+        self.assertEqual(lines(axes), list(zip(flatline.COLOURS, rates.T.tolist())))
+
+    def test_the_overview_has_the_figures_of_the_answer(self):
+        results = flatline.sweep("partition-and-crash", axis={"timeout": ["2s", "5s"]})
+        short, table = flatline.overview(results), flatline.table(results)
+        first = table[table["state"] == "first"]
+        self.assertEqual(list(short["cell"]), list(table["cell"].unique()))
+        self.assertLessEqual(len(short.columns), 12)
+        np.testing.assert_array_equal(short[flatline.NOTICED], first[flatline.NOTICED])
+        np.testing.assert_array_equal(short[flatline.ALARMS], first["recurring_" + flatline.ALARMS])
+        # Only the partition trips the longer timeout.
+        self.assertEqual(list(short[short["fixed_timeout.timeout_s"] == 5]["mistakes"]), [0])
+        self.assertEqual(list(first[first["fixed_timeout.timeout_s"] == 5]["mistakes"] > 0), [True])
+        dying = {**ONE_DETECTOR, "detectors": [{"fixed_timeout": {"timeout": "2s"}, "dead_after": "3s"}]}
+        self.assertEqual(list(flatline.overview(flatline.sweep(dying))["state"]), ["dead"])
+
+    def test_the_events_of_a_run_are_a_frame(self):
+        events = flatline.timeline("partition-and-crash", since=pd.Timedelta("20min"), node="node/4")
+        self.assertEqual(list(events.iloc[0][["time_s", "event", "node"]]), [1200, "crash", "node/4"])
+        detections = events[(events["event"] == "suspect") & (events["label"] == "fixed_timeout")]
+        self.assertEqual(sorted(detections["by"]), ["node/0", "node/1", "node/2", "node/3"])
+        np.testing.assert_allclose(detections["after_s"], detections["time_s"] - 1200, atol=1e-6)
+        # Only a crash makes sure that the quiet choice of a sweep has an event.
+        crashing = flatline.sweep({**SCENARIO, "faults": [{"crash": {"node": "worker/0", "at": "10m"}}]})
+        self.assertEqual(flatline.timeline(crashing)["cell"].nunique(), 1)
 
     def test_targets_of_curves(self):
         for within, at_most in (("5s", "10 a day"), (pd.Timedelta("5s"), "140/week per cluster")):

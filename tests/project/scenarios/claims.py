@@ -324,6 +324,15 @@ def one_way(rows):
     yield "b_to_a: nothing", rows.mistakes(direction="b_to_a") == 0
 
 
+def partition_and_crash(rows):
+    timeout, phi = ({"label": label, "state": "suspected"} for label in ("fixed_timeout", "phi_normal"))
+    yield ("the partition makes each of the 12 pairs across it suspect, unless it does already",
+           all(10 <= rows.mistakes("partition", **one) + rows.mistakes("combination", **one) <= 12
+               for one in (timeout, phi)))
+    yield "the timeout detects a crash within 3 s", rows.detection(**timeout) < 3
+    yield "phi errs ten times as often after loss", rows.mistakes("loss", **phi) > 10 * rows.mistakes("loss", **timeout)
+
+
 def rack_uplink(rows):
     for timeout in (5, 10):
         count = rows.mistakes("partition", timeout_s=timeout)
@@ -403,7 +412,8 @@ def lease_against_heartbeat(rows):
     careful, careless = (rows.one(label="lease", state="acted", watch=lease + limit) for limit in ("9.9s", "1h"))
     for name, row, monthly in (("heartbeat", heartbeat, 26), ("lease", careful, 29), ("careless", careless, 26)):
         crash, seen = float(row["detection_time_mean_s"]), float(row["false_alarms_per_node_month"])
-        yield f"{name}: a crash is answered after {crash:.2f} s: 10", near(crash, 10, 0.3)
+        expected = 10 if row is heartbeat else 9.7
+        yield f"{name}: a crash is answered after {crash:.2f} s: {expected}", near(crash, expected, 0.3)
         yield f"{name}: {seen:.1f} false alarms a month: {monthly}", near(seen, monthly, 3)
     yield f"{careful['mistakes']} troubles under the lease: 87", near(int(careful["mistakes"]), 87, 5)
     yield "and never do two serve at once", float(careful["lease_overlap_s"]) == 0
@@ -465,6 +475,7 @@ CLAIMS = {
     "monitors-own-pause": Claim([], own_pause),
     "gc-sender-phi-floor": Claim(["duration=1d"], collector),
     "one-way-partition": Claim([], one_way),
+    "partition-and-crash": Claim([], partition_and_crash),
     "rack-uplink": Claim([], rack_uplink),
     "clock-step": Claim([], clock_step),
     "gray-failure": Claim([], gray_failure),

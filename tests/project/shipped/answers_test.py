@@ -45,18 +45,26 @@ class Answers(ProgramTest):
         different = [file for file in made if BUILD.sub(b"", made[file]) != BUILD.sub(b"", shipped[file])]
         self.assertEqual(different, [], "if that is meant, run tools/renew and look at the pages")
 
-    def check_product(self, name):
+    def check_answer(self, name):
         self.check_again(name, [command for command in COMMANDS if command.endswith(f"results/{name}")], name)
 
     def test_curves(self):
-        self.check_again("curves", [command for command in COMMANDS if not command.startswith("tune")], "my-cluster")
+        commands = [command for command in COMMANDS if "--out" not in command and "designs" not in command]
+        self.check_again("curves", commands, "my-cluster")
+
+    @exhaustive
+    def test_designs(self):
+        self.check_again("designs", [command for command in COMMANDS if "designs" in command], "designs")
+
+    def test_story(self):
+        self.check_answer("story")
 
     def test_kubernetes(self):
-        self.check_product("kubernetes")
+        self.check_answer("kubernetes")
 
     @exhaustive
     def test_cassandra(self):
-        self.check_product("cassandra")
+        self.check_answer("cassandra")
 
 
 if __name__ == "__main__":

@@ -75,8 +75,8 @@ void AdviceWriter::close_on_count() {
       Need::much);
   if (advice_.seen && base_->count->expected >= 1)
     say(out_.closing,
-        "Other causes give such counts too: a timer that is not reset, a busy monitor, or "
-        "heartbeats behind data. See docs/guide/alarms.md.",
+        "Other causes give such counts too: a timer that is not reset, a busy monitor, a slow "
+        "link, or heartbeats behind data. See docs/guide/alarms.md.",
         advice_.keeps() ? Need::much : Need::always);
 }
 

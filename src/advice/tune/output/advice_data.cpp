@@ -178,6 +178,7 @@ Cells row_of(const Advice& advice, const Candidate& one) {
 
 void add_rates(const Advice& advice, const Candidate& one, Json& out) {
   out["survives_s"] = sure_number(one.survives_s);
+  if (one.lost) out["survives_lost_heartbeats"] = one.lost->survived;
   out["false_alarms_per_node_month"] = estimate_json(one.monthly, sure_number);
   if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = sure_number(one.estimate);
   out["broken"] = may_be_broken(advice, one) ? Json(nullptr) : Json(one.is_broken());

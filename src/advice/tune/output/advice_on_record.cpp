@@ -84,7 +84,7 @@ std::string longest_text(const Advice& advice, Duration longest) {
 
 std::string comparison_with_silences(const Advice& advice) {
   const Candidate& one = advice.choice();
-  if (!one.survives_s) return "";
+  if (!one.survives_s || (one.always_suspects && !one.detection_mean.mean)) return "";
   std::optional<Duration> longest = advice.record ? advice.record->longest_silence() : std::nullopt;
   const bool is_counted = longest && advice.basis == Basis::recording;
   if (!advice.record && !advice.origin.silences.empty()) longest = advice.origin.silences.front();

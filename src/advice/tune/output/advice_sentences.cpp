@@ -98,11 +98,15 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (const std::string more = comparison_with_silences(advice_); !more.empty())
     facts += " " + more;
   say(out_.lead, facts);
+  // An offer gives no order, so it has more need of its table and of what was recorded.
+  if (!is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one));
   say_other_times(one);
   say_allowances(one);
   const bool is_in_table = is_offer_from_record() ||
                            (advice_.basis == Basis::assumed && advice_.standing == Standing::met);
-  say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
+  if (!one.always_suspects || one.monthly.mean)
+    say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
+  if (is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one), Need::little);
   if (const auto& found = advice_.robustness) {
     say(out_.lead, report::group_sentence(*found, one.monthly.mean.value_or(0),
                                           advice_.standing == Standing::met));
@@ -190,11 +194,13 @@ std::string AdviceWriter::answer(const Candidate& one) const {
   }
   if (is_offer_from_record()) return among_offered(one);
   // Such a setting stays for lack of a better one.
-  if ((advice_.unexplained || (has_other_cause() && wishes() == 0)) && advice_.keeps()) {
+  const bool is_reprieved = one.standing > advice_.standing;
+  if ((advice_.unexplained || (has_other_cause() && (wishes() == 0 || is_reprieved))) &&
+      advice_.keeps()) {
     std::string order = order_of(advice_);
     order[0] = small_letter(order[0]);
     return fmt::format("Until you know the cause, {}.{}", order,
-                       advice_.standing == Standing::missed && wishes() > 0
+                       one.standing == Standing::missed && wishes() > 0
                            ? fmt::format(" It misses {}.", your_targets())
                            : "");
   }
@@ -252,6 +258,9 @@ std::string AdviceWriter::reservation(const Candidate& one) const {
     return fmt::format(" {} is {}.", capital(base_->is_now ? "today's value" : "your value"),
                        beyond_text(*base_->system));
   if (advice_.standing == Standing::met) return "";
+  if (wishes() > 0 && one.standing == Standing::met && one.system && fails_check(*one.system))
+    return fmt::format(" That meets {} as simulated, but check would not pass it; see below.",
+                       your_targets());
   if (!advice_.origin.doubts.empty() && advice_.standing == Standing::undecided &&
       (one.count ? holds_as_read(one) : true))
     return " That holds only if the files were read rightly; see the doubt below.";
@@ -271,6 +280,8 @@ std::string AdviceWriter::reservation(const Candidate& one) const {
     case Basis::alarms:
       if (one.count->may_be_more)
         return " The record cannot tell how many false alarms so quick a setting makes.";
+      if (advice_.basis == Basis::alarms && has_other_cause() && !advice_.keeps())
+        return " The log cannot prove that this helps.";
       if (one.count->most > 0 && one.count->least > 0)
         return " That may not be enough, and the record cannot tell.";
       if (is_above_limit(one.estimate))

@@ -15,6 +15,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "recordings/regular_alarms.hpp"
 #include "scenario/target_period.hpp"
 #include "tune/output/views.hpp"
 #include "tune/trials/steps.hpp"
@@ -26,6 +27,10 @@ using Candidates = std::vector<const Candidate*>;
 
 std::string text_of_value(const NamedValue& value, const std::string& text) {
   return value.name.empty() ? text : value.name + " " + text;
+}
+
+bool is_always_suspecting(const Candidate& one) {
+  return one.always_suspects && !one.detection_p99.mean && !one.detection_mean.mean;
 }
 
 // A column for each value in which the rows differ. Long names share one column, and so do rows
@@ -77,7 +82,10 @@ void add_counted_columns(const Advice& advice, const Candidates& rows, report::P
   const std::string counted =
       fmt::format("in the {}{}", advice.basis == Basis::alarms ? "log" : "record",
                   has_many ? " of " + so_many(extent.nodes, "node") : "");
-  add_column(rows, counted, table, [](const Candidate& one) {
+  const bool may_remain = has_regular_alarms(advice.record.get());
+  add_column(rows, counted, table, [&](const Candidate& one) {
+    if (may_remain && !one.count->may_be_more && one.count->most > one.count->expected)
+      return fmt::format("{:.0f} to {}", one.count->expected, count_text(one.count->most));
     if (one.count->may_be_more && one.count->expected <= 0) return std::string("not known");
     return count_text(one.count->expected) + (one.count->may_be_more ? " or more" : "");
   });
@@ -113,10 +121,13 @@ void add_rate_columns(const Advice& advice, const Candidates& rows, report::Page
   }
   if (advice.basis == Basis::scenario) {
     add_column(rows, "simulated", table, [&](const Candidate& one) {
-      return one.monthly.mean > 0 ? rates.number(*one.monthly.mean) : "none seen";
+      return one.monthly.mean > 0        ? rates.number(*one.monthly.mean)
+             : is_always_suspecting(one) ? "all the time"
+                                         : "none seen";
     });
-    add_column(rows, "95 % interval", table,
-               [&](const Candidate& one) { return rates.interval(one.monthly); });
+    add_column(rows, "95 % interval", table, [&](const Candidate& one) {
+      return one.monthly.mean || !is_always_suspecting(one) ? rates.interval(one.monthly) : "-";
+    });
     return;
   }
   add_column(rows, std::exchange(table.group, ""), table, [&](const Candidate& one) {
@@ -302,6 +313,8 @@ std::string facts_of(const Advice& advice, const Candidate& candidate) {
       candidate.detection_p99.mean
           ? "detects 99 % of crashes within " + time_text(advice, candidate.detection_p99.mean)
           : "detects no simulated crash";
+  if (is_always_suspecting(candidate))
+    return "suspects healthy nodes all the time, so no detection time can be given";
   if (!candidate.survives_s) return detects;
   if (*candidate.survives_s <= 0) return detects + " and survives no pause";
   return fmt::format("{} and survives a pause of {}", detects, survives_text(candidate.survives_s));
@@ -347,8 +360,9 @@ report::PageTable table_of(const Advice& advice, int rank) {
                                                                                  : "old default";
     if (!whose.empty()) table.rows[r].back() += ", " + whose;
   }
-  add_column(rows, "detects within", table,
-             [&](const Candidate& one) { return time_text(advice, one.detection_p99.mean); });
+  add_column(rows, "detects within", table, [&](const Candidate& one) {
+    return is_always_suspecting(one) ? "-" : time_text(advice, one.detection_p99.mean);
+  });
   add_column(rows, "survives pauses of", table, [](const Candidate& one) {
     return one.survives_s ? survives_text(one.survives_s) : "-";
   });

@@ -57,6 +57,13 @@ bool is_shorter(const systems::System& system, const std::optional<double>& wait
   return wait_s && std::get<Duration>(system.dial_value()).seconds() < *wait_s * kRounding;
 }
 
+bool fails_check(const systems::System& system) {
+  const auto counts = [](const systems::Conflict& one) {
+    return one.harm != systems::Harm::remark;
+  };
+  return std::ranges::any_of(systems::relations_of({{system, system.name()}}).conflicts, counts);
+}
+
 void add_defects(const TuneRequest& request, Advice& advice) {
   const Candidate& one = advice.choice();
   const Candidate& base = advice.candidates[advice.base.value_or(*advice.chosen)];
@@ -115,7 +122,8 @@ std::vector<std::string> why_no_wait_helps(const Advice& advice) {
 std::string likely_causes(bool is_cycle) {
   return fmt::format(
       "Likely causes: {}a timer that is not reset, a proxy's idle timeout, a busy monitor, or "
-      "heartbeats behind data. See docs/guide/alarms.md.",
+      "heartbeats behind data. A slow link is one too, and there a longer wait does help: "
+      "measure the round trip. See docs/guide/alarms.md.",
       is_cycle ? "" : "gaps in the network, ");
 }
 

@@ -32,4 +32,7 @@ std::string why_no_quicker(const Advice& advice);
 /// For a search in which a shorter interval spared no false alarms.
 std::string why_not_more_often(const TuneRequest& request);
 
+/// Whether `check` would not pass a file with these settings, whatever the targets are.
+bool fails_check(const systems::System& system);
+
 }  // namespace flatline::study

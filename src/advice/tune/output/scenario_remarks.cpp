@@ -113,9 +113,9 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (!searched.on_one_offs.empty())
     advice.reasons.push_back(searched.on_one_offs);
   else if (!figures.tripped_by.empty())
-    advice.reasons.push_back("This setting does not outlast " +
+    advice.reasons.push_back("This setting has false alarms during " +
                              report::format_triggering_fault(figures.tripped_by) +
-                             ", which the rates leave out.");
+                             ". The rates omit such one-off faults.");
   if (!figures.is_swept && keeps_one_offs(request.base()))
     all.emplace_back("The rate counts each one-off fault as if it came once in every run.");
   if (searched.rests_on_tie)

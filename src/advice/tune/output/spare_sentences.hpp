@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "flatline/systems/troubles.hpp"
+#include "flatline/tune/advice.hpp"
 
 namespace flatline::study {
 
@@ -36,5 +37,8 @@ class SpareSentences {
 
 /// The warning for a setting that does not outlast a silence that the product itself causes.
 std::string given_up_sentence(const systems::Silence& silence);
+
+/// "It survives 2 lost heartbeats in a row." Empty without Candidate::lost.
+std::string lost_heartbeats_sentence(const Candidate& one);
 
 }  // namespace flatline::study

@@ -6,6 +6,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
+#include "recordings/regular_alarms.hpp"
 #include "tune/output/reasons.hpp"
 
 namespace flatline::study {
@@ -21,12 +22,21 @@ class Picker {
       : request_(request), question_(question), evaluator_(evaluator), ladder_(ladder) {}
 
   Pick pick() {
+    Pick out = choose();
+    out.outlasting = outlasting();
+    return out;
+  }
+
+ private:
+  Pick choose() {
     const bool has_wish = request_.has_wish();
     // No step is known to spare an alarm, so only a silence or a time limit moves the setting.
     // Nor is it advice to wait out the silences that all senders of a recording share.
     const bool is_shared = !has_wish && evaluator_.basis() == Basis::recording &&
                            request_.record->shared_alarms(evaluator_.tried(id(ladder_.start))) > 0;
-    if (evaluator_.unexplained() || is_shared) {
+    const bool is_timer = has_regular_alarms_ && evaluator_.basis() == Basis::count &&
+                          remaining(highest()) >= remaining(ladder_.start);
+    if (evaluator_.unexplained() || is_shared || is_timer) {
       const std::size_t wanted = first_surviving(ladder_.start);
       return is_quick(wanted) ? Pick{wanted} : last_quick(wanted);
     }
@@ -44,7 +54,23 @@ class Picker {
     return {wanted, {}, is_held_up};
   }
 
- private:
+  // The alarms that a step is chosen by. Regular ones may remain at any step, so Count::most cannot
+  // tell the steps apart.
+  double remaining(std::size_t i) {
+    const Count count = evaluator_.count(id(i));
+    return has_regular_alarms_ ? count.expected : count.most;
+  }
+
+  std::optional<std::size_t> outlasting() {
+    if (!evaluator_.has_lengths() || !(has_regular_alarms_ || evaluator_.unexplained()))
+      return std::nullopt;
+    const auto left = [&](std::size_t i) { return evaluator_.not_outlasted(id(i)); };
+    const std::size_t top = farthest(highest());
+    if (left(top) >= left(ladder_.start)) return std::nullopt;
+    return first_where(ladder_.start, top, ladder_.start,
+                       [&](std::size_t i) { return left(i) <= left(top); });
+  }
+
   [[nodiscard]] SettingEvaluator::Id id(std::size_t i) const { return ladder_.steps[i]; }
   [[nodiscard]] std::size_t size() const { return ladder_.steps.size(); }
   [[nodiscard]] const std::optional<systems::System>& system(std::size_t i) const {
@@ -104,6 +130,9 @@ class Picker {
     if (out == size()) return 0;
     const std::optional<double> least_s = wait_for_round_trips_s(request_);
     while (out + 1 < size() && is_shorter(*system(out), least_s)) ++out;
+    // The conflict may be one of another setting, which no step mends.
+    const auto passes = [&](std::size_t i) { return !fails_check(*system(i)); };
+    if (!passes(out) && passes(size() - 1)) out = first_where(out + 1, size(), out + 1, passes);
     if (!request_.system->own_silence()) return out;
     return first_where(out, size() - 1, ladder_.start,
                        [&](std::size_t i) { return outlasts_own_silence(evaluator_, id(i)); });
@@ -120,6 +149,14 @@ class Picker {
     return first_where(far, size(), far, [&](std::size_t i) { return !is_quick(i); }) - 1;
   }
 
+  // Where a search may still go if `top` misses the limit, and no time limit holds it back: to the
+  // last row that the table would show, or to any length that the user has measured.
+  [[nodiscard]] std::size_t farthest(std::size_t top) const {
+    if (asks(false)) return top;
+    return request_.seen && evaluator_.has_lengths() ? size() - 1
+                                                     : std::min(size() - 1, top + kFourfold);
+  }
+
   std::size_t first_surviving(std::size_t from) {
     return first_where(from, size() - 1, ladder_.start,
                        [&](std::size_t i) { return evaluator_.survives_enough(id(i)); });
@@ -130,20 +167,28 @@ class Picker {
     if (!asks(true) || evaluator_.is_quiet(id(std::max(from, ladder_.start))))
       return first_where(from, std::max(from, ladder_.start), asks(true) ? ladder_.start : from,
                          [&](std::size_t i) { return evaluator_.is_quiet(id(i)); });
-    const std::size_t top = std::max(from, highest());
+    std::size_t top = std::max(from, highest());
     const bool is_counted = evaluator_.is_counted_in_record();
+    const auto may_do = [&](std::size_t i) {
+      return is_counted ? !evaluator_.is_too_noisy(id(i)) : evaluator_.is_quiet(id(i));
+    };
     if (!is_counted || evaluator_.can_prove()) {
       const std::size_t quiet = first_where(
           from, top + 1, ladder_.start, [&](std::size_t i) { return evaluator_.is_quiet(id(i)); });
       if (quiet <= top) return quiet;
-      if (!is_counted) return top;
     }
+    if (const std::size_t far = farthest(top); far > top && !may_do(top)) {
+      const std::size_t first = first_where(top + 1, far + 1, top + 1, may_do);
+      if (first <= far && !is_counted) return first;
+      if (first <= far) top = far;
+    }
+    if (!is_counted) return top;
     // Nothing can be proved. Take the first step that spares every alarm that a step can spare, and
     // that the tail estimate accepts.
-    const double least = evaluator_.basis() == Basis::alarms ? evaluator_.count(id(top)).most : 0;
+    const double least = evaluator_.basis() == Basis::alarms ? remaining(top) : 0;
     return first_where(from, top, ladder_.start, [&](std::size_t i) {
       constexpr double kNone = 1e-6;
-      return evaluator_.count(id(i)).most <= least + kNone &&
+      return remaining(i) <= least + kNone &&
              (least > 0 || evaluator_.seems_quiet(id(i)) || is_far_beyond_record(i));
     });
   }
@@ -256,11 +301,10 @@ class Picker {
     if (is_patient(slow - 1)) return {slow - 1};
     Pick out{slow - 1, other_end(slow - 1, wanted)};
     // A longer wait that spares no alarm of the log is no gain.
-    const auto left = [&](std::size_t i) { return evaluator_.count(id(i)).most; };
     if (evaluator_.basis() == Basis::alarms && request_.survives.empty() &&
-        out.chosen > ladder_.start && left(out.chosen) > 0)
+        out.chosen > ladder_.start && remaining(out.chosen) > 0)
       out.chosen = first_where(ladder_.start, out.chosen, out.chosen,
-                               [&](std::size_t i) { return left(i) <= left(slow - 1); });
+                               [&](std::size_t i) { return remaining(i) <= remaining(slow - 1); });
     return out;
   }
 
@@ -329,6 +373,7 @@ class Picker {
   const Question& question_;
   SettingEvaluator& evaluator_;
   Ladder& ladder_;
+  bool has_regular_alarms_ = has_regular_alarms(request_.record.get());
   bool is_refined_ = false;  // the ladder has its finer steps
 };
 

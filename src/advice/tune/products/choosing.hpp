@@ -25,6 +25,8 @@ struct Pick {
   std::optional<std::size_t> other_end = {};  ///< The first that is patient enough, but too slow.
   bool is_held_up = false;                    ///< The product's own silence forbids a quicker step.
   bool is_at_bottom = false;                  ///< Even the quickest usable step is too slow.
+  /// The first that outlasts the measured silences, if the alarms may have another cause.
+  std::optional<std::size_t> outlasting = {};
 };
 
 /// May add steps to the ladder.

@@ -234,6 +234,7 @@ std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, c
         i, static_cast<int>(std::min<std::ptrdiff_t>(std::abs(i - chosen), Candidate::kAside)));
   if (ladder.is_given) return ranking.rows();
   if (pick.other_end) ranking.put(static_cast<std::ptrdiff_t>(*pick.other_end), 0);
+  if (pick.outlasting) ranking.put(static_cast<std::ptrdiff_t>(*pick.outlasting), 0);
   if (request.system || ranking.at(start).is_now) ranking.put(start, 0);
 
   // Where members judge each other, each row takes about a second.

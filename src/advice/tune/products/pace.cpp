@@ -12,12 +12,13 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "report/text/traffic_words.hpp"
+#include "tune/output/reasons.hpp"
 
 namespace flatline::study {
 namespace {
 
-// What the best step of a ladder achieves. Each includes the one before.
-enum class Reach : std::uint8_t { nothing, quick_enough, all_targets };
+// What the best step of a ladder achieves. Each is better than the one before.
+enum class Reach : std::uint8_t { nothing, doubted, quick_enough, all_targets };
 
 std::optional<double> tightest_time_s(const TuneRequest& request) {
   std::optional<double> out;
@@ -124,6 +125,7 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
                             !request.losses &&
                             size_of(*evaluator.step(id).candidate.dial) < least_dial(usual_s);
     if (is_pressed || !evaluator.is_quick(id)) return Reach::nothing;
+    if (fails_check(*evaluator.step(id).candidate.system)) return Reach::doubted;
     return evaluator.survives_enough(id) && evaluator.is_quiet(id) ? Reach::all_targets
                                                                    : Reach::quick_enough;
   };

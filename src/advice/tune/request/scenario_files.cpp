@@ -17,7 +17,8 @@ scenario::Scenario alone(const TuneRequest& request, const Line& line, const swe
   scenario::DetectorEntry entry;
   static_cast<scenario::JudgedSetting&>(entry) = line.judged;
   entry.label = entry.info->name;
-  entry.by_protocol = entry.info->of_team() || (request.system && out.push.asks);
+  entry.by_protocol =
+      entry.info->of_team() || (request.system && out.push.asks && !out.push.asks->connects_anew());
   const bool is_of_pull = line.dial && is_counter(out, line.detector);
   if (is_of_pull) {
     entry.by_protocol = true;

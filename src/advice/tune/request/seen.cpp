@@ -6,11 +6,12 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/qos/intervals.hpp"
+#include "flatline/random/part.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "rare/occurrences/random_faults.hpp"
 #include "tune/search/space.hpp"
-#include "tune/trials/random_faults.hpp"
 #include "tune/trials/steps.hpp"
 
 namespace flatline::study {
@@ -68,6 +69,39 @@ std::vector<std::string> listed_lengths(const std::string& text) {
     at += is_and ? kAnd.size() : 1;
   }
   return parts;
+}
+
+// Which of random_faults_of() cause false alarms of these lengths, if a node is suspected after
+// `silence_s`. Empty if none does.
+std::vector<bool> lasting_as_long(const scenario::Scenario& scenario, double silence_s,
+                                  const std::vector<Lengths>& alarms) {
+  constexpr double kRounded = 1.5;  // one length stands for those near it
+  constexpr double kNotable = 0.1;
+  world::Model model = scenario.world;
+  const Duration interval = scenario.push.interval;
+  std::vector<double> often;  // for each fault, its rate of alarms with such lengths
+  for (const rare::RandomFault& fault : rare::random_faults_of(model)) {
+    double share = 0;
+    for (const auto& part : random::plain_parts(fault.length())) {
+      const random::Sampler length = random::compile(part.of).value();
+      for (const Lengths& alarm : alarms) {
+        // The silence is the wait plus the alarm. The fault may be up to one interval shorter.
+        const auto above = [&](double alarm_s) {
+          const double ns = std::max(0.0, silence_s + alarm_s) * 1e9;
+          return random::share_above(length, Duration{static_cast<std::int64_t>(ns)});
+        };
+        const double most = alarm.to.seconds() * (alarm.from == alarm.to ? kRounded : 1);
+        const double least = alarm.from.seconds() / (alarm.from == alarm.to ? kRounded : 1);
+        share += part.weight * std::max(0.0, above(least - interval.seconds()) - above(most));
+      }
+    }
+    often.push_back(share / fault.cycle_s());
+  }
+  const double most = often.empty() ? 0 : *std::max_element(often.begin(), often.end());
+  std::vector<bool> out;
+  out.reserve(often.size());
+  for (const double one : often) out.push_back(one > 0 && one >= kNotable * most);
+  return most > 0 ? out : std::vector<bool>{};
 }
 
 // The troubles that last as long as the user's false alarms.

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tune/search/search.hpp"
+#include "flatline/tune/tune.hpp"
 
 namespace flatline::study {
 

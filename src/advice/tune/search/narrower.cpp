@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <numeric>
 #include <utility>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/study/dial.hpp"
-#include "tune/search/tuner.hpp"
+#include "flatline/study/months.hpp"
 #include "tune/trials/estimated_trial.hpp"
 
 namespace flatline::study {
@@ -17,6 +18,45 @@ namespace {
 // not worth another look.
 constexpr double kFineStep = 1.015, kNarrow = 1.03;
 constexpr int kLooksToConfirm = 3;
+// By occurrence, the first look only sorts settings out, and the search chooses by intervals that
+// are wider than those which have to confirm its winner.
+constexpr double kRoughPrecision = 0.3, kChoosingMargin = 1.3;
+constexpr double kCrashesToChoose = 40;
+
+// The setting that misses the targets by the least factor.
+std::optional<Place> least_missing(const Found& found, const Question& question) {
+  constexpr double kInfinite = std::numeric_limits<double>::infinity();
+  // An undecided setting is nearer than one that surely misses.
+  std::optional<Place> nearest;
+  std::pair least{Standing::missed, kInfinite};
+  // Of those without any false alarm the slowest is the safest, if a time was asked for.
+  const bool is_bounded =
+      std::any_of(question.asked.begin(), question.asked.end(),
+                  [](const Asked& asked) { return !asked.target.is_rate() && asked.decides; });
+  for (std::size_t l = 0; l < found.figures.size(); ++l) {
+    // A longer wait makes no more false alarms, so the bound of a setting holds for all later ones.
+    std::vector<double> most(question.asked.size(), kInfinite);
+    for (std::size_t i = 0; i < found.figures[l].size(); ++i) {
+      const Figures& seen = found.at({l, i});
+      if (seen.always_suspects) continue;
+      double worst = 0;
+      for (std::size_t t = 0; t < question.asked.size(); ++t) {
+        if (!question.asked[t].decides) continue;
+        // By its upper bound, a setting without any false alarm is nearer than one with some.
+        const qos::Estimate& figure = seen.asked[t];
+        double value = figure.hi ? *figure.hi : figure.mean.value_or(kInfinite);
+        if (question.asked[t].target.is_rate()) value = most[t] = std::min(most[t], value);
+        worst = std::max(worst, value / std::max(1e-12, question.asked[t].target.most));
+      }
+      const std::pair own{question.standing(seen), worst};
+      const bool is_in_time = question.standing(seen, 1, false) == Standing::met;
+      if (own > least || (own == least && !(is_bounded && is_in_time))) continue;
+      least = own;
+      nearest = {l, i};
+    }
+  }
+  return nearest;
+}
 
 }  // namespace
 
@@ -24,9 +64,23 @@ double detection_p99_s(const Figures& figures) {
   return std::max(1e-9, figures.detection_p99.mean.value_or(1e100));
 }
 
+std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like) {
+  constexpr double kThreeYears = 1e8;
+  for (const Asked& asked : question.asked) {
+    const bool is_time = !asked.target.is_rate() && std::holds_alternative<Duration>(like);
+    if (is_time && asked.wished < kThreeYears) return Duration{std::llround(asked.wished * 1e9)};
+  }
+  return std::nullopt;
+}
+
 Narrower::Narrower(const TuneRequest& request, const Question& question,
                    const TrialOptions& options, Space space)
-    : request_(request), question_(question), options_(options), space_(std::move(space)) {
+    : request_(request),
+      question_(question),
+      options_(options),
+      space_(std::move(space)),
+      is_by_occurrence_(is_by_occurrence(space_.sites, options)),
+      is_costly_(is_by_occurrence_ && std::ranges::any_of(space_.lines, &Line::each_costs)) {
   found_.lines = space_.lines;
   for (Line& line : found_.lines) line.values.clear();
   found_.figures.resize(space_.lines.size());
@@ -43,7 +97,18 @@ void Narrower::look_at(const std::vector<std::size_t>& numbers, const std::vecto
                      (settings == 1 ? " setting" : " settings"));
   TrialOptions options = options_;
   options.wants_fastest = !question_.losses && !wants_quiet();
-  auto all = try_out(space_.sites, lines, seconds_to_tell(question_), looks_++, options);
+  double node_seconds = seconds_to_tell(question_);
+  if (is_by_occurrence_) {
+    options.precision = next_precision();
+    options.is_final = is_confirming_;
+    if (!is_confirming_) options.crashes = kCrashesToChoose;
+    // Without a limit that a record can prove, no rate says how long is enough.
+    constexpr double kFiftyYears = 50 * 12 * kMonth;
+    const auto is_limit = [](const Asked& one) { return one.target.is_rate() && !one.is_beyond; };
+    if (is_confirming_ && std::ranges::none_of(question_.asked, is_limit))
+      node_seconds = std::max(node_seconds, kFiftyYears);
+  }
+  auto all = try_out(space_.sites, lines, node_seconds, looks_++, options);
   for (std::size_t l = 0; l < lines.size(); ++l) {
     std::vector<detect::Value>& values = found_.lines[numbers[l]].values;
     std::vector<Figures>& figures = found_.figures[numbers[l]];
@@ -54,16 +119,32 @@ void Narrower::look_at(const std::vector<std::size_t>& numbers, const std::vecto
       if (at == values.end() || *at != lines[l].values[i]) {
         values.insert(at, lines[l].values[i]);
         figures.insert(known, std::move(all[l][i]));
-      } else if (may_pool(*known)) {
+      } else if (is_by_occurrence_) {
+        *known = std::move(all[l][i]);
+      } else if (may_improve(*known)) {
         pool(*known, std::move(all[l][i]), options_);
       }
     }
   }
 }
 
-// No further estimate narrows the uncertainty of the user's count.
-bool Narrower::may_pool(const Figures& figures) const {
+double Narrower::next_precision() const {
+  if (looks_ == 0) return kRoughPrecision;
+  return is_costly_ || (looks_ == 1 && !is_confirming_) ? options_.precision
+                                                        : options_.precision / 2;
+}
+
+// Whether another look at this setting narrows its interval.
+bool Narrower::may_improve(const Figures& figures) const {
+  if (is_by_occurrence_) return figures.precision > next_precision();
+  // No further estimate narrows the uncertainty of the user's count.
   return !request_.seen && is_worth_pooling(figures);
+}
+
+// Whether only the roughness of the first look may keep this setting from being quiet enough.
+bool Narrower::is_rough_and_open(const Figures& figures) const {
+  return is_by_occurrence_ && figures.precision == kRoughPrecision && !figures.always_suspects &&
+         !meets(figures, true) && question_.standing(figures) != Standing::missed;
 }
 
 bool Narrower::wants_quiet() const {
@@ -72,8 +153,9 @@ bool Narrower::wants_quiet() const {
 
 bool Narrower::meets(const Figures& figures, std::optional<bool> of_rates) const {
   const bool is_of_times = of_rates.has_value() && !*of_rates;
+  const double margin = is_by_occurrence_ && !is_confirming_ ? kChoosingMargin : 1;
   return (is_of_times || !figures.always_suspects) &&
-         question_.standing(figures, 1, of_rates) == Standing::met;
+         question_.standing(figures, margin, of_rates) == Standing::met;
 }
 
 // Along a line the slower setting is the quieter one, whatever two estimates say by chance.
@@ -90,7 +172,8 @@ std::optional<std::size_t> Narrower::best_on(std::size_t line) const {
 
 std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t line) const {
   const std::vector<Figures>& figures = found_.figures[line];
-  if (!found_.lines[line].dial || found_.lines[line].given) return std::nullopt;
+  const bool is_free = found_.lines[line].dial && !found_.lines[line].given;
+  if (!is_free && !is_by_occurrence_) return std::nullopt;
   if (const auto best = question_.losses ? best_on(line) : std::nullopt)
     return Bracket{line, *best - std::min<std::size_t>(*best, 1),
                    std::min(*best + 1, figures.size() - 1)};
@@ -99,13 +182,16 @@ std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t line) const {
     return !one.always_suspects && (question_.standing(one, 1, false) == Standing::missed ||
                                     (!wants_quiet() && meets(one, true)));
   });
-  if (end == figures.begin() || end == figures.end()) return std::nullopt;
-  const auto last = static_cast<std::size_t>(end - figures.begin());
-  std::size_t first = last - 1;
+  if (end == figures.begin() || (end == figures.end() && !is_rough_and_open(figures.back())))
+    return std::nullopt;
+  const auto last = std::min(static_cast<std::size_t>(end - figures.begin()), figures.size() - 1);
+  std::size_t first = last - std::min<std::size_t>(last, 1);
   // Keep undecided lower values for later rounds.
-  while (first > 0 && !meets(figures[first], true) && !figures[first].always_suspects &&
-         question_.is_within(figures[first], true))
-    --first;
+  const auto is_open = [&](const Figures& one) {
+    return is_rough_and_open(one) ||
+           (!meets(one, true) && !one.always_suspects && question_.is_within(one, true));
+  };
+  while (first > 0 && is_open(figures[first])) --first;
   return Bracket{line, first, last};
 }
 
@@ -120,7 +206,7 @@ std::vector<Narrower::Bracket> Narrower::promising() const {
     const bool is_beaten =
         known && known->line != l && !question_.losses &&
         question_.rank(wants_quiet() ? last : first) > question_.rank(found_.at(*known));
-    if (is_beaten) continue;
+    if (is_beaten || (is_by_occurrence_ && !next_look_at(*bracket))) continue;
     const double excess = meets(last, true) ? 0 : last.monthly.hi.value_or(1e300);
     all.push_back({{excess, question_.rank(last)}, *bracket});
   }
@@ -130,61 +216,86 @@ std::vector<Narrower::Bracket> Narrower::promising() const {
   return out;
 }
 
-// Empty if another look would not change the answer.
-std::vector<detect::Value> Narrower::values_to_try(const Bracket& bracket) const {
-  constexpr std::size_t kSteps = 16;
+// New values in the bracket; none if its steps are fine enough.
+std::vector<detect::Value> Narrower::finer_values(const Bracket& bracket) const {
+  // By occurrence, each value adds to the work of every short world.
+  const std::size_t steps = is_costly_ ? 5 : is_by_occurrence_ ? 8 : 16;
   const Line& line = found_.lines[bracket.line];
-  const auto at = [&](std::size_t i) -> const Figures& { return found_.at({bracket.line, i}); };
-  const auto ratio = [&](std::size_t i) {
-    return detection_p99_s(at(bracket.last)) / detection_p99_s(at(i));
-  };
-  if (bracket.first == bracket.last) return {};
-  std::vector<detect::Value> out;
+  if (!line.dial || line.given || bracket.first == bracket.last) return {};
+  const Place first{bracket.line, bracket.first}, last{bracket.line, bracket.last};
   // With losses the optimum is flat, so one finer look is enough.
   const bool is_coarse_step =
       question_.losses && best_on(bracket.line)
-          ? is_coarse({bracket.line, bracket.first}) && is_coarse({bracket.line, bracket.last})
-          : ratio(bracket.last - 1) > kFineStep;
+          ? is_coarse(first) && is_coarse(last)
+          : detection_p99_s(found_.at(last)) /
+                    detection_p99_s(found_.at({bracket.line, bracket.last - 1})) >
+                kFineStep;
+  std::vector<detect::Value> out;
   for (const std::size_t from : {bracket.first, bracket.last - 1}) {
-    if (!is_coarse_step || !out.empty()) break;
-    out = line.allowed(even_values(line.judged.info->parameters[*line.dial], line.values[from],
-                                   line.values[bracket.last], kSteps));
-    std::erase_if(out, [&](const detect::Value& value) { return holds(line.values, value); });
+    // Counting by occurrence has few looks, so each one also divides the last step.
+    if (!is_coarse_step || (!out.empty() && !is_by_occurrence_)) break;
+    for (const detect::Value& value :
+         line.allowed(even_values(line.judged.info->parameters[*line.dial], line.values[from],
+                                  line.values[bracket.last], steps))) {
+      if (!holds(line.values, value)) out.push_back(value);
+    }
   }
-  std::vector<detect::Value> open;
-  for (std::size_t i = bracket.first; i < bracket.last; ++i) {
-    const bool is_open = question_.standing(at(i)) == Standing::undecided && !meets(at(i), true);
-    const bool matters = ratio(i) > kNarrow || !meets(at(bracket.last));
-    if (is_open && matters && question_.is_within(at(i), true) && may_pool(at(i)))
-      open.push_back(line.values[i]);
+  return out;
+}
+
+// Whether narrower intervals in the bracket could change the answer.
+bool Narrower::needs_precision(const Bracket& bracket) const {
+  if (!is_by_occurrence_ && bracket.first == bracket.last) return false;
+  const Figures& passed = found_.at({bracket.line, bracket.last});
+  for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
+    const Figures& one = found_.at({bracket.line, i});
+    if (is_rough_and_open(one) || (question_.losses && one.precision == kRoughPrecision))
+      return true;
+    const bool is_open =
+        i < bracket.last && question_.standing(one) != Standing::missed && !meets(one, true);
+    const bool matters = detection_p99_s(passed) / detection_p99_s(one) > kNarrow || !meets(passed);
+    if (is_open && matters && question_.is_within(one, true) && may_improve(one)) return true;
   }
   // The first value that passes is often one whose estimate is low by chance.
-  const Figures& passed = at(bracket.last);
-  const bool is_unconfirmed =
-      meets(passed, true) && may_pool(passed) && (passed.estimates < kLooksToConfirm) &&
-      (*passed.monthly.hi * *passed.monthly.hi > question_.monthly * *passed.monthly.mean);
-  if (out.empty() && open.empty() && !is_unconfirmed) return {};
-  for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
-    if (may_pool(at(i))) out.push_back(line.values[i]);
+  if (is_by_occurrence_ || !meets(passed, true) || !may_improve(passed)) return false;
+  const double upper = *passed.monthly.hi, mean = *passed.monthly.mean;
+  return passed.estimates < kLooksToConfirm && question_.monthly * mean < upper * upper;
+}
+
+// The values to try next; nothing if another look would not change the answer.
+std::optional<Line> Narrower::next_look_at(const Bracket& bracket) const {
+  std::vector<detect::Value> values = finer_values(bracket);
+  if (values.empty() && !needs_precision(bracket)) return std::nullopt;
+  Line line = found_.lines[bracket.line];
+  for (std::size_t i = bracket.first; line.dial && i <= bracket.last; ++i) {
+    if (may_improve(found_.at({bracket.line, i}))) values.push_back(line.values[i]);
   }
-  return ascending(std::move(out));
+  line.values = ascending(std::move(values));
+  return line;
+}
+
+bool Narrower::has_hope() const {
+  return std::ranges::any_of(promising(), [&](const Bracket& bracket) {
+    return question_.standing(found_.at({bracket.line, bracket.last}), 1, true) != Standing::missed;
+  });
 }
 
 bool Narrower::narrow(int looks) {
-  // Each monitor makes an estimate dearer.
+  // Each monitor makes an estimate dearer. By occurrence, further looks add no precision.
   constexpr std::size_t kFewestLooks = 3;
-  const std::size_t most = std::max<std::size_t>(
-      kFewestLooks, kAllLooks / space_.sites.front().scenario().push.most_monitors());
+  const std::size_t monitors = space_.sites.front().scenario().push.most_monitors();
+  const std::size_t most = is_costly_          ? kFewestLooks
+                           : is_by_occurrence_ ? kFewestLooks + 1
+                                               : std::max(kFewestLooks, kAllLooks / monitors);
   for (; looks > 0; --looks) {
     if (looks_ > most) return false;
     std::vector<std::size_t> numbers;
     std::vector<Line> lines;
     for (const Bracket& bracket : promising()) {
-      Line line = found_.lines[bracket.line];
-      line.values = values_to_try(bracket);
-      if (line.values.empty()) continue;
+      std::optional<Line> line = next_look_at(bracket);
+      if (!line) continue;
       numbers.push_back(bracket.line);
-      lines.push_back(std::move(line));
+      lines.push_back(*std::move(line));
     }
     if (lines.empty()) return false;
     look_at(numbers, lines);
@@ -209,6 +320,79 @@ void Narrower::extend(std::size_t number) {
   if (!line.values.empty()) look_at({number}, {line});
 }
 
+// The value with the neighbours that an answer shows, and a few that wait a little longer in case
+// it falls short.
+std::vector<detect::Value> Narrower::values_beside(Place place) const {
+  constexpr double kReach = 2, kReachOfOtherEnd = 7, kCostlyStep = 1.25, kLittleLonger = 1.08;
+  const Line& line = found_.lines[place.line];
+  const std::vector<Figures>& figures = found_.figures[place.line];
+  const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
+  const detect::Value& value = line.values[place.value];
+  const bool is_quiet = question_.standing(found_.at(place), 1, true) == Standing::met;
+  std::vector<detect::Value> out;
+  if (!wants_quiet() && !question_.losses && question_.is_within(found_.at(place)))
+    out = line.allowed(even_values(dial, value, values_around(dial, value, kLittleLonger, 2).back(),
+                                   is_costly_ ? 3 : 8));
+  out.push_back(value);
+  double last_s = 0;
+  for (std::size_t i = 0; i < line.size(); ++i) {
+    const double own_s = detection_p99_s(figures[i]);
+    const double ratio = own_s / detection_p99_s(found_.at(place));
+    const bool is_shown = is_coarse({place.line, i}) && ratio * kReach >= 1 &&
+                          ratio <= (is_quiet ? kReach : kReachOfOtherEnd) &&
+                          (!is_costly_ || own_s >= kCostlyStep * last_s);
+    const bool is_quick_end =
+        !is_quiet &&
+        (line.values[i] == time_asked(question_, value) ||
+         (i + 1 < line.size() && meets(figures[i], false) && !meets(figures[i + 1], false)));
+    if (is_shown) last_s = own_s;
+    if (is_shown || is_quick_end) out.push_back(line.values[i]);
+  }
+  return ascending(std::move(out));
+}
+
+// Replaces all figures of the line. Returns the new place of the setting.
+Place Narrower::look_afresh(Place place) {
+  Line line = found_.lines[place.line];
+  if (line.dial && !line.given) {
+    const detect::Value value = line.values[place.value];
+    line.values = values_beside(place);
+    place.value =
+        static_cast<std::size_t>(std::ranges::find(line.values, value) - line.values.begin());
+  }
+  found_.lines[place.line].values.clear();
+  found_.figures[place.line].clear();
+  look_at({place.line}, {line});
+  return place;
+}
+
+// The values of a line share their worlds, and the slower one is the quieter one. So a neighbour
+// may replace the winner without a further look, but a setting on another line may not.
+Place Narrower::confirm(Place place) {
+  constexpr std::size_t kMostLines = 3;
+  if (!is_by_occurrence_) return place;
+  is_confirming_ = true;
+  const auto or_better = [&](Place own) {
+    const std::optional<Place> passed = best(), other = passed ? passed : nearest();
+    const bool is_better =
+        other && question_.standing(found_.at(*other)) < question_.standing(found_.at(own));
+    return is_better ? *other : own;
+  };
+  std::vector<std::size_t> fresh;
+  while (!holds(fresh, place.line)) {
+    fresh.push_back(place.line);
+    place = look_afresh(place);
+    for (std::size_t l = 0; fresh.size() == kMostLines && l < found_.lines.size(); ++l) {
+      if (!holds(fresh, l)) found_.figures[l].clear();
+    }
+    place = or_better(place);
+  }
+  for (std::size_t l = 0; l < found_.lines.size(); ++l) {
+    if (l != place.line) found_.figures[l].clear();
+  }
+  return place;
+}
+
 Place Narrower::add_stops(Place place) {
   Line line = found_.lines[place.line];
   if (!line.dial || line.given) return place;
@@ -225,7 +409,9 @@ Place Narrower::rounded(Place place) const {
   if (!line.dial || line.given) return place;
   const detect::Value& value = line.values[place.value];
   std::vector<detect::Value> round = rounder(line.judged.info->parameters[*line.dial], value);
-  if (const auto time = time_asked(question_, value)) round.insert(round.begin(), *time);
+  const std::optional<detect::Value> time = time_asked(question_, value);
+  if (time) round.insert(round.begin(), *time);
+  const Standing own = question_.standing(found_.at(place));
   for (const detect::Value& one : round) {
     const auto at = std::ranges::find(line.values, one);
     if (at == line.values.end()) continue;
@@ -233,9 +419,10 @@ Place Narrower::rounded(Place place) const {
     const double ratio = detection_p99_s(found_.at(other)) / detection_p99_s(found_.at(place));
     // A value of the grid is never given up for a worse one.
     const bool may_yield = !found_.at(place).is_swept;
-    if (may_yield && std::max(ratio, 1 / ratio) <= kFineStep &&
-        question_.standing(found_.at(other)) <= question_.standing(found_.at(place)))
-      return other;
+    // The allowance on the time limit serves only a value that is proved.
+    const bool is_as_good = question_.standing(found_.at(other)) <= own ||
+                            (one == time && one < value && own != Standing::met);
+    if (may_yield && is_as_good && std::max(ratio, 1 / ratio) <= kFineStep) return other;
   }
   return place;
 }
@@ -251,7 +438,7 @@ std::optional<Place> Narrower::best() const {
 }
 
 std::optional<Place> Narrower::nearest() const {
-  std::optional<Place> out = found_.nearest(question_);
+  std::optional<Place> out = least_missing(found_, question_);
   if (!out) return out;
   const std::vector<Figures>& figures = found_.figures[out->line];
   // If no wait is too long, the lowest estimate on a level stretch wins by chance. Take its start.

@@ -1,22 +1,39 @@
 #pragma once
 // Narrows the lines of a space down to the value at which a target begins to hold. Each look adds
-// finer values there, and pools a further estimate with those before it.
+// finer values there. With importance sampling, it pools a further estimate with those before it.
+// By occurrence, the first look is rough, each later one replaces it by more precise figures, and a
+// last one confirms the winner on fresh random numbers.
 
 #include <cstdint>
 #include <optional>
 #include <vector>
 
-#include "tune/search/search.hpp"
+#include "tune/request/question.hpp"
+#include "tune/search/space.hpp"
 
 namespace flatline::study {
 
 /// Seconds until 99 % of crashes are detected; huge if that is not known.
 double detection_p99_s(const Figures& figures);
 
+/// The limit on the detection time, as a value of a dial that is a time. Users set that value where
+/// a longer wait is better.
+std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like);
+
+/// The settings that were tried.
+struct Found {
+  std::vector<Line> lines;
+  std::vector<std::vector<Figures>> figures;  ///< By line and setting; empty for a dropped line.
+
+  [[nodiscard]] const Figures& at(const Place& place) const {
+    return figures[place.line][place.value];
+  }
+};
+
 class Narrower {
  public:
-  /// Takes the first look, at all values of the space. REQUIRES: as estimate_lines(), and the
-  /// references outlive this. Throws Failure.
+  /// Takes the first look, at all values of the space. REQUIRES: the references outlive this.
+  /// Throws Failure.
   Narrower(const TuneRequest& request, const Question& question, const TrialOptions& options,
            Space space);
 
@@ -25,6 +42,9 @@ class Narrower {
   bool narrow(int looks);
   /// Tries slower values too, unless the line lists its values or has one that is quiet enough.
   void extend(std::size_t line);
+  /// By occurrence, tries the setting and its neighbours on fresh random numbers, and drops all
+  /// other figures. Returns its new place, or that of a setting that fares better there.
+  Place confirm(Place place);
   /// Tries the round values of a page's slider around this setting. Returns its new place.
   Place add_stops(Place place);
 
@@ -32,6 +52,8 @@ class Narrower {
   [[nodiscard]] std::optional<Place> best() const;
   /// The setting that misses them least.
   [[nodiscard]] std::optional<Place> nearest() const;
+  /// Whether a value between those that were tried may still meet the targets.
+  [[nodiscard]] bool has_hope() const;
 
   [[nodiscard]] const Found& found() const { return found_; }
   [[nodiscard]] const Site& site_of(std::size_t line) const {
@@ -46,15 +68,21 @@ class Narrower {
     std::size_t line = 0, first = 0, last = 0;
   };
 
-  [[nodiscard]] bool may_pool(const Figures& figures) const;
+  [[nodiscard]] double next_precision() const;
+  [[nodiscard]] bool may_improve(const Figures& figures) const;
+  [[nodiscard]] bool is_rough_and_open(const Figures& figures) const;
   [[nodiscard]] bool wants_quiet() const;
   [[nodiscard]] bool meets(const Figures& figures, std::optional<bool> of_rates = {}) const;
   [[nodiscard]] std::optional<std::size_t> best_on(std::size_t line) const;
   [[nodiscard]] std::optional<Bracket> bracket_on(std::size_t line) const;
   [[nodiscard]] std::vector<Bracket> promising() const;
-  [[nodiscard]] std::vector<detect::Value> values_to_try(const Bracket& bracket) const;
+  [[nodiscard]] std::vector<detect::Value> finer_values(const Bracket& bracket) const;
+  [[nodiscard]] bool needs_precision(const Bracket& bracket) const;
+  [[nodiscard]] std::optional<Line> next_look_at(const Bracket& bracket) const;
+  [[nodiscard]] std::vector<detect::Value> values_beside(Place place) const;
   [[nodiscard]] Place rounded(Place place) const;
   void look_at(const std::vector<std::size_t>& numbers, const std::vector<Line>& lines);
+  Place look_afresh(Place place);
 
   const TuneRequest& request_;
   const Question& question_;
@@ -62,6 +90,9 @@ class Narrower {
   Space space_;
   Found found_;
   std::uint64_t looks_ = 0;
+  bool is_by_occurrence_;
+  bool is_costly_;              // by occurrence, and each further value takes longer
+  bool is_confirming_ = false;  // the search is over
 };
 
 }  // namespace flatline::study

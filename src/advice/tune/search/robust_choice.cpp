@@ -74,7 +74,7 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
   };
   add(chosen);
   for (std::size_t l = 0; l < found.lines.size(); ++l) {
-    for (std::size_t i = 0; i < found.lines[l].size(); ++i) {
+    for (std::size_t i = 0; i < found.figures[l].size(); ++i) {
       const Figures& own = found.at({l, i});
       if (&own != &found.at(chosen) && narrower.is_coarse({l, i}) && !own.always_suspects &&
           question.standing(own) == Standing::met)

@@ -11,9 +11,10 @@
 #include "flatline/base/text.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
+#include "rare/occurrences/random_faults.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/axes.hpp"
-#include "tune/trials/random_faults.hpp"
+#include "sweep/counted_checks.hpp"
 #include "tune/trials/setting.hpp"
 
 namespace flatline::study {
@@ -201,7 +202,10 @@ std::vector<sweep::World> worlds_of(const sweep::Plan& plan, const GridAxes& axe
   std::vector<sweep::World> out;
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     sweep::World world = plan.world(w);
-    bool begins = w == 0 || plan.worlds[w].combination != plan.worlds[w - 1].combination;
+    bool begins = w == 0 || plan.worlds[w].combination != plan.worlds[w - 1].combination ||
+                  (sweep::has_checks_by_cell(world.scenario, sweep::axes_of(plan)) &&
+                   (world.scenario.push.asks->timeout != out.back().scenario.push.asks->timeout ||
+                    world.scenario.push.interval != out.back().scenario.push.interval));
     for (sweep::Cell& cell : std::exchange(world.cells, {})) {
       if (!cell.values.empty()) world.values = std::exchange(cell.values, {});
       if (std::exchange(begins, false) || world.values != out.back().values) {
@@ -295,7 +299,7 @@ std::vector<detect::Value> rounded_values(const Line& line, std::size_t most) {
 Chosen chosen_in(const sweep::Plan& plan, const std::vector<std::string>& values) {
   Chosen chosen;
   for (std::size_t a = 0; a < plan.world_axes.size(); ++a) {
-    if (plan.settings[a]) chosen.emplace_back(plan.world_axes[a], values[a]);
+    if (plan.settings[a] && !values[a].empty()) chosen.emplace_back(plan.world_axes[a], values[a]);
   }
   return chosen;
 }
@@ -317,7 +321,7 @@ std::vector<Site> sites_of(const TuneRequest& request) {
       conditions.resize(sites.size(), 0);
       sample_in_proportion(world.scenario);
       world.scenario.evidence = evidence;
-      come_more_often(world.scenario.world, request.times, request.more_often);
+      rare::come_more_often(world.scenario.world, request.times, request.more_often);
       sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});
     }
   }

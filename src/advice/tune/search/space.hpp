@@ -13,6 +13,12 @@ struct Space {
   std::vector<Line> lines;
 };
 
+/// One setting of a line.
+struct Place {
+  std::size_t line = 0;
+  std::size_t value = 0;
+};
+
 /// Each value once.
 std::vector<detect::Value> ascending(std::vector<detect::Value> values);
 

@@ -12,7 +12,6 @@
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/search/robust_choice.hpp"
-#include "tune/search/space.hpp"
 #include "tune/trials/estimated_trial.hpp"
 #include "tune/trials/setting.hpp"
 #include "tune/trials/trial_results.hpp"
@@ -132,6 +131,8 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   const Judging judging = judging_for(plan_.base, question);
   const auto batches = [&](const report::UseLot& use) { return use(table_); };
   const report::Conclusion conclusion = conclude(plan_, batches, judging, effort_of(request));
+  if (!conclusion.input.facts->late_rows.empty())
+    figures_ = figures_in(table_, options_, conclusion.input.facts.get());
   const std::optional<report::GridPoint>& best = conclusion.choice.best;
   if (!best) return Decision{{}, Standing::missed, report::verdict_sentences(conclusion)};
   const auto place = place_of_cell.find(static_cast<std::size_t>(best->cell));

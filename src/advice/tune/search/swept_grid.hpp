@@ -11,7 +11,7 @@
 #include "report/choice/robustness.hpp"
 #include "sweep/estimated.hpp"
 #include "tune/request/question.hpp"
-#include "tune/search/search.hpp"
+#include "tune/search/space.hpp"
 
 namespace flatline::study {
 

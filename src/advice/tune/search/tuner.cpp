@@ -1,141 +1,297 @@
 #include "tune/search/tuner.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <memory>
+#include <utility>
 
+#include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
-#include "tune/search/estimated_search.hpp"
-#include "tune/search/fresh_look.hpp"
+#include "rare/scripted.hpp"
+#include "tune/search/narrower.hpp"
+#include "tune/search/robust_choice.hpp"
+#include "tune/search/swept_grid.hpp"
 #include "tune/trials/one_offs.hpp"
 
 namespace flatline::study {
 namespace {
 
-// If fresh worlds do not confirm a setting, the next one is chosen with a wider margin.
-constexpr std::array kMargins{kMargin, 2.0, 3.0};
-constexpr std::uint64_t kFirstConfirmation = 1000;
-constexpr int kLooksAtBetter = 2;  // further tries if the first setting was not proved
+// Beyond the time that is allowed, so that the limit lies between two values.
+Duration reach_of_search(const TuneRequest& request, const Question& question) {
+  const Duration longest = longest_time(request, question);
+  return longest + longest / 4;
+}
 
-class Tuner {
- public:
-  Tuner(const TuneRequest& request, const Question& question, const TrialOptions& options)
-      : request_(request), question_(question), options_(options) {}
-
-  Verdict decide() {
-    if (const auto verdict = by_rate_first()) return *verdict;
-    const Duration longest = longest_time(request_, question_);
-    const bool is_cheap = request_.search_interval && question_.prefer == Preference::cheap;
-    const Duration shortest = request_.base().push.interval / 100;
-    std::optional<Verdict> may_do;
-    for (Duration interval = longest;;) {
-      space_ = space_of(request_, longest, interval);
-      found_ = search(request_, space_, question_, options_);
-      Verdict verdict = confirmed();
-      const bool is_open = verdict.standing == Standing::undecided;
-      if (!is_cheap || (verdict.standing != Standing::missed && !is_open)) return verdict;
-      // After an undecided setting, try shorter intervals once more for a proved one.
-      if (may_do) return *may_do;
-      if (is_open) may_do = verdict;
-      // The longest workable interval is below those that were tried, so continue there.
-      const Duration tried = space_.sites[found_.lines.back().site].interval();
-      interval = std::min(tried, interval * 98 / 100);
-      if (interval <= shortest) return verdict;
+// Leaves each line a few values that people would type, and those that the scenario has.
+Space coarsely(Space space, const Question& question, const TrialOptions& options) {
+  constexpr std::size_t kCoarseValues = 30;
+  for (Line& line : space.lines) {
+    if (!line.dial || line.given) continue;
+    const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
+    std::vector<detect::Value> values = rounded_values(line, kCoarseValues);
+    const detect::Value last = values.back();
+    if (const auto time = time_asked(question, last); time && !detect::check_value(dial, *time))
+      values.push_back(*time);
+    line.values = line.listed;
+    for (std::size_t i = 0; i < line.values.size(); ++i) {
+      const bool is_swept = options.grid && options.grid->has(space.sites[line.site], line, i);
+      if (is_swept || line.values[i] < last) values.push_back(line.values[i]);
     }
+    line.values = line.allowed(ascending(std::move(values)));
+  }
+  return space;
+}
+
+detect::ParameterInfo interval_parameter() {
+  detect::ParameterInfo out;
+  out.type = detect::ParameterType::duration;
+  return out;
+}
+
+class ScenarioSearch {
+ public:
+  ScenarioSearch(const TuneRequest& request, const Question& question, const TrialOptions& options)
+      : request_(request),
+        question_(question),
+        options_(options),
+        longest_(reach_of_search(request, question)) {}
+
+  [[nodiscard]] Selection select() const {
+    const bool is_cheap = request_.search_interval && question_.prefer == Preference::cheap &&
+                          !sweeps_interval(request_, sites_of(request_));
+    Selection out = is_cheap ? cheapest() : selection_of(narrower_of(whole_space()));
+    out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
+    return out;
+  }
+
+  // The setting that a sweep names. If its count leaves the verdict open, this takes the estimate
+  // where that serves. Nothing if the user prefers otherwise, or if more than the grid is searched.
+  [[nodiscard]] std::optional<Selection> as_swept() const {
+    if ((!options_.grid && !options_.counted_grid) || request_.prefer || request_.losses ||
+        question_.is_beyond())
+      return std::nullopt;
+    const Space space = whole_space();
+    TrialOptions swept = options_;
+    std::optional<SweptGrid::Decision> decision;
+    for (const auto& grid : {options_.counted_grid, options_.grid}) {
+      if (!grid || (decision && !decision->is_open)) continue;
+      auto own = grid->decide(request_, question_, space);
+      if (decision && own && own->place && is_refuted_by_count(space, *own->place)) continue;
+      swept.grid = grid;
+      decision = std::move(own);
+    }
+    if (!decision) return std::nullopt;
+    const Narrower narrower(request_, question_, swept, space);
+    if (!decision->place && !narrower.nearest() && !rare::has_one_offs(request_.base()))
+      fail_as_useless();
+    const Place place =
+        decision->place.value_or(Place{space.lines.size() - 1, space.lines.back().size() - 1});
+    Selection out = around(narrower, place);
+    out.concluded = decision->standing;
+    out.is_counted = swept.grid == options_.counted_grid;
+    out.on_one_offs = decision->on_one_offs;
+    out.robustness = decision->robustness;
+    if (options_.down_to.empty()) return out;
+    out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
+    const bool has_headroom = request_.base().headroom && decision->standing == Standing::met;
+    if (!out.is_counted && !has_headroom) out.unlisted = unlisted_beside(narrower, place);
+    return out;
   }
 
  private:
-  // Searches by the rate alone if each value is slow to simulate, so that few are tried. The
-  // fastest setting that keeps the rate does not depend on the time limit. Otherwise a looser limit
-  // could lead to other values, and to a slower answer. Gives nothing if this does not apply or
-  // fails.
-  std::optional<Verdict> by_rate_first() {
-    Question of_rates = question_;
-    bool has_time = false, has_rate = false;
-    for (Asked& asked : of_rates.asked) {
-      (asked.target.is_rate() ? has_rate : has_time) |= asked.decides;
-      asked.decides = asked.decides && asked.target.is_rate();
-    }
-    if (!has_time || !has_rate || question_.prefer != Preference::fast || question_.losses ||
-        question_.record_s)
-      return std::nullopt;
-    const Duration longest = longest_time(request_, of_rates);
-    const Space space = space_of(request_, longest, longest);
-    if (space.lines.size() != 1 || !space.lines.front().each_costs || space.lines.front().given)
-      return std::nullopt;
-    Tuner alone(request_, of_rates, options_);
-    Verdict verdict = alone.decide();
-    if (verdict.standing != Standing::met) return std::nullopt;
-    verdict.standing = question_.standing(verdict.option().figures);
-    if (verdict.standing == Standing::met) return verdict;
-    return below(std::move(verdict));
+  [[nodiscard]] Space whole_space() const {
+    return space_of(request_, longest_, longest_time(request_, question_));
   }
 
-  // The fastest setting that keeps the rate is too slow. This takes the slowest setting of the same
-  // trial that is quick enough.
-  std::optional<Verdict> below(Verdict slow) {
-    std::optional<std::size_t> quick;
-    for (std::size_t i = 0; i < slow.chosen; ++i) {
-      const Figures& figures = slow.options[i].figures;
-      const bool fits = question_.standing(figures, 1, false) == Standing::met;
-      if (fits && !figures.always_suspects) quick = i;
-    }
-    if (!quick) return std::nullopt;
-    slow.chosen = *quick;
-    slow.standing = question_.standing(slow.option().figures);
-    return slow;
+  // The count has faults that repeat a few times, and the estimate leaves them out.
+  [[nodiscard]] bool is_refuted_by_count(const Space& space, Place place) const {
+    const Line& line = space.lines[place.line];
+    const Figures counted =
+        options_.counted_grid->figures(space.sites[line.site], line, place.value);
+    const Figures estimated = options_.grid->figures(space.sites[line.site], line, place.value);
+    return counted.monthly.lo > estimated.monthly.hi && !estimated.tripped_by.empty();
   }
 
-  // The best setting of the search if fresh worlds confirm it; otherwise the nearest one.
-  Verdict confirmed() {
-    const FreshLook fresh(request_, question_, options_, space_, found_);
-    std::optional<Verdict> last;
-    std::optional<Place> tried;
-    std::uint64_t number = kFirstConfirmation;
-    for (const double margin : kMargins) {
-      const std::optional<Place> place = found_.best(question_, margin);
-      if (!place) break;
-      if (tried && place->line == tried->line && place->value == tried->value) continue;
-      tried = place;
-      last = fresh.at(fresh.found_at(*place), number++);
-      const bool is_met = question_.standing(last->option().figures) == Standing::met;
-      Verdict seen = *last;
-      for (int look = 0; look < (is_met ? 1 : kLooksAtBetter); ++look) {
-        const auto better = fresh.better_than(seen);
-        if (!better) break;
-        seen = fresh.at(*better, number++);
-        if (seen.standing == Standing::met) return seen;
-      }
-      if (is_met) return *last;
+  [[nodiscard]] Narrower narrower_of(Space space) const {
+    return {request_, question_, options_, coarsely(std::move(space), question_, options_)};
+  }
+
+  // Whether the setting meets the targets only because a heartbeat that comes exactly at the
+  // deadline is in time. That needs a link whose delay never varies.
+  [[nodiscard]] bool rests_on_tie(const Shown& one) const {
+    const scenario::Scenario& scenario = one.step.site->scenario();
+    const auto& delay = scenario.world.default_link.delay;
+    const auto& dial = one.step.candidate.dial;
+    const Duration* wait = dial ? std::get_if<Duration>(&*dial) : nullptr;
+    if (!one.figures.is_swept || question_.standing(one.figures) != Standing::met ||
+        wait == nullptr || wait->ns % scenario.push.interval.ns != 0 ||
+        scenario.push.jitter_of != protocol::JitterOf::none ||
+        (delay && delay->family != random::Family::constant))
+      return false;
+    TrialOptions off_grid = options_;
+    off_grid.grid = nullptr;
+    const auto [site, line] = one.step.placed();
+    const Figures late = try_out({site}, {line}, seconds_to_tell(question_), 0, off_grid)[0][0];
+    return question_.standing(late, 1, true) == Standing::missed;
+  }
+
+  // A value that is not listed, but does notably better than the chosen one.
+  [[nodiscard]] std::optional<Shown> unlisted_beside(const Narrower& listed, Place chosen) const {
+    constexpr double kNotablyFaster = 0.95;
+    constexpr int kLooksBetween = 1;
+    const Figures& own = listed.found().at(chosen);
+    const bool is_met = question_.standing(own) == Standing::met;
+    if (is_met && question_.prefer != Preference::fast) return std::nullopt;
+    TuneRequest open = request_;
+    open.search_between = true;
+    Space space = coarsely(space_of(open, longest_, longest_), question_, options_);
+    if (is_met) {
+      Line line = space.lines[chosen.line];
+      std::erase_if(line.values, [&](const detect::Value& value) {
+        return line.listed.size() < 2 || value > line.listed[chosen.value] ||
+               (chosen.value > 0 && value < line.listed[chosen.value - 1]);
+      });
+      space.lines = {std::move(line)};
     }
-    if (last) return *last;
-    const auto nearest = found_.nearest(question_);
-    if (!nearest) fail_as_useless();
-    return fresh.at(fresh.found_at(*nearest), number);
+    // A user who lists one value asks about that value.
+    std::erase_if(space.lines, [](const Line& line) { return line.listed.size() < 2; });
+    if (space.lines.empty()) return std::nullopt;
+    Narrower between(request_, question_, options_, std::move(space));
+    between.narrow(kLooksBetween);
+    const std::optional<Place> best = between.best();
+    if (!best) return std::nullopt;
+    const Figures& found = between.found().at(*best);
+    if (found.is_swept || (is_met && question_.rank(found) > kNotablyFaster * question_.rank(own)))
+      return std::nullopt;
+    return shown(between, *best, std::make_shared<const Site>(between.site_of(best->line)));
+  }
+
+  // Looks only until a setting meets the targets at this interval, or none can.
+  [[nodiscard]] Narrower at(Duration interval) const {
+    Narrower out = narrower_of(space_at(request_, longest_, interval));
+    while (!out.best() && out.has_hope() && out.narrow(1)) continue;
+    return out;
+  }
+
+  // Shorter intervals meet the targets more easily. So this halves the interval until one does, and
+  // then bisects. If none does, it gives the longest undecided interval, or else the shortest.
+  [[nodiscard]] Narrower at_longest_interval() const {
+    constexpr double kNear = 1.01, kShortestShare = 256;
+    Duration too_long = longest_time(request_, question_), interval = too_long;
+    const double shortest_s = std::max(too_long.seconds() / kShortestShare, 1e-6);
+    std::optional<Narrower> found(at(interval)), undecided;
+    while (!found->best() && interval.seconds() > shortest_s) {
+      const std::optional<Place> nearest = undecided ? std::nullopt : found->nearest();
+      if (nearest && question_.standing(found->found().at(*nearest)) != Standing::missed)
+        undecided.emplace(*found);
+      too_long = interval;
+      interval = std::get<Duration>(rounder(interval_parameter(), interval / 2).front());
+      found.emplace(at(interval));
+    }
+    if (!found->best() && undecided) return *std::move(undecided);
+    while (found->best() && too_long.seconds() > kNear * interval.seconds()) {
+      const std::vector<detect::Value> three =
+          values_between(interval_parameter(), interval, too_long, 2);
+      if (three.size() < 3) break;
+      const Duration middle = std::get<Duration>(three[1]);
+      Narrower here = at(middle);
+      (here.best() ? interval : too_long) = middle;
+      if (here.best()) found.emplace(std::move(here));
+    }
+    return *std::move(found);
+  }
+
+  // The longest interval only just meets the targets, so further looks may not confirm it. Then a
+  // slightly shorter one is tried.
+  [[nodiscard]] Selection cheapest() const {
+    Narrower longest = at_longest_interval();
+    const bool has_passed = longest.best().has_value();
+    const Duration interval = longest.site_of(0).interval();
+    Selection out = selection_of(std::move(longest));
+    for (const std::int64_t percent : {97, 92, 80}) {
+      if (!has_passed || question_.standing(out.all[out.chosen].figures) == Standing::met) break;
+      out = selection_of(
+          at(std::get<Duration>(rounder(interval_parameter(), interval / 100 * percent).front())));
+    }
+    return out;
+  }
+
+  [[nodiscard]] Selection selection_of(Narrower narrower) const {
+    narrower.narrow(Narrower::kAllLooks);
+    const std::optional<Place> best = narrower.best();
+    std::optional<Place> chosen = best ? best : narrower.nearest();
+    if (!chosen) fail_as_useless();
+    // Then people ask how slow a setting would have to be.
+    if (!best) narrower.extend(chosen->line);
+    chosen = narrower.confirm(*chosen);
+    report::Robustness found;
+    if (best && request_.base().headroom && !request_.targets.empty() && !request_.seen &&
+        !options_.down_to.empty())
+      found.headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
+    const Place place = request_.in_detail ? narrower.add_stops(*chosen) : *chosen;
+    Selection out = around(narrower, place);
+    if (found.headroom) out.robustness = std::make_shared<const report::Robustness>(found);
+    return out;
+  }
+
+  [[nodiscard]] Shown shown(const Narrower& narrower, Place place,
+                            std::shared_ptr<const Site> site) const {
+    const Line& line = narrower.found().lines[place.line];
+    return {step_of(request_, std::move(site), line, line.setting(place.value)),
+            narrower.found().at(place)};
+  }
+
+  // The chosen setting among its neighbours.
+  [[nodiscard]] Selection around(const Narrower& narrower, Place chosen) const {
+    constexpr double kBeside = 2, kOnPage = 7;
+    const Found& found = narrower.found();
+    const Line& line = found.lines[chosen.line];
+    if (line.size() == 1) return among_other_lines(narrower, chosen);
+    const auto site = std::make_shared<const Site>(narrower.site_of(chosen.line));
+    const bool is_quiet = question_.standing(found.at(chosen), 1, true) == Standing::met;
+    Selection out;
+    out.is_listed = line.given;
+    for (std::size_t i = 0; i < line.size(); ++i) {
+      const double ratio =
+          detection_p99_s(found.figures[chosen.line][i]) / detection_p99_s(found.at(chosen));
+      const double apart = std::max(ratio, 1 / ratio);
+      if (is_quiet && !line.given && apart > kOnPage) continue;
+      if (i == chosen.value) out.chosen = out.all.size();
+      out.all.push_back(shown(narrower, {chosen.line, i}, site));
+      out.all.back().is_beside =
+          line.given || (apart <= kBeside && narrower.is_coarse({chosen.line, i}));
+    }
+    return out;
+  }
+
+  // A setting without neighbours on its line stands among the single settings of its detector, such
+  // as those of an axis `fall`.
+  [[nodiscard]] Selection among_other_lines(const Narrower& narrower, Place chosen) const {
+    constexpr std::size_t kEachSide = 12;
+    const Found& found = narrower.found();
+    std::vector<std::size_t> lines;
+    for (std::size_t l = 0; l < found.lines.size(); ++l) {
+      if (found.figures[l].size() == 1 &&
+          found.lines[l].detector == found.lines[chosen.line].detector)
+        lines.push_back(l);
+    }
+    std::ranges::stable_sort(lines, {}, [&](std::size_t l) {
+      return detection_p99_s(found.at({l, 0}));
+    });
+    const auto at = static_cast<std::size_t>(std::ranges::find(lines, chosen.line) - lines.begin());
+    Selection out;
+    out.chosen = std::min(at, kEachSide);
+    for (std::size_t i = at - out.chosen; i < std::min(lines.size(), at + kEachSide + 1); ++i)
+      out.all.push_back(
+          shown(narrower, {lines[i], 0}, std::make_shared<const Site>(narrower.site_of(lines[i]))));
+    return out;
   }
 
   const TuneRequest& request_;
   const Question& question_;
   const TrialOptions& options_;
-  Space space_;
-  Found found_;
+  Duration longest_;
 };
-
-Selection selection_in(const TuneRequest& request, const Verdict& verdict) {
-  const auto site = std::make_shared<const Site>(verdict.site);
-  Selection out;
-  out.is_listed = verdict.line.given;
-  for (const Option& option : verdict.all) {
-    const auto is_it = [&](const Option& other) {
-      return other.setting.setting == option.setting.setting;
-    };
-    if (is_it(verdict.option())) out.chosen = out.all.size();
-    out.all.push_back({step_of(request, site, verdict.line, option.setting), option.figures,
-                       std::ranges::any_of(verdict.options, is_it)});
-  }
-  return out;
-}
 
 // Where no setting meets all targets, the most patient one that is quick enough is named.
 void take_quick_end(const Question& question, Selection& selection) {
@@ -163,15 +319,6 @@ Duration longest_time(const TuneRequest& request, const Question& question) {
   return std::min(kLongestTime / 8, std::max(request.base().push.interval * 1000, minutes(10)));
 }
 
-std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like) {
-  constexpr double kThreeYears = 1e8;
-  for (const Asked& asked : question.asked) {
-    const bool is_time = !asked.target.is_rate() && std::holds_alternative<Duration>(like);
-    if (is_time && asked.wished < kThreeYears) return Duration{std::llround(asked.wished * 1e9)};
-  }
-  return std::nullopt;
-}
-
 void fail_as_useless() {
   fail(kInvalid,
        "every setting that was tried suspects healthy nodes all the time; expected a link that "
@@ -180,11 +327,10 @@ void fail_as_useless() {
 
 Selection best_setting(const TuneRequest& request, const Question& question,
                        const TrialOptions& options) {
-  std::optional<Selection> swept = choice_of_sweep(request, question, options);
+  const ScenarioSearch search(request, question, options);
+  std::optional<Selection> swept = search.as_swept();
   if (swept && (options.grid || swept->concluded != Standing::undecided)) return *std::move(swept);
-  Selection out = options.down_to.empty()
-                      ? selection_in(request, Tuner(request, question, options).decide())
-                      : search_with_estimate(request, question, options);
+  Selection out = search.select();
   take_quick_end(question, out);
   // A longer simulation replaces the choice of a sweep only if it decides.
   const Standing standing = question.standing(out.all[out.chosen].figures);

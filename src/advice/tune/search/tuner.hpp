@@ -1,6 +1,6 @@
 #pragma once
-// Searches a scenario for a setting, with the estimate of `rare` wherever that serves. Elsewhere it
-// counts by occurrence, and confirms the setting in worlds that had no part in the search.
+// Searches a scenario for a setting. On a grid it takes the choice of a sweep, and elsewhere it
+// narrows the values down from a coarse look.
 
 #include <optional>
 #include <vector>
@@ -10,23 +10,6 @@
 #include "tune/trials/steps.hpp"
 
 namespace flatline::study {
-
-/// One setting with what it does, in worlds that had no part in choosing it.
-struct Option {
-  scenario::JudgedSetting setting;
-  Figures figures;
-};
-
-struct Verdict {
-  Standing standing = Standing::undecided;
-  Site site;                    ///< Of the setting.
-  std::vector<Option> options;  ///< The setting and others along its dial, ascending.
-  std::size_t chosen = 0;       ///< An index into `options`.
-  std::vector<Option> all;      ///< The settings of the page's slider, ascending.
-  Line line;                    ///< At `site`, with all values of the same trial.
-
-  [[nodiscard]] const Option& option() const { return options[chosen]; }
-};
 
 /// A setting of an answer, and what it does.
 struct Shown {
@@ -51,10 +34,6 @@ struct Selection {
 
 /// The longest detection time that can matter.
 Duration longest_time(const TuneRequest& request, const Question& question);
-
-/// The time within which crashes shall be detected, as a value of a dial that is a time: where
-/// waiting longer is better, it is what people set.
-std::optional<detect::Value> time_asked(const Question& question, const detect::Value& like);
 
 /// Throws Failure(kInvalid): no setting that was tried is of any use.
 [[noreturn]] void fail_as_useless();

@@ -92,6 +92,13 @@ class CellRows {
 void set_ordinary_run(scenario::Scenario& scenario, bool keeps_length) {
   constexpr std::size_t kNodes = 32;
   constexpr double kFewestBeats = 2e5, kMostBeats = 4e6, kFewestOfPair = 200;
+  if (scenario.team) {
+    // Crash experiments give its detection times, so the run only checks the estimate.
+    constexpr std::int64_t kIntervals = 1000;
+    if (rare::last_set_time(scenario) == Duration{})
+      scenario.duration = std::min(scenario.duration, scenario.push.interval * kIntervals);
+    return;
+  }
   keep_few(scenario, kNodes);
   scenario.node_sample = nullptr;
   drop_unused_nodes(scenario);
@@ -434,9 +441,13 @@ Duration warm_up_for_cells(const sweep::World& world) {
       sim::automatic_warm_up(samples, world.scenario.push.interval));
 }
 
-bool can_estimate(const Site& site) {
-  return std::ranges::all_of(
-      site.worlds, [](const Met& met) { return rare::obstacle_in(met.world.scenario).empty(); });
+bool can_estimate(const Site& site, const TrialOptions& options) {
+  return !options.down_to.empty() && std::ranges::all_of(site.worlds, [&](const Met& met) {
+    const scenario::Scenario& scenario = met.world.scenario;
+    // A product's ladder has many steps, and the estimate of a whole cluster is slow for each.
+    if (options.is_of_product && (scenario.team || scenario.push.gossips)) return false;
+    return rare::obstacle_in(scenario).empty();
+  });
 }
 
 results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
@@ -446,7 +457,8 @@ results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
   return *std::move(cells);
 }
 
-std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options) {
+std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options,
+                                const report::Facts* facts) {
   report::Rows table = value_or_fail(report::read_rows(cells), kFailed);
   for (report::Row& row : table.rows) row = report::without_one_offs(std::move(row));
   Judging judging;
@@ -455,10 +467,11 @@ std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions&
     if (!results::judged_state(table.states, target.state)) fail_without_state(target);
     judging.targets.push_back(std::move(target));
   }
-  const std::vector<report::Row>& rows = table.rows;
+  std::vector<report::Row>& rows = table.rows;
   std::vector<Figures> out;
   for (std::size_t first = 0, last = 0; first < rows.size(); first = last) {
     while (last < rows.size() && rows[last].cell == rows[first].cell) ++last;
+    if (facts != nullptr) take_late_alarms(*facts, std::span(rows).subspan(first, last - first));
     out.push_back(CellRows(std::span(rows).subspan(first, last - first)).figures(options, judging));
   }
   return out;

@@ -111,6 +111,7 @@ bool GridAxes::allows(const std::vector<std::string>& world_values,
         keys, [&](const DetectorKey& one) { return holds(axis.places, one.place); });
     if (axis.of_detectors && key == keys.end()) continue;
     const std::string value = axis.of_detectors ? detect::format_value(key->value) : *world_value++;
+    if (value.empty()) continue;  // The protocol lacks the key.
     std::vector<std::string>& values = axes.back().values;
     taken.back() = static_cast<std::size_t>(std::ranges::find(values, value) - values.begin());
     if (taken.back() == values.size()) values.push_back(value);

@@ -8,9 +8,11 @@
 #include "flatline/qos/scaled.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
+#include "recordings/regular_alarms.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/cores.hpp"
 #include "tune/trials/estimated_trial.hpp"
+#include "tune/trials/replayed_figures.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
@@ -106,6 +108,11 @@ void SettingEvaluator::simulate(const std::vector<Id>& ids) {
   std::vector<Line> lines;
   for (const Id id : ids) {
     if (entries_[id].figures || std::ranges::count(wanted, id) > 0) continue;
+    if (const auto& times = replayed(id)) {
+      entries_[id].figures = as_reported(figures_of(*times, scenario(id), request_.targets),
+                                         step(id).candidate.system, request_.targets);
+      continue;
+    }
     auto [site, line] = step(id).placed();
     const bool shares_site =
         !wanted.empty() && step(id).line && step(id).site == step(wanted.back()).site;
@@ -139,7 +146,7 @@ const Figures& SettingEvaluator::figures(Id id) {
 }
 
 bool SettingEvaluator::estimates_network(Id id) const {
-  return has_stops_apart_ && !options_.down_to.empty() && can_estimate(*step(id).site);
+  return has_stops_apart_ && can_estimate(*step(id).site, options_);
 }
 
 // Whether the quicker setting has too few false alarms for a figure, and waits for no more
@@ -190,8 +197,10 @@ const Tolerance& SettingEvaluator::tolerance(Id id, Interruption interruption,
   auto& known = entries_[id].tolerances;
   const auto found = known.find({interruption, row});
   if (found != known.end()) return found->second;
-  return known[{interruption, row}] =
-             tolerance_of(scenario(id), row, interruption, options_.execute);
+  Tolerance out = tolerance_of(scenario(id), row, interruption, options_.execute);
+  if (interruption == Interruption::stop && replayed(id))
+    out = held_against(*replayed(id), scenario(id).push.interval, out);
+  return known[{interruption, row}] = std::move(out);
 }
 
 void SettingEvaluator::find_tolerances(const std::vector<Id>& ids) {
@@ -340,9 +349,9 @@ double SettingEvaluator::share_by_lengths(Id id) {
 
 // Scaling takes the count for more of the assumed faults. That claims too much if the count is a
 // thousand times theirs, or if the alarms come as fast as they can. Lengths that the user gives
-// describe other faults, unless nodes would be silent for a notable share of the time.
+// describe other faults, so only the second reason holds for them.
 const std::optional<UnexplainedCount>& SettingEvaluator::unexplained() {
-  constexpr double kFarMore = 1000, kMore = 10, kNotableShare = 0.01;
+  constexpr double kFarMore = 1000, kMore = 10;
   if (!request_.seen || std::exchange(is_count_examined_, true)) return unexplained_;
   const double counted = count(today_).expected / *node_months_;
   const double interval_s = figures(today_).interval.seconds();
@@ -355,8 +364,7 @@ const std::optional<UnexplainedCount>& SettingEvaluator::unexplained() {
     const auto machines = on_machines(today_);
     out.times_assumed = counted / (machines ? machines->back() : *assumed(today_).mean);
   }
-  const bool is_notable =
-      request_.seen->lengths.empty() ? counted >= 1 : out.silence_s > kNotableShare * out.every_s;
+  const bool is_notable = has_lengths() ? out.is_cycle() : counted >= 1;
   if (is_notable && out.times_assumed > (out.is_cycle() ? kMore : kFarMore)) unexplained_ = out;
   return unexplained_;
 }
@@ -379,26 +387,31 @@ Count SettingEvaluator::scaled(Id id) {
     out.expected = out.most = out.most * std::max(1.0, share_of_today(id));
     return out;
   }
-  const bool has_lengths = request_.seen && !request_.seen->lengths.empty();
-  const double by_lengths = has_lengths ? share_by_lengths(id) : 0;
+  const double by_lengths = has_lengths() ? share_by_lengths(id) : 0;
   // Faults that the user has not seen yet still come at their assumed rate.
   const double share =
-      has_lengths && has_stops_apart_
+      has_lengths() && has_stops_apart_
           ? std::max(by_lengths, std::min(1.0, *assumed(id).mean * *node_months_ / out.most))
           : std::max(by_lengths, share_of_today(id));
-  if (has_lengths && by_lengths == 0) {
+  if (has_lengths() && by_lengths == 0) {
     Count none = plain_count(0);
     none.expected = none.most = share * out.most;
     none.bounds.hi += none.most;
     return none;
   }
-  // Alarms that no timeout prevents are not scaled.
-  out.least = request_.record
-                  ? static_cast<double>(beyond_timeout_in(request_.record->observed().alarms()))
-                  : 0;
-  out.expected = out.least + (out.most - out.least) * std::min(1.0, share);
+  // Alarms that no timeout prevents are not scaled. Nor are those of a timer, but they are not
+  // sure.
+  const trace::AlarmLog* log = request_.record ? &request_.record->observed().alarms() : nullptr;
+  out.least = log != nullptr ? static_cast<double>(beyond_timeout_in(*log)) : 0;
+  const bool is_timer =
+      log != nullptr && points_to_timer(*log, figures(today_).detection_p99.mean.value_or(0));
+  out.expected = out.least + (out.most - out.least) * (is_timer ? 1 : std::min(1.0, share));
   out.bounds.lo = plain_count(std::llround(out.least)).bounds.lo;
   return out;
+}
+
+double SettingEvaluator::not_outlasted(Id id) {
+  return request_.seen ? share_by_lengths(id) * count(today_).most : count(id).least;
 }
 
 Count SettingEvaluator::count(Id id) {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "recordings/replayed_crashes.hpp"
 #include "tune/request/question.hpp"
 #include "tune/trials/steps.hpp"
 
@@ -52,6 +53,16 @@ class SettingEvaluator {
 
   /// Whether the setting surely detects crashes soon enough.
   bool is_quick(Id id);
+  /// Whether it surely makes more false alarms than a limit allows.
+  bool is_too_noisy(Id id);
+  /// Whether the record or the user tells how long today's false alarms lasted.
+  [[nodiscard]] bool has_lengths() const {
+    return basis_ == Basis::alarms || (request_.seen && !request_.seen->lengths.empty());
+  }
+  /// Those of today's false alarms that remain if the nodes were just silent for so long.
+  /// REQUIRES: has_lengths().
+  double not_outlasted(Id id);
+  std::optional<LostHeartbeats> lost_heartbeats(Id id);
   /// Whether it survives the silences that were asked for.
   bool survives_enough(Id id);
   /// Whether its false alarms keep the limits. With Basis::count this is only an estimate. If the
@@ -94,9 +105,11 @@ class SettingEvaluator {
     std::optional<Tried> tried = {};
     std::optional<qos::Estimate> assumed = {};
     std::optional<ByMachines> assumed_on_machines = {};
+    std::optional<std::optional<ReplayedCrashes::Times>> replayed = {};
   };
 
   const scenario::Scenario& scenario(Id id);
+  const std::optional<ReplayedCrashes::Times>& replayed(Id id);
   bool needs_network(Id id);
   [[nodiscard]] bool estimates_network(Id id) const;
   bool bounds_network(Id quicker, Id id);
@@ -128,6 +141,7 @@ class SettingEvaluator {
   Id today_ = 0;
   bool is_count_examined_ = false;
   std::optional<UnexplainedCount> unexplained_;
+  std::optional<ReplayedCrashes> crashes_;
   std::vector<Id> order_;
   std::deque<Entry> entries_;
 };

@@ -5,10 +5,19 @@
 
 #include "flatline/qos/scaled.hpp"
 #include "flatline/study/months.hpp"
+#include "tune/products/lost_heartbeats.hpp"
 #include "tune/products/pace.hpp"
 #include "tune/trials/setting_evaluator.hpp"
 
 namespace flatline::study {
+namespace {
+
+// Nearly all crashes strike a node that is suspected already, and so take no time to detect.
+bool has_no_time(const Figures& figures) {
+  return figures.detection_p99.mean == 0.0;
+}
+
+}  // namespace
 
 bool SettingEvaluator::judges_alarms() const {
   return request_.losses || std::ranges::any_of(request_.targets, &scenario::Target::is_rate);
@@ -37,6 +46,7 @@ double SettingEvaluator::time_lost(Id id) {
 }
 
 JudgedFigure SettingEvaluator::judged_time(Id id, std::size_t t) {
+  if (has_no_time(figures(id))) return {{}, Standing::undecided};
   JudgedFigure out{figures(id).asked[t], question_.standing_of_target(figures(id), t)};
   out.is_by_allowance = out.standing == Standing::met &&
                         standing_of(request_.targets[t], out.found, std::nullopt) != Standing::met;
@@ -85,6 +95,18 @@ bool SettingEvaluator::is_quick(Id id) {
          question_.standing(figures(id), 1, false) == Standing::met;
 }
 
+bool SettingEvaluator::is_too_noisy(Id id) {
+  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
+    if (request_.targets[t].is_rate() && judged_rate(id, t).standing == Standing::missed)
+      return true;
+  }
+  return false;
+}
+
+std::optional<LostHeartbeats> SettingEvaluator::lost_heartbeats(Id id) {
+  return lost_heartbeats_in(scenario(over_network(id)));
+}
+
 bool SettingEvaluator::survives_enough(Id id) {
   return std::ranges::all_of(request_.survives, [&](const systems::Silence& silence) {
     return judged_silence(id, silence).standing == Standing::met;
@@ -130,9 +152,12 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
 
   const Figures& found = figures(id);
   out.interval = found.interval;
-  out.detection_mean = found.detection_mean;
-  out.detection_p99 = found.detection_p99;
-  out.always_suspects = found.always_suspects;
+  if (!has_no_time(found)) {
+    out.detection_mean = found.detection_mean;
+    out.detection_p99 = found.detection_p99;
+  }
+  out.always_suspects = found.always_suspects || has_no_time(found);
+  if (rank < Candidate::kOnPageOnly) out.lost = lost_heartbeats(id);
   // The slider of a scenario has too many positions to simulate a tolerance for each.
   if (has_stops_apart_ || rank < Candidate::kOnPageOnly)
     out.survives_s = tolerance(id).survives_s();

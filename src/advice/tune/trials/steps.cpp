@@ -31,7 +31,13 @@ void watch_as(const systems::System& system, const scenario::Scenario& own,
       const auto& wanted = std::get<protocol::PullSettings>(own.watch);
       pull->interval = wanted.interval;
       pull->fall = wanted.fall;
-      scenario.push.asks->timeout = pull->asks.timeout = wanted.asks.timeout;
+      pull->asks.timeout = wanted.asks.timeout;
+      if (wanted.asks.connects_anew()) {
+        const bool is_deep = pull->asks.deep;
+        pull->asks = wanted.asks;
+        pull->asks.deep = is_deep;
+      }
+      scenario.push.asks = pull->asks;
     }
     return;
   }
@@ -178,7 +184,7 @@ std::pair<Site, Line> Step::placed() const {
   for (Met& met : out.first.worlds) watch_as(system, own, met.world.scenario);
   out.second.judged = own.detectors.front();
   // The scenario of a record has heartbeats, also where the product pings.
-  if (own.push.asks && !out.first.scenario().push.asks)
+  if (own.push.asks && !own.push.asks->connects_anew() && !out.first.scenario().push.asks)
     out.second.judged.info = system.dial().judge;
   if (own.team) {
     // The dial of a protocol tells how long its members need to settle, and to detect a crash.

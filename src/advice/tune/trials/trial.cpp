@@ -7,9 +7,9 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/tune/standing.hpp"
+#include "rare/occurrences/occurrence_tally.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
 #include "tune/trials/estimated_trial.hpp"
-#include "tune/trials/occurrence_tally.hpp"
 #include "tune/trials/trial_results.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
@@ -231,6 +231,7 @@ class Trial {
       std::optional<Figures>& figures = found_[batch.origins[c].first][batch.origins[c].second];
       Figures here = all.figures(c);
       here.interval = intervals_[site];
+      here.precision = options_.precision;
       figures ? take_worst(*figures, here) : void(figures = here);
     }
   }
@@ -239,7 +240,7 @@ class Trial {
   std::vector<Duration> intervals_;    // by site
   std::vector<SettingBatch> batches_;  // by site
   std::vector<TrialWorld> worlds_;
-  std::vector<OccurrenceTally> occurrences_;                             // by world
+  std::vector<rare::OccurrenceTally> occurrences_;                       // by world
   std::map<std::pair<std::size_t, std::size_t>, Condition> conditions_;  // by site and condition
   std::vector<std::vector<std::optional<Figures>>> found_;               // by line and setting
 };
@@ -291,11 +292,15 @@ bool is_one_line(const scenario::JudgedSetting& judged, std::size_t dial,
   return family->lines() == 1 && !family->sloped();
 }
 
+bool is_by_occurrence(const std::vector<Site>& sites, const TrialOptions& options) {
+  return !options.grid &&
+         !std::ranges::all_of(sites, [&](const Site& site) { return can_estimate(site, options); });
+}
+
 std::vector<std::vector<Figures>> try_out(const std::vector<Site>& sites,
                                           const std::vector<Line>& lines, double node_seconds,
                                           std::uint64_t number, const TrialOptions& options) {
-  if (options.grid || (!options.down_to.empty() && std::ranges::all_of(sites, can_estimate)))
-    return estimate_lines(sites, lines, number, options);
+  if (!is_by_occurrence(sites, options)) return estimate_lines(sites, lines, number, options);
   return Trial(sites, lines, node_seconds, number, options).figures();
 }
 

@@ -80,6 +80,7 @@ struct Figures : Sight {
   std::array<std::int64_t, qos::kCauses> by_cause{};  ///< In proportion to the false alarms.
   std::optional<Sight> majority;       ///< If most of several monitors have to agree.
   std::string time_state, rate_state;  ///< Of the times and of `monthly`.
+  double precision = 0;                ///< By occurrence: the one that its trial aimed at.
 
   // Only on the grid, or with the estimate of `rare`.
   bool is_swept = false;        ///< These are the figures that a sweep of the scenario has.
@@ -161,6 +162,9 @@ bool is_one_line(const scenario::JudgedSetting& judged, std::size_t dial,
 std::vector<sweep::World> worlds_of(const Site& site, std::size_t place,
                                     const std::vector<Line>& lines, double node_seconds,
                                     std::uint64_t number);
+
+/// Whether try_out() counts by occurrence at these sites.
+bool is_by_occurrence(const std::vector<Site>& sites, const TrialOptions& options);
 
 /// Tries all settings of the lines, with the estimate if the options ask for it and it serves.
 /// Otherwise they share `node_seconds` of one watched node, and rare faults are counted by

@@ -163,7 +163,7 @@ bool TrialResults::may_err(const TrialWorld& rare) const {
 }
 
 // The first addend is the frequent part. One addend for each rare part follows.
-std::vector<Addend> TrialResults::parts_of_row(std::size_t tallied) const {
+std::vector<rare::Addend> TrialResults::parts_of_row(std::size_t tallied) const {
   const std::vector<Estimate>& frequent = measures_[tallied];
   Estimate monthly = frequent[qos::measure_index("false_alarms_per_node_month")];
   // If no alarm was simulated, a formula may give a tighter upper bound than the simulation.
@@ -172,10 +172,11 @@ std::vector<Addend> TrialResults::parts_of_row(std::size_t tallied) const {
   };
   const double silence = silence_of(frequent).value_or(0);
   bound(monthly, analytic_.monthly(silence));
-  std::vector<Addend> parts{analytic_.is_silent() ? Addend{} : of_time(tally_, tallied, monthly)};
+  std::vector<rare::Addend> parts{analytic_.is_silent() ? rare::Addend{}
+                                                        : rare::of_time(tally_, tallied, monthly)};
   for (const RarePart& part : rare_) {
     const TrialWorld& own = *part.own;
-    Addend& sum = parts.emplace_back(
+    rare::Addend& sum = parts.emplace_back(
         part.occurrences->addend(tallied, own.lasts.seconds(), own.monthly, own.is_shared));
     const auto chance = chance_of(own, silence);
     bound(sum.alarms, chance ? std::optional(*chance * own.monthly) : std::nullopt);
@@ -194,13 +195,13 @@ std::vector<Addend> TrialResults::parts_of_row(std::size_t tallied) const {
 
 // Adds the sampling error of the record. The record's length limits how well the rate of its faults
 // is known, however many of them are simulated.
-void TrialResults::add_doubt_of_record(std::vector<Addend>& parts) const {
+void TrialResults::add_doubt_of_record(std::vector<rare::Addend>& parts) const {
   if (!world_.scenario.evidence || rare_.empty()) return;
   const double months = world_.scenario.evidence->worth.seconds() / kMonth;
   double monthly = 0;
   for (std::size_t p = 1; p < parts.size(); ++p) monthly += parts[p].alarms.mean.value_or(0);
   const qos::Bounds known = qos::garwood(std::llround(monthly * months), months);
-  Addend doubt;
+  rare::Addend doubt;
   if (monthly > 0)
     doubt.alarms = {0, std::min(0.0, known.lo - monthly), std::max(0.0, known.hi - monthly)};
   else
@@ -209,22 +210,22 @@ void TrialResults::add_doubt_of_record(std::vector<Addend>& parts) const {
 }
 
 // Scales only the faults whose lengths match the alarms that the user counted.
-Estimate TrialResults::partly_as_counted(const std::vector<Addend>& parts) const {
-  std::vector<Addend> counted, others;
+Estimate TrialResults::partly_as_counted(const std::vector<rare::Addend>& parts) const {
+  std::vector<rare::Addend> counted, others;
   for (std::size_t p = 0; p < parts.size(); ++p) {
     const bool is_other = p > 0 && p <= rare_.size() && !rare_[p - 1].own->is_as_counted;
     (is_other ? others : counted).push_back(parts[p]);
   }
-  others.emplace_back().alarms = as_counted(sum_of(counted).alarms, options_.troubles);
-  return sum_of(others).alarms;
+  others.emplace_back().alarms = as_counted(rare::sum_of(counted).alarms, options_.troubles);
+  return rare::sum_of(others).alarms;
 }
 
 std::vector<Estimate> TrialResults::row(std::size_t r) const {
   const std::size_t tallied = rows_[r].tallied;
   std::vector<Estimate> all = measures_[tallied];
-  std::vector<Addend> parts = parts_of_row(tallied);
+  std::vector<rare::Addend> parts = parts_of_row(tallied);
   add_doubt_of_record(parts);
-  const Addend sum = sum_of(parts);
+  const rare::Addend sum = rare::sum_of(parts);
   all[qos::measure_index("false_alarms_per_node_month")] =
       options_.troubles.more_often.empty() ? sum.alarms : partly_as_counted(parts);
   const double caused = std::accumulate(sum.by_cause.begin(), sum.by_cause.end(), 0.0);
@@ -235,8 +236,8 @@ std::vector<Estimate> TrialResults::row(std::size_t r) const {
 
 std::vector<double> TrialResults::parts_wanted(std::size_t cell, double steepness) const {
   const std::size_t tallied = rows_[row_that_counts(cell)].tallied;
-  const std::vector<Addend> parts = parts_of_row(tallied);
-  const double monthly = sum_of(parts).alarms.mean.value_or(0);
+  const std::vector<rare::Addend> parts = parts_of_row(tallied);
+  const double monthly = rare::sum_of(parts).alarms.mean.value_or(0);
   // A rate far from the limit needs less precision.
   constexpr double kOfDistance = 1.0 / 3;
   const double matters = options_.monthly;
@@ -244,7 +245,7 @@ std::vector<double> TrialResults::parts_wanted(std::size_t cell, double steepnes
   const double wanted =
       matters > 0 ? std::max(precision * matters, kOfDistance * std::fabs(matters - monthly))
                   : std::max(precision * monthly, options_.rarest);
-  std::vector<PartUncertainty> doubts;
+  std::vector<rare::PartUncertainty> doubts;
   for (std::size_t p = 0; p < parts.size(); ++p) {
     const Estimate& alarms = parts[p].alarms;
     const double mean = alarms.mean.value_or(0);
@@ -252,7 +253,7 @@ std::vector<double> TrialResults::parts_wanted(std::size_t cell, double steepnes
     doubts.push_back(
         {done, cost_of_part(p), alarms.mean.has_value(), alarms.hi.value_or(mean) - mean});
   }
-  std::vector<double> out = study::worlds_wanted(doubts, wanted);
+  std::vector<double> out = rare::worlds_wanted(doubts, wanted);
   for (std::size_t p = 0; p < parts.size(); ++p) out[p] = std::max(0.0, out[p] - doubts[p].worlds);
   return out;
 }

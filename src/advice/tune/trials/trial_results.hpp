@@ -7,9 +7,9 @@
 #include "flatline/qos/measures.hpp"
 #include "flatline/qos/tally.hpp"
 #include "flatline/sim/run.hpp"
-#include "tune/trials/analytic_bound.hpp"
-#include "tune/trials/occurrence_tally.hpp"
-#include "tune/trials/rate_sum.hpp"
+#include "rare/occurrences/analytic_bound.hpp"
+#include "rare/occurrences/occurrence_tally.hpp"
+#include "rare/occurrences/rate_sum.hpp"
 #include "tune/trials/trial.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
@@ -18,7 +18,7 @@ namespace flatline::study {
 /// One band of lengths of a rare fault, and the results of its occurrences.
 struct RarePart {
   const TrialWorld* own;
-  const OccurrenceTally* occurrences;
+  const rare::OccurrenceTally* occurrences;
 };
 
 class TrialResults {
@@ -47,9 +47,9 @@ class TrialResults {
   [[nodiscard]] std::size_t row_in_state(std::size_t cell, const std::string& state) const;
   [[nodiscard]] bool is_too_late(std::size_t row) const;
   [[nodiscard]] std::optional<double> silence_of(const std::vector<qos::Estimate>& all) const;
-  [[nodiscard]] std::vector<Addend> parts_of_row(std::size_t tallied) const;
-  [[nodiscard]] qos::Estimate partly_as_counted(const std::vector<Addend>& parts) const;
-  void add_doubt_of_record(std::vector<Addend>& parts) const;
+  [[nodiscard]] std::vector<rare::Addend> parts_of_row(std::size_t tallied) const;
+  [[nodiscard]] qos::Estimate partly_as_counted(const std::vector<rare::Addend>& parts) const;
+  void add_doubt_of_record(std::vector<rare::Addend>& parts) const;
   [[nodiscard]] std::vector<qos::Estimate> row(std::size_t r) const;
   [[nodiscard]] std::vector<double> parts_wanted(std::size_t cell, double steepness) const;
   [[nodiscard]] qos::Estimate of(const std::vector<qos::Estimate>& all,
@@ -63,7 +63,7 @@ class TrialResults {
   const TrialOptions& options_;
   const qos::Tally& tally_;
   std::vector<RarePart> rare_;
-  AnalyticBound analytic_;
+  rare::AnalyticBound analytic_;
   std::vector<sim::JudgedRow> rows_;
   std::vector<std::vector<qos::Estimate>> measures_;  ///< Of the frequent part, by tallied row.
 };

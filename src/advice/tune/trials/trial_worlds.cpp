@@ -7,11 +7,11 @@
 #include "flatline/sim/run.hpp"
 #include "flatline/study/few_nodes.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "rare/occurrences/analytic_bound.hpp"
+#include "rare/occurrences/occurrences.hpp"
+#include "rare/occurrences/random_faults.hpp"
 #include "study/small_cluster.hpp"
-#include "tune/trials/analytic_bound.hpp"
-#include "tune/trials/occurrences.hpp"
 #include "tune/trials/one_offs.hpp"
-#include "tune/trials/random_faults.hpp"
 
 namespace flatline::study {
 namespace {
@@ -134,31 +134,31 @@ void outlast(world::Faults& faults, Duration patience) {
 
 // If only crashes make members suspect each other, this gives each run one crash: of a fixed
 // member, or of a few in a large team. Returns whether it did.
-bool crashes_once(Scenario& calm, const SplitOptions& scope, Duration& warm_up) {
+bool crashes_once(Scenario& calm, const rare::SplitOptions& scope, Duration& warm_up) {
   world::Faults& faults = calm.world.faults;
-  if (!AnalyticBound(calm).is_silent() || faults.random_crashes.size() != 1) return false;
+  if (!rare::AnalyticBound(calm).is_silent() || faults.random_crashes.size() != 1) return false;
   world::RandomCrashes& crashes = faults.random_crashes.front();
   if (crashes.target.nodes.empty() || !crashes.target.places.empty()) return false;
-  const std::size_t few = at_once_among(crashes.target.nodes.size());
+  const std::size_t few = rare::at_once_among(crashes.target.nodes.size());
   crashes.target.nodes.resize(few);
   const Duration down{
       static_cast<std::int64_t>(random::compile(crashes.down).value().mean_seconds() * 1e9)};
   warm_up = scope.warm_up;
-  crashes.variation = {any_time_between(warm_up, warm_up + scope.phases), {}, {}};
+  crashes.variation = {rare::any_time_between(warm_up, warm_up + scope.phases), {}, {}};
   crashes.down = random::Distribution::constant(kLongestTime / 4);
   calm.duration = scope.phases + down;
   calm.replications =
-      std::max(worlds_at_least(calm), kFirstCrashes / static_cast<std::uint32_t>(few));
+      std::max(rare::worlds_at_least(calm), kFirstCrashes / static_cast<std::uint32_t>(few));
   return true;
 }
 
-SplitOptions split_options_of(const sweep::World& world, double node_seconds,
-                              const TrialOptions& options) {
+rare::SplitOptions split_options_of(const sweep::World& world, double node_seconds,
+                                    const TrialOptions& options) {
   const auto time = [](double seconds) {
     return Duration{static_cast<std::int64_t>(std::min(seconds, 1e8) * 1e9)};
   };
   const double interval = world.scenario.push.interval.seconds();
-  SplitOptions scope;
+  rare::SplitOptions scope;
   scope.node_seconds = node_seconds;
   scope.rarest = options.rarest;
   scope.warm_up = std::min(world.warm_up, time(kWarmIntervals * interval));
@@ -166,7 +166,8 @@ SplitOptions split_options_of(const sweep::World& world, double node_seconds,
     const double patience = patience_of(world);
     scope.shortest = time(std::max(interval, patience / 2));
     // Other members react during the pause, and their last messages come soon after it.
-    scope.patience = time(2 + 10 * interval + patience) + longest_reconnect(world.scenario.world);
+    scope.patience =
+        time(2 + 10 * interval + patience) + rare::longest_reconnect(world.scenario.world);
     scope.phases = time(1 + 10 * interval);
     scope.warm_up = std::max(scope.warm_up, time(5 + 2 * patience));
     scope.bands = 6;
@@ -176,7 +177,8 @@ SplitOptions split_options_of(const sweep::World& world, double node_seconds,
   double check = 0;
   for (const sweep::Cell& cell : world.cells)
     check = std::max(check, cell.judged.check_every.value_or(Duration{}).seconds());
-  scope.patience = time(5 * interval + 2 * check + 1) + longest_reconnect(world.scenario.world);
+  scope.patience =
+      time(5 * interval + 2 * check + 1) + rare::longest_reconnect(world.scenario.world);
   // All phases of a check come equally often.
   scope.phases = time(check > 0 ? check * std::ceil(20 * interval / check) : 10 * interval);
   if (options.precision >= kCoarse) scope.bands = 6;
@@ -211,7 +213,7 @@ bool may_alarm_by_itself(const Scenario& scenario) {
   world::Model model = scenario.world;
   const auto may_alarm = [](const auto& fault) { return fault.kind != world::FaultKind::crash; };
   return is_unsteady(model, scenario.push.interval) || model.default_link.stretches ||
-         model.zones || !model.clocks.empty() || !random_faults_of(model).empty() ||
+         model.zones || !model.clocks.empty() || !rare::random_faults_of(model).empty() ||
          std::ranges::any_of(list_of(model.faults), may_alarm);
 }
 
@@ -265,19 +267,19 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
       outlast(world.scenario.world.faults, split_options_of(world, most, options).patience);
     // The first round shows how long the frequent part has to go on.
     const double seconds = std::min(most, first_seconds(world.scenario) * met->share);
-    const SplitOptions scope = split_options_of(world, seconds, options);
+    const rare::SplitOptions scope = split_options_of(world, seconds, options);
     const auto taken_apart = [&](Scenario scenario) {
       set_extent(scenario, seconds);
-      return parts_of(scenario, scope);
+      return rare::parts_of(scenario, scope);
     };
     Scenario whole = world.scenario;
     keep_few(world.scenario, kAlike);
     drop_unused_nodes(world.scenario);
-    SplitScenario parts = taken_apart(world.scenario);
+    rare::SplitScenario parts = taken_apart(world.scenario);
     // News takes longer among all members than in a sample of them.
     if (options.is_final && whole.team) parts.calm = taken_apart(std::move(whole)).calm;
     const double useful = std::min(most, seconds_that_tell(parts.calm) * met->share);
-    for (Occurrence& rare : parts.rare) {
+    for (rare::OccurrenceWorlds& rare : parts.rare) {
       rare.scenario.seed += (out.size() + 1) * kOtherSeed;
       const Duration lasts = rare.scenario.duration;
       out.push_back({{world.values, std::move(rare.scenario), rare.warm_up, world.cells, 0},

@@ -93,6 +93,7 @@ Facts stored_facts(const std::string& scenario_text, const std::vector<Parameter
   const std::string transport = transport_in(scenario);
   out.is_connected = transport == "tcp";
   for (const Json& way : member_of(scenario, "watch")) {
+    if (text_of(way, "connection") == "each_check") out.is_connected = false;
     const double interval_s = seconds_of(way, "interval");
     if (out.is_connected && interval_s > 0) out.tcp_interval_s = interval_s;
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
@@ -11,8 +12,9 @@
 namespace flatline::report {
 namespace {
 
-constexpr double kBeatsLeft = 56;  // room for "sent" and "arrived"
+constexpr double kBeatsLeft = 66;  // room for "arrived" and "threshold"
 constexpr double kNameHeight = 16, kBeatsHeight = 42, kVerdictHeight = 17, kBetweenLanes = 12;
+constexpr double kGaugeHeight = 48;
 constexpr std::size_t kMostDrawnBeats = 400;
 
 class BeatPainter {
@@ -52,8 +54,8 @@ class BeatPainter {
     return span.to > t_.window_from && span.from < t_.window_to;
   }
 
-  [[nodiscard]] bool has(std::string_view what) const {
-    const auto is_it = [&](const Span& span) { return span.what == what; };
+  [[nodiscard]] bool has(std::string_view what, std::string_view merit = {}) const {
+    const auto is_it = [&](const Span& span) { return span.what == what && span.merit == merit; };
     return std::any_of(t_.lanes.begin(), t_.lanes.end(), [&](const Lane& lane) {
       return std::any_of(lane.truth.begin(), lane.truth.end(), is_it) ||
              std::any_of(lane.suspicions.begin(), lane.suspicions.end(), is_it);
@@ -84,11 +86,17 @@ class BeatPainter {
       const Pixel lost = entry("lost");
       add_cross({lost.x + 8, lost.y + 6}, 4);
     }
-    for (const std::string_view band : {"crash", "stall", "partition", "gray"}) {
-      if (has(band)) svg_.rect(entry(band), 16, 12, band);
+    for (const std::string_view band : {"crash", "stall", "partition", "gray", "gray_failure",
+                                        "hold_up", "route_change", "overload", "clock_step"}) {
+      if (has(band)) svg_.rect(entry(shade_name(band)), 16, 12, band);
     }
     for (const std::string state : {"suspected", "dead"}) {
       if (has(state)) svg_.rect(entry(state), 16, 12, "s7 " + state);
+      for (const std::string merit : {"wrong", "right"}) {
+        if (has(state, merit))
+          svg_.rect(entry(merit + (state == "dead" ? "ly called dead" : "ly suspected")), 16, 12,
+                    merit + " " + state);
+      }
     }
     y_ = at.y + 12;
   }
@@ -123,6 +131,44 @@ class BeatPainter {
     y_ += kBeatsHeight;
   }
 
+  [[nodiscard]] const Gauge* gauge_of(std::size_t k) const {
+    return k < words_.gauges.size() && words_.gauges[k] ? &*words_.gauges[k] : nullptr;
+  }
+
+  // The limit stands near the top, and the curve is cut off a little above it.
+  void add_gauge(const Gauge& gauge) {
+    double top = 0;
+    for (const auto& [time, limit] : gauge.limit) top = std::max(top, 1.4 * limit);
+    const Scale y(false, 0, top > 0 ? top : 1, y_ + kGaugeHeight, y_ + 5);
+    const auto line = [&](const std::vector<std::pair<double, double>>& values) {
+      std::vector<Pixel> points;
+      for (std::size_t i = 0; i < values.size(); ++i) {
+        const auto [time, value] = values[i];
+        const auto [earlier, lower] = values[i > 0 ? i - 1 : 0];
+        const auto between = [&, at = time, now = value, then = earlier,
+                              old = lower](double share) {
+          points.push_back({x_.at(then + share * (at - then)), y.at(old + share * (now - old))});
+        };
+        if (time < t_.window_from) continue;
+        if (earlier < t_.window_from) between((t_.window_from - earlier) / (time - earlier));
+        if (lower < top && value > top) between((top - lower) / (value - lower));
+        const Pixel point{x_.at(time), y.at(value)};
+        if (points.empty() ||
+            std::hypot(point.x - points.back().x, point.y - points.back().y) > 0.5)
+          points.push_back(point);
+      }
+      return points;
+    };
+    svg_.text({kBeatsLeft - 6, y_ + kGaugeHeight - 2}, gauge.name, "tick", Anchor::end);
+    svg_.polyline(line(gauge.curve), "gauge s0");
+    const std::vector<Pixel> limit = line(gauge.limit);
+    svg_.polyline(limit, "limit");
+    if (!limit.empty())
+      svg_.text({kBeatsLeft - 6, std::min(limit.front().y + 4, y_ + kGaugeHeight - 16)},
+                gauge.limit_name, "tick", Anchor::end);
+    y_ += kGaugeHeight;
+  }
+
   void add_verdicts(const Lane& lane, std::size_t k, const std::vector<std::string>& name) {
     const std::string& label = t_.labels[k];
     const auto place =
@@ -130,11 +176,13 @@ class BeatPainter {
     const std::string colour = "s" + std::to_string(place % kSeriesCount);
     for (const std::string& line : name)
       svg_.text({kBeatsLeft, (y_ += kNameHeight) - 3}, line, "entry");
+    if (const Gauge* gauge = gauge_of(k)) add_gauge(*gauge);
     svg_.line({kBeatsLeft, y_ + 7}, {width_ - 2, y_ + 7}, "grid");
     for (const bool dead : {false, true}) {
       for (const Span& span : lane.suspicions) {
         if (span.label == label && (span.what == "dead") == dead)
-          add_span(span, y_ + 2, 10, colour + (dead ? " dead" : " suspected"),
+          add_span(span, y_ + 2, 10,
+                   (span.merit.empty() ? colour : span.merit) + (dead ? " dead" : " suspected"),
                    label + " holds the node for " + span.what);
       }
     }
@@ -151,11 +199,12 @@ class BeatPainter {
     for (std::size_t k = 0; k < t_.labels.size(); ++k) {
       names.push_back(label_lines(words_.rows.empty() ? t_.labels[k] : words_.rows[k],
                                   width_ - kBeatsLeft - 2));
-      height += kNameHeight * static_cast<double>(names.back().size()) + kVerdictHeight;
+      height += kNameHeight * static_cast<double>(names.back().size()) + kVerdictHeight +
+                (gauge_of(k) != nullptr ? kGaugeHeight : 0);
     }
     for (const Span& span : lane.truth)
       add_span(span, y_, height, span.what,
-               span.what + (span.label == lane.monitored ? "" : " of " + span.label));
+               shade_name(span.what) + (span.label == lane.monitored ? "" : " of " + span.label));
     add_beats(lane);
     for (std::size_t k = 0; k < t_.labels.size(); ++k) add_verdicts(lane, k, names[k]);
     if (&lane != &t_.lanes.back()) y_ += kBetweenLanes;
@@ -170,6 +219,15 @@ class BeatPainter {
 };
 
 }  // namespace
+
+std::string shade_name(std::string_view what) {
+  if (what == "stall") return "pause";
+  if (what == "gray") return "gray failure";
+  if (what == "hold_up") return "hold-up";
+  std::string name(what);
+  std::replace(name.begin(), name.end(), '_', ' ');
+  return name;
+}
 
 Svg draw_beats(const Timeline& timeline, const BeatWords& words, const Chart& chart, double width) {
   return BeatPainter(timeline, words, chart, width).paint();

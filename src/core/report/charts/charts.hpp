@@ -12,6 +12,7 @@
 #include "flatline/report/grid.hpp"
 #include "report/drawing/svg.hpp"
 #include "report/input/facts.hpp"
+#include "report/story/story_view.hpp"
 
 namespace flatline::report {
 
@@ -77,6 +78,7 @@ struct Span {
   double to = 0;
   std::string what;   ///< crash, stall, partition, gray; or the state of a suspicion.
   std::string label;  ///< Detector of a suspicion.
+  std::string merit = {};  ///< "right" or "wrong" colours a suspicion; empty: its detector does.
 };
 /// What one monitor saw of one node.
 struct Lane {
@@ -111,7 +113,10 @@ struct BeatWords {
   std::string axis;
   std::vector<std::string> series;  ///< Labels in the order of their colours.
   std::vector<std::string> rows;  ///< Above the bar of each of Timeline::labels; empty: the label.
+  std::vector<std::optional<Gauge>> gauges = {};  ///< The same; empty: none has one.
 };
+/// What a key calls the shade of this class: "pause" for "stall".
+std::string shade_name(std::string_view what);
 /// REQUIRES: the window is not empty.
 Svg draw_beats(const Timeline& timeline, const BeatWords& words, const Chart& chart, double width);
 Chart timeline_chart(const Timeline& timeline, const std::vector<std::string>& series,

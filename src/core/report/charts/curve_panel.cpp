@@ -5,7 +5,6 @@
 #include <tuple>
 #include <utility>
 
-#include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/charts/curve_axes.hpp"
@@ -29,20 +28,6 @@ double distance_between(Pixel a, Pixel b) {
   return std::hypot(a.x - b.x, a.y - b.y);
 }
 
-// Thins out long lines, whose points could not be told apart. Keeps the choice.
-ShownPanel with_fewer_points(ShownPanel panel) {
-  constexpr std::size_t kMostPointsOfLine = 120;
-  for (ShownLine& line : panel.lines) {
-    const std::vector<std::size_t> kept = evenly(line.points.size(), kMostPointsOfLine);
-    const std::vector<const GridPoint*> all = std::exchange(line.points, {});
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      if (all[i] == panel.choice || std::binary_search(kept.begin(), kept.end(), i))
-        line.points.push_back(all[i]);
-    }
-  }
-  return panel;
-}
-
 class PanelPainter {
  public:
   PanelPainter(const Curves& curves, const ShownPanel& panel, double width)
@@ -53,7 +38,7 @@ class PanelPainter {
   std::optional<Scene> paint(bool has_legend) {
     scene_.width = width_;
     add_heading();
-    if (panel_.detector) add_legend();
+    if (panel_.detector || panel_.has_fronts) add_legend();
     lay_out(scene_.height + 8);
     add_axes();
     for (const ShownLine& line : panel_.lines) add_points(line);
@@ -62,9 +47,10 @@ class PanelPainter {
     add_marks();
     label_choice();
     if (!has_legend && !name_points()) return std::nullopt;
+    label_bests();
     label_values();
     label_wanted();
-    if (has_legend && !panel_.detector) add_legend();
+    if (has_legend && !panel_.detector && !panel_.has_fronts) add_legend();
     return std::move(scene_);
   }
 
@@ -76,17 +62,15 @@ class PanelPainter {
     bool is_marked;  // otherwise a small dot without a label
   };
 
+  [[nodiscard]] bool has_ring(const Placed& one) const {
+    return one.point == panel_.choice || one.point == one.line->best;
+  }
   [[nodiscard]] bool is_narrow() const { return width_ < kNarrowPanel && !curves_.is_for_print; }
   [[nodiscard]] Scale across() const {
     return {true, curves_.time_lo, curves_.time_hi, plot_.left, plot_.right};
   }
   [[nodiscard]] Scale upright() const {
     return {true, curves_.rate_lo, curves_.rate_hi, plot_.bottom, plot_.top};
-  }
-
-  // REQUIRES: the panel has a detector.
-  [[nodiscard]] const Parameter& dial() const {
-    return grid_.table.parameters[dial_of(grid_, panel_)];
   }
 
   [[nodiscard]] bool is_in_strip(const ShownLine& line) const {
@@ -101,7 +85,7 @@ class PanelPainter {
       scene_.labels.push_back({LabelRole::title, {1, (y += kTitleLine) - 3}, line});
     std::string name = capitalised(alarm_word(grid_)) + "s of " + rate_unit(grid_);
     if (grid_.is_estimated) name += only_counted(grid_) > 0 ? " (some estimated)" : " (estimated)";
-    if (panel_.detector) name += ", by " + dial().name;
+    if (panel_.detector) name += ", by " + grid_.table.parameters[dial_of(grid_, panel_)].name;
     for (const std::string& line : label_lines(name, width_ - 2))
       scene_.labels.push_back({LabelRole::tick, {1, (y += kTextLine) - 1}, line});
     scene_.height = y + 4;
@@ -127,6 +111,9 @@ class PanelPainter {
       rows =
           std::max(rows, std::count_if(panel.lines.begin(), panel.lines.end(),
                                        [&](const ShownLine& line) { return is_in_strip(line); }));
+    constexpr double kBelowPlot = 70, kLowestPlot = 220;  // the strip's note, and the times
+    const double room = curves_.most_height - kBelowPlot - kStripRow * static_cast<double>(rows);
+    plot_.bottom = std::clamp(room, top + kLowestPlot, plot_.bottom);
     strip_ = {left, plot_.bottom, plot_.right, plot_.bottom};
     if (rows > 0) {
       strip_.top += kAboveStrip;
@@ -220,11 +207,10 @@ class PanelPainter {
     std::optional<Pixel> last_marked, last_drawn;
     bool has_strip_mark = false;
     for (Placed& one : own) {
-      const bool is_choice = one.point == panel_.choice;
       const auto is_near = [&](Pixel other) {
         return distance_between(one.at, other) < kLabelEvery;
       };
-      if (is_dense && !is_choice && one.point != panel_.survivor)
+      if (is_dense && !has_ring(one) && one.point != panel_.survivor)
         one.is_marked = !(last_marked && is_near(*last_marked)) &&
                         !(chosen != own.end() && is_near(chosen->at));
       // The fastest setting in the strip always gets a mark, because readers look for it.
@@ -242,6 +228,7 @@ class PanelPainter {
   [[nodiscard]] std::vector<std::vector<const GridPoint*>> runs_of(const ShownLine& line) const {
     std::vector<std::vector<const GridPoint*>> runs(1);
     for (const GridPoint* point : line.points) {
+      if (holds(line.apart, point)) continue;
       if (curves_.is_drawn(*point) && point->rate.has_mean()) {
         runs.back().push_back(point);
       } else if (!runs.back().empty()) {
@@ -335,14 +322,6 @@ class PanelPainter {
     }
   }
 
-  [[nodiscard]] std::string tip_of(const GridPoint& point) const {
-    const bool is_seen = point.rate.has_mean() || point.is_estimated;
-    return setting_name(grid_, point) + "\ndetects " + time_words(grid_) + " " + time_cell(point) +
-           "\na " + alarm_word(grid_) + " " + times_said(point.rate) +
-           (is_seen ? "" : " (none seen)") +
-           (is_seen && point.counted_because != 0 ? ", only counted" : "");
-  }
-
   void add_marks() {
     // The choice lies on top.
     std::stable_partition(points_.begin(), points_.end(),
@@ -355,34 +334,29 @@ class PanelPainter {
                                                               : ShapeRole::mark;
         // Specks in the strip would leave no room for labels.
         if (!is_marked && curves_.is_below(*one.point)) continue;
-        scene_.shapes.push_back({role, {one.at}, one.line->series, tip_of(*one.point)});
-        const double radius = one.point == panel_.choice ? kRingRadius + 1
-                              : is_marked                ? kMarkRadius
-                                                         : kSpeckRadius;
+        scene_.shapes.push_back({role, {one.at}, one.line->series, point_tip(grid_, *one.point)});
+        const double radius = has_ring(one) ? kRingRadius + 1
+                              : is_marked   ? kMarkRadius
+                                            : kSpeckRadius;
         placer_.add_mark(one.at, radius, is_marked);
       }
     }
   }
 
-  [[nodiscard]] std::string value_at(const GridPoint& point) const {
-    const bool is_phi =
-        dial().name == "threshold" && grid_.detectors[point.detector].kind.starts_with("phi_");
-    return (is_phi ? "\u03c6 " : "") + grid_.value_of(point, dial_of(grid_, panel_)).said;
-  }
-
   [[nodiscard]] PointLabel label_of(const Placed& one, LabelRole role, std::string text) const {
     return {one.at,
-            one.point == panel_.choice ? kRingRadius + 1 : kMarkRadius,
+            has_ring(one) ? kRingRadius + 1 : kMarkRadius,
             curves_.is_below(*one.point),
             {role, {}, std::move(text), {}, one.line->series}};
   }
 
   // A line leads from the point up to its label, which takes the highest free place.
   void label_survivor(const Placed& one) {
-    SceneLabel label{LabelRole::tick,
-                     {},
-                     (panel_.detector ? value_at(*one.point) + " " : "") + "outlasts one-offs",
-                     Anchor::end};
+    SceneLabel label{
+        LabelRole::tick,
+        {},
+        (panel_.detector ? dial_label(grid_, *one.point) + " " : "") + "outlasts one-offs",
+        Anchor::end};
     const double width = box_of(label).right - box_of(label).left;
     label.at = {std::max(one.at.x + 8, plot_.left + width + 4), plot_.top + 2 * kTextLine};
     for (; label.at.y + kTextLine < one.at.y; label.at.y += kTextLine) {
@@ -399,13 +373,26 @@ class PanelPainter {
   void label_choice() {
     for (const Placed& one : points_) {
       if (one.point == panel_.survivor) label_survivor(one);
-      if (one.point != panel_.choice) continue;
-      scene_.shapes.push_back({ShapeRole::ring, {one.at}});
-      if (!panel_.detector) continue;
-      const std::string value = value_at(*one.point);
-      const std::string whole = one.line->name.empty() ? value : value + ", " + one.line->name;
-      if (!add_tag(scene_, placer_, label_of(one, LabelRole::choice, whole)))
+      if (has_ring(one)) scene_.shapes.push_back({ShapeRole::ring, {one.at}});
+      if (one.point != panel_.choice || !(panel_.detector || panel_.has_fronts)) continue;
+      const std::string value = dial_label(grid_, *one.point);
+      const std::string whole = panel_.has_fronts        ? setting_name(grid_, *one.point)
+                                : one.line->name.empty() ? value
+                                                         : value + ", " + one.line->name;
+      if (!add_tag(scene_, placer_, label_of(one, LabelRole::choice, whole)) && !value.empty())
         add_tag(scene_, placer_, label_of(one, LabelRole::choice, value));
+    }
+  }
+
+  void label_bests() {
+    for (const Placed& one : points_) {
+      if (one.point != one.line->best || one.point == panel_.choice) continue;
+      for (const std::string& text :
+           {setting_name(grid_, *one.point), dial_label(grid_, *one.point)}) {
+        if (text.empty() ||
+            add_point_labels(scene_, placer_, {label_of(one, LabelRole::line_name, text)}))
+          break;
+      }
     }
   }
 
@@ -425,7 +412,7 @@ class PanelPainter {
     std::vector<PointLabel> labels;
     for (const Placed& one : points_) {
       if (one.is_marked && one.point != panel_.choice)
-        labels.push_back(label_of(one, LabelRole::value, value_at(*one.point)));
+        labels.push_back(label_of(one, LabelRole::value, dial_label(grid_, *one.point)));
     }
     std::stable_sort(labels.begin(), labels.end(), [](const PointLabel& a, const PointLabel& b) {
       return std::tuple(-a.at.y, a.at.x) < std::tuple(-b.at.y, b.at.x);
@@ -484,7 +471,7 @@ std::vector<Scene> panel_scenes(const Curves& curves, double width) {
   for (const ShownPanel& whole : curves.panels) {
     const ShownPanel panel = with_fewer_points(whole);
     std::optional<Scene> scene =
-        PanelPainter(curves, panel, width).paint(panel.detector.has_value());
+        PanelPainter(curves, panel, width).paint(panel.detector || panel.has_fronts);
     if (!scene) scene = PanelPainter(curves, panel, width).paint(true);
     out.push_back(scene.value_or(Scene{}));
   }

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <iterator>
 #include <map>
+#include <utility>
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/report/rates.hpp"
@@ -140,6 +141,8 @@ double slowest_of_interest(const Curves& curves) {
         slowest = std::fmax(slowest, point->time.mean);
     }
     for (const ShownLine& line : panel.lines) {
+      if (line.best != nullptr && curves.is_drawn(*line.best))
+        slowest = std::fmax(slowest, line.best->time.mean);
       double first_below = kAbsent;
       for (const GridPoint* point : line.points) {
         if (!curves.is_drawn(*point)) continue;
@@ -224,6 +227,48 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t mos
   return out;
 }
 
+Curves with_only(const Curves& whole, ShownPanel panel) {
+  Curves out;
+  out.grid = whole.grid;
+  out.panels.push_back(std::move(panel));
+  out.within = whole.within;
+  out.most = whole.most;
+  out.wanted = whole.wanted;
+  out.is_asked = whole.is_asked;
+  set_ranges(out);
+  return out;
+}
+
+ShownPanel with_fewer_points(ShownPanel panel) {
+  constexpr std::size_t kMostPointsOfLine = 120;
+  for (ShownLine& line : panel.lines) {
+    const std::vector<std::size_t> kept = evenly(line.points.size(), kMostPointsOfLine);
+    const std::vector<const GridPoint*> all = std::exchange(line.points, {});
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (all[i] == panel.choice || all[i] == line.best ||
+          std::binary_search(kept.begin(), kept.end(), i))
+        line.points.push_back(all[i]);
+    }
+  }
+  return panel;
+}
+
+std::string point_tip(const Grid& grid, const GridPoint& point) {
+  const bool is_seen = point.rate.has_mean() || point.is_estimated;
+  return setting_name(grid, point) + "\ndetects " + time_words(grid) + " " + time_cell(point) +
+         "\na " + alarm_word(grid) + " " + times_said(point.rate) +
+         (is_seen ? "" : " (none seen)") +
+         (is_seen && point.counted_because != 0 ? ", only counted" : "");
+}
+
+std::string dial_label(const Grid& grid, const GridPoint& point) {
+  const GridDetector& detector = grid.detectors[point.detector];
+  if (!detector.dial) return "";
+  const bool is_threshold = grid.table.parameters[*detector.dial].name == "threshold";
+  return (is_threshold && detector.kind.starts_with("phi_") ? "\u03c6 " : "") +
+         grid.value_of(point, *detector.dial).said;
+}
+
 std::size_t dial_of(const Grid& grid, const ShownPanel& panel) {
   return grid.detectors[panel.detector.value_or(0)].dial.value_or(0);
 }
@@ -242,12 +287,15 @@ std::string curves_caption(const Curves& curves) {
                          : "but only counted for " + plural(counted, "setting") + ".");
   }
   if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
-  if (std::any_of(curves.panels.begin(), curves.panels.end(),
-                  [](const ShownPanel& p) { return p.choice != nullptr; }))
-    out += " The ring marks the choice.";
+  const bool has_fronts = std::ranges::any_of(curves.panels, &ShownPanel::has_fronts);
+  if (!has_fronts && std::any_of(curves.panels.begin(), curves.panels.end(),
+                                 [](const ShownPanel& p) { return p.choice != nullptr; }))
+    out += facts_about(grid).is_run ? " The ring marks the setting that the answer describes."
+                                    : " The ring marks the choice.";
   if (curves.robustness != nullptr) {
     const Headroom& headroom = *curves.robustness->headroom;
-    out += " The faint line has the rates of the choice's line if " +
+    out += std::string(" The faint line has the rates of the ") +
+           (facts_about(grid).is_run ? "ring" : "choice") + "'s line if " +
            format_worse_faults(headroom, headroom.asked) +
            (headroom.has_groups && !grid.is_of_cluster ? ", in the hardest group" : "") +
            (headroom.has_round_trips ? ", at the hardest round trip that was tried." : ".");
@@ -276,7 +324,8 @@ std::string curves_caption(const Curves& curves) {
     out += " The times are those of the state " + grid.time_state + ", and the rates those of " +
            grid.state + ".";
   std::size_t hidden_lines = 0;
-  std::vector<bool> has_condition(grid.conditions.size(), !has_panels_by_condition(grid));
+  std::vector<bool> has_condition(grid.conditions.size(),
+                                  has_fronts || !has_panels_by_condition(grid));
   for (const ShownPanel& panel : curves.panels) {
     hidden_lines += panel.hidden_lines;
     has_condition[panel.condition] = true;

@@ -1,8 +1,10 @@
 #pragma once
 // What the curves of a grid show: which panels, lines and points, on which axes.
 
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,6 +16,9 @@ namespace flatline::report {
 
 struct ShownLine : GridLine {
   int series = 0;  ///< Its colour. One heartbeat interval has the same colour in all panels.
+  // Only for a front:
+  const GridPoint* best = nullptr;           ///< Gets a ring and its name.
+  std::vector<const GridPoint*> apart = {};  ///< Those of `points` that do not lie on the front.
 };
 
 struct ShownPanel {
@@ -24,6 +29,7 @@ struct ShownPanel {
   std::size_t hidden_lines = 0;
   const GridPoint* choice = nullptr;
   const GridPoint* survivor = nullptr;  ///< See Choice::survivor.
+  bool has_fronts = false;  ///< Each line joins the settings that no other of its own beats.
 };
 
 /// REQUIRES: the grid outlives this.
@@ -37,6 +43,9 @@ struct Curves {
   bool is_asked = false;  ///< The corner shows the user's targets.
   const Robustness* robustness = nullptr;  ///< Set if it has a line for a worse world.
   bool has_bands = true;
+  double most_height = HUGE_VAL;  ///< Of a panel, in pixels. A panel with many lines may need more.
+  /// Owns the points that combine the worst figures of all conditions. May be null.
+  std::shared_ptr<const std::deque<GridPoint>> worst_cases;
   bool is_for_print = false;  ///< Labels of rates are not folded, even in a narrow panel.
 
   // All panels have the same axes.
@@ -60,6 +69,17 @@ struct Curves {
 /// conclusion's own grid, or the grid of another state of the same table.
 Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t most_conditions = 12,
                  std::size_t most_panels = 18);
+
+/// `whole` with this panel in place of its own, and with axes that fit the panel.
+Curves with_only(const Curves& whole, ShownPanel panel);
+
+/// Thins out long lines, whose points could not be told apart. Keeps the choice.
+ShownPanel with_fewer_points(ShownPanel panel);
+
+/// What the page says of the point under the pointer.
+std::string point_tip(const Grid& grid, const GridPoint& point);
+/// The value of the point's dial: "5 s". Empty if its detector has none.
+std::string dial_label(const Grid& grid, const GridPoint& point);
 
 /// The parameter that varies along each line. REQUIRES: the panel has a detector.
 std::size_t dial_of(const Grid& grid, const ShownPanel& panel);

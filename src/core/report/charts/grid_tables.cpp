@@ -11,6 +11,7 @@
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rough_rates.hpp"
 
 namespace flatline::report {
 namespace {
@@ -105,10 +106,11 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
       const GridPoint* point = points[l];
       if (point == nullptr) continue;
       row.front().text = exact_value(grid, dial, grid.value_of(*point, dial));
-      row[l + 1] = {rate_cell(*point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
-                    time_cell(conclusion, *point),
-                    has_targets && is_met(*point) ? "met" : heat_of(*point, steps),
-                    point == panel.choice, "a " + alarm_word(grid) + " " + times_said(point->rate)};
+      row[l + 1] = {
+          marked_rate_cell(*point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
+          time_cell(conclusion, *point),
+          has_targets && is_met(*point) ? "met" : heat_of(*point, steps), point == panel.choice,
+          "a " + alarm_word(grid) + " " + times_said(point->rate)};
     }
   }
   return table;
@@ -168,8 +170,9 @@ std::vector<double> limits_to_show(const Curves& curves) {
 GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   const Grid& grid = *curves.grid;
   const auto is_tripped = [](const GridPoint& point) { return point.tripped != 0; };
-  const bool marks_trips = std::any_of(grid.points.begin(), grid.points.end(), is_tripped) &&
-                           !std::all_of(grid.points.begin(), grid.points.end(), is_tripped);
+  // A mark on most cells would tell nothing.
+  const auto tripped = std::ranges::count_if(grid.points, is_tripped);
+  const bool marks_trips = tripped > 0 && 4 * tripped <= 3 * std::ssize(grid.points);
   const bool has_targets = !conclusion.asked.limits.empty();
   GridTables out;
   const std::vector<double> steps = heat_steps(curves);
@@ -187,7 +190,9 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   if (!conclusion.input.source.replayed)
     out.caption += " msg/s: the messages that all nodes together send in a second.";
   if (marks_trips)
-    out.caption += std::string(kTrippedSign) + " also tripped by what the rates leave out.";
+    out.caption += std::string(kTrippedSign) + " marks a setting with further " + alarm_word(grid) +
+                   "s during a one-off fault or a restart.";
+  if (std::ranges::any_of(grid.points, is_rough)) out.caption += " " + rough_rate_note(grid);
   if (is_thinned) out.caption += " Some values are not shown; cells.csv has all.";
   return out;
 }
@@ -231,9 +236,12 @@ GridTables limit_tables(const Curves& curves) {
   out.caption =
       "Pick the row of the " + alarm_word(grid) + "s that you accept for " + rate_unit(grid) +
       ". Each cell has the fastest setting that surely keeps that limit, and its detection time (" +
-      percentile_name(grid) + "; \u2264: surely; \u2248: as measured).";
+      percentile_name(grid) +
+      "). A time with \u2264 is an upper bound, and one with \u2248 may be longer.";
   if (has_best) out.caption += " Blue is the fastest of its row.";
-  if (has_doubt) out.caption += " ?: it kept the limit here, but its interval does not prove that.";
+  if (has_doubt)
+    out.caption +=
+        " A question mark means that the measured rate keeps the limit, but the true rate may not.";
   if (has_none) out.caption += " none: no value that was tried kept the limit.";
   if (std::any_of(curves.panels.begin(), curves.panels.end(),
                   [](const ShownPanel& p) { return p.hidden_lines > 0; }))

@@ -2,6 +2,7 @@
 // What further simulations show about a choice: how it takes worse faults, and whom its false
 // alarms strike. The module `conclusion` finds all this.
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -21,6 +22,12 @@ struct Headroom {
   bool has_faults = false, has_groups = false, has_round_trips = false;
   bool has_one_offs = false;   ///< They are left out there.
   bool has_rate_limit = true;  ///< Otherwise only detection times were judged there.
+  std::vector<std::string> unchanged = {};  ///< The recurring faults that cannot be made worse.
+
+  /// The factor, if it was tried and speaks for all recurring faults.
+  [[nodiscard]] std::optional<double> promised() const {
+    return asked == 1 || (has_faults && unchanged.empty()) ? factor : std::nullopt;
+  }
 };
 
 /// Watched nodes with equal links and faults.
@@ -45,6 +52,16 @@ struct TimeoutTie {
   double spared = 0;  ///< The share of false alarms that so much more time removes.
 };
 
+/// Heartbeats that arrive exactly on a deadline. The tables count them as in time.
+struct DeadlineTies {
+  bool is_untried = false;      ///< The choice may rest on them.
+  bool change_verdict = false;  ///< Only the tables have a setting that meets the targets.
+  std::optional<GridPoint> choice_of_tables = {};  ///< If that is another.
+};
+
+/// Whether a setting has the headroom of the choice.
+enum class RivalHeadroom : std::uint8_t { same, less, unknown };
+
 struct Robustness {
   std::optional<Headroom> headroom;  ///< Empty if none was asked for.
   bool is_fragile = false;           ///< Only without `headroom`.
@@ -53,8 +70,16 @@ struct Robustness {
   std::optional<TimeoutTie> tie;
   std::string conditions;  ///< Only for `tune`: the axes whose worst case the figures are.
   // Only for a grid.
+  DeadlineTies deadline_ties;
+  std::optional<std::int64_t> lost_in_a_row;  ///< The heartbeats that a fixed timeout can miss.
+  std::vector<std::string> without_margin;    ///< The recurring faults that cannot be made worse.
   std::optional<GridPoint> without_headroom;  ///< The choice without headroom, if that is another.
+  bool counts_loss = false;                   ///< The estimate of its team cannot force loss.
   std::vector<GridPoint> worse_line;          ///< The choice and its neighbours in a worse world.
+  /// By cell: the settings that headroom has picked for the contenders that lost.
+  std::map<std::int64_t, RivalHeadroom> rivals;
+  /// By cell: what Choice::set would be for the best setting of each contender.
+  std::map<std::int64_t, std::optional<std::vector<std::string>>> sets;
 };
 
 inline const Robustness& robustness_of(const Conclusion& conclusion) {

@@ -44,6 +44,20 @@ function pixel(axis, value) {
   var part = a[0] === "log" ? Math.log(value / lo) / Math.log(hi / lo) : (value - lo) / (hi - lo);
   return +a[3] + Math.min(1, Math.max(0, part)) * (a[4] - a[3]);
 }
+// The tip of the point that is nearest to the pointer, if one is within reach.
+/** @param {Chart} svg @param {PointerEvent} event */
+function nearestTip(svg, event) {
+  var least = 40, text = '';
+  all('.dot > title, .hollow > title, .speck > title', svg).forEach(function(title) {
+    var box = (title.parentElement || title).getBoundingClientRect();
+    var distance =
+        Math.hypot(box.x + box.width / 2 - event.clientX, box.y + box.height / 2 - event.clientY);
+    if (!box.width || distance > least) return;
+    least = distance;
+    text = title.textContent || '';
+  });
+  return text;
+}
 all("svg.chart").forEach(function (svg) {
   /** @param {PointerEvent} event */
   function show(event) {
@@ -54,6 +68,7 @@ all("svg.chart").forEach(function (svg) {
       var at = new DOMPoint(event.clientX, event.clientY).matrixTransform(svg.getScreenCTM().inverse());
       text = under(mark.dataset.x, at.x) + "  \u00b7  " + under(mark.dataset.y, at.y);
     }
+    text = text || nearestTip(svg, event);
     tip.textContent = text;
     tip.hidden = !text;
     tip.style.left = Math.max(4, Math.min(event.clientX + 14, innerWidth - tip.offsetWidth - 6)) + "px";
@@ -91,7 +106,7 @@ function size(text) {
   if (/^(none|never a)/.test(text)) return 0;
   if (/^never/.test(text)) return Infinity;
   /** @type {any} */
-  var found = /^[<>]? ?(-?[\d,.]+(?:e-?\d+)?) ?([a-z]*)/.exec(text);
+  var found = /^[<>~]? ?(-?[\d,.]+(?:e-?\d+)?) ?([a-z]*)/.exec(text);
   if (!found) return text === "-" || text === "" ? null : text;
   var unit = units.filter(function (u) { return u[0] === found[2]; })[0];
   return parseFloat(found[1].replace(/,/g, "")) * (unit ? unit[1] : 1);

@@ -191,6 +191,7 @@ class GridReader {
       is_changed = is_changed || own.is_changed;
       if (r == rate_at) tripped = std::move(own);
     }
+    if (input_.facts && take_late_alarms(*input_.facts, rows)) is_changed = true;
     point.apart = is_changed && !asked_.limits.empty() ? asked_.judge(rows) : point.counted;
     for (const Limit& limit : asked_.limits) {
       const auto at = results::judged_state(states, limit.state);
@@ -293,6 +294,21 @@ class GridReader {
 };
 
 }  // namespace
+
+bool take_late_alarms(const Facts& facts, std::span<Row> rows) {
+  const auto found = facts.late_rows.find(rows.front().cell);
+  if (found == facts.late_rows.end()) return false;
+  for (const Row& late : found->second) {
+    const auto row = std::ranges::find(rows, late.state, &Row::state);
+    if (row == rows.end()) continue;
+    for (const Measure measure : {Measure::mistakes, Measure::mistake_rate, Measure::alarms_of_node,
+                                  Measure::alarms_of_cluster, Measure::mistakes_per_heartbeat})
+      row->measures[static_cast<std::size_t>(measure)] = late.of(measure);
+    std::tie(row->causes, row->shares, row->counted_because) =
+        std::tie(late.causes, late.shares, late.counted_because);
+  }
+  return true;
+}
 
 Result<GridInput> grid_input(const std::string& folder) {
   Result<Source> source = read_source(folder);

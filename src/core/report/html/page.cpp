@@ -3,22 +3,21 @@
 #include <algorithm>
 #include <utility>
 
+#include "report/charts/fronts.hpp"
 #include "report/charts/grid_tables.hpp"
 #include "report/drawing/line_chart.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/html/page_parts.hpp"
+#include "report/story/story_page.hpp"
 #include "report/text/conclusion_words.hpp"
 
 namespace flatline::report {
 namespace {
 
 constexpr double kPanelWidth = 518, kLonePanelWidth = 720, kBetweenPanels = 36;
+constexpr double kMainHeight = 510;  // leaves room for a headline of two lines on a screen of 720
 constexpr std::size_t kOpenPanels = 6;  // further ones wait behind a click
 constexpr std::size_t kListedSettings = 24;
-
-double width_of_panels(const Curves& curves) {
-  return curves.panels.size() == 1 && curves.drawn > 1 ? kLonePanelWidth : kPanelWidth;
-}
 
 std::string paragraphs(const std::vector<Remark>& remarks, const std::string& css,
                        bool are_page_only) {
@@ -32,32 +31,88 @@ std::string paragraphs(const std::vector<Remark>& remarks, const std::string& cs
                            element("p", out).substr(std::string_view("<p>").size());
 }
 
-std::string report_header(const Source& source, const ConclusionWords& words,
-                          const std::string& title) {
+// Opens the header.
+std::string report_title(const Report& report, const ConclusionWords& words,
+                         const std::string& name, const std::string& headline) {
   std::string facts;
   for (const std::string& fact : words.facts) facts += " &middot; " + prose_html(fact);
   std::string faults;
-  for (const std::string& fault : source.faults)
+  for (const std::string& fault : report.conclusion.input.source.faults)
     faults += (faults.empty() ? " &middot; " : ", ") + prose_html(fault);
-  std::string out = "<header class=\"report\"><p class=\"facts\"><span class=\"kind\">" +
-                    escaped(title) + "</span>" + facts + faults + "</p>\n" +
-                    element("h1", words.headline);
-  if (!words.answer.empty()) {
-    out += paragraphs({words.answer.front()}, "lead", false) +
-           paragraphs({words.answer.begin() + 1, words.answer.end()}, "next", false);
-  }
-  out += paragraphs(words.grounds, "grounds", false);
-  for (const Remark& doubt : words.doubts) {
-    out += "<p class=\"grounds closing\">" + prose_html(doubt.text) +
-           (doubt.command.empty() ? "" : " " + element("code", doubt.command)) + "</p>\n";
-  }
+  return "<header class=\"report\"><p class=\"facts\"><span class=\"kind\">" + escaped(name) +
+         "</span>" + facts + (report.story.simulated.empty() ? faults : "") + "</p>\n" +
+         element("h1", headline);
+}
+
+// The two figures of the choice, what was simulated, and a warning if the results need one.
+std::string brief_html(const Source& source, const ConclusionWords& words,
+                       const std::string& simulated) {
+  std::string out = simulated;
+  if (!words.answer.empty())
+    out.insert(
+        0,
+        paragraphs({{Priority::essential, words.answer.front().text.substr(0, words.figures_end)}},
+                   "lead", false));
   std::string warning;
   if (!source.complete)
     warning = "These results are incomplete: the run has not finished, and rows are missing. ";
   if (source.earlier)
     warning += "These are the numbers of an earlier flatline; a newer one gives others.";
   if (!warning.empty()) out += "<p class=\"warning\" role=\"note\">" + escaped(warning) + "</p>\n";
-  return out + "</header>\n";
+  return out;
+}
+
+// The rest of the answer.
+std::string alternatives_html(const ConclusionWords& words) {
+  std::string out;
+  std::vector<Remark> rest = words.answer;
+  if (rest.empty()) return out;
+  std::string& first = rest.front().text;
+  first.erase(0, first.find_first_not_of(' ', words.figures_end));
+  for (const Remark& remark : rest) out += paragraphs({remark}, "next", false);
+  return out;
+}
+
+std::string caveats_html(const ConclusionWords& words) {
+  std::string out = paragraphs(words.grounds, "grounds", false);
+  for (const Remark& doubt : words.doubts) {
+    out += "<p class=\"grounds closing\">" + prose_html(doubt.text) +
+           (doubt.command.empty() ? "" : " " + element("code", doubt.command)) + "</p>\n";
+  }
+  return out.empty() ? "" : section_opening("caveats", "What this rests on") + out + "</section>\n";
+}
+
+// The first screen. A wide one has the text beside the main chart. A run tells its story first.
+std::string opening_html(const Report& report, const ConclusionWords& words,
+                         const std::string& name, const std::string& story,
+                         const std::string& chart) {
+  const std::string simulated = simulated_html(report.story);
+  const std::string answer =
+      std::string(chart.empty() ? "<div>" : "<div class=\"opening\">") + "<div>" +
+      brief_html(report.conclusion.input.source, words, story.empty() ? simulated : "") +
+      "</div>\n" + chart + "<div>" + alternatives_html(words) + "</div></div>\n";
+  if (story.empty())
+    return report_title(report, words, name, words.headline) + "</header>\n" + answer;
+  return report_title(report, words, name, report.story.title) + simulated + "</header>\n" + story +
+         section_opening("verdict", words.headline) + answer + "</section>\n";
+}
+
+// A false alarm of the run takes the place of the partition, which moves to the details. The
+// story's close-up of a fault replaces the one that was simulated for the page, and any other such
+// moves to the details.
+std::pair<std::vector<Chart>, std::vector<Chart>> beat_charts(const Report& report,
+                                                              const std::vector<Chart>& told) {
+  std::vector<Chart> episodes, aside;
+  const auto alarm =
+      report.alarm ? alarm_chart(*report.alarm, "alarm.svg", kHalfWidth) : std::nullopt;
+  if (alarm) episodes.push_back(*alarm);
+  for (const Episode& episode : report.episodes) {
+    Chart chart = episode_chart(episode, facts_about(report.conclusion.grid));
+    if (std::ranges::none_of(told, [&](const Chart& one) { return one.file == chart.file; }))
+      (!told.empty() || (alarm && episode.kind == Episode::Kind::partition) ? aside : episodes)
+          .push_back(std::move(chart));
+  }
+  return {episodes, aside};
 }
 
 // A piece of HTML that belongs to one condition.
@@ -84,10 +139,10 @@ std::string tiles_html(const Grid& grid, std::vector<Tile> tiles) {
   return out + (tiles.size() > open ? "</div></details>\n" : "</div>\n");
 }
 
-std::string curves_html(const Curves& curves, const Chart& chart) {
+std::string curves_html(const Curves& curves, const Chart& chart, double width) {
   if (!chart.svg) return "";
   std::vector<Tile> tiles;
-  const std::vector<Scene> desk = panel_scenes(curves, width_of_panels(curves));
+  const std::vector<Scene> desk = panel_scenes(curves, width);
   const std::vector<Scene> phone = panel_scenes(curves, kPhoneWidth);
   for (std::size_t i = 0; i < desk.size(); ++i) {
     const ShownPanel& panel = curves.panels[i];
@@ -100,6 +155,39 @@ std::string curves_html(const Curves& curves, const Chart& chart) {
   return section_opening(id, chart.heading, "first") + "<figure id=\"" + id + "\">\n" +
          tiles_html(*curves.grid, std::move(tiles)) + element("figcaption", chart.caption) +
          "</figure></section>\n";
+}
+
+struct CurveSections {
+  std::string main;  // one panel that fits on the first screen
+  std::string others;
+};
+
+// Adds the charts to `files`.
+CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
+                             std::vector<Chart>& files) {
+  CurveSections out;
+  const auto add = [&](Curves panel, const Chart& chart) {
+    panel.most_height = kMainHeight;
+    (out.main.empty() ? out.main : out.others) += curves_html(panel, chart, kLonePanelWidth);
+  };
+  const Chart all = curves_chart(curves, "latency_mistakes.svg", curves_heading(conclusion.grid));
+  files.push_back(all);
+  for (const FrontChart& fronts : front_charts_of(conclusion, curves)) {
+    files.push_back(curves_chart(fronts.curves, fronts.file, fronts.heading));
+    files.back().caption.insert(0, fronts.lead + " ");
+    add(fronts.curves, files.back());
+  }
+  if (!all.svg) return out;
+  if (curves.panels.size() == 1) {
+    add(curves, all);
+    return out;
+  }
+  if (out.main.empty()) {
+    const Curves first = with_only(curves, curves.panels.front());
+    add(first, curves_chart(first, "first_panel.svg", "The first of the panels below"));
+  }
+  out.others += curves_html(curves, all, kPanelWidth);
+  return out;
 }
 
 std::string tables_html(const Grid& grid, const GridTables& tables, const std::string& id,
@@ -235,32 +323,31 @@ ReportPage page_of(const Report& report) {
     return figures_html(charts);
   };
   const Facts& facts = facts_about(grid);
-  page.charts.push_back(curves_chart(curves, "latency_mistakes.svg", curves_heading(grid)));
-  std::string body =
-      report_header(source, words, frame.title) + curves_html(curves, page.charts.back());
+  const CurveSections sections = curve_sections(conclusion, curves, page.charts);
+  std::vector<Chart> told;
+  std::string story = story_html(report.story, told);
+  const bool leads_with_story = report.story.is_of_run && report.story.run;
+  std::string body = opening_html(report, words, frame.title,
+                                  leads_with_story ? std::exchange(story, "") : "", sections.main);
+  if (settings.tables.empty() || !conclusion.by_condition.empty() || grid.detectors.size() > 1)
+    body += short_table_html(short_table(conclusion, settings.tables.empty() ? kListedSettings : 0),
+                             !conclusion.by_condition.empty());
+  body += sections.others + caveats_html(words);
   if (!conclusion.doubts.margins.empty()) body += shown({margins_chart(conclusion)});
-  if (settings.tables.empty() || !conclusion.by_condition.empty())
-    body += short_table_html(short_table(conclusion, kListedSettings),
-                             !conclusion.by_condition.empty() && !conclusion.asked.preferred);
   body += tables_html(grid, limit_tables(curves), "limits", "Which setting for your target");
   const std::string heading = "Every setting, and what its messages cost";
   body += tables_html(grid, settings, "heat_map", heading);
   if (!settings.tables.empty())
     page.charts.push_back({"heat_map.svg", heading, "", grid_tables_svg(settings, heading)});
   body += shown({causes_chart(grid, report.causes)});
-  // A false alarm of the run takes the place of the partition, which moves to the details.
-  std::vector<Chart> episodes, aside;
-  const auto alarm =
-      report.alarm ? alarm_chart(*report.alarm, "alarm.svg", kHalfWidth) : std::nullopt;
-  if (alarm) episodes.push_back(*alarm);
-  for (const Episode& episode : report.episodes)
-    (alarm && episode.kind == Episode::Kind::partition ? aside : episodes)
-        .push_back(episode_chart(episode, facts));
+  body += story;
+  page.charts.insert(page.charts.end(), told.begin(), told.end());
+  auto [episodes, aside] = beat_charts(report, told);
   aside.push_back(
       timeline_chart(report.timeline, grid.table.labels, facts, timeline_names(report)));
   body += shown(episodes);
   std::string beats = shown(aside);
-  if (episodes.empty()) body += std::exchange(beats, "");
+  if (episodes.empty() && told.empty()) body += std::exchange(beats, "");
   if (report.reaction) body += shown({draw_line_chart(*report.reaction)});
   const std::string further = shown(further_charts(report)) + beats;
 

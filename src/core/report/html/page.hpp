@@ -32,6 +32,7 @@ struct Report {
   std::optional<LineChart> reaction = {};
   std::vector<Chart> later_states = {};
   std::optional<ShownAlarm> alarm = {};
+  Story story = {};
 };
 
 struct ReportPage {

@@ -131,14 +131,15 @@ std::vector<GridPoint> featured_in(const Conclusion& conclusion) {
 
 Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
                                  const std::vector<Episode>& episodes) {
-  return write_report(folder, conclusion, episodes, std::nullopt);
+  return write_report(folder, conclusion, episodes, std::nullopt, {});
 }
 
 Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
                                  const std::vector<Episode>& episodes,
-                                 const std::optional<ShownAlarm>& alarm) {
+                                 const std::optional<ShownAlarm>& alarm, const Story& story) {
   Report report{conclusion, episodes, featured_in(conclusion)};
   report.alarm = alarm;
+  report.story = story;
   if (const auto done = read_whole_rows(report); !done) return done.problems();
   if (const auto done = read_details(folder, report); !done) return done.problems();
   if (const auto done = read_later_states(report); !done) return done.problems();

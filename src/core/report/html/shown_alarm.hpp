@@ -1,11 +1,12 @@
 #pragma once
-// The page of a results folder, with one of its false alarms.
+// The page of a results folder, with one of its false alarms and the story of a run.
 
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "flatline/report/report.hpp"
+#include "report/story/story_view.hpp"
 
 namespace flatline::report {
 
@@ -17,6 +18,6 @@ struct ShownAlarm {
 
 Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
                                  const std::vector<Episode>& episodes,
-                                 const std::optional<ShownAlarm>& alarm);
+                                 const std::optional<ShownAlarm>& alarm, const Story& story);
 
 }  // namespace flatline::report

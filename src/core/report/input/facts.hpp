@@ -3,6 +3,7 @@
 // stored scenario.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -35,6 +36,7 @@ struct Pulling {
 
 struct Facts {
   std::vector<ColumnFacts> columns;  ///< As Rows::parameters.
+  bool is_run = false;               ///< The rows are those of `run`, which compares no grid.
   std::optional<Pulling> pull;       ///< Empty unless all rows are of one `pull`.
   bool names_pull = false;           ///< One of the scenario's detectors has the label "pull".
   bool is_connected = false;         ///< All pings go over TCP.
@@ -49,6 +51,9 @@ struct Facts {
   double down_to = kAbsent;       ///< Per second.
   /// About how long one core takes for the grid with an estimate, if the answer proposes that.
   double proposal_s = 0;
+  /// By cell: its rows if a heartbeat that arrives exactly on its deadline is late. The conclusion
+  /// takes its false alarms from these.
+  std::map<std::int64_t, std::vector<Row>> late_rows;
 
   /// Whether a false alarm closes the connection. A custom detector's suspicion also does.
   [[nodiscard]] bool disconnects() const {
@@ -60,6 +65,9 @@ struct Facts {
 /// The facts of `input` if they fit these parameters, which they then correct. Otherwise those of
 /// the adapter.
 std::shared_ptr<const Facts> facts_for(const GridInput& input, std::vector<Parameter>& parameters);
+
+/// Gives the rows of one setting the false alarms of Facts::late_rows. Returns whether it has any.
+bool take_late_alarms(const Facts& facts, std::span<Row> rows);
 
 /// The part of a Source that the manifest has. `scenario` is only kept as text.
 Source source_of(const results::Manifest& manifest, const std::string& scenario);

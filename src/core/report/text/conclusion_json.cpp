@@ -3,6 +3,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "report/adapter/stored_facts.hpp"
+#include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/text/robustness_words.hpp"
 
@@ -31,15 +33,22 @@ OrderedJson gap_json(const Conclusion& c) {
           {"to", gap->is_below ? chosen : other}};
 }
 
-OrderedJson choice_json(const Conclusion& c) {
-  if (!c.choice.best) return nullptr;
-  const GridPoint& best = *c.choice.best;
+OrderedJson setting_json(const Conclusion& c, const GridPoint& best) {
+  const auto& known = robustness_of(c).sets;
+  std::optional<std::vector<std::string>> set;
+  if (best.cell == c.choice.best->cell) {
+    set = c.choice.set;
+  } else if (known.contains(best.cell)) {
+    set = known.at(best.cell);
+  } else if (!c.asked.survives) {  // The columns lack a product's names.
+    set = set_in_columns(c.grid, best);
+  }
   return {{"cell", best.cell},
           {"setting", setting_name(c.grid, best)},
           {"targets",
            c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.apart.standing))},
           {"label", c.grid.detectors[best.detector].label},
-          {"set", c.choice.set ? OrderedJson(*c.choice.set) : OrderedJson()},
+          {"set", set ? OrderedJson(*set) : OrderedJson()},
           {"targets_with_one_offs",
            c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.counted.standing))}};
 }
@@ -49,7 +58,16 @@ OrderedJson choice_json(const Conclusion& c) {
 std::string conclusion_json(const Conclusion& c) {
   OrderedJson margins = OrderedJson::array();
   for (const Margin& margin : c.doubts.margins) margins.push_back(margin_json(margin));
-  OrderedJson all{{"choice", choice_json(c)},
+  const std::optional<Headroom>& headroom = robustness_of(c).headroom;
+  OrderedJson contenders = OrderedJson::array();
+  for (const Contender& one : contenders_of(c)) {
+    const bool has_it =
+        headroom && one.ground == c.choice.ground && one.headroom == RivalHeadroom::same;
+    contenders.push_back(setting_json(c, one.best));
+    contenders.back()["headroom"] = has_it ? headroom->promised().value_or(kAbsent) : kAbsent;
+  }
+  OrderedJson all{{"choice", c.choice.best ? setting_json(c, *c.choice.best) : OrderedJson()},
+                  {"contenders", contenders},
                   {"example_troubles", c.doubts.examples},
                   {"margins", margins},
                   {"untried", gap_json(c)}};

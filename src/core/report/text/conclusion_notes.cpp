@@ -34,10 +34,13 @@ void add_basis(const Conclusion& c, std::vector<Remark>& out) {
 void add_idle_connection(const Conclusion& c, std::vector<Remark>& out) {
   const Grid& grid = c.grid;
   double interval_s = facts_about(grid).tcp_interval_s;
-  if (!c.choice.best || std::isnan(interval_s)) return;
-  if (grid.interval) interval_s = grid.value_of(*c.choice.best, *grid.interval).number;
-  if (std::string text = idle_sentence(interval_s); !text.empty())
-    out.push_back({Priority::essential, std::move(text)});
+  if (!c.choice.best) return;
+  if (grid.interval && !std::isnan(interval_s))
+    interval_s = grid.value_of(*c.choice.best, *grid.interval).number;
+  std::string text = idle_sentence(interval_s);
+  if (text.empty() && facts_about(grid).disconnects())
+    text = "A proxy's idle timeout (often 60 s) is not simulated, and may cut a wait short.";
+  if (!text.empty()) out.push_back({Priority::essential, std::move(text)});
 }
 
 void add_idle_counter(const Conclusion& c, std::vector<Remark>& out) {
@@ -78,6 +81,10 @@ void add_only_counted(const Conclusion& c, std::vector<Remark>& out) {
   if (best->counted_because != 0)
     return out.push_back({Priority::essential, "The rate of this setting is" + because(*best)});
   const bool is_proved = report::is_proved(c.choice);
+  if (robustness_of(c).counts_loss)
+    out.push_back({is_proved ? Priority::important : Priority::essential,
+                   "For this protocol and these links, false alarms from loss and delay alone are "
+                   "only counted. The interval includes the upper bound of that count."});
   const auto might_win = [&](const GridPoint& point) {
     const bool is_open = c.asked.limits.empty() ? !(point.rate.lo > kOnceAMonth)
                                                 : point.apart.standing == Standing::undecided;
@@ -108,7 +115,8 @@ void add_useless_detectors(const Grid& grid, std::vector<Remark>& out) {
   }
   if (!names.empty() && names.size() < grid.detectors.size())
     out.insert(out.begin(), {Priority::important,
-                             "Never chosen: " + joined(names, " and ") +
+                             (facts_about(grid).is_run ? "Of no use: " : "Never chosen: ") +
+                                 joined(names, " and ") +
                                  (names.size() == 1 ? ", which suspects" : ", which suspect") +
                                  " healthy nodes all the time."});
 }
@@ -134,6 +142,24 @@ std::string average_note(const Conclusion& c) {
                                 : "watch each kind alone, as with " + unlike.option + ".");
 }
 
+Remark deadline_tie_remark(const Conclusion& c) {
+  const DeadlineTies& ties = robustness_of(c).deadline_ties;
+  const auto& late = facts_about(c.grid).late_rows;
+  const std::string tied = "A heartbeat that arrives exactly on its deadline counts as ";
+  if (ties.is_untried)
+    return {Priority::important,
+            tied + "in time here. Jitter can make it late: wait a bit longer."};
+  if (late.empty()) return {};
+  const bool names_other = ties.choice_of_tables && !facts_about(c.grid).is_run;
+  const bool matters =
+      names_other || ties.change_verdict || !c.choice.best || late.contains(c.choice.best->cell);
+  return {matters ? Priority::essential : Priority::useful,
+          tied + "late here, but as in time in the full table" +
+              (names_other
+                   ? ", where " + name_in_sentence(c.grid, *ties.choice_of_tables) + " is enough."
+                   : ".")};
+}
+
 std::vector<Remark> cautions_of(const Conclusion& c) {
   const Grid& grid = c.grid;
   std::vector<Remark> out;
@@ -141,6 +167,7 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
   add_two_states(c, out);
   add_only_counted(c, out);
   add_one_off_notes(c, out);
+  if (Remark tie = deadline_tie_remark(c); !tie.text.empty()) out.push_back(std::move(tie));
   if (std::string text = exit_code_sentence(c); !text.empty())
     out.push_back({Priority::essential, std::move(text)});
   add_idle_connection(c, out);

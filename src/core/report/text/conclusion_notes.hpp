@@ -13,4 +13,7 @@ std::string average_note(const Conclusion& conclusion);
 
 std::vector<std::string> facts_of(const Conclusion& conclusion);
 
+/// On heartbeats that arrive exactly on a deadline. Its text is empty if they do not matter.
+Remark deadline_tie_remark(const Conclusion& conclusion);
+
 }  // namespace flatline::report

@@ -2,16 +2,19 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 
-#include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/rough_rates.hpp"
+#include "report/text/traffic_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -33,7 +36,13 @@ bool is_today(const Conclusion& c, const GridPoint& point) {
 }
 
 std::string name_in_table(const Conclusion& c, const GridPoint& point) {
-  return setting_name(c.grid, point) + (is_today(c, point) ? ", now" : "");
+  std::string name = setting_name(c.grid, point);
+  // In "push (fixed_timeout): timeout 5 s", the value names the detector already.
+  constexpr std::string_view kImplied = " (fixed_timeout)";
+  if (const std::size_t at = name.find(std::string(kImplied) + ": timeout");
+      at != std::string::npos)
+    name.erase(at, kImplied.size());
+  return name + (is_today(c, point) ? ", now" : "");
 }
 
 // The name of today's setting if the grid lacks it, and all its values are plain numbers.
@@ -59,15 +68,37 @@ std::string name_of_untried(const Conclusion& c) {
 
 void add_setting_row(const Conclusion& c, const std::string& name, const GridPoint& point,
                      PageTable& table) {
-  std::vector<std::string> row{name, time_cell(c, point), rate_cell(point)};
+  std::vector<std::string> row{name, time_cell(c, point), marked_rate_cell(point)};
+  if (is_rough(point)) table.note = rough_rate_note(c.grid);
   if (c.asked.survives) row.push_back(c.asked.survives(point.cell));
   if (!c.input.source.replayed) row.push_back(messages_cell(point));
-  if (!c.asked.limits.empty()) row.emplace_back(standing_word(point.apart.standing));
+  if (compares_protocols(c.grid))
+    row.push_back(std::isfinite(point.bytes) ? format_bytes(point.bytes) : "unknown");
+  const auto& rivals = robustness_of(c).rivals;
+  const bool lacks_headroom =
+      rivals.contains(point.cell) && rivals.at(point.cell) == RivalHeadroom::less;
+  if (!c.asked.limits.empty())
+    row.emplace_back(lacks_headroom ? "no headroom" : standing_word(point.apart.standing));
   table.rows.push_back(std::move(row));
 }
 
-// Lists all settings if there are few. Otherwise lists the trade-offs around the choice, and the
-// next best setting. Today's setting and the choice's neighbours go last.
+// The choice, and the best setting of each other contender. Of very many, the nearest are kept.
+std::vector<GridPoint> contender_rows(const Conclusion& c) {
+  constexpr std::size_t kMostContenders = 12;
+  std::vector<Contender> all = contenders_of(c);
+  std::ranges::stable_sort(all, {}, [&](const Contender& one) {
+    return std::tuple(one.best.index != c.choice.best->index, one.ground,
+                      std::fmin(one.best.time.mean, HUGE_VAL));
+  });
+  std::vector<GridPoint> out;
+  for (const Contender& one : all) {
+    if (out.size() < kMostContenders) out.push_back(one.best);
+  }
+  return out;
+}
+
+// Lists all settings if there are few. Otherwise lists the contenders, the trade-offs around the
+// choice, and the next best setting. Today's setting and the choice's neighbours go last.
 std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::size_t most) {
   std::vector<GridPoint> shown = c.choice.trade_offs;
   if (are_few) shown.assign(c.grid.points.begin(), c.grid.points.end());
@@ -76,19 +107,12 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::
     if (std::none_of(shown.begin(), shown.end(), is_it)) shown.push_back(other);
   };
   if (const auto& next = c.choice.cheaper ? c.choice.cheaper : c.choice.second) add(*next);
-  // If the list is still short, the best settings of other detectors show how far the choice leads.
-  constexpr std::size_t kShortList = 5;
-  for (const GridPoint& rival : c.choice.rivals) {
-    if (shown.size() < kShortList) add(rival);
-  }
-  constexpr std::size_t kMostPrograms = 4;
   std::vector<std::uint32_t> kept;
-  for (const GridPoint& program : c.choice.programs) {
-    add(program);
-    if (kept.size() < kMostPrograms && program.index != c.choice.best->index)
-      kept.push_back(program.index);
+  for (const GridPoint& best : contender_rows(c)) {
+    add(best);
+    kept.push_back(best.index);
   }
-  if (most > 0 || !kept.empty()) kept.push_back(c.choice.best->index);
+  if (most == 0 && kept.size() == 1) kept.clear();
   std::vector<GridPoint> wanted = line_around(c.grid, *c.choice.best, 1, 1);
   for (const GridPoint& point : c.grid.points) {
     if (is_today(c, point)) wanted.insert(wanted.begin(), point);
@@ -112,67 +136,67 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::
   return shown;
 }
 
-// The choice, its neighbours and today's setting, each with its worst figures.
-void add_worst_cases(const Conclusion& c, std::size_t most, PageTable& table) {
-  if (most == 0) return;
+// The contenders, today's setting and, with headroom, the choice's neighbours. Each has its worst
+// figures.
+void add_worst_cases(const Conclusion& c, std::size_t most, const std::string& lead,
+                     PageTable& table) {
   const GridPoint& choice = *c.choice.best;
-  const std::vector<GridPoint> line = line_around(c.grid, choice, 1, 1);
-  std::vector<GridPoint> shown{choice};
+  const int reach = c.asked.preferred ? 1 : 0;
+  const std::vector<GridPoint> line = line_around(c.grid, choice, reach, reach);
+  std::vector<GridPoint> shown = contender_rows(c);
   for (const GridPoint& point : settings_of(c.grid)) {
     const auto is_it = [&](const GridPoint& one) { return is_same_setting(c.grid, one, point); };
-    if (shown.size() < most && !is_it(choice) &&
+    if (shown.size() < most && std::ranges::none_of(shown, is_it) &&
         (is_today(c, point) || std::ranges::any_of(line, is_it)))
       shown.push_back(point);
   }
   std::stable_sort(shown.begin(), shown.end(), is_sooner);
   for (const GridPoint& point : shown) {
     if (point.index == choice.index) table.marked = {table.rows.size()};
-    add_setting_row(c, name_in_table(c, point), point, table);
+    add_setting_row(c, lead + name_in_table(c, point), point, table);
   }
-  table.columns.front() = "setting, under all conditions";
 }
 
+// The best setting of a single condition has no headroom, so it is no rival of a choice with
+// headroom. The rows then follow the choice through the conditions.
 void add_conditions(const Conclusion& c, std::size_t most, PageTable& table) {
   const Grid& grid = c.grid;
-  const std::optional<GridPoint>& choice = c.choice.best;
-  std::vector<const ConditionChoice*> known;
-  bool is_one_setting = c.choice.settings == 1;
+  const bool is_one_setting =
+      c.choice.settings == 1 && std::ranges::all_of(c.by_condition, [](const ConditionChoice& one) {
+        return one.choice.settings == 1;
+      });
+  const bool follows_choice = !is_one_setting && c.asked.preferred;
+  const std::size_t shown = c.by_condition.size();
+  if (!is_one_setting && c.choice.best)
+    add_worst_cases(c, most - std::min(most, follows_choice ? 0 : shown),
+                    follows_choice ? "" : "all conditions: ", table);
   for (const ConditionChoice& one : c.by_condition) {
-    if (one.choice.best) known.push_back(&one);
-    is_one_setting = is_one_setting && one.choice.settings == 1;
-  }
-  if (!is_one_setting && choice) {
-    if (most < 2) return add_worst_cases(c, most, table);
-    table.marked = {0};
-    add_setting_row(c, "all conditions: " + name_in_table(c, *choice), *choice, table);
-    for (const GridPoint& point : settings_of(grid)) {
-      if (is_today(c, point) && point.index != choice->index && table.rows.size() + 2 < most)
-        add_setting_row(c, "all conditions: " + name_in_table(c, point), point, table);
+    const std::string& name = grid.conditions[one.condition];
+    const GridPoint* best = best_under(c, one);
+    if (best == nullptr) {
+      table.rows.emplace_back(std::vector<std::string>{name, "", "no choice"})
+          .resize(table.columns.size());
+    } else if (follows_choice) {
+      add_setting_row(c, "the choice with " + name, *best, table);
+    } else {
+      add_setting_row(c, is_one_setting ? name : name + ": " + setting_name(grid, *best), *best,
+                      table);
     }
   }
-  if (most == 0) return;
-  const std::size_t above = table.rows.size();
-  for (const std::size_t i : evenly(known.size(), most - above)) {
-    const GridPoint& best = *known[i]->choice.best;
-    add_setting_row(c,
-                    grid.conditions[known[i]->condition] +
-                        (is_one_setting ? "" : ": " + setting_name(grid, best)),
-                    best, table);
-  }
-  const std::size_t all = c.grid.conditions.size(), shown = table.rows.size() - above;
-  const std::string some = std::to_string(shown) + " of " + plural(all, "condition");
-  if (is_one_setting) {
-    table.columns.front() = shown == all ? "condition" : some;
-  } else {
-    table.columns.front() = "best under " + (shown == all ? "each condition" : some);
-  }
+  table.columns.front() = is_one_setting   ? "condition"
+                          : follows_choice ? "setting, under all conditions"
+                                           : "condition, and its best setting";
+  if (shown < grid.conditions.size())
+    table.columns.front() += " (" + std::to_string(shown) + " of " +
+                             plural(grid.conditions.size(), "condition") + " shown)";
 }
 
 }  // namespace
 
 PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   const Grid& grid = c.grid;
-  const bool is_single = c.choice.settings == 1, are_few = grid.points.size() <= few;
+  const bool is_single = c.choice.settings == 1, is_run = facts_about(grid).is_run;
+  const bool are_few = is_run || grid.points.size() <= few;
   PageTable table;
   table.columns = {"setting", "detection\ntime (" + percentile_name(grid) + ")",
                    alarm_word(grid) + "s\nof " + rate_unit(grid)};
@@ -182,18 +206,14 @@ PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   }
   if (c.asked.survives) table.columns.emplace_back("survives\npauses of");
   if (!c.input.source.replayed) table.columns.emplace_back("messages\na second");
+  if (compares_protocols(grid)) table.columns.emplace_back("bytes\na second");
   if (!c.asked.limits.empty()) table.columns.emplace_back("targets");
-  // The best setting of a single condition has no headroom, so it is no rival of such a choice.
-  if (!c.by_condition.empty() && c.asked.preferred && !is_single) {
-    add_worst_cases(c, most, table);
-  } else if (!c.by_condition.empty()) {
-    add_conditions(c, most, table);
-  }
+  if (!c.by_condition.empty()) add_conditions(c, most, table);
   if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
   constexpr std::size_t kChoiceAndNeighbours = 3;
   const std::string untried = most > kChoiceAndNeighbours ? name_of_untried(c) : "";
   for (const GridPoint& point : settings_to_list(c, are_few, most - (untried.empty() ? 0 : 1))) {
-    if (point.index == c.choice.best->index) table.marked = {table.rows.size()};
+    if (point.index == c.choice.best->index && !is_run) table.marked = {table.rows.size()};
     add_setting_row(c, name_in_table(c, point), point, table);
   }
   if (!untried.empty())

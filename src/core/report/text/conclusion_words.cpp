@@ -9,11 +9,13 @@
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/conclusion_notes.hpp"
+#include "report/text/contender_words.hpp"
 #include "report/text/doubt_words.hpp"
 #include "report/text/fleet_words.hpp"
 #include "report/text/next_step.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/robustness_words.hpp"
+#include "report/text/run_words.hpp"
 #include "report/text/setting_comparison.hpp"
 
 namespace flatline::report {
@@ -26,6 +28,7 @@ class ConclusionWriter {
   ConclusionWords words() {
     if (choice_.best) {
       out_.headline = headline(*choice_.best);
+      if (lists_settings()) out_.headline = run_headline(c_).value_or(out_.headline);
       if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
         out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
       add_figures(*choice_.best);
@@ -60,6 +63,7 @@ class ConclusionWriter {
     if (c_.input.source.earlier && !c_.input.facts && !c_.input.source.one_offs.empty() &&
         !grid_.is_estimated)
       parts.emplace_back("The rows of this older folder still count one-off faults.");
+    parts.push_back(deadline_tie_remark(c_).text);
     parts.push_back(exit_code_sentence(c_));
     std::string out;
     for (const std::string& part : parts) out += (out.empty() || part.empty() ? "" : " ") + part;
@@ -72,11 +76,13 @@ class ConclusionWriter {
   }
   [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
   [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
+  // A run shows its settings side by side, and recommends none.
+  [[nodiscard]] bool lists_settings() const { return facts_about(grid_).is_run && !is_single(); }
 
   // Whether a sentence says how the choice was made.
   [[nodiscard]] bool has_rule() const {
     return !c_.asked.limits.empty() ||
-           (!is_single() && choice_.best && choice_.best->time.has_mean());
+           (!is_single() && !lists_settings() && choice_.best && choice_.best->time.has_mean());
   }
 
   // "Send every 250 ms, with a timeout of 5 s"
@@ -110,6 +116,7 @@ class ConclusionWriter {
     if (is_single())
       return "The targets are met" + always +
              (best.has_two_states ? ", but in different states." : ".");
+    if (lists_settings()) return run_headline(c_).value_or("") + ".";
     std::string out = readable_count(static_cast<double>(choice_.meeting)) + " of " +
                       plural(choice_.settings, "setting") +
                       (choice_.meeting == 1 ? " meets" : " meet") + " the targets" + always +
@@ -203,6 +210,8 @@ class ConclusionWriter {
     const Ground ground = choice_.ground;
     if (is_single()) {
       text = "Setting: " + name(best) + ". ";
+    } else if (lists_settings()) {
+      text = "In detail: " + name(best) + ". ";
     } else if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest) {
       text = "The nearest is " + name(best) + ". ";
     } else if (ground == Ground::too_noisy || (!best.time.has_mean() && c_.asked.limits.empty())) {
@@ -220,6 +229,7 @@ class ConclusionWriter {
     if (is_single() && !has_conditions() && c_.asked.survives)
       text += "It survives a pause of " + c_.asked.survives(best.cell) + ". ";
     text += format_alarms(best);
+    out_.figures_end = text.size();
     if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
     if (!is_fleet(c_) && best.messages > 0 && is_single())
       text += " All nodes together send " + messages_cell(best) +
@@ -229,6 +239,8 @@ class ConclusionWriter {
     if (has_conditions())
       out_.answer.back().text += " These are its worst figures under " +
                                  plural(grid_.conditions.size(), "condition") + ".";
+    if (const std::string lost = lost_heartbeats_sentence(robustness_of(c_)); !lost.empty())
+      out_.answer.back().text += " " + lost;
   }
 
   void add_robustness() {
@@ -243,15 +255,19 @@ class ConclusionWriter {
     if (!found.headroom) add(Priority::essential, headroom);
     add(Priority::important, incident_sentence(found));
     add(Priority::important, tie_sentence(found));
-    if (const auto& other = found.without_headroom)
-      add(Priority::useful, "Without headroom, the choice is " + name(*other) + ".");
   }
 
   void add_alternatives(const GridPoint& best) {
     const Priority priority = Priority::useful;
+    if (!lists_settings()) {
+      for (Remark& remark : contender_remarks(c_)) out_.answer.push_back(std::move(remark));
+      if (const auto& other = robustness_of(c_).without_headroom)
+        out_.answer.push_back({priority, "Without headroom, the choice is " + name(*other) + "."});
+    }
     // With headroom, other settings that only meet the targets are no alternative.
     const bool is_acceptable = choice_.ground != Ground::nearest &&
-                               choice_.ground != Ground::too_noisy && !c_.asked.preferred;
+                               choice_.ground != Ground::too_noisy && !c_.asked.preferred &&
+                               !lists_settings();
     if (const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
         next && is_acceptable && best.time.has_mean()) {
       out_.answer.push_back(
@@ -265,48 +281,12 @@ class ConclusionWriter {
       out_.answer.push_back({priority, "Next best: " + name(*next) + verdict + ". " +
                                            gain_and_price(c_, *next, best)});
     }
-    if (is_acceptable && grid_.detectors.size() > 1) add_rivals(best);
     if (best.cause_share > 0) {
       const std::string cause = cause_in_words(grid_.table.causes[best.cause]);
       out_.grounds.push_back({is_single() ? Priority::useful : Priority::page_only,
                               "The main cause of its " + alarm_word(grid_) + "s: " + cause + " (" +
                                   readable_percent(best.cause_share) + ")."});
     }
-  }
-
-  void add_rivals(const GridPoint& best) {
-    constexpr std::size_t kMostRivals = 3;
-    constexpr double kAlike = 1.15;
-    std::vector<GridPoint> rivals = choice_.rivals;
-    std::stable_sort(rivals.begin(), rivals.end(), is_sooner);
-    std::vector<std::string> parts, others;
-    for (std::size_t i = 0; i < std::min(kMostRivals, rivals.size()); ++i)
-      parts.push_back(detector_said(grid_.detectors[rivals[i].detector]) + " takes " +
-                      time_of(rivals[i]));
-    for (std::size_t d = 0; d < grid_.detectors.size(); ++d) {
-      const auto is_it = [&](const GridPoint& point) { return point.detector == d; };
-      if (d != best.detector && std::none_of(rivals.begin(), rivals.end(), is_it))
-        others.push_back(detector_said(grid_.detectors[d]));
-    }
-    std::string text;
-    const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
-    if (rivals.size() == 1 && next && next->index == rivals[0].index) rivals.clear();
-    if (rivals.size() == 1 && rivals[0].time.has_mean()) {
-      const bool is_alike = rivals[0].time.mean < kAlike * best.time.mean &&
-                            best.time.mean < kAlike * rivals[0].time.mean;
-      text = (is_alike ? "About as fast with another detector: "
-                       : "The best with another detector: ") +
-             name(rivals[0]) + " (" + time_of(rivals[0]) + ").";
-    } else if (!rivals.empty() && rivals[0].time.has_mean()) {
-      text = "With their best settings, " + joined(parts, " and ") + ".";
-    }
-    if (!others.empty() && choice_.ground != Ground::open && choice_.ground != Ground::unproven)
-      text +=
-          (text.empty() ? "No setting of " : " No setting of ") +
-          (others.size() > kMostRivals ? plural(others.size(), "other detector")
-                                       : joined(others, " or ")) +
-          (c_.asked.limits.empty() ? " was shown to be as quiet." : " surely meets the targets.");
-    if (!text.empty()) out_.answer.push_back({Priority::useful, text});
   }
 
   [[nodiscard]] std::string asked_words() const {
@@ -316,6 +296,11 @@ class ConclusionWriter {
   }
 
   void add_rule() {
+    if (lists_settings()) {
+      if (!c_.asked.limits.empty())
+        out_.grounds.insert(out_.grounds.begin(), {Priority::essential, asked_words()});
+      return;
+    }
     if (c_.asked.preferred) {
       out_.grounds.insert(
           out_.grounds.begin(),

@@ -26,6 +26,8 @@ struct ConclusionWords {
   std::vector<Remark> grounds;  ///< The rule of the choice, cautions and advice.
   std::vector<Remark> doubts;   ///< What the choice rests on, and what the grid leaves open.
   std::vector<std::string> facts;  ///< "52 settings", "21 nodes"
+  /// Where the detection time and the rate end in the first remark of `answer`.
+  std::size_t figures_end = std::string::npos;
 };
 
 ConclusionWords words_of(const Conclusion& conclusion);
@@ -33,9 +35,9 @@ ConclusionWords words_of(const Conclusion& conclusion);
 /// The few sentences below a table of all rows. REQUIRES: there are targets.
 std::string verdict_sentences(const Conclusion& conclusion);
 
-/// The best trade-offs, or the choice under each condition. It has no rows for a single setting,
-/// and lists all settings if there are at most `few`. Rows beyond `most` are left out, but never
-/// the best setting of a program.
+/// The best trade-offs, the best setting of each contender, and that under each condition. It has
+/// no rows for a single setting, and lists all settings if there are at most `few`. Rows beyond
+/// `most` are left out, but never that of a contender or a condition.
 PageTable short_table(const Conclusion& conclusion, std::size_t few, std::size_t most = SIZE_MAX);
 
 }  // namespace flatline::report

@@ -9,6 +9,7 @@
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/next_step.hpp"
+#include "report/text/robustness_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -44,16 +45,25 @@ std::string format_margins(const Conclusion& c) {
     }
   }
   if (c.doubts.margins.empty()) return "";
-  const std::string holds = c.choice.settings == 1 ? "The setting holds " : "The choice holds ";
+  const std::vector<std::string>& unchanged = robustness_of(c).without_margin;
+  const std::string unknown = unchanged.empty() ? "." : ": " + format_unchanged(unchanged) + ".";
+  const bool has_only_times =
+      !c.asked.limits.empty() && std::ranges::none_of(c.asked.limits, &Limit::is_rate);
+  const std::string holds =
+      has_only_times               ? "No target limits false alarms. The detection time holds "
+      : c.choice.settings == 1     ? "The setting holds "
+      : facts_about(c.grid).is_run ? name_in_sentence(c.grid, *c.choice.best) + " holds "
+                                   : "The choice holds ";
   if (found.empty())
     return sure > 1 ? holds + "even if any one fault or loss is " + format_number(sure) +
                           " times as bad."
-                    : "How much worse faults and loss may be is not fully known.";
+                    : "How much worse faults and loss may be is not fully known" + unknown;
   std::string text = holds + "until " + with_verb(found[0]);
   if (found.size() > 1)
     text += ", or " +
             (found[1].trouble == found[0].trouble ? format_worse(found[1]) : with_verb(found[1]));
-  return text + (sure < found[0].factor ? ". Some margins are unknown, and may be tighter." : ".");
+  return text + (sure < found[0].factor ? ". Some margins are unknown, and may be tighter" + unknown
+                                        : ".");
 }
 
 std::string format_gap(const Grid& grid, const GridGap& gap) {
@@ -85,8 +95,8 @@ std::vector<Remark> format_doubts(const Conclusion& c) {
   const auto is_known = [](const Margin& margin) {
     return margin.end == Margin::End::found || margin.factor > 1;
   };
-  const bool has_news =
-      !examples.empty() || std::any_of(c.doubts.margins.begin(), c.doubts.margins.end(), is_known);
+  const bool has_news = !examples.empty() || !robustness_of(c).without_margin.empty() ||
+                        std::any_of(c.doubts.margins.begin(), c.doubts.margins.end(), is_known);
   if (c.asked.preferred) {
     // The headroom has told what most readers need.
     if (!examples.empty()) out.push_back({Priority::important, examples});

@@ -68,7 +68,7 @@ std::string both_ends(const Conclusion& c) {
             time_cell(c, *choice.quiet_enough) + "). ";
   const auto is_outside = [](const auto& one) { return results::is_outside_kind(one.kind); };
   const bool can_tune = std::none_of(c.grid.detectors.begin(), c.grid.detectors.end(), is_outside);
-  return (choice.settings == 1 ? "" : text) + "Relax a target, or " +
+  return (choice.settings == 1 || facts_about(c.grid).is_run ? "" : text) + "Relax a target, or " +
          (can_tune ? "let flatline tune search further." : "try other settings.");
 }
 

@@ -8,6 +8,7 @@
 #include "flatline/base/words.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/grid_gap.hpp"
+#include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "results/one_off_columns.hpp"
@@ -44,12 +45,13 @@ bool may_be_luck(const Conclusion& c, const GridPoint& point) {
 }
 
 std::string survivor_sentences(const Conclusion& c) {
-  if (c.choice.settings == 1) return "";
-  if (!c.choice.survivor) return " No setting that was tried does.";
+  if (c.choice.settings == 1 || facts_about(c.grid).is_run) return "";
+  if (!c.choice.survivor) return " No setting that was tried avoids them.";
   const GridPoint& survivor = *c.choice.survivor;
-  std::string out = (may_be_luck(c, survivor) ? " The fastest setting that did in this run is "
-                                              : " The fastest setting that does is ") +
-                    name_in_sentence(c.grid, survivor);
+  std::string out =
+      (may_be_luck(c, survivor) ? " The fastest setting that avoided them in this run is "
+                                : " The fastest setting that avoids them is ") +
+      name_in_sentence(c.grid, survivor);
   if (survivor.time.has_mean()) out += " (" + time_cell(c, survivor) + ")";
   if (!c.asked.limits.empty())
     out += survivor.apart.standing == Standing::met      ? ", which meets the targets"
@@ -80,8 +82,9 @@ void add_one_offs_in_time(const Conclusion& c, std::vector<Remark>& out) {
       names.push_back(faults.name);
   }
   if (!names.empty())
-    out.push_back({Priority::essential,
-                   "The detection times include crashes during " + joined(names, " and ") + "."});
+    out.push_back(
+        {Priority::essential, "Detection times cover a crash at any moment, also during " +
+                                  joined(names, " and ") + "."});
 }
 
 }  // namespace
@@ -99,9 +102,9 @@ std::string outlasting_sentences(const Conclusion& c) {
   if (best.outlasts && may_be_luck(c, best))
     return "In this run, " + format_faults(names) + " added no " + alarm_word(c.grid) +
            " to this setting. Whether that always holds is unknown.";
-  if (best.outlasts) return "This setting outlasts " + format_faults(names) + ".";
-  return "This setting does not outlast " + format_faults(names) + ", which the rates leave out." +
-         survivor_sentences(c);
+  if (best.outlasts) return "This setting outlasts " + format_faults(names) + " in all trials.";
+  return "This setting has " + alarm_word(c.grid) + "s during " + format_faults(names) +
+         ". The rates omit such one-off faults." + survivor_sentences(c);
 }
 
 std::string exit_code_sentence(const Conclusion& c) {
@@ -111,6 +114,8 @@ std::string exit_code_sentence(const Conclusion& c) {
            "pings, and take no part in the choice.";
   const bool is_met = c.choice.ground == Ground::met;
   if (is_met == (c.meeting > 0)) return "";
+  if (robustness_of(c).deadline_ties.change_verdict)
+    return "The exit code is 0, because it follows that table.";
   return is_met ? "The exit code is 10, because it counts one-off faults. With them, no setting "
                   "surely meets the targets."
                 : "The exit code is 0, because a setting meets the targets in the run with one-off "

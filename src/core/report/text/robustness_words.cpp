@@ -27,8 +27,14 @@ std::string format_group(const GroupRate& group) {
 
 }  // namespace
 
+std::string format_unchanged(const std::vector<std::string>& faults) {
+  return "the " + joined(faults, " and the ") + " cannot be made worse";
+}
+
 std::string format_worse_faults(const Headroom& headroom, double factor) {
-  return (headroom.has_one_offs ? "all recurring faults are " : "all faults are ") +
+  return (!headroom.unchanged.empty() ? "the other faults are "
+          : headroom.has_one_offs     ? "all recurring faults are "
+                                      : "all faults are ") +
          (factor == 2 ? "twice" : format_number(factor) + " times") + " as frequent and as long";
 }
 
@@ -46,13 +52,20 @@ std::string headroom_sentence(const Robustness& found, bool has_others) {
   if (!headroom.factor)
     return std::string("It has no headroom: ") + (has_others ? "no setting is" : "it is not") +
            " shown to meet the targets " + (scope.empty() ? "in each group" : scope) + ".";
+  const std::string unknown =
+      headroom.unchanged.empty() || headroom.asked == 1
+          ? ""
+          : "Headroom is not known: " + format_unchanged(headroom.unchanged) + ".";
   if (!headroom.has_faults)
-    return "Headroom finds no recurring fault or burst of loss to make worse." +
+    return (unknown.empty() ? "No worse faults were tried: the scenario has no recurring fault or "
+                              "burst of loss."
+                            : unknown) +
            (scope.empty() ? "" : " It meets the targets " + scope + ".");
   const std::string holds =
       *headroom.factor > 1
           ? "meets the targets if " + format_worse_faults(headroom, *headroom.factor)
           : "meets the targets with the faults as given";
+  if (!unknown.empty()) return unknown + " It " + holds + tail;
   if (*headroom.factor >= headroom.asked)
     return (headroom.asked > 1 ? "It still " : "It ") + holds + tail;
   return "It has less headroom than the " + format_number(headroom.asked) + " you asked for" +
@@ -115,10 +128,17 @@ std::string tie_sentence(const Robustness& found) {
          " of the false alarms.";
 }
 
+std::string lost_heartbeats_sentence(const Robustness& found) {
+  if (!found.lost_in_a_row) return "";
+  if (*found.lost_in_a_row == 0) return "One lost heartbeat can trip it.";
+  if (*found.lost_in_a_row == 1) return "It survives 1 lost heartbeat in a row.";
+  return "It survives " + std::to_string(*found.lost_in_a_row) + " lost heartbeats in a row.";
+}
+
 std::string robustness_json(const Robustness& found) {
   // The library writes NaN as null.
   nlohmann::ordered_json out{
-      {"headroom", found.headroom ? found.headroom->factor.value_or(kAbsent) : kAbsent},
+      {"headroom", found.headroom ? found.headroom->promised().value_or(kAbsent) : kAbsent},
       {"groups", nlohmann::ordered_json::array()},
       {"incidents", nullptr}};
   const auto rounded = [](double value) {

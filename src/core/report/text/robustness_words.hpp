@@ -16,6 +16,9 @@ std::string group_sentence(const Robustness& found, double average, bool is_met)
 std::string failing_group(const Robustness& found);
 std::string incident_sentence(const Robustness& found);
 std::string tie_sentence(const Robustness& found);
+std::string lost_heartbeats_sentence(const Robustness& found);
+/// "the recorded pauses cannot be made worse"
+std::string format_unchanged(const std::vector<std::string>& faults);
 
 /// "all faults are 1.5 times as frequent and as long"
 std::string format_worse_faults(const Headroom& headroom, double factor);

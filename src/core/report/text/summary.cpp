@@ -48,8 +48,21 @@ std::string laid_out(const ConclusionWords& words, const PageTable& rows, std::s
           summary_lines(remark.text, width) + layout::command(printable(remark.command), width, 2);
     }
   }
-  const std::string table = rows.rows.empty() ? "" : fitted_table(rows, TableKind::summary, width);
+  std::string table = rows.rows.empty() ? "" : fitted_table(rows, TableKind::summary, width);
+  if (!rows.note.empty()) table += summary_lines(rows.note, width);
   return out + (table.empty() ? "" : "\n" + table) + (below.empty() ? "" : "\n" + below);
+}
+
+std::size_t count_lines(const std::string& text) {
+  return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
+}
+
+// The rows of contenders and conditions are never left out. Many of them make the screen longer.
+std::size_t lines_allowed(const PageTable& least, std::size_t width) {
+  constexpr std::size_t kUsualTable = 2 + kUsualRows;
+  const std::size_t lines =
+      least.rows.empty() ? 0 : count_lines(fitted_table(least, TableKind::summary, width));
+  return kSummaryLines + lines - std::min(lines, kUsualTable);
 }
 
 std::string question_of(const Source& source) {
@@ -105,23 +118,26 @@ std::string summary_text(const Conclusion& conclusion, std::size_t width) {
                                                  joined(words.facts, ", ") + "."});
   while (drop_remark(words, Priority::page_only)) {
   }
-  PageTable table =
-      short_table(conclusion, kFewSettings, conclusion.asked.preferred ? kUsualRows : SIZE_MAX);
+  const PageTable least = short_table(conclusion, kFewSettings, 0);
+  const std::size_t rivals = conclusion.grid.detectors.size() - 1;
+  PageTable table = short_table(conclusion, kFewSettings,
+                                conclusion.asked.preferred ? kUsualRows + rivals : SIZE_MAX);
   std::size_t rows = table.rows.size();
   const auto drop_row = [&](std::size_t keep) {
     if (rows <= keep) return false;
     table = short_table(conclusion, kFewSettings, --rows);
     return true;
   };
+  const std::size_t wide = std::max(width, kSummaryWidth), allowed = lines_allowed(least, wide);
   const auto fits = [&](const ConclusionWords& some) {
-    const std::string text = laid_out(some, table, std::max(width, kSummaryWidth));
-    return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) <= kSummaryLines;
+    return count_lines(laid_out(some, table, wide)) <= allowed;
   };
-  while (!fits(words) && drop_row(kUsualRows)) {
+  while (!fits(words) && drop_row(std::max(kUsualRows, least.rows.size() + 1))) {
   }
   if (!fits(words) || conclusion.asked.preferred) words.grounds.pop_back();  // The size of the run.
-  while (!fits(run_together(words)) && (drop_remark(words, Priority::useful) ||
-                                        drop_remark(words, Priority::important) || drop_row(0))) {
+  while (!fits(run_together(words)) &&
+         (drop_remark(words, Priority::useful) || (rivals > 0 && drop_row(kUsualRows - 1)) ||
+          drop_remark(words, Priority::important) || drop_row(0))) {
   }
   return laid_out(fits(words) ? words : run_together(words), table, width);
 }

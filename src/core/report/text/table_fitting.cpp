@@ -204,7 +204,8 @@ std::string in_first_fitting_form(const std::vector<Column>& columns, const Tabl
 // The headings of a summary bring their own line breaks.
 std::optional<TableForm> summary_form(const PageTable& table, std::vector<Column> columns,
                                       std::size_t room) {
-  constexpr std::size_t kRoomForNames = 20;
+  constexpr std::size_t kUsualColumns = 5;
+  const std::size_t room_for_names = columns.size() > kUsualColumns ? 14 : 20;
   TableForm form{{}, {}, kColumnGap, true};
   std::size_t taken = 0;  // by the columns after the names
   for (std::size_t i = 0; i < columns.size(); ++i) {
@@ -212,7 +213,7 @@ std::optional<TableForm> summary_form(const PageTable& table, std::vector<Column
     const std::size_t first_line = std::min(heading.find('\n'), heading.size());
     const std::size_t second_line = heading.size() - std::min(heading.size(), first_line + 1);
     const std::size_t own = std::max({first_line, second_line, widest_cell(columns[i])});
-    if (i >= kNeededColumns && taken + kColumnGap + own + kRoomForNames > room) break;
+    if (i >= kNeededColumns && taken + kColumnGap + own + room_for_names > room) break;
     if (i > 0) taken += kColumnGap + own;
     form.columns.push_back({heading, i > 0, std::move(columns[i].values)});
     form.widths.push_back(own);

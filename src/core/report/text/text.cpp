@@ -9,11 +9,14 @@
 #include <vector>
 
 #include "base/time_units.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/report/rows.hpp"
 #include "report/input/facts.hpp"
 #include "report/input/recurring.hpp"
 #include "report/text/columns.hpp"
+#include "report/text/fitted_rows.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/table_fitting.hpp"
 
 namespace flatline::report {
 namespace {
@@ -82,7 +85,17 @@ std::string weekly_text(const Row& row) {
   return weekly.mean > 0 ? plain_number(weekly.mean) : readable_number(weekly);
 }
 
-std::vector<Column> columns_of(Rows rows, const Shape& shape) {
+std::string brief_rate_text(const Row& row, const Shape& shape) {
+  if (row.mostly_suspects() && !shape.facts.disconnects()) return "P_A < 0.5";
+  const Estimate& hourly = row.of(Measure::mistake_rate);
+  return count_said({hourly.mean * kOnceAnHour, kAbsent, hourly.hi * kOnceAnHour}) +
+         (row.assumed ? " assumed" : "");
+}
+
+// A brief table ends with so many columns that it can do without.
+constexpr std::size_t kSpareColumns = 2;
+
+std::vector<Column> columns_of(Rows rows, const Shape& shape, bool is_brief) {
   std::vector<Column> columns;
   Column with_one_offs{"targets with\none-offs", false, {}};
   for (Row& row : rows.rows) {
@@ -99,26 +112,39 @@ std::vector<Column> columns_of(Rows rows, const Shape& shape) {
   };
   if (shape.is_judged)
     add(shape.has_two_verdicts ? "targets without\none-offs" : "targets", false, standing_in_words);
-  add("detector", false, [&](const Row& row) { return printable(name_of(rows, row)); });
+  // A brief table names a setting only beside its first state.
+  const auto is_named = [&](const Row& row) {
+    return !is_brief || &row == rows.rows.data() || (&row - 1)->cell != row.cell;
+  };
+  add("detector", false,
+      [&](const Row& row) { return is_named(row) ? printable(name_of(rows, row)) : ""; });
   if (std::any_of(rows.parameters.begin(), rows.parameters.end(),
                   [](const Parameter& p) { return p.varies; })) {
-    add("setting", false, [&](const Row& row) { return printable(setting_text(rows, row)); });
+    add("setting", false,
+        [&](const Row& row) { return is_named(row) ? printable(setting_text(rows, row)) : ""; });
   }
-  add("state", false, [](const Row& row) { return printable(row.state); });
-  add("detection time\nmean [95 %]", true,
-      [](const Row& row) { return readable_time(row.of(Measure::detection_mean)); });
+  if (!is_brief || shape.states.size() > 1)
+    add("state", false, [](const Row& row) { return printable(row.state); });
+  if (!is_brief) {
+    add("detection time\nmean [95 %]", true,
+        [](const Row& row) { return readable_time(row.of(Measure::detection_mean)); });
+  }
   add_time("detection\ntime (p99)", Measure::detection_p99);
-  add(shape.facts.alarm() + "s per\nnode per month", true,
-      [](const Row& row) { return rate_text(row, row.monthly()); });
-  if (shape.has_cluster) add("per week,\ncluster", true, weekly_text);
-  if (!shape.facts.disconnects()) add_time("one\nlasts", Measure::mistake_duration);
+  add(shape.facts.alarm() + (is_brief ? "s\nof one node" : "s per\nnode per month"), true,
+      [&](const Row& row) {
+        return is_brief ? brief_rate_text(row, shape) : rate_text(row, row.monthly());
+      });
+  const bool has_durations = !is_brief && !shape.facts.disconnects();
+  if (!is_brief && shape.has_cluster) add("per week,\ncluster", true, weekly_text);
+  if (has_durations) add_time("one\nlasts", Measure::mistake_duration);
   add("seen", true, [](const Row& row) { return readable_count(row.mistakes()); });
-  if (!shape.facts.disconnects()) {
+  if (has_durations) {
     add("P_A", true,
         [](const Row& row) { return readable_share(row.of(Measure::query_accuracy).mean); });
   }
   add("messages\nper s", true,
       [](const Row& row) { return plain_number(row.of(Measure::messages).mean); });
+  if (is_brief) return columns;
   if (shape.has_one_offs)
     add("seen in\none-offs", true, [](const Row& row) {
       return readable_count(row.recurring ? row.recurring->one_off_mistakes : kAbsent);
@@ -197,12 +223,13 @@ class Sample {
 };
 
 // The columns of some rows of a table of this shape.
-Result<std::vector<Column>> columns_of(const results::Table& lot, const Shape& shape) {
+Result<std::vector<Column>> columns_of(const results::Table& lot, const Shape& shape,
+                                       bool is_brief = false) {
   Result<Rows> rows = read_rows(lot);
   if (!rows) return rows.problems();
   rows.value().parameters = shape.parameters;
-  std::vector<Column> columns = columns_of(std::move(rows).value(), shape);
-  if (const auto survives = lot.index_of("survives_s")) {
+  std::vector<Column> columns = columns_of(std::move(rows).value(), shape, is_brief);
+  if (const auto survives = lot.index_of("survives_s"); survives && !is_brief) {
     columns.push_back({"survives\npauses of", true, {}});
     for (const auto& row : lot.rows)
       columns.back().values.push_back(
@@ -216,6 +243,50 @@ Result<Shape> shape_of(const TableLots& lots) {
   const auto done = lots([&](const results::Table& lot) { return sample.add(lot); });
   if (!done) return done.problems();
   return sample.shape();
+}
+
+// The sentences below a table.
+std::string notes_on(const Shape& shape) {
+  // A table of disconnects has no column P_A.
+  std::string out = shape.facts.disconnects() ? "" : distrust_text(shape);
+  if (shape.has_together) out += states_text(shape.states);
+  if (shape.has_one_offs) out += "Rates and \"seen\" leave out the faults that happen once.\n";
+  if (shape.has_assumed)
+    out += "assumed: the record behind this scenario is too short to know so rare a rate.\n";
+  if (!shape.estimated.empty())
+    out += "Rates are estimated " + printable(shape.estimated) +
+           (shape.counted > 0 ? ", but only counted in " + plural(shape.counted, "row") : "") +
+           "; \"seen\" counts the ordinary run.\n";
+  return out;
+}
+
+// Returns nothing if a line is too wide.
+std::string text_within(const std::vector<Column>& columns, std::size_t width) {
+  Layout table;
+  table.fit(columns);
+  std::string text = table.heading(columns);
+  for (std::size_t r = 0; r < columns.front().values.size(); ++r) text += table.row(columns, r);
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = text.find('\n', at);
+    if (width_of(std::string_view(text).substr(at, end - at)) > width) return {};
+  }
+  return text;
+}
+
+// Drops the spare columns first, and then folds the cells.
+std::string brief_text(std::vector<Column> columns, std::size_t width) {
+  for (std::size_t dropped = 0;; ++dropped, columns.pop_back()) {
+    if (std::string text = text_within(columns, width); !text.empty()) return text;
+    if (dropped == kSpareColumns) break;
+  }
+  PageTable table;
+  table.rows.resize(columns.front().values.size());
+  for (Column& column : columns) {
+    std::replace(column.heading.begin(), column.heading.end(), '\n', ' ');
+    table.columns.push_back(column.heading);
+    for (std::size_t r = 0; r < table.rows.size(); ++r) table.rows[r].push_back(column.values[r]);
+  }
+  return fitted_table(table, TableKind::at_edge, width);
 }
 
 }  // namespace
@@ -278,27 +349,34 @@ Result<Facts> print_rows_of(const GridInput& input,
   };
   for (const std::vector<Column>& columns : kept) print_lot(columns);
   if (rows > kMostRowsKept) done = for_each_lot(print_lot);
-  // A table of disconnects has no column P_A.
-  const std::string distrust =
-      shape.value().facts.disconnects() ? "" : distrust_text(shape.value());
-  if (done && style == TableStyle::markdown &&
-      (shape.value().has_together || shape.value().has_one_offs || shape.value().has_assumed ||
-       !shape.value().estimated.empty() || !distrust.empty()))
-    print("\n");
-  if (done && !distrust.empty()) print(distrust);
-  if (done && shape.value().has_together) print(states_text(shape.value().states));
-  if (done && shape.value().has_one_offs)
-    print("Rates and \"seen\" leave out the faults that happen once.\n");
-  if (done && shape.value().has_assumed) {
-    print("assumed: the record behind this scenario is too short to know so rare a rate.\n");
-  }
-  if (done && !shape.value().estimated.empty())
-    print("Rates are estimated " + printable(shape.value().estimated) +
-          (shape.value().counted > 0
-               ? ", but only counted in " + plural(shape.value().counted, "row")
-               : "") +
-          "; \"seen\" counts the ordinary run.\n");
   if (!done) return done.problems();
+  const std::string notes = notes_on(shape.value());
+  if (!notes.empty()) print((style == TableStyle::markdown ? "\n" : "") + notes);
+  return shape.value().facts;
+}
+
+Result<Facts> print_fitted_rows(const GridInput& input,
+                                const std::function<void(std::string_view)>& print,
+                                std::size_t width) {
+  Result<Shape> shape = shape_of(input.cells);
+  if (!shape) return shape.problems();
+  shape.value().facts = *facts_for(input, shape.value().parameters);
+  bool is_brief = false, is_first = true;
+  // Each batch has its own heading, since that of a long table would scroll away.
+  const auto done = input.cells([&](const results::Table& batch) -> Result<std::monostate> {
+    auto columns = columns_of(batch, shape.value());
+    if (!columns) return columns.problems();
+    std::string text = is_brief ? "" : text_within(columns.value(), width);
+    is_brief = text.empty();
+    if (is_brief) text = brief_text(columns_of(batch, shape.value(), true).value(), width);
+    print((std::exchange(is_first, false) ? "" : "\n") + text);
+    return std::monostate{};
+  });
+  if (!done) return done.problems();
+  const std::string notes =
+      notes_on(shape.value()) +
+      (is_brief ? "Only the main columns fit here. To see all, add: | less -S\n" : "");
+  if (!notes.empty()) print(layout::lines(notes, width));
   return shape.value().facts;
 }
 

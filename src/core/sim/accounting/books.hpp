@@ -12,6 +12,7 @@
 
 namespace flatline::sim {
 
+class Chronicle;
 class SilenceTally;
 
 class Books {
@@ -40,6 +41,10 @@ class Books {
   /// Where the mistakes of many rows may be noted together; null if each row books its own.
   [[nodiscard]] SilenceTally* silence_tally() const { return silence_tally_; }
   void note_in(SilenceTally& silences) { silence_tally_ = &silences; }
+
+  /// Who hears of every suspicion; null in measured runs.
+  [[nodiscard]] Chronicle* chronicle() const { return chronicle_; }
+  void report_to(Chronicle* chronicle) { chronicle_ = chronicle; }
 
   /// Time is measured from 0 to here.
   [[nodiscard]] SimInstant end() const { return {end_}; }
@@ -86,6 +91,7 @@ class Books {
   std::size_t batch_ = 0;
   RunSpans spans_;
   SilenceTally* silence_tally_ = nullptr;
+  Chronicle* chronicle_ = nullptr;
 };
 
 }  // namespace flatline::sim

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/chronicle.hpp"
+
 namespace flatline::sim {
 
 PairAccount::PairAccount(const PairSetup& setup, Judge judge,
@@ -18,6 +20,27 @@ PairAccount::PairAccount(const PairSetup& setup, Judge judge,
                    setup.sender_keeps_time && judge_.plain_clock()),
       needs_stamps_(setup.has_own_stamps || !experiments_.true_time()) {
   mistakes_.open(verdicts_, setup.begin);
+  chronicle_first_verdicts();
+}
+
+// The verdict of a row has become a suspicion at `since`.
+void PairAccount::chronicle_suspicion(std::size_t row, const Verdict& verdict, SimInstant since) {
+  if (books_->chronicle() == nullptr || !monitor_up_) [[likely]]
+    return;
+  const Merit merit = !both_work()      ? Merit::right
+                      : verdict.mistake ? Merit::mistaken
+                                        : Merit::uncounted;
+  books_->chronicle()->begin({since, SimInstant::never(), mistakes_.monitored(),
+                              mistakes_.monitor(), static_cast<std::uint32_t>(row), merit,
+                              verdict.cause});
+}
+
+// Some detectors suspect until their first heartbeat.
+void PairAccount::chronicle_first_verdicts() {
+  for (std::size_t row = 0; books_->chronicle() != nullptr && row < verdicts_.rows.size(); ++row) {
+    const Verdict& verdict = verdicts_.rows[row];
+    if (verdict.output == Output::suspect) chronicle_suspicion(row, verdict, verdict.since);
+  }
 }
 
 void PairAccount::settle(SimInstant now) {
@@ -29,15 +52,22 @@ void PairAccount::settle(SimInstant now) {
 void PairAccount::begin_suspicion(std::size_t row, Verdict& verdict, const Heard& heard) {
   if (listener_ != nullptr && monitor_up_)
     listener_->verdict(mistakes_.monitored(), mistakes_.monitor(), row, true, verdict.since);
-  if (!both_work()) return;
-  mistakes_.begin(row, verdict, [&] {
-    const SimInstant since = has_seen_ ? heard.sent : mistakes_.since();
-    return cause_of(log_, overloads_, judge_, row, heard, since, verdict.since);
-  });
+  if (both_work()) {
+    mistakes_.begin(row, verdict, [&] {
+      const SimInstant since = has_seen_ ? heard.sent : mistakes_.since();
+      return cause_of(log_, overloads_, judge_, row, heard, since, verdict.since);
+    });
+  }
+  chronicle_suspicion(row, verdict, verdict.since);
 }
 
 void PairAccount::turn(std::size_t row, Verdict& verdict, SimInstant now, Output next) {
   if (both_work()) mistakes_.turn(row, verdict, now, next);
+  if (next == Output::suspect) {
+    chronicle_suspicion(row, verdict, now);
+  } else if (books_->chronicle() != nullptr) [[unlikely]] {
+    books_->chronicle()->end(mistakes_.monitored(), mistakes_.monitor(), row, now, true);
+  }
   if (listener_ != nullptr)
     listener_->verdict(mistakes_.monitored(), mistakes_.monitor(), row, next == Output::suspect,
                        now);
@@ -54,7 +84,7 @@ void PairAccount::not_in_time(SimInstant sent, world::Fate why) {
 void PairAccount::book_crashes(SimInstant until, SeqNo below) {
   if (!has_seen_ || !both_work()) return;
   experiments_.book(verdicts_, log_.flights, {heard_.sent, newest_seq_, incarnation_},
-                    heard_.taken_in, std::max(heard_.sent, mistakes_.since()), until, below);
+                    heard_.taken_in, std::max(heard_.sent, unbooked_since()), until, below);
 }
 
 // A new highest number closes the spans before it.
@@ -77,7 +107,11 @@ void PairAccount::forget() {
 }
 
 void PairAccount::observe(SimInstant now, const detect::Observation& observation) {
-  if (gather(now, observation)) return;
+  Chronicle* const chronicle = books_->chronicle();
+  const bool is_close_up =
+      chronicle != nullptr &&
+      chronicle->looks_closely(mistakes_.monitored(), mistakes_.monitor(), now);
+  if (!is_close_up && gather(now, observation)) return;
   settle(now);
   if (observation.kind == detect::ObservationKind::restarted) {
     has_seen_ = false;
@@ -97,8 +131,18 @@ void PairAccount::observe(SimInstant now, const detect::Observation& observation
   judge_.observe(verdicts_, now, observation, [&](std::size_t row, Verdict& verdict, Output next) {
     turn(row, verdict, now, next);
   });
+  if (is_close_up && observation.kind == detect::ObservationKind::heartbeat) [[unlikely]]
+    chronicle->note_arrival(mistakes_.monitored(), mistakes_.monitor(), judge_, verdicts_, now);
   judge_.forget_clock_before(now);
   forget();
+}
+
+// A crash before this check would have been noticed by the deadline that held until now.
+void PairAccount::report_check(SimInstant now, const detect::Observation& check) {
+  settle(now);
+  book_crashes(now, {INT64_MAX});
+  reported_ = now;
+  judge_.report_check(verdicts_, now, check);
 }
 
 void PairAccount::open_segment(SimInstant now) {
@@ -127,7 +171,7 @@ SimInstant PairAccount::settle_view(SimInstant until) {
   // Nothing that was sent is still to come, perhaps for long: when a crash up to now would be
   // noticed is known.
   const SimInstant known = std::min(until, last_sent_);
-  experiments_.report(verdicts_, std::max(heard_.sent, mistakes_.since()), known);
+  experiments_.report(verdicts_, std::max(heard_.sent, unbooked_since()), known);
   return known;
 }
 
@@ -155,6 +199,8 @@ void PairAccount::monitor_crashed(SimInstant at) {
   close_segment(at);
   settle_failure(NodeView::Death::crash, at, false);
   settle_failure(NodeView::Death::gray_failure, at, false);
+  for (std::size_t row = 0; books_->chronicle() != nullptr && row < verdicts_.rows.size(); ++row)
+    books_->chronicle()->end(mistakes_.monitored(), mistakes_.monitor(), row, at, false);
   monitor_up_ = false;
   has_seen_ = false;
   newest_seq_ = {-1};
@@ -168,6 +214,7 @@ void PairAccount::monitor_recovered(SimInstant at) {
   log_.forget_held_arrivals();
   oldest_read_ = {};
   verdicts_ = judge_.fresh(at, ++monitor_incarnation_);
+  chronicle_first_verdicts();
   open_segment(at);
 }
 

@@ -92,6 +92,9 @@ class PairAccount {
   /// The monitor's program hands over an observation at `now`.
   void observe(SimInstant now, const detect::Observation& observation);
 
+  /// A check that begins now will fail, or will pass late (Surroundings::times_checks).
+  void report_check(SimInstant now, const detect::Observation& check);
+
   /// Answers are told only when they are read. The oldest unread one left at `at` or later;
   /// never() on a new connection.
   void unread_since(SimInstant at) { unread_since_ = at; }
@@ -172,9 +175,14 @@ class PairAccount {
  private:
   [[nodiscard]] bool both_work() const { return monitored_up_ && monitor_up_ && !service_dead_; }
 
+  // Crash experiments before this instant are booked, or do not count.
+  [[nodiscard]] SimInstant unbooked_since() const { return std::max(mistakes_.since(), reported_); }
+
   void settle(SimInstant now);
   void begin_suspicion(std::size_t row, Verdict& verdict, const Heard& heard);
   void turn(std::size_t row, Verdict& verdict, SimInstant now, Output next);
+  void chronicle_suspicion(std::size_t row, const Verdict& verdict, SimInstant since);
+  void chronicle_first_verdicts();
   void land(Flight& flight);
   void open_segment(SimInstant now);
   void close_segment(SimInstant now);
@@ -240,6 +248,7 @@ class PairAccount {
   // When the process sent its last heartbeat, seen or not.
   SimInstant last_sent_ = SimInstant::before_all();
   SimInstant unread_since_ = SimInstant::never();
+  SimInstant reported_ = SimInstant::before_all();  // the last report_check()
 
   // Heartbeats that came in order and are judged later, together. Whatever else happens to the pair
   // has them judged first.

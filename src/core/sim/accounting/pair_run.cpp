@@ -45,7 +45,7 @@ void PairAccount::judge_gathered() {
 
 void PairAccount::observe_run(const Run& run) {
   judge_.observe_run(verdicts_, run, heard_.sent, heard_.taken_in, incarnation_);
-  experiments_.begin_run(run, newest_seq_, mistakes_.since());
+  experiments_.begin_run(run, newest_seq_, unbooked_since());
   // Curve by curve: what one of them makes of the run is nothing to the others.
   for (std::size_t c = 0; c < verdicts_.curves.size(); ++c) run_curve(run, c);
   heard_ = {run.sent.back(), run.at.back()};
@@ -59,7 +59,7 @@ void PairAccount::observe_run(const Run& run) {
 std::optional<Leeway> PairAccount::leeway(const detect::Range& gaps, SimInstant next_arrival,
                                           SimInstant now) {
   const auto trusts = [](const CurveVerdict& curve) { return curve.from == 0; };
-  if (verdicts_.earliest_due <= next_arrival || heard_.sent < mistakes_.since() ||
+  if (verdicts_.earliest_due <= next_arrival || heard_.sent < unbooked_since() ||
       !std::all_of(verdicts_.curves.begin(), verdicts_.curves.end(), trusts))
     return std::nullopt;
   std::optional<Leeway> leeway = experiments_.leeway(heard_.sent, newest_seq_);
@@ -122,8 +122,7 @@ bool PairAccount::note_silence(const Run& run, std::size_t c, std::size_t t) {
     return false;
   const SimInstant now = run.at[t - 1];
   const Heard heard = heard_before(run, t);
-  if (heard.sent < mistakes_.since() || !books_->measured(heard.sent) ||
-      !experiments_.leaves_out(t))
+  if (heard.sent < unbooked_since() || !books_->measured(heard.sent) || !experiments_.leaves_out(t))
     return false;
   const std::size_t batch = books_->batch_of(heard.sent);
   const detect::Line next = judge_.room().line(curve.line, t);
@@ -152,7 +151,7 @@ void PairAccount::step(const Run& run, std::size_t c, std::size_t t) {
     begin_suspicion(row, verdict, heard);
   });
   experiments_.book_curve(verdicts_, c, seq_before(run, t), t,
-                          std::max(heard.sent, mistakes_.since()), run.sent[t - 1]);
+                          std::max(heard.sent, unbooked_since()), run.sent[t - 1]);
   SimInstant earliest = SimInstant::never();
   judge_.judge_curve(
       verdicts_, c, judge_.room().line(judge_.panel().curves()[c].line, t), now,

@@ -31,6 +31,7 @@ EventEngine::EventEngine(Stage& stage, const Block& block, SimInstant end, qos::
              gathers(stage.world->scenario().push, block, judging), stage.world->times_detection()),
       clock_(stage.truth.begin()) {
   const protocol::PushSettings& push = stage.world->scenario().push;
+  books_.report_to(stage.chronicle);
   answers_for_service_ = push.asks && push.asks->deep;
   if (stage.world->scenario().team) {
     add_team(*stage.world->scenario().team);
@@ -99,7 +100,7 @@ void EventEngine::add_team(const protocol::TeamSettings& settings) {
   const std::uint32_t nodes = scenario.world.cluster.size();
   team_ = settings.gather(nodes);
   fetches_ = settings.members.size() > protocol::kMembersInCache;
-  ledger_ = std::make_unique<Ledger>(settings, scenario.world, stage_->truth, books_, listener_);
+  ledger_ = std::make_unique<Ledger>(scenario, stage_->truth, books_, listener_);
   nodes_.reserve(settings.members.size());
   for (const NodeId member : settings.members) local_of(member);
   open_network();
@@ -110,6 +111,8 @@ void EventEngine::open_network() {
   network_ = std::make_unique<world::Network>(
       stage_->world->scenario().world, stage_->world->links(), stage_->truth,
       [this](NodeId from, NodeId to) { return stage_->open_link(from, to); });
+  auto* const steering = dynamic_cast<world::MessageSteering*>(stage_->truth.steering());
+  if (steering != nullptr && steering->steers_messages()) steering_ = steering;
   for (Node& node : nodes_)
     node.sender.draws = stage_->streams.stream("network/" + node.background->name);
 }
@@ -140,7 +143,7 @@ void EventEngine::add_pairs(std::uint32_t sender, const std::vector<NodeId>& mon
                                        order_of(EventClass::delivery, monitor.rank, from.rank),
                                        std::nullopt});
     if (pings_over_connections(stage_->world->scenario().push)) {
-      ping_pairs_.emplace_back(*stage_, from.id, id, *account, listener_);
+      ping_pairs_.push_back(open_asking_pair(*stage_, from.id, id, *account, listener_));
       queue_pings(order_of(EventClass::ping, monitor.rank, from.rank), ping_pairs_.size() - 1);
     } else {
       from.background->routes.back().link = stage_->open_link(from.id, id);
@@ -155,7 +158,7 @@ void EventEngine::add_pairs(std::uint32_t sender, const std::vector<NodeId>& mon
 }
 
 void EventEngine::queue_pings(std::uint64_t order, std::uint64_t pair) {
-  const SimInstant next = ping_pairs_[pair].next();
+  const SimInstant next = ping_pairs_[pair]->next();
   if (next != SimInstant::never()) queue_.push({next.ns, order, pair});
 }
 
@@ -167,6 +170,7 @@ PairAccount* EventEngine::asked_by(const Node& monitor, const Node& node) const 
 
 void EventEngine::handle_delivery(Message* message) {
   Node& node = *message->to;
+  take_up(message, message->initiator);
   if (message->length == Message::kParcel) [[unlikely]] {
     if (message->parcel->step != Parcel::Step::on_way) return go_on_connecting(message);
     // A long message brings news, which moves timers and changes opinions.
@@ -215,6 +219,7 @@ void EventEngine::handle_timer(std::uint32_t place, std::uint64_t data) {
   }
   timer.due = SimInstant::never();
   current_ = &node;
+  take_up(nullptr, node.id);
   node.program->on_timer(*this, {static_cast<std::uint32_t>(id)}, protocol::CatchUp::last);
 }
 
@@ -230,21 +235,28 @@ void EventEngine::handle(std::uint64_t order, std::uint64_t data) {
       handle_timer(static_cast<std::uint32_t>(data >> 40), data);
       break;
     case EventClass::ping:
-      ping_pairs_[data].run_until(clock_ + nanoseconds(1));
+      ping_pairs_[data]->run_until(clock_ + nanoseconds(1));
       queue_pings(order, data);
       break;
   }
 }
 
 bool EventEngine::run(const std::atomic<bool>* stop, const std::atomic<bool>* enough) {
+  if (!advance(end_, stop, enough)) return false;
+  finish();
+  return true;
+}
+
+bool EventEngine::advance(SimInstant until, const std::atomic<bool>* stop,
+                          const std::atomic<bool>* enough) {
+  if (ledger_) return run_until(reached_ = std::max(reached_, until), stop, enough);
   std::size_t pairs = 0;
   for (const Node& node : nodes_) pairs += node.watched.size();
   const Duration slice = stage_->view_slice(pairs);
-  for (SimInstant until{}; until < end_; merge_views(until)) {
-    until = end_ - until > slice ? until + slice : end_;
-    if (!run_until(until, stop, enough)) return false;
+  for (; reached_ < until; merge_views(reached_)) {
+    reached_ = until - reached_ > slice ? reached_ + slice : until;
+    if (!run_until(reached_, stop, enough)) return false;
   }
-  finish();
   return true;
 }
 
@@ -284,14 +296,14 @@ void EventEngine::finish() {
   for (Node& node : nodes_) {
     for (const auto& account : node.watched) {
       if (hearsay_) hearsay_->close(*account);
-      account->finish(end_);
+      account->finish(reached_);
     }
     tally.node_messages[node.id.value] += node.measured_messages;
   }
-  for (const PingPair& pair : ping_pairs_) pair.count_into(tally);
+  for (const auto& pair : ping_pairs_) pair->count_into(tally);
   tally.messages += measured_messages_;
   tally.bytes += measured_bytes_;
-  if (ledger_) ledger_->finish(end_);
+  if (ledger_) ledger_->finish(reached_);
   for (const Node& node : nodes_) {
     if (node.background->view)
       node.background->view->merge(SimInstant::never(), SimInstant::never());
@@ -361,6 +373,7 @@ void EventEngine::announce(const protocol::Fact& fact) {
 
 void EventEngine::observe(NodeId subject, const detect::Observation& observation) {
   PairAccount* const account = current_->watched_by_sender[stage_->addresses[subject.value].place];
+  if (hearsay_ && account == nullptr) return;  // only some of the members are measured
   FLATLINE_CHECK(account != nullptr, "a monitor observes those it watches");
   if (hearsay_) return observe_hearsay(*account, subject, observation);
   if (listener_ != nullptr) listener_->observed(subject, current_->id, observation, clock_);

@@ -16,11 +16,12 @@
 #include "flatline/sim/run.hpp"
 #include "flatline/world/network.hpp"
 #include "flatline/world/timeline.hpp"
+#include "sim/asking_pair.hpp"
 #include "sim/listener.hpp"
 #include "sim/membership/hearsay.hpp"
 #include "sim/membership/ledger.hpp"
-#include "sim/ping_pair.hpp"
 #include "sim/stage.hpp"
+#include "world/message_steering.hpp"
 
 namespace flatline::sim {
 
@@ -45,6 +46,13 @@ class EventEngine final : private protocol::Context {
   /// REQUIRES: a team.
   [[nodiscard]] const Ledger& ledger() const { return *ledger_; }
 
+  // The steps of run(), for a caller that learns only on the way when to end.
+  bool advance(SimInstant until, const std::atomic<bool>* stop, const std::atomic<bool>* enough);
+  /// At the instant that advance() has reached. REQUIRES: the scenario has no crashes.
+  void crash_for_good(NodeId node);
+  /// Ends the run at that instant.
+  void finish();
+
  private:
   // Order of events at one instant: class, then node (by name), then sender or timer, then index.
   enum class EventClass : std::uint64_t { fault = 0, delivery = 1, timer = 2, ping = 3 };
@@ -60,7 +68,6 @@ class EventEngine final : private protocol::Context {
   bool run_until(SimInstant until, const std::atomic<bool>* stop, const std::atomic<bool>* enough);
   inline void fetch_ahead();
   void merge_views(SimInstant until);
-  void finish();
   void add_nodes(const Block& block);
   void add_team(const protocol::TeamSettings& settings);
   void open_network();
@@ -84,6 +91,7 @@ class EventEngine final : private protocol::Context {
   inline void handle_delivery(Message* message);
   inline void handle_timer(std::uint32_t node, std::uint64_t data);
   inline void deliver(Message* message);
+  inline void take_up(const Message* message, NodeId initiator);
   inline void release(Message* message);
   void start_program(std::uint32_t node);
   static constexpr std::uint64_t order_of(EventClass event_class, std::uint64_t node,
@@ -138,7 +146,7 @@ class EventEngine final : private protocol::Context {
   Books books_;
 
   engine::Agenda queue_;
-  SimInstant clock_;
+  SimInstant clock_, reached_{};
   std::int64_t measured_messages_ = 0, measured_bytes_ = 0;
   std::unique_ptr<protocol::Team> team_;  // null where nobody acts; outlives the programs
   // In blocks: they stay where they are.
@@ -159,10 +167,12 @@ class EventEngine final : private protocol::Context {
   std::size_t next_fetch_ = 0;
 
   bool answers_for_service_ = false;
+  bool is_in_timer_ = false;                 // kept only under `steering_`
   std::unique_ptr<world::Network> network_;  // for messages that go along no route
+  world::MessageSteering* steering_ = nullptr;  // null unless it steers messages
   std::unique_ptr<Hearsay> hearsay_;         // where heartbeats are told by others; else null
   std::unique_ptr<Ledger> ledger_;
-  std::deque<PingPair> ping_pairs_;  // in place of programs, where pings go over connections
+  std::vector<std::unique_ptr<AskingPair>> ping_pairs_;  // in place of programs
 };
 
 }  // namespace flatline::sim

@@ -80,6 +80,12 @@ void EventEngine::crash(std::uint32_t place) {
   schedule_fault(place, Fault::recover, node.background->crash_now.end);
 }
 
+void EventEngine::crash_for_good(NodeId node) {
+  clock_ = reached_;
+  node_of(node).background->crash_now = {clock_, SimInstant::never()};
+  crash(stage_->addresses[node.value].place);
+}
+
 void EventEngine::recover(std::uint32_t place) {
   Node& node = nodes_[place];
   if (listener_ != nullptr) listener_->node("recover", node.id, clock_);

@@ -40,6 +40,8 @@ EventEngine::Parcel* EventEngine::take_parcel(std::span<const std::byte> payload
   free_messages_ = message->next_free;
   message->from = from;
   message->to = &to;
+  if (steering_ != nullptr) [[unlikely]]
+    message->initiator = steering_->initiator;
   message->length = static_cast<std::uint32_t>(payload.size());
   // Nearly all are heartbeats, probes and short news: 16 to 32 bytes, of which two copies of 16,
   // which may overlap, take no call and no decision. By words, as they were written.
@@ -157,6 +159,8 @@ void EventEngine::deliver_copy(const Message& original, SimInstant arrival, std:
 void EventEngine::send(NodeId id, std::span<const std::byte> payload, std::int64_t bytes) {
   count_sent(bytes);
   Node& from = *current_;
+  if (is_in_timer_) [[unlikely]]
+    id = steering_->partner(from.id, id, clock_);
   // Of a large team the receiver is far away in memory: it is not looked at before the message is
   // there.
   const Stage::Address address = stage_->addresses[id.value];

@@ -57,6 +57,7 @@ struct EventEngine::Message {
   NodeId from{};
   std::uint32_t place = 0;   // in messages_
   std::uint32_t length = 0;  // kParcel: it is one
+  NodeId initiator{};        // see world::MessageSteering
   union {
     std::array<std::byte, kShort> bytes{};
     Parcel* parcel;
@@ -91,7 +92,7 @@ struct EventEngine::Route {
   Node* to = nullptr;
   PairAccount* account = nullptr;  // of (from, to)
   std::uint64_t order = 0;         // of its deliveries, incarnation 0
-  std::optional<world::Link> link;  // empty: a PingPair has it
+  std::optional<world::Link> link;  // empty: an AskingPair has it
 };
 
 // When a timer is due, and for when its expiry lies in the queue: one that is moved back is not
@@ -188,6 +189,14 @@ inline void EventEngine::fetch_ahead() {
   const Node*& before = fetched_[next_fetch_++ % fetched_.size()];
   if (before != nullptr) fetch_lines(before->program.get(), 3);
   before = node;
+}
+
+// Tells the steering which exchange the next messages belong to. No message: a timer has fired.
+inline void EventEngine::take_up(const Message* message, NodeId initiator) {
+  if (steering_ == nullptr) [[likely]]
+    return;
+  steering_->initiator = initiator;
+  is_in_timer_ = message == nullptr;
 }
 
 inline void EventEngine::deliver(Message* message) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/chronicle.hpp"
+
 namespace flatline::sim {
 
 qos::Tally Ledger::make_tally(const protocol::TeamSettings& team, std::size_t batches,
@@ -25,27 +27,28 @@ qos::Tally Ledger::make_tally(const protocol::TeamSettings& team, std::size_t ba
   return tally;
 }
 
-Ledger::Ledger(const protocol::TeamSettings& team, const world::Model& model,
-               const world::Truth& truth, Books& books, Listener* listener)
-    : whom_(team.whom()),
-      rows_(team.members.size()),
-      members_(team.members.size()),
-      number_of_(model.cluster.size(), kNobody),
-      faults_(model, truth),
+Ledger::Ledger(const scenario::Scenario& scenario, const world::Truth& truth, Books& books,
+               Listener* listener)
+    : whom_(scenario.team->whom()),
+      rows_(scenario.team->members.size()),
+      members_(scenario.team->members.size()),
+      number_of_(scenario.world.cluster.size(), kNobody),
+      faults_(scenario.world, truth),
       books_(&books),
       listener_(listener),
-      pace_(team.pace()) {
+      pace_(scenario.team->pace()) {
+  const protocol::TeamSettings& team = *scenario.team;
+  const world::Model& model = scenario.world;
   for (std::uint32_t i = 0; i < members_.size(); ++i) {
     members_[i].id = team.members[i];
-    members_[i].watched = whom_ == Watched::each_other;
+    members_[i].watched = false;
     number_of_[team.members[i].value] = i;
   }
   if (whom_ == Watched::some) {
-    for (const NodeId node : team.watched) {
-      member(node).watched = true;
-      member(node).watches = false;
-    }
+    for (const NodeId node : team.watched) member(node).watches = false;
   }
+  for (const NodeId node : scenario.push.from)
+    member(node).watched = whom_ == Watched::each_other || !member(node).watches;
   for (const Member& each : members_) count_up(each, true);
   const auto loses = [](const world::LinkRule& rule) {
     return rule.loss && (rule.loss->bursts || rule.loss->probability > 0);
@@ -152,11 +155,30 @@ void Ledger::turn(std::size_t row, Held& held, Member& about, bool holds, SimIns
   if (!holds) {
     close_mistake(row, held, about, now, changes_mind);
     held.holds = false;
-    return;
+  } else {
+    held = {true, false, {}, by, now};
+    if (about.up && about.watched && changes_mind && books_->measured(now))
+      begin_mistake(row, held, about);
   }
-  held = {true, false, {}, by, now};
-  if (!about.up || !about.watched || !changes_mind || !books_->measured(now)) return;
-  begin_mistake(row, held, about);
+  if (books_->chronicle() != nullptr) [[unlikely]]
+    chronicle_turn(row, held, about, now, changes_mind);
+}
+
+[[gnu::noinline]] void Ledger::chronicle_turn(std::size_t row, const Held& held,
+                                              const Member& about, SimInstant now,
+                                              bool changes_mind) {
+  const bool by_all = row >= kLevels;
+  if (!held.holds) {
+    books_->chronicle()->end(about.id, by_all ? std::nullopt : std::optional(held.by), row, now,
+                             changes_mind || by_all);
+  } else if (about.watched) {
+    const Merit merit = !about.up      ? Merit::right
+                        : held.mistake ? Merit::mistaken
+                                       : Merit::uncounted;
+    books_->chronicle()->begin({held.since, SimInstant::never(), about.id, held.by,
+                                static_cast<std::uint32_t>(row), merit, held.cause},
+                               by_all);
+  }
 }
 
 void Ledger::begin_mistake(std::size_t row, Held& held, Member& about) {
@@ -287,6 +309,7 @@ void Ledger::crash(NodeId node, SimInstant now) {
   down_.push_back(number);
   weigh_all(now);
   if (!has_leaders()) return;
+  if (dead.leads && books_->chronicle() != nullptr) books_->chronicle()->lead(node, false, now);
   dead.leads = false;
   dead.resigned.reset();
   dead.follows = kNobody;
@@ -305,6 +328,7 @@ void Ledger::recover(NodeId node, SimInstant now) {
   if (has_leaders()) {
     back.watched = false;
     held(back, State::replaced).holds = false;
+    if (books_->chronicle() != nullptr) books_->chronicle()->end_all(node, now, false);
   }
   count_up(back, true);
   // Those that came later count again.

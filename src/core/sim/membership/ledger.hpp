@@ -30,9 +30,9 @@ class Ledger {
   static qos::Tally make_tally(const protocol::TeamSettings& team, std::size_t batches,
                                std::size_t nodes, std::size_t mistakes);
 
-  /// REQUIRES: all outlive this; a tally as made here.
-  Ledger(const protocol::TeamSettings& team, const world::Model& model, const world::Truth& truth,
-         Books& books, Listener* listener);
+  /// Only the members in push.from are measured. REQUIRES: all outlive this; a tally as made here.
+  Ledger(const scenario::Scenario& scenario, const world::Truth& truth, Books& books,
+         Listener* listener);
 
   /// Begins to fetch what a change of this member's beliefs reads first.
   void expect(NodeId node) { prefetch_all(std::span(&member(node), 1)); }
@@ -50,6 +50,9 @@ class Ledger {
   void drop_listener() { listener_ = nullptr; }
   /// The member that leads in the latest term.
   [[nodiscard]] std::optional<NodeId> leader() const;
+  [[nodiscard]] bool is_anybody_suspected() const;
+  /// See ShortRun::is_detected().
+  [[nodiscard]] bool is_detected(NodeId node, State state) const;
   /// What has no end yet ends here.
   void finish(SimInstant end);
 
@@ -117,6 +120,8 @@ class Ledger {
   void write_begun();
   void turn(std::size_t row, Held& held, Member& about, bool holds, SimInstant now,
             bool changes_mind, NodeId by);
+  void chronicle_turn(std::size_t row, const Held& held, const Member& about, SimInstant now,
+                      bool changes_mind);
   void believe(Member& member, std::uint32_t about, std::size_t level, Held& held, bool holds,
                SimInstant now, bool changes_mind);
   void weigh(Member& about, SimInstant now, bool changes_mind, NodeId by);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/chronicle.hpp"
 #include "sim/membership/ledger.hpp"
 
 namespace flatline::sim {
@@ -22,6 +23,10 @@ void Ledger::lead(Member& member, const protocol::Fact& fact, SimInstant now) {
     held(member, State::replaced).holds = false;
     member.watched = false;
   }
+  if (Chronicle* const chronicle = books_->chronicle(); chronicle != nullptr) {
+    if (member.leads != fact.holds) chronicle->lead(member.id, fact.holds, now);
+    if (!fact.holds) chronicle->end_all(member.id, now, true);
+  }
   member.leads = fact.holds;
   count_up(member, true);
   count_leaders(now);
@@ -34,6 +39,17 @@ std::optional<NodeId> Ledger::leader() const {
     if (each.leads && (latest == nullptr || each.term > latest->term)) latest = &each;
   }
   return latest != nullptr ? std::optional(latest->id) : std::nullopt;
+}
+
+bool Ledger::is_anybody_suspected() const {
+  return std::ranges::any_of(members_, [](const Member& each) { return each.suspects > 0; });
+}
+
+bool Ledger::is_detected(NodeId node, State state) const {
+  const Member& dead = members_[number_of_[node.value]];
+  if (state == State::suspected) return dead.suspects >= dead.witnesses;
+  if (state == State::dead) return dead.dead_to >= dead.witnesses;
+  return dead.held[static_cast<std::size_t>(state) - kLevels].holds;
 }
 
 void Ledger::act(Member& by, Member& about, bool holds, SimInstant now) {
@@ -89,6 +105,9 @@ void Ledger::replace_living(Member& former, SimInstant now, NodeId by) {
   constexpr auto kRow = static_cast<std::size_t>(State::replaced);
   Held replaced{true, false, {}, by, since};
   begin_mistake(kRow, replaced, former);
+  if (Chronicle* const chronicle = books_->chronicle(); chronicle != nullptr)
+    chronicle->suspicions.push_back(
+        {since, now, former.id, by, kRow, Merit::mistaken, replaced.cause, true});
   end_mistake(kRow, replaced, former, now, true);
 }
 
@@ -103,6 +122,7 @@ void Ledger::count_leaders(SimInstant now) {
   leading_ = static_cast<std::uint32_t>(
       std::count_if(members_.begin(), members_.end(),
                     [](const Member& each) { return each.up && each.leads && !each.stalled; }));
+  if (books_->chronicle() != nullptr) books_->chronicle()->count_leaders(leading_, now);
 }
 
 }  // namespace flatline::sim

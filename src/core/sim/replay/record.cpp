@@ -11,13 +11,19 @@ namespace {
 // Follows one pair; everything else that happens on the wire is let pass.
 class PairRecorder final : public Listener {
  public:
-  PairRecorder(NodeId sender, NodeId monitor, SimInstant begin,
+  PairRecorder(NodeId sender, NodeId monitor, SimInstant begin, bool drops_late_answers,
                const std::function<void(const BeatTaken&)>& take)
-      : sender_(sender), monitor_(monitor), begin_(begin), take_(take) {}
+      : sender_(sender),
+        monitor_(monitor),
+        begin_(begin),
+        drops_late_answers_(drops_late_answers),
+        take_(take) {}
 
   void message(const char* event, NodeId from, NodeId to, SimInstant at) override {
     if (out_.restarted || from != sender_ || to != monitor_) return;
-    if (std::string_view(event) == "arrive") inbox_.push_back(at);
+    if (std::string_view(event) != "arrive") return;
+    if (drops_late_answers_) inbox_.clear();
+    inbox_.push_back(at);
   }
 
   void beat(NodeId from, NodeId to, SeqNo seq) override {
@@ -31,7 +37,7 @@ class PairRecorder final : public Listener {
                 SimInstant at) override {
     if (out_.restarted || monitored != sender_ || monitor != monitor_) return;
     const SimInstant arrived = inbox_.front();
-    inbox_.pop_front();
+    if (!drops_late_answers_) inbox_.pop_front();
     take_({observation.seq.value, std::prev(skipped_.upper_bound(observation.seq.value))->second,
            since_begin({observation.sent_at.ns}), since_begin(at), at - arrived});
   }
@@ -48,6 +54,7 @@ class PairRecorder final : public Listener {
 
   NodeId sender_, monitor_;
   SimInstant begin_;
+  bool drops_late_answers_;  // The monitor takes in only the answer to its last question.
   const std::function<void(const BeatTaken&)>& take_;
   BeatsTaken out_;
   std::deque<SimInstant> inbox_;                  // arrivals not yet taken in
@@ -65,7 +72,8 @@ BeatsTaken record_pair(const PreparedWorld& world,
   const std::size_t watched = scenario.push.first_watched();
   const NodeId sender = scenario.push.from[watched];
   const NodeId monitor = scenario.push.monitors_of(watched).front();
-  PairRecorder recorder(sender, monitor, stage.truth.begin(), take);
+  const bool drops_late_answers = scenario.push.asks && !scenario.push.asks->connected;
+  PairRecorder recorder(sender, monitor, stage.truth.begin(), drops_late_answers, take);
   EventEngine engine(stage, coupled(scenario, {0, watched, watched + 1}), {scenario.duration.ns},
                      tally, Judging::one_by_one, &recorder);
   engine.run(nullptr);

@@ -26,15 +26,15 @@ StreamPings::StreamPings(Stage& stage, NodeId node, NodeId monitor, SimInstant e
       host_stalls_(stage.truth.host_stalls(node)),
       monitor_stalls_(stage.truth.stalls(monitor)),
       account_(stage.open_account(node, monitor, monitor_stalls_, books, view, nullptr)),
-      pings_(stage, node, monitor, *account_, nullptr) {}
+      pings_(open_asking_pair(stage, node, monitor, *account_, nullptr)) {}
 
 bool StreamPings::run_until(SimInstant until, const std::atomic<bool>* stop) {
   const SimInstant last = std::min(until, end_);
   while (!is_set(stop)) {
     const SimInstant of_node = node_faults_.at(), of_monitor = monitor_faults_.at();
     const SimInstant before = std::min({last, of_node, of_monitor});
-    if (pings_.next() < before) {
-      pings_.hurry_until(std::min(before, pings_.next() + slice_));
+    if (pings_->next() < before) {
+      pings_->hurry_until(std::min(before, pings_->next() + slice_));
     } else if (before == last) {
       return true;
     } else if (of_node != of_monitor ? of_node < of_monitor : node_goes_first_) {
@@ -67,7 +67,7 @@ void StreamPings::handle_fault_of_monitor() {
 
 void StreamPings::finish() {
   account_->finish(end_);
-  pings_.count_into(books_->tally());
+  pings_->count_into(books_->tally());
 }
 
 }  // namespace flatline::sim

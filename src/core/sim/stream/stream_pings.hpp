@@ -1,11 +1,11 @@
 #pragma once
-// The stream engine for one pair whose monitor pings over a connection. It merges the faults of
+// The stream engine for one pair whose monitor asks over TCP. It merges the faults of
 // both nodes with the pings, in the order of the event engine.
 
 #include <atomic>
 #include <memory>
 
-#include "sim/ping_pair.hpp"
+#include "sim/asking_pair.hpp"
 #include "sim/stream/stream_engine.hpp"
 
 namespace flatline::sim {
@@ -18,7 +18,7 @@ class StreamPings {
 
   bool run_until(SimInstant until, const std::atomic<bool>* stop);
   SimInstant settle_view(SimInstant until) { return account_->settle_view(until); }
-  void report_to(Listener* listener) { pings_.report_to(listener); }
+  void report_to(Listener* listener) { pings_->report_to(listener); }
   void finish();
 
  private:
@@ -34,7 +34,7 @@ class StreamPings {
   world::TimelineView host_stalls_;  // of the node
   world::TimelineView monitor_stalls_;
   std::unique_ptr<PairAccount> account_;
-  PingPair pings_;
+  std::unique_ptr<AskingPair> pings_;
 };
 
 }  // namespace flatline::sim

@@ -69,6 +69,26 @@ bool Judge::regains_trust(std::uint32_t row, Verdict& verdict, SimInstant at,
   return true;
 }
 
+void Judge::report_check(Verdicts& verdicts, SimInstant now,
+                         const detect::Observation& check) const {
+  for (std::size_t f = 0; f < verdicts.families.size(); ++f) {
+    if (panel_->counts_checks(f)) verdicts.families[f]->observe(shown(f, now), check);
+  }
+  const detect::Line* const lines = read_lines(verdicts);
+  for (std::size_t c = 0; c < verdicts.curves.size(); ++c) {
+    const Curve& curve = panel_->curves()[c];
+    const std::uint32_t row = curve.rows.front();
+    // A report is no heartbeat, so it wins no trust back.
+    if (!panel_->counts_checks(panel_->rows()[row].family) ||
+        (curve.slow_to_trust && verdicts.rows[row].output != Output::trust))
+      continue;
+    SimInstant earliest = SimInstant::never();
+    judge_curve(
+        verdicts, c, lines[curve.line], now, [](auto&&...) {}, earliest);
+  }
+  find_earliest(verdicts);
+}
+
 bool Judge::keeps_deadline(Verdicts& verdicts, std::size_t c, const detect::Line& line,
                            SimInstant& earliest) const {
   const std::uint32_t row = panel_->curves()[c].rows.front();
@@ -88,7 +108,9 @@ SimInstant Judge::at_any_phase(const Curve& curve, const detect::Line& line,
   constexpr std::uint64_t kGolden = 0x9e3779b97f4a7c15, kBlock = 32;
   const SimInstant due = unchecked_due(curve, line, 0, since);
   if (due == SimInstant::never() || due == SimInstant::before_all()) return due;
-  const auto beat = static_cast<std::uint64_t>(due.ns / panel_->interval().ns);
+  // A trace may state no interval. Each deadline then has a random phase.
+  const auto beat =
+      static_cast<std::uint64_t>(due.ns / std::max<std::int64_t>(1, panel_->interval().ns));
   const auto own = static_cast<std::uint64_t>(monitor_->check_phases[curve.rows.front()].ns);
   const std::uint64_t bits = random::rehash(random::rehash(own) + beat / kBlock) + beat * kGolden;
   const Duration wait{static_cast<std::int64_t>(

@@ -116,6 +116,9 @@ class Judge {
       verdicts.families[f]->observe(shown(f, now), observation);
   }
 
+  /// Tells the counters of failed checks when the running check ends. No verdict turns.
+  void report_check(Verdicts& verdicts, SimInstant now, const detect::Observation& check) const;
+
   /// Tells the counters of pings that the next answer has waited for the monitor to wake.
   void excuse_answer(Verdicts& verdicts, SimInstant now) const {
     for (std::size_t f = 0; f < verdicts.families.size(); ++f) {
@@ -219,6 +222,10 @@ class Judge {
   }
   /// When the first stall of the monitor begins that ends after `t`.
   [[nodiscard]] SimInstant next_stall(SimInstant t) const { return stalls_->start_after(t); }
+  /// What the clock of family f shows.
+  [[nodiscard]] LocalInstant shown(std::size_t f, SimInstant now) const {
+    return plain_clock_ ? LocalInstant{now.ns} : own_->clock.at(now, panel_->family_clocks()[f]);
+  }
   /// Whether the monitor's clock shows true time.
   [[nodiscard]] bool plain_clock() const { return plain_clock_; }
   /// Whether the clock that a row reads was set in (from, to].
@@ -269,10 +276,6 @@ class Judge {
   [[nodiscard]] CheckGrid grid_of(std::size_t row) const {
     const Duration every = panel_->rows()[row].check_every;
     return {every, every.ns == 0 ? Duration{} : monitor_->check_phases[row]};
-  }
-  // What the clock of family f shows.
-  [[nodiscard]] LocalInstant shown(std::size_t f, SimInstant now) const {
-    return plain_clock_ ? LocalInstant{now.ns} : own_->clock.at(now, panel_->family_clocks()[f]);
   }
   [[nodiscard]] SimInstant fires(LocalInstant due, world::Face clock, SimInstant since) const {
     if (due == LocalInstant::before_all()) return SimInstant::before_all();

@@ -67,7 +67,8 @@ bool Panel::Group::takes(const JudgedSetting& judged) const {
 }
 
 Panel::Panel(const std::vector<JudgedSetting>& settings, Duration interval,
-             std::int64_t sample_every, bool several_monitors, bool monitors_pause)
+             std::int64_t sample_every, bool several_monitors, bool monitors_pause,
+             bool times_checks)
     : sample_every_(sample_every), interval_(interval) {
   // Where each setting's deadline ends up: its group, and its place in it.
   std::vector<std::pair<std::size_t, std::size_t>> place;
@@ -100,8 +101,11 @@ Panel::Panel(const std::vector<JudgedSetting>& settings, Duration interval,
     rows_.back().follows_suspicion = may_outlast_heartbeats(judged);
     has_linked_curves_ = has_linked_curves_ || rows_.back().follows_suspicion;
   }
-  for (const Group& group : groups_) {
-    fresh_.push_back(detect::make_family(*group.info, group.settings, {interval, nullptr, true}));
+  for (Group& group : groups_) {
+    group.is_timed =
+        times_checks && group.info->name == "health_check" && group.clock == world::Face::monotonic;
+    fresh_.push_back(detect::make_family(*group.info, group.settings,
+                                         {interval, nullptr, true, group.is_timed}));
     family_clocks_.push_back(group.clock);
   }
   place_rows();

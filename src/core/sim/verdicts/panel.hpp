@@ -55,7 +55,7 @@ class Panel {
   /// `sample_every`: rows of a shared curve with a slope book every so manyth crash experiment one
   /// by one. A guard against pauses of a monitor has nothing to do where no monitor ever pauses.
   Panel(const std::vector<JudgedSetting>& settings, Duration interval, std::int64_t sample_every,
-        bool several_monitors, bool monitors_pause = true);
+        bool several_monitors, bool monitors_pause = true, bool times_checks = false);
 
   [[nodiscard]] const std::vector<Row>& rows() const { return rows_; }
   /// Number of lines of all families.
@@ -77,6 +77,8 @@ class Panel {
   [[nodiscard]] bool needs_draws() const;
   /// Whether the family is that of a monitor that pings over a connection.
   [[nodiscard]] bool counts_pings(std::size_t family) const;
+  /// Whether the family counts checks that the monitor times (Surroundings::times_checks).
+  [[nodiscard]] bool counts_checks(std::size_t family) const { return groups_[family].is_timed; }
   [[nodiscard]] bool has_guards() const;
   /// How far back any of the detectors looks; empty if one needs every heartbeat.
   [[nodiscard]] const std::optional<detect::Recall>& recall() const { return recall_; }
@@ -105,6 +107,7 @@ class Panel {
     const detect::DetectorInfo* info = nullptr;
     world::Face clock = world::Face::monotonic;
     std::vector<detect::Setting> settings;
+    bool is_timed = false;
     [[nodiscard]] bool takes(const JudgedSetting& judged) const;
   };
   // One row, where it lies.

@@ -332,7 +332,8 @@ std::vector<std::int64_t> AlarmLog::false_alarm_lengths() const {
 
 std::int64_t AlarmLog::remaining(Duration longer) const {
   return std::count_if(alarms.begin(), alarms.end(), [&](const Alarm& alarm) {
-    return alarm.fate == Fate::alive && (alarm.length_ns > longer.ns || alarm.beyond_timeout);
+    return alarm.fate == Fate::alive &&
+           (alarm.length_ns > longer.ns || alarm.beyond_timeout || alarm.may_remain);
   });
 }
 

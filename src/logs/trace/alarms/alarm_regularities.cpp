@@ -72,16 +72,19 @@ std::int64_t median_of(const Leads& leads, Time time) {
 // Whether the alarms follow the returns of their nodes, and not the clock.
 bool follows_returns(const Leads& leads) {
   const std::int64_t age = median_of(leads, &Lead::age), period = median_of(leads, &Lead::period);
-  double off_age = 0, off_period = 0;
+  double off_age = 0, off_period = 0, periods = 0;
   for (const Lead& lead : leads) {
     if (lead.former == nullptr) continue;
     off_age += Duration{std::abs(lead.age - age)}.seconds();
     off_period += Duration{std::abs(lead.period - period)}.seconds();
+    periods += Duration{period}.seconds();
   }
   if (period == 0 || 2 * off_age < off_period) return true;
   const bool has_first =
       std::ranges::any_of(leads, [](const Lead& lead) { return lead.former == nullptr; });
-  return age <= kLongestTimerNs && (has_first || off_age < off_period);
+  // A job with pauses of one length has both an exact period and an exact age.
+  const bool is_exact = 100 * off_period < periods;
+  return age <= kLongestTimerNs && (has_first || (off_age < off_period && !is_exact));
 }
 
 class RegularityFinder {
@@ -189,8 +192,7 @@ class RegularityFinder {
     one.of = all_;
     if (3 * one.alarms < all_) return;
     one.is_spared = one.kind == Rhythm::period && one.shortest.ns > kLongestTimerNs;
-    for (Alarm* alarm : found.alarms)
-      alarm->beyond_timeout = alarm->beyond_timeout || !one.is_spared;
+    for (Alarm* alarm : found.alarms) alarm->may_remain = alarm->may_remain || !one.is_spared;
     log_.regularities.push_back(one);
   }
 

@@ -76,8 +76,9 @@ class TableForm : public AlarmForm {
     if (!out_.log.product.empty()) return no_node_in(first_);
     const std::vector<Repair>& repairs = out_.log.repairs;
     if (may_be_quiet_ && repairs.empty() && out_.log.left_out == 0) return std::move(out_);
+    const std::string rows = out_.log.left_out == 0 ? ": the table has no rows" : "";
     return file_problem(
-        first_, "no node stands in it" + (repairs.empty() ? "" : ". " + repairs.front().what),
+        first_, "no node stands in it" + (repairs.empty() ? rows : ". " + repairs.front().what),
         "a row for each time that a node was down");
   }
 

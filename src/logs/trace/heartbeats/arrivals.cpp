@@ -164,7 +164,12 @@ Result<ArrivalReader> ArrivalReader::follow(const std::string& name, Feed& feed,
   };
   Result<std::unique_ptr<Source>> source = source_of();
   if (!source) return source.problems();
+  source.value()->report_damage();
   return ArrivalReader(std::make_unique<State>(std::move(source).value()));
+}
+
+void ArrivalReader::report_damage() {
+  x_->source->report_damage();
 }
 
 bool ArrivalReader::pass_over_problem() {

@@ -10,7 +10,7 @@
 namespace flatline::trace {
 namespace {
 
-const WordList kTrueCells("cell true"), kFalseCells("cell false");
+const WordList kTrueCells("cell true"), kFalseCells("cell false"), kNoLengths("cell no length");
 const WordList kBadResultParts("cell bad result within"), kDenials("cell denial");
 
 std::optional<OutcomeField::Holds> outcome_in(const Columns& all, std::size_t column,
@@ -36,6 +36,9 @@ std::optional<OutcomeField::Holds> outcome_in(const Columns& all, std::size_t co
   if (is(Meaning::success) && are_flags) return Holds::success_flags;
   if (is(Meaning::failure)) return are_flags ? std::optional(Holds::failure_flags) : std::nullopt;
   if (is(Meaning::round_trip) && all[column].given() * 2 > rows) return Holds::round_trips;
+  const FailureMarks marks = has_round_trips ? FailureMarks::none : failure_marks_of(all, column);
+  if (marks != FailureMarks::none)
+    return marks == FailureMarks::words ? Holds::lengths : Holds::round_trips;
   // A column without a name is judged by its contents.
   const bool is_nameless =
       all.name(column).empty() || column_words(all.name(column)).starts_with("http");
@@ -76,7 +79,9 @@ bool OutcomeField::failed(std::string_view cell) const {
              !is_digit(cell.front()) && !says_success(cell) && !is_blank_cell(cell) &&
              !kFalseCells.has(cell);
     case Holds::round_trips:
-      return is_blank_cell(cell) || cell == "-1" || cell == "-1.0" || is_bad_result(cell);
+      return is_blank_cell(cell) || OutcomeField{column, Holds::lengths}.failed(cell);
+    case Holds::lengths:
+      return cell == "-1" || cell == "-1.0" || is_bad_result(cell) || kNoLengths.has(cell);
     case Holds::anything:
       return says_failure(cell);
   }

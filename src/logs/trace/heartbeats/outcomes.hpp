@@ -22,6 +22,7 @@ struct OutcomeField {
     exit_codes,
     errors,
     round_trips,
+    lengths,  ///< They may be round trips, but an empty cell says nothing.
     anything
   };
   std::size_t column = 0;

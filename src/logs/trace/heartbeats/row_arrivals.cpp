@@ -135,10 +135,16 @@ Result<RowArrivals::Row> RowArrivals::next_cells() {
   return Row(cells_);
 }
 
+// A caller that follows a growing file passes over damaged rows by itself.
+bool RowArrivals::leaves_out(const Problems& problems) {
+  return leaves_out_damage_ && !whole_ && damaged_.admit(*rows_, problems.front());
+}
+
 Result<std::optional<RawRow>> RowArrivals::read_row() {
   while (true) {
+    const std::int64_t line_before = rows_->line();
     const Result<Row> row = next_cells();
-    facts_.left_out = rows_->left_out();
+    facts_.left_out = rows_->left_out() + damaged_.count();
     facts_.other_words = rows_->other_words();
     if (const std::int64_t header = rows_->header_above(); header > 0) {
       repaired("repeated header", header);
@@ -147,7 +153,12 @@ Result<std::optional<RawRow>> RowArrivals::read_row() {
     if (row && row.value().empty()) return std::optional<RawRow>();
     // A damaged gzip stream has no last line of its own.
     const bool may_be_cut = rows_read_ > 0 && !rows_->lines().ended() && !rows_->lines().failed();
-    if (!row && !may_be_cut) return row.problems();
+    if (!row && !may_be_cut) {
+      // An open quote takes the next lines with it.
+      if (rows_->line() > line_before + 1 || !leaves_out(row.problems()))
+        return damaged_.refusal(row.problems());
+      continue;
+    }
     if (row && !looks_cut(row.value())) {
       // In a table, a failed row stays as a lost heartbeat.
       const bool failed = note_failure(row.value());
@@ -158,12 +169,14 @@ Result<std::optional<RawRow>> RowArrivals::read_row() {
       Result<RawRow> raw = raw_of(row.value(), failed);
       if (raw) {
         raw.value().sender = *sender;
+        if (!failed) unused_losses_.add(row.value());
         if (raw.value().round_trip_ns) other_results_.add(outcomes_, row.value());
         if ((!failed || layout_.sent) && rows_read_++ == 0)
           facts_.guess = names_.guess_shown_by(row.value(), is_guess());
         return std::optional<RawRow>(raw.value());
       }
-      if (!may_be_cut) return raw.problems();
+      if (!may_be_cut && leaves_out(raw.problems())) continue;
+      if (!may_be_cut) return damaged_.refusal(raw.problems());
     }
     repaired("last line cut off", rows_->line());
     return std::optional<RawRow>();
@@ -332,11 +345,13 @@ std::optional<Problem> RowArrivals::finish() {
                           "a row for each heartbeat");
   facts_.doubts = doubts_.finish(passed(), step_ns_);
   if (probes_) probes_->finish(senders_, facts_.doubts);
-  if (const std::string doubt = other_results_.doubt(); !doubt.empty())
-    facts_.doubts.push_back({doubt, true});
+  for (const std::string& doubt : {other_results_.doubt(), unused_losses_.doubt()}) {
+    if (!doubt.empty()) facts_.doubts.push_back({doubt, true});
+  }
+  if (damaged_.count() > 0) facts_.doubts.push_back({damaged_.doubt(), false, true});
   if (is_guess() || facts_.round_trip || (rows_->width() > 1 && !layout_.sender && !layout_.sent))
     doubts_.judge_guess(passed(), step_ns_, layout_.seq.has_value(), facts_.doubts);
-  for (const std::string& doubt : {rows_->guess().doubt, layout_.sender_doubt}) {
+  for (const std::string& doubt : {rows_->guess().doubt, layout_.doubt}) {
     if (!doubt.empty()) facts_.doubts.push_back({doubt, true, true});
   }
   return std::nullopt;

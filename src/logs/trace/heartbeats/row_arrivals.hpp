@@ -7,6 +7,7 @@
 #include "trace/heartbeats/row_doubts.hpp"
 #include "trace/heartbeats/row_senders.hpp"
 #include "trace/heartbeats/source.hpp"
+#include "trace/heartbeats/unread_rows.hpp"
 #include "trace/table/layout.hpp"
 #include "trace/time/stamps.hpp"
 
@@ -36,6 +37,7 @@ class RowArrivals : public Source {
   [[nodiscard]] bool can_go_on() const override {
     return !ended_ && !layout_.newest_first && !rows_->lines().failed();
   }
+  void report_damage() override { leaves_out_damage_ = false; }
 
  private:
   using Row = std::span<const std::string_view>;
@@ -66,6 +68,7 @@ class RowArrivals : public Source {
   }
   void number(const RawRow& raw, std::int64_t ns, Arrival& arrival);
   bool note_failure(Row row);
+  bool leaves_out(const Problems& problems);
   Result<RawRow> raw_of(Row row, bool failed);
   Result<std::int64_t> time_of(Row row, const TimeField& field, StampClock& clock);
   Result<std::optional<std::int64_t>> number_of(Row row);
@@ -85,9 +88,12 @@ class RowArrivals : public Source {
   std::int64_t failed_ = 0;
   std::int64_t settled_ = 0;  // failed probes before the last reply, which are losses
   OtherResults other_results_;
+  DamagedRows damaged_;
+  UnusedLosses unused_losses_{*rows_, layout_};
   std::string first_failure_;  // "status is 503"
   std::string target_, target_name_;
   bool whole_;
+  bool leaves_out_damage_ = true;
   RowSenders names_{*rows_, layout_, target_, senders_};
   std::vector<Sender> states_;
   StampClock clock_, sent_clock_;

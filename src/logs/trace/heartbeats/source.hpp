@@ -32,6 +32,8 @@ class Source {
   virtual Result<std::optional<Arrival>> next() = 0;
   /// After next() has failed: whether it can go on with the next row.
   [[nodiscard]] virtual bool can_go_on() const { return false; }
+  /// From now on next() fails on a damaged row, and does not leave it out.
+  virtual void report_damage() {}
   /// The line of the arrival that next() gave last, if called right after it.
   [[nodiscard]] virtual std::int64_t line() const = 0;
   [[nodiscard]] const TraceFacts& facts() const { return facts_; }

@@ -79,6 +79,7 @@ bool is_bad_result(std::string_view cell) {
 
 std::optional<std::int64_t> read_whole(std::string_view cell, NumberStyle style) {
   if (cell.starts_with('#')) cell.remove_prefix(1);
+  if (cell.starts_with("icmp_seq=")) cell.remove_prefix(9);
   NumberRoom room;
   const Decimal read = read_decimal(plain_number(cell, style, room), Unit{});
   if (read.status != DecimalStatus::good || read.rounded || read.ns < 0) return std::nullopt;

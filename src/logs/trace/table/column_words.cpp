@@ -17,7 +17,7 @@ const WordList kColumnNames[] = {
     "column success", "column failure", "column error",  "column round trip"};
 const WordList kArrivalWords("column arrival word"), kOtherTimes("column other time word");
 const WordList kWeakNumbers("column weak number"), kWeakLengths("column weak length");
-const WordList kUnitFillers("unit filler");
+const WordList kUnitFillers("unit filler"), kIdentifiers("column identifier word");
 
 // "timeReceived (UTC)" has the words time, Received and UTC.
 std::vector<std::string_view> words_of_name(std::string_view name) {
@@ -80,6 +80,11 @@ bool is_other_time(std::string_view column) {
   return word_in(kOtherTimes, split_column(column).name).has_value();
 }
 
+bool is_identifier(std::string_view column) {
+  const std::vector<std::string_view> words = words_of_name(column);
+  return words.size() > 1 && kIdentifiers.has(words.back());
+}
+
 bool surely_holds(std::string_view column, Meaning meaning) {
   return rank_of(column, meaning).value_or(kWeakRank) < kWeakRank;
 }
@@ -112,6 +117,8 @@ std::optional<int> rank_of(std::string_view column, Meaning meaning) {
   // "host.name", "agent.id"
   if (meaning == Meaning::sender && nested && (last == "name" || last == "id" || last == "ip"))
     return plus(names.place_of(column_words(column.substr(0, point))), kNested);
+  if (meaning == Meaning::sender && is_identifier(own))
+    return plus(names.place_of(last.substr(0, last.rfind('_'))), kWord);
   return std::nullopt;
 }
 

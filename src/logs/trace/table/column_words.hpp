@@ -39,6 +39,9 @@ bool surely_holds(std::string_view column, Meaning meaning);
 /// Whether the name says that it holds another time than that of an arrival: "sent_at", "uptime".
 bool is_other_time(std::string_view column);
 
+/// Whether the name says that it holds the name of a thing: "service_id", "monitorName".
+bool is_identifier(std::string_view column);
+
 /// In lower case with "_" between words, without a unit: "Received At [ms]" is "received_at".
 std::string column_words(std::string_view column);
 

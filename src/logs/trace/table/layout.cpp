@@ -6,31 +6,12 @@
 
 #include "flatline/base/text.hpp"
 #include "trace/table/cells.hpp"
+#include "trace/table/sender_columns.hpp"
 #include "trace/table/table_shape.hpp"
 #include "trace/text/labels.hpp"
 
 namespace flatline::trace {
 namespace {
-
-// Whether nearly all differ in their digits alone, as worker-17 and worker-18 do.
-bool are_numbered_names(const std::vector<std::string_view>& names) {
-  constexpr std::size_t kNamesOfAKind = 20;
-  std::set<std::string> kinds;
-  for (const std::string_view name : names) {
-    std::string kind(name);
-    std::erase_if(kind, is_digit);
-    kinds.insert(std::move(kind));
-  }
-  return kinds.size() * kNamesOfAKind <= names.size();
-}
-
-// Whether the column holds two or more IPv4 addresses, and nothing else.
-bool holds_addresses(const Contents& column) {
-  return column.distinct > 1 && std::ranges::all_of(column.cells, [](std::string_view cell) {
-           return std::ranges::count(cell, '.') == 3 &&
-                  cell.find_first_not_of("0123456789.") == std::string_view::npos;
-         });
-}
 
 class LayoutChooser {
  public:
@@ -49,15 +30,17 @@ class LayoutChooser {
   Result<std::string> choose_round_trips(std::size_t times, bool is_log);
   void name_unused_columns();
   void choose_sender();
+  void guess_named_sender();
   [[nodiscard]] std::string doubt_on_sender() const;
   void choose_number();
   [[nodiscard]] double share_of_ones(std::size_t column, NumberStyle style) const;
-  [[nodiscard]] bool tells_senders_apart(std::size_t column) const;
   [[nodiscard]] bool is_crowded() const;
   void read_times();
   void name_senders();
   void look_at_order();
+  [[nodiscard]] std::vector<std::int64_t> sorted_gaps() const;
   [[nodiscard]] std::optional<Problem> irregular() const;
+  [[nodiscard]] bool may_be_sorted_list() const;
 
   const FieldRows& rows_;
   const ArrivalOptions& options_;
@@ -206,28 +189,6 @@ void LayoutChooser::choose_number() {
   }
 }
 
-// Whether a column without a name holds senders: its values repeat, and take turns.
-bool LayoutChooser::tells_senders_apart(std::size_t column) const {
-  const Contents& found = contents_[column];
-  if (found.distinct < 2 || found.distinct * 3 > found.given() || found.mostly(found.numbers) ||
-      found.half(
-          contents_.count(column, [](auto cell) { return length_in(cell, {}).has_value(); })))
-    return false;
-  std::map<std::string_view, std::size_t> last;
-  std::map<std::size_t, std::size_t> steps;  // by the distance in rows between two equal values
-  std::size_t all = 0;
-  for (std::size_t row = 0; row < rows_.sample().size(); ++row) {
-    const std::string& value = rows_.sample()[row][column];
-    const auto [at, is_new] = last.emplace(value, row);
-    if (is_new) continue;
-    ++steps[row - at->second];
-    ++all;
-    at->second = row;
-  }
-  // Senders take turns; states come in runs.
-  return all > 0 && steps[1] * 4 < all;
-}
-
 void LayoutChooser::read_times() {
   StampClock clock;
   NumberRoom room;
@@ -279,8 +240,10 @@ void LayoutChooser::choose_sender() {
   }
   if (best) return;
   for (std::size_t i = 0; i < contents_.size(); ++i) {
-    if (name(i).empty() && i != out_.at.column.index && tells_senders_apart(i)) out_.sender = i;
+    if (name(i).empty() && i != out_.at.column.index && tells_senders_apart(contents_, i))
+      out_.sender = i;
   }
+  if (!out_.sender) guess_named_sender();
   for (std::size_t i = 0; crowded && !out_.sender && i < contents_.size(); ++i) {
     const Contents& found = contents_[i];
     if (name(i).empty() && found.distinct * 3 > found.given() && !found.is_time() &&
@@ -288,7 +251,27 @@ void LayoutChooser::choose_sender() {
       out_.sender = i;
   }
   out_.guesses_sender = out_.sender.has_value();
-  out_.sender_doubt = doubt_on_sender();
+  out_.doubt = doubt_on_sender();
+}
+
+// Under a heading that is not known, values that take turns are senders if the rows of each come
+// regularly. Either the heading is that of an identifier, or the rows together are not regular.
+void LayoutChooser::guess_named_sender() {
+  const auto is_regular = [&] {
+    const std::vector<std::int64_t> gaps = sorted_gaps();
+    return !gaps.empty() && gaps[gaps.size() / 4] > 0 &&
+           gaps[gaps.size() * 3 / 4] / 3 * 2 <= gaps[gaps.size() / 4];
+  };
+  const bool is_one_stream = is_regular();
+  for (std::size_t i = 0; i < contents_.size(); ++i) {
+    if (i == out_.at.column.index || rank_of(name(i), Meaning::text) ||
+        (is_one_stream && !is_identifier(name(i))) || !tells_senders_apart(contents_, i))
+      continue;
+    out_.sender = i;
+    // Events that recur daily under a few titles are no heartbeats.
+    if (is_regular() && sorted_gaps().front() < hours(1).ns) return;
+    out_.sender.reset();
+  }
 }
 
 // A guessed name is no list of fields and no result. Without a sender, a column whose values take
@@ -305,7 +288,7 @@ std::string LayoutChooser::doubt_on_sender() const {
   }
   for (std::size_t column = 0; column < contents_.size(); ++column) {
     if (column == out_.at.column.index || rank_of(name(column), Meaning::text)) continue;
-    const bool take_turns = !contents_[column].is_time() && tells_senders_apart(column);
+    const bool take_turns = tells_senders_apart(contents_, column);
     if (take_turns || holds_addresses(contents_[column]))
       return std::string("All heartbeats count for one sender, but the values of \"")
           .append(rows_.name_of(column))
@@ -333,12 +316,8 @@ void LayoutChooser::look_at_order() {
   if (all[middle + 2] - all[middle - 2] < hours(24).ns) out_.usual_ns = all[middle];
 }
 
-// Refuses rows that come in bursts or days apart, because heartbeats are regular. The test is
-// stricter if the rows were only guessed to be heartbeats.
-std::optional<Problem> LayoutChooser::irregular() const {
-  const bool is_guess = !rows_.guess().why.empty();
-  if (!out_.at.is_stamp || out_.seq || !options_.column.empty() || (!has_dates_ && !is_guess))
-    return std::nullopt;
+// The gaps between the rows of each sender in the sample.
+std::vector<std::int64_t> LayoutChooser::sorted_gaps() const {
   std::map<std::string_view, std::int64_t> last;
   std::vector<std::int64_t> gaps;
   for (std::size_t i = 0; i < out_.times.size(); ++i) {
@@ -347,12 +326,34 @@ std::optional<Problem> LayoutChooser::irregular() const {
     const std::string_view who =
         out_.sender ? std::string_view(rows_.sample()[i][*out_.sender]) : "";
     const auto [before, is_first] = last.emplace(who, *at);
-    if (!is_first) gaps.push_back(std::abs(*at - before->second));
+    // Unsigned: bare numbers may lie more than 63 bits apart.
+    const std::uint64_t gap = static_cast<std::uint64_t>(std::max(*at, before->second)) -
+                              static_cast<std::uint64_t>(std::min(*at, before->second));
+    if (!is_first)
+      gaps.push_back(static_cast<std::int64_t>(std::min<std::uint64_t>(gap, kLongestTime.ns)));
     before->second = *at;
   }
+  std::sort(gaps.begin(), gaps.end());
+  return gaps;
+}
+
+// Sorted round trips go up as times do, but in steps of all sizes.
+bool LayoutChooser::may_be_sorted_list() const {
+  constexpr std::size_t kFewest = 10;
+  if (rows_.width() != 1 || out_.at.is_stamp || !options_.column.empty()) return false;
+  const std::vector<std::int64_t> gaps = sorted_gaps();
+  return gaps.size() >= kFewest && gaps[gaps.size() * 3 / 4] >= 2 * gaps[gaps.size() / 4];
+}
+
+// Refuses rows that come in bursts or days apart, because heartbeats are regular. The test is
+// stricter if the rows were only guessed to be heartbeats.
+std::optional<Problem> LayoutChooser::irregular() const {
+  const bool is_guess = !rows_.guess().why.empty();
+  if (!out_.at.is_stamp || out_.seq || !options_.column.empty() || (!has_dates_ && !is_guess))
+    return std::nullopt;
+  const std::vector<std::int64_t> gaps = sorted_gaps();
   const std::size_t enough = is_guess ? 3 : 6;
   if (gaps.size() < enough) return std::nullopt;
-  std::sort(gaps.begin(), gaps.end());
   const std::int64_t low = gaps[gaps.size() / 4], high = gaps[gaps.size() * 3 / 4];
   const bool regular =
       is_guess ? high <= 3 * low + step_ns_ : high < minutes(1).ns || high / 20 < low;
@@ -426,7 +427,11 @@ Result<RowLayout> LayoutChooser::run(bool is_log) {
   } else if (rows_.width() != 1) {
     const auto by_name = arrivals_by_name();
     const auto found = by_name ? by_name : arrivals_by_contents();
-    if (!found) return rows_.unclear();
+    if (!found) {
+      Problem problem = rows_.unclear();
+      problem.expected += or_a_list(rows_);
+      return problem;
+    }
     column = *found;
   }
   const Result<std::string> unit = choose_round_trips(column, is_log);
@@ -453,6 +458,11 @@ Result<RowLayout> LayoutChooser::run(bool is_log) {
     out_.seq = NumberField{found.value(), style, true, false};
   }
   if (auto problem = irregular()) return *std::move(problem);
+  if (may_be_sorted_list())
+    out_.doubt =
+        "The numbers are taken for times of arrival, but they come at no regular "
+        "interval. If they are sorted round trips, add " +
+        option_for_list(rows_, options_.unit) + ".";
   if (out_.sender) name_senders();
   if (out_.round_trips.size() > 1) out_.sender = rows_.width();
   name_unused_columns();

@@ -25,7 +25,7 @@ struct RowLayout {
   std::optional<NumberField> seq;
   std::optional<std::size_t> sender;
   bool guesses_sender = false;  ///< No name of a column says who the sender is.
-  std::string sender_doubt;     ///< Whole sentences, if the rows speak against `sender`.
+  std::string doubt;            ///< Whole sentences, if the rows speak against this layout.
   bool drops_port = false;    ///< Senders are "host:port", and the port changes.
   std::string label;          ///< If senders are sets of labels: the label that tells them apart.
   bool newest_first = false;  ///< Rows go back in time.

@@ -37,11 +37,7 @@ TripHint hint_of(std::string_view name) {
 // The lengths in the sample of one column. Numbers without a unit count as ms here.
 struct TripSample {
   TripSample(const Columns& all, std::size_t column) : field{all.lengths(column)} {
-    // A "-1" or "0" among "19.408" does not make the point a mark between thousands.
-    std::vector<std::string_view> marked = all[column].cells;
-    std::erase_if(marked, [](auto cell) { return cell.find_first_of(".,") == cell.npos; });
-    if (marked.size() * 2 > all[column].given() || field.length.style.point == ',')
-      field.length.style = style_of(marked, false, false);
+    choose_style(all[column].cells);
     RoundTripField in_ms = field;
     in_ms.length.unit = field.length.unit.value_or(milliseconds(1));
     std::size_t damaged = 0, with_unit = 0;
@@ -65,6 +61,23 @@ struct TripSample {
     field.zero_is_lost = sorted.front() > 3 * step;
   }
 
+  // "2.045" has thousands among whole numbers, and a fraction among its like. The "-1" or "0" of a
+  // failed probe has no vote.
+  void choose_style(std::vector<std::string_view> cells) {
+    constexpr std::size_t kMany = 100;
+    std::erase_if(cells, [](auto cell) { return cell == "0" || !is_digit(cell.front()); });
+    const std::size_t measured = cells.size();
+    const auto is_whole = [](auto cell) { return std::ranges::all_of(cell, is_digit); };
+    field.is_whole = measured >= kMany && std::ranges::all_of(cells, is_whole) &&
+                     field.length.unit.value_or(milliseconds(1)) < seconds(1);
+    std::erase_if(cells, [](auto cell) { return cell.find_first_of(".,") == cell.npos; });
+    if (cells.empty()) return;
+    const NumberStyle of_marked = style_of(cells, false, false);
+    if (measured > cells.size() && of_marked.point != field.length.style.point)
+      ambiguous = cells.front();
+    if (cells.size() * 2 > measured) field.length.style = of_marked;
+  }
+
   // How many values are higher than the one above, and how many lower.
   [[nodiscard]] std::pair<std::size_t, std::size_t> steps() const {
     std::size_t up = 0, down = 0;
@@ -86,13 +99,26 @@ struct TripSample {
     return std::min(up, down) >= std::max<std::size_t>(2, (up + down) / 10) &&
            way > 4 * static_cast<double>(std::abs(values.back() - values.front()));
   }
+  // The numbers of the probes in each round: 1, 2, 3, 1, 2, 3, or only 1.
+  [[nodiscard]] bool counts_in_rounds() const {
+    constexpr std::int64_t kOne = milliseconds(1).ns;
+    const auto ones = std::ranges::count(values, kOne);
+    if (has_unit || ones == 0) return false;
+    const auto breaks_count = [](auto one, auto next) {
+      return next != one + kOne && (next != kOne || one == kOne);
+    };
+    return ones == std::ssize(values) ||
+           std::adjacent_find(values.begin(), values.end(), breaks_count) == values.end();
+  }
   [[nodiscard]] bool may_be_trips() const {
-    return !values.empty() && !counts_up() && (!has_unit || median < seconds(30));
+    return !values.empty() && !counts_up() && !counts_in_rounds() &&
+           (!has_unit || median < seconds(30));
   }
 
   RoundTripField field;
   std::vector<std::int64_t> values;  // those above 0
   Duration median{};
+  std::string_view ambiguous;  // a cell whose mark may stand before a fraction or before thousands
   bool has_unit = false, fits_ms = false;
 };
 
@@ -182,14 +208,21 @@ Result<std::vector<std::size_t>> wanted_columns(const FieldRows& rows, std::stri
 }  // namespace
 
 std::optional<std::int64_t> RoundTripField::in(std::string_view cell) const {
+  // A cell may keep the words of ping. Windows writes "<1ms".
+  if (cell.starts_with("time=") || cell.starts_with("time<")) cell.remove_prefix(5);
+  if (cell.starts_with('<')) cell.remove_prefix(1);
   if (cell == "0") return 0;
-  // Windows writes "<1ms".
-  return length_in(cell.substr(cell.starts_with('<') ? 1 : 0), length);
+  if (!is_whole || cell.find_first_of(".,") == std::string_view::npos)
+    return length_in(cell, length);
+  LengthField among_whole = length;
+  among_whole.style = style_of({&cell, 1}, true, false);
+  return length_in(cell, among_whole);
 }
 
 bool RoundTripField::is_lost(std::string_view cell) const {
   const auto ns = in(cell);
   if (ns) return (*ns == 0 && zero_is_lost) || *ns > kLongestTrip.ns;
+  if (cell.starts_with("time=")) cell.remove_prefix(5);
   return cell.empty() || !is_digit(cell.front()) || cell.find(" (") != std::string_view::npos;
 }
 
@@ -207,7 +240,7 @@ Result<RoundTripColumns> round_trip_columns(const FieldRows& rows, const Columns
       wanted.empty() ? named_round_trips(all) : wanted_columns(rows, wanted, own_unit);
   if (!columns) return columns.problems();
   RoundTripColumns out;
-  std::string assumed, option;
+  std::string assumed, option, ambiguous;
   for (const std::size_t column : columns.value()) {
     TripSample sample(all, column);
     std::optional<Duration>& taken = sample.field.length.unit;
@@ -226,13 +259,18 @@ Result<RoundTripColumns> round_trip_columns(const FieldRows& rows, const Columns
       taken = milliseconds(1);
       assumed = " The file states no unit, so they count as ms. If they are seconds, add ";
     }
+    if (taken >= seconds(1)) sample.field.is_whole = false;
+    if (const auto ns = sample.field.in(sample.ambiguous); ns && !sample.ambiguous.empty())
+      ambiguous = " \"" + shown(sample.ambiguous) +
+                  "\" may have a fraction or thousands, and is read as " + format_duration({*ns}) +
+                  ".";
     out.fields.push_back(sample.field);
   }
   if (out.fields.empty()) return out;
   out.said = "Round trips are taken from " + names_of_columns(rows, columns.value()) +
              (out.takes_unit ? ", in " + unit : "") +
              (out.fields.size() > 1 ? "; each is a target." : ".") +
-             (assumed.empty() ? "" : assumed + option + ":s.");
+             (assumed.empty() ? "" : assumed + option + ":s.") + ambiguous;
   return out;
 }
 
@@ -260,10 +298,31 @@ std::string unused_round_trips(const FieldRows& rows, const Columns& all,
          ", add " + option + (lacks_unit ? ":ms, " + option + ":s or another unit." : ".");
 }
 
+std::string option_for_list(const FieldRows& rows, const std::string& unit) {
+  return "--rtt 1" + (unit_suffix(rows.name_of(0)) ? "" : ":" + (unit.empty() ? "ms" : unit));
+}
+
 std::string or_a_list(const FieldRows& rows) {
-  if (rows.width() != 1) return "";
-  return "; round trips are fitted with flatline fit FILE --rtt 1" +
-         std::string(unit_suffix(rows.name_of(0)) ? "" : ":ms");
+  const std::string fitted = "round trips are fitted with flatline fit FILE ";
+  if (rows.width() == 1) return "; " + fitted + option_for_list(rows, "");
+  if (!rows.columns().empty() || rows.sample().empty()) return "";
+  const std::string& second = rows.sample().front()[1];
+  if (rows.width() == 2 && unit_of(second)) return "; " + fitted + option_for_list(rows, second);
+  return rows.sample().size() > 1 ? ""
+                                  : "; all values stand on one line, but each needs a line of its "
+                                    "own, and then " +
+                                        fitted + option_for_list(rows, "");
+}
+
+FailureMarks failure_marks_of(const Columns& all, std::size_t column) {
+  const TripHint hint = hint_of(all.name(column));
+  const bool sums_up =
+      hint == TripHint::summary && kTripWords.is_within(column_words(all.name(column)));
+  if ((hint < TripHint::weak && !sums_up) || !TripSample(all, column).may_be_trips())
+    return FailureMarks::none;
+  if (named_round_trips(all) == std::vector{column}) return FailureMarks::words_and_blanks;
+  // One of several targets does not speak for its row.
+  return hint == TripHint::word ? FailureMarks::none : FailureMarks::words;
 }
 
 bool goes_up_and_down(const Columns& all, std::size_t column) {
@@ -271,6 +330,8 @@ bool goes_up_and_down(const Columns& all, std::size_t column) {
 }
 
 bool holds_probes(const Columns& all) {
+  if (all.sample().empty())
+    return all.named(Meaning::round_trip, [](auto) { return true; }).has_value();
   const std::vector<std::size_t> found = named_round_trips(all);
   if (found.empty() || all.named(Meaning::end, [&](std::size_t i) { return all[i].is_stamp(); }))
     return false;

@@ -13,6 +13,8 @@ namespace flatline::trace {
 struct RoundTripField {
   LengthField length;
   bool zero_is_lost = false;  ///< The other round trips are too long to round to 0.
+  /// The sample has only whole numbers of a small unit, so a later "2.045" has thousands.
+  bool is_whole = false;
 
   /// The round trip in ns. Nothing if the cell is no length, as that of a failed probe is not.
   [[nodiscard]] std::optional<std::int64_t> in(std::string_view cell) const;
@@ -35,8 +37,14 @@ Result<RoundTripColumns> round_trip_columns(const FieldRows& rows, const Columns
 /// Sentences that name the columns beside those `taken` that may hold round trips; or empty.
 std::string unused_round_trips(const FieldRows& rows, const Columns& all,
                                const std::vector<std::size_t>& taken);
-/// What to add to the refusal of the times in a table of one column; empty for other tables.
+/// The option that reads a table of one column as round trips. `unit` may be empty.
+std::string option_for_list(const FieldRows& rows, const std::string& unit);
+/// What to add to a refusal if the table may be a list of round trips; else empty.
 std::string or_a_list(const FieldRows& rows);
+
+/// How a column of round trips that is not used marks a failed probe.
+enum class FailureMarks : std::uint8_t { none, words, words_and_blanks };
+FailureMarks failure_marks_of(const Columns& all, std::size_t column);
 
 /// Whether the numbers of a column go up and down, as times do not.
 bool goes_up_and_down(const Columns& all, std::size_t column);

@@ -133,7 +133,10 @@ Result<RowReader> RowReader::open(LineReader lines, std::string_view what) {
     const Result<std::optional<std::string_view>> line = rows.lines_.next();
     if (!line) return line.problems();
     if (!line.value()) {
-      return rows.problem(std::nullopt, "the file holds no " + std::string(what),
+      const bool has_only_header = rows.columns_.size() > 1 && rows.sample_.empty();
+      return rows.problem(std::nullopt,
+                          "the file holds no " + std::string(what) +
+                              (has_only_header ? ": the table has no rows" : ""),
                           "a row with a number");
     }
     if (rows.lines_.line() - begin < static_cast<std::int64_t>(start) || start == 0) continue;

@@ -5,6 +5,9 @@
 #include <limits>
 #include <utility>
 
+#include "flatline/base/printable.hpp"
+#include "trace/text/encoding.hpp"
+
 namespace flatline::trace {
 namespace {
 
@@ -156,11 +159,14 @@ std::string decimal_problem(std::string_view text, DecimalStatus status) {
 }
 
 std::string shown(std::string_view text) {
-  std::string out(text.substr(0, 40));
-  for (char& c : out) {
-    if (c < 0x20 || c == 0x7f) c = '?';
+  constexpr std::size_t kMost = 40;
+  const std::string all = printable(as_utf8(text));
+  std::size_t end = 0;
+  for (std::size_t letters = 0; end < all.size(); ++end) {
+    const bool begins_one = (static_cast<unsigned char>(all[end]) & 0xc0) != 0x80;
+    if (begins_one && letters++ == kMost) break;
   }
-  return text.size() > 40 ? out + "..." : out;
+  return end < all.size() ? all.substr(0, end) + "..." : all;
 }
 
 }  // namespace flatline::trace

@@ -6,6 +6,7 @@
 #include "flatline/base/time.hpp"
 #include "trace/heartbeats/outcomes.hpp"
 #include "trace/heartbeats/source.hpp"
+#include "trace/heartbeats/unread_rows.hpp"
 #include "trace/table/rows.hpp"
 
 namespace flatline::trace {
@@ -154,9 +155,12 @@ Result<RoundTripList> read_round_trip_list(const std::string& path, const Arriva
   if (const auto sender = all.named(Meaning::sender, [](std::size_t) { return true; }))
     out.said += " All rows count as one link, whatever their " + rows.name_of(*sender) + " is.";
   OtherResults others;
+  DamagedRows damaged;
+  UnusedLosses unused_losses(rows, layout);
   for (std::int64_t last = rows.first_line();; last = rows.line()) {
     const Result<std::span<const std::string_view>> row = rows.next_row();
-    if (!row) return row.problems();
+    if (!row && rows.line() == last + 1 && damaged.admit(rows, row.problems().front())) continue;
+    if (!row) return damaged.refusal(row.problems());
     if (begins_with_loss && rows.header_above() > 0) out.lost += rows.header_above() - last;
     if (row.value().empty()) break;
     if (failed_column(outcomes, &field, row.value())) {
@@ -164,11 +168,15 @@ Result<RoundTripList> read_round_trip_list(const std::string& path, const Arriva
       continue;
     }
     const Result<std::int64_t> ns = field.read(rows, row.value());
-    if (!ns) return ns.problems();
+    if (!ns && damaged.admit(rows, ns.problems().front())) continue;
+    if (!ns) return damaged.refusal(ns.problems());
     out.sorted_ns.push_back(ns.value());
+    unused_losses.add(row.value());
     others.add(outcomes, row.value());
   }
-  if (const std::string doubt = others.doubt(); !doubt.empty()) out.said += " " + doubt;
+  for (const std::string& doubt : {others.doubt(), unused_losses.doubt(), damaged.doubt()}) {
+    if (!doubt.empty()) out.said += " " + doubt;
+  }
   if (out.sorted_ns.empty()) return file_problem(path, "all probes failed", "a round trip");
   std::sort(out.sorted_ns.begin(), out.sorted_ns.end());
   return out;

@@ -1,0 +1,166 @@
+#include "tune/products/lost_heartbeats.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/base/round_numbers.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/recordings/alarm_log.hpp"
+#include "flatline/report/units.hpp"
+#include "flatline/study/dial.hpp"
+#include "tune/output/reasons.hpp"
+#include "tune/output/spare_sentences.hpp"
+
+namespace flatline::study {
+namespace {
+
+Duration in_milliseconds(double seconds) {
+  return milliseconds(std::llround(seconds * 1e3));
+}
+
+// The times among the settings that decide how often the monitor looks, and then how often nodes
+// send.
+std::vector<systems::Parameter> paces_of(const systems::System& system) {
+  std::vector<systems::Parameter> out;
+  for (const char* pointer : {"/detectors/0/check_every", "/watch/push/interval"}) {
+    for (const systems::Parameter& one : system.parameters()) {
+      if (one.is_setting && one.time > Duration{} && !holds(system.turned(), one.name) &&
+          one.name != system.dial().name &&
+          std::ranges::count(system.places(one.name), pointer, &systems::Place::pointer) > 0)
+        out.push_back(one);
+    }
+  }
+  return out;
+}
+
+class SpareSearch {
+ public:
+  SpareSearch(const TuneRequest& request, const systems::System& today, SettingEvaluator::Id chosen,
+              SettingEvaluator& evaluator)
+      : request_(request), today_(today), chosen_(chosen), evaluator_(evaluator) {}
+
+  // Takes the longest round value that serves. Far shorter ones would gain next to nothing.
+  std::optional<SpareHeartbeat> along(const systems::Parameter& pace) {
+    constexpr double kShortest = 0.05, kShorter = 0.99;
+    std::vector<double> values =
+        round_times(kShortest * pace.time->seconds(), kShorter * pace.time->seconds());
+    std::ranges::reverse(values);
+    std::vector<std::string> turned{pace.name};
+    for (const NamedValue& value : evaluator_.step(chosen_).candidate.values) {
+      if (value.name != pace.name) turned.push_back(value.name);
+    }
+    const auto found = std::partition_point(values.begin(), values.end(), [&](double value) {
+      return !quick_step(pace.name, value, turned);
+    });
+    const auto id = found == values.end() ? std::nullopt : quick_step(pace.name, *found, turned);
+    if (!id || (evaluator_.survives_enough(chosen_) && !evaluator_.survives_enough(*id)))
+      return std::nullopt;
+    const Candidate& one = evaluator_.step(*id).candidate;
+    // A record and a count tell of the pace that ran.
+    const bool is_open = evaluator_.basis() == Basis::assumed && dial_values_in(request_).empty() &&
+                         !today_.pace().interval.empty() && !request_.system->is_given(pace.name);
+    return SpareHeartbeat{
+        {*one.system, turned, size_of(*one.dial)},
+        is_open && (evaluator_.is_quiet(*id) || !evaluator_.is_quiet(chosen_)),
+        fmt::format("To survive a lost heartbeat and still be quick enough, take {}.",
+                    name_of(one, &evaluator_.step(chosen_).candidate))};
+  }
+
+ private:
+  // The setting with this pace that just survives a lost heartbeat, if it is quick enough.
+  std::optional<SettingEvaluator::Id> quick_step(const std::string& name, double value_s,
+                                                 const std::vector<std::string>& turned) {
+    constexpr double kRoom = 1.05;
+    const Step& from = evaluator_.step(chosen_);
+    const auto add = [&](const systems::System& system) {
+      return evaluator_.add(step_of(system, from.site, turned, today_));
+    };
+    const auto paced = from.candidate.system->with(name, format_duration(in_milliseconds(value_s)));
+    const auto lost = paced.ok() ? evaluator_.lost_heartbeats(add(paced.value())) : std::nullopt;
+    if (!lost) return std::nullopt;
+    std::optional<systems::System> system = paced.value();
+    if (lost->survived == 0) {
+      const double times = kRoom * lost->next.seconds() / lost->timeout.seconds();
+      system = system->dialled(
+          in_milliseconds(report::in_digits(times * size_of(system->dial_value()), 2)));
+    }
+    if (!system || fails_check(*system)) return std::nullopt;
+    const SettingEvaluator::Id id = add(*system);
+    if (evaluator_.lost_heartbeats(id)->survived == 0 || !evaluator_.is_quick(id))
+      return std::nullopt;
+    // Without a time limit that has pressed the timeout, the user wants it as short as it is.
+    const bool has_room = !request_.prefer && !request_.losses &&
+                          !std::ranges::all_of(request_.targets, &scenario::Target::is_rate);
+    const auto p99 = [&](SettingEvaluator::Id one) {
+      return evaluator_.figures(one).detection_p99.mean.value_or(HUGE_VAL);
+    };
+    return has_room || p99(id) <= kRoom * p99(chosen_) ? std::optional(id) : std::nullopt;
+  }
+
+  const TuneRequest& request_;
+  const systems::System& today_;
+  SettingEvaluator::Id chosen_;
+  SettingEvaluator& evaluator_;
+};
+
+}  // namespace
+
+std::optional<LostHeartbeats> lost_heartbeats_in(const scenario::Scenario& scenario) {
+  const protocol::PushSettings& push = scenario.push;
+  if (scenario.team || push.asks || push.gossips) return std::nullopt;
+  const scenario::JudgedSetting& judged = scenario.detectors.front();
+  if (judged.info->name != "fixed_timeout" || judged.dead_after) return std::nullopt;
+  // Jitter lengthens each gap, or moves both ends of a silence.
+  const Duration jitter{std::llround(push.jitter_ratio * static_cast<double>(push.interval.ns))};
+  const Duration gap =
+      push.interval + (push.jitter_of == protocol::JitterOf::interval ? jitter : Duration{});
+  const Duration ends = push.jitter_of == protocol::JitterOf::grid ? jitter * 2 : Duration{};
+  const Duration timeout = std::get<Duration>(*judged.setting.front());
+  const std::int64_t survived = std::max<std::int64_t>(0, ((timeout - ends).ns - 1) / gap.ns - 1);
+  return LostHeartbeats{survived, timeout, gap * (survived + 2) + ends};
+}
+
+std::string lost_heartbeats_sentence(const Candidate& one) {
+  if (!one.lost || one.always_suspects) return "";
+  const auto [survived, timeout, next] = *one.lost;
+  // The other side may give up by itself, and then no timeout helps.
+  const auto* dial = one.dial ? std::get_if<Duration>(&*one.dial) : nullptr;
+  const auto longer = one.system && dial != nullptr ? one.system->dialled(*dial * 2) : std::nullopt;
+  const bool is_capped = longer && longer->over_network();
+  if (survived == 0)
+    return "A single lost heartbeat can make a false alarm" +
+           (is_capped ? "." : ", unless the timeout is above " + set_time(next) + ".");
+  constexpr std::int64_t kFew = 5;  // beyond that, one more hardly matters
+  constexpr double kRounding = 1.05;
+  std::string out = "It survives " + so_many(survived, "lost heartbeat");
+  if (survived > 1) out += " in a row";
+  if (one.survives_s && *one.survives_s * kRounding < (one.interval * survived).seconds())
+    out += " if the others come on time";
+  if (next == timeout && !is_capped && survived < kFew)
+    out += fmt::format(", and {} with a slightly longer timeout", survived + 1);
+  return out + ".";
+}
+
+std::optional<SpareHeartbeat> with_spare_heartbeat(const TuneRequest& request,
+                                                   const systems::System& today,
+                                                   SettingEvaluator::Id chosen,
+                                                   SettingEvaluator& evaluator) {
+  const systems::System& system = *evaluator.step(chosen).candidate.system;
+  const auto lost = evaluator.lost_heartbeats(chosen);
+  if (!lost || lost->survived > 0 || !std::holds_alternative<Duration>(system.dial_value()) ||
+      !(system.dial_value() < start_of_product(request).system.dial_value()))
+    return std::nullopt;
+  SpareSearch search(request, today, chosen, evaluator);
+  std::optional<SpareHeartbeat> named;
+  for (const systems::Parameter& pace : paces_of(system)) {
+    auto found = search.along(pace);
+    if (found && found->may_be_taken) return found;
+    if (!named) named = std::move(found);
+  }
+  return named;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,28 @@
+#pragma once
+// How many heartbeats a fixed timeout may lose in a row, and how to keep one to spare.
+
+#include <optional>
+#include <string>
+
+#include "tune/products/ladders.hpp"
+
+namespace flatline::study {
+
+/// Nothing unless the first detector is a fixed timeout on heartbeats that are pushed.
+std::optional<LostHeartbeats> lost_heartbeats_in(const scenario::Scenario& scenario);
+
+/// A setting that survives a lost heartbeat, by a shorter interval or by more frequent checks.
+struct SpareHeartbeat {
+  LadderStart start;
+  bool may_be_taken = false;  ///< The user has left open what it changes.
+  std::string sentence;       ///< Names it otherwise.
+};
+
+/// Nothing unless the search has shortened the timeout until `chosen` survives no lost heartbeat,
+/// and such a setting does as well by the targets. `today`: what runs.
+std::optional<SpareHeartbeat> with_spare_heartbeat(const TuneRequest& request,
+                                                   const systems::System& today,
+                                                   SettingEvaluator::Id chosen,
+                                                   SettingEvaluator& evaluator);
+
+}  // namespace flatline::study

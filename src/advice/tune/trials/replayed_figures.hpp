@@ -1,0 +1,19 @@
+#pragma once
+// What a replay of recorded heartbeats tells of a setting, in place of the model that was fitted.
+
+#include "flatline/study/tolerance.hpp"
+#include "recordings/replayed_crashes.hpp"
+#include "tune/trials/trial.hpp"
+
+namespace flatline::study {
+
+/// The detection times. False alarms are left out, because the record counts them.
+Figures figures_of(const ReplayedCrashes::Times& times, const scenario::Scenario& scenario,
+                   const std::vector<scenario::Target>& targets);
+
+/// The simulated tolerance, unless the replay survives pauses that are more than an interval
+/// longer. The model has then taken skipped heartbeats for delay.
+Tolerance held_against(const ReplayedCrashes::Times& times, Duration interval,
+                       const Tolerance& simulated);
+
+}  // namespace flatline::study

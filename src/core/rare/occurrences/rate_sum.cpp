@@ -1,0 +1,59 @@
+#include "rare/occurrences/rate_sum.hpp"
+
+#include <cmath>
+
+#include "base/time_units.hpp"
+
+namespace flatline::rare {
+namespace {
+
+// The lowest bound that any model supports, per node and month: once in a thousand years.
+constexpr double kSurelyLess = 1.0 / 12'000;
+
+const std::vector<qos::CommonBatch>& common_of(const qos::Tally& tally, std::size_t row) {
+  return row >= tally.pair_rows ? tally.of_nodes : tally.common;
+}
+
+// The causes of a row's false alarms. `monthly` scales the tally to one month.
+Addend scaled_to_month(const qos::Tally& tally, std::size_t row, double monthly) {
+  Addend out;
+  const qos::RowTally& counts = tally.rows[row];
+  for (std::size_t c = 0; c < qos::kCauses; ++c)
+    out.by_cause[c] = static_cast<double>(counts.causes[c]) * monthly;
+  for (const qos::RowBatch& batch : counts.batches) out.seen += batch.mistakes;
+  return out;
+}
+
+}  // namespace
+
+Addend of_time(const qos::Tally& tally, std::size_t row, const qos::Estimate& alarms) {
+  double watched_s = 0;
+  for (const qos::CommonBatch& batch : common_of(tally, row))
+    watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;
+  Addend out =
+      watched_s > 0 ? scaled_to_month(tally, row, units::kSecondsPerMonth / watched_s) : Addend{};
+  out.alarms = alarms;
+  return out;
+}
+
+Addend sum_of(const std::vector<Addend>& parts) {
+  Addend out;
+  double mean = 0, below = 0, above = 0;
+  bool is_seen = false;
+  for (const Addend& part : parts) {
+    const double own = part.alarms.mean.value_or(0);
+    is_seen = is_seen || part.alarms.mean.has_value();
+    mean += own;
+    below += std::pow(own - part.alarms.lo.value_or(own), 2);
+    above += std::pow(part.alarms.hi.value_or(own) - own, 2);
+    for (std::size_t c = 0; c < qos::kCauses; ++c) out.by_cause[c] += part.by_cause[c];
+    out.seen += part.seen;
+  }
+  out.alarms.hi = std::max(kSurelyLess, mean + std::sqrt(above));
+  if (!is_seen) return out;
+  out.alarms.mean = mean;
+  out.alarms.lo = std::max(0.0, mean - std::sqrt(below));
+  return out;
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,46 @@
+#pragma once
+// Estimates the false alarms of members that influence each other: teams, and gossip that detectors
+// judge. One node cannot be simulated alone there, so each trial is a short run of all members.
+//
+//   rate = rate without faults + sum over the faults of (occurrences a second x alarms that one
+//   adds)
+//
+// fault_bands.hpp describes the sum. The rate without faults comes from loss and from the
+// protocol's own chance. It is counted in plain trials, and also forced where tilts.hpp knows how.
+// Each of these parts is a stratum, and further trials go where they narrow an interval most.
+
+#include <optional>
+#include <vector>
+
+#include "flatline/qos/tally.hpp"
+#include "rare/vouched.hpp"
+
+namespace flatline::rare {
+
+inline bool is_coupled(const scenario::Scenario& scenario) {
+  return scenario.team || scenario.push.gossips;
+}
+
+/// Whether links can lose or delay enough to cause false alarms that the estimate only counts.
+bool only_counts_loss(const scenario::Scenario& scenario);
+
+/// By row of a tally. REQUIRES: is_coupled().
+std::optional<std::vector<VouchedRate>> estimate_team(
+    const scenario::Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
+    const Task& task);
+/// About how many nanoseconds of a core with 2 GHz that takes.
+double expected_team_ns(const scenario::Scenario& scenario);
+
+/// How long a silence has to last, at most, to trip any of these settings.
+Duration patience_of_team(const scenario::Scenario& steady,
+                          const std::vector<scenario::JudgedSetting>& settings);
+
+/// A time of 99 % has an upper bound only from this many crashes on.
+inline constexpr std::int64_t kCrashesForBound = 368;
+/// The tally of short runs with one lasting crash each. They stop early once their events would
+/// take about `budget_ns`, and the tally is empty if that allows for none. REQUIRES: a team.
+std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
+                                            const std::vector<scenario::JudgedSetting>& settings,
+                                            double budget_ns);
+
+}  // namespace flatline::rare

@@ -1,0 +1,72 @@
+#include "rare/teams/team_links.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/world/network.hpp"
+
+namespace flatline::rare {
+
+TeamLinks::TeamLinks(const TeamWorld& team) : kind_of_(world::kinds_of_nodes(team.scenario.world)) {
+  kinds_ = *std::ranges::max_element(kind_of_) + 1;
+  std::vector<std::vector<NodeId>> examples(kinds_);
+  for (const NodeId node : team.members) examples[kind_of_[node.value]].push_back(node);
+  const world::LinkTable table(team.scenario.world);
+  std::map<std::tuple<const void*, double, const void*, bool>, std::size_t> places;
+  place_of_.resize(kinds_ * kinds_);
+  for (std::size_t way = 0; way < place_of_.size(); ++way) {
+    const std::vector<NodeId>&from = examples[way / kinds_], &to = examples[way % kinds_];
+    if (from.empty() || to.empty() || from.front() == to.back()) continue;
+    const world::LinkLaw given = table.law(from.front(), to.back());
+    // Only links with equal tables share an entry, so no result depends on an address.
+    const std::tuple key(static_cast<const void*>(&given.delay.table()), given.loss,
+                         given.bursts ? &given.bursts->bad.table() : nullptr,
+                         given.draws_each_delay() && given.order == world::Order::any);
+    const auto [place, is_new] = places.emplace(key, links_.size());
+    if (is_new || given.bursts) add(team, given);
+    place_of_[way] = given.bursts ? links_.size() - 1 : place->second;
+  }
+  std::ranges::sort(late_after_);
+  for (Link& link : links_) {
+    for (const Duration late : late_after_) link.delays.add(link.delays.above(late));
+  }
+}
+
+void TeamLinks::add(const TeamWorld& team, const world::LinkLaw& given) {
+  // Delays matter if they add a tenth to the loss. Rarer ones than kNever cannot meet often enough.
+  constexpr double kOfLoss = 0.1, kNever = 1e-9;
+  Link& link = links_.emplace_back(Link{given.bursts ? given.bursts->law.loss_good : given.loss,
+                                        given.bursts, false, Tails(given.delay)});
+  link.has_brief_contacts = given.bursts && given.bursts->law.shared.empty() &&
+                            team.family != Family::raft && team.family != Family::other &&
+                            team.members.size() > 3 && given.transport != world::Transport::tcp;
+  has_brief_contacts_ = has_brief_contacts_ || link.has_brief_contacts;
+  loses_ = loses_ || link.loss > 0 || link.has_brief_contacts || given.queue.buffer_bytes > 0;
+  // Far apart, a slight delay is enough to miss the wait for an answer. Raft waits for none.
+  loses_ = loses_ || (team.family != Family::raft && given.shift >= team.pace / 4 &&
+                      given.delay.min_ns() < given.delay.max_ns());
+  const bool keeps_order = !given.draws_each_delay() || given.order == world::Order::fifo;
+  for (const Duration late : {team.pace / 4, team.pace, team.pace * 4}) {
+    const double share = link.delays.above(late).share;
+    if (share > kNever && (given.correlation_time.ns > 0 || (keeps_order && late >= team.pace)))
+      has_lasting_delays_ = true;
+    if (share > std::max(kNever, kOfLoss * link.loss) && !holds(late_after_, late))
+      late_after_.push_back(late);
+  }
+}
+
+scenario::Scenario without_bursts(scenario::Scenario scenario) {
+  // A link over TCP sends again only if it can lose.
+  static constexpr double kHardlyEver = 1e-15;
+  const auto strip = [](world::LinkRule& rule) {
+    if (rule.loss && rule.loss->bursts)
+      rule.loss = world::Loss{std::max(kHardlyEver, rule.loss->bursts->loss_good), {}};
+  };
+  strip(scenario.world.default_link);
+  for (world::LinkRule& rule : scenario.world.links) strip(rule);
+  return scenario;
+}
+
+}  // namespace flatline::rare

@@ -1,0 +1,59 @@
+#pragma once
+// Adds up the strata of a team's estimate, and says where more trials would help most.
+//
+// The hard part is a stratum that has shown no false alarm. It may still hide 3 / n of what one
+// alarm in each of its n trials would add. Two things tighten that bound:
+// - A shorter fault trips a setting no more often than a longer one. Below the shortest band with
+//   alarms, the chance is taken to fall at least to a third from each band to the next.
+// - Without faults, a false alarm of any row begins with a suspicion. So it has about the weight of
+//   the suspicions that the trials did force.
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "flatline/rare/estimate.hpp"
+#include "rare/teams/team_script.hpp"
+
+namespace flatline::rare {
+
+struct TeamStratum {
+  /// Over the trials, for one row of a tally.
+  struct Sums {
+    double sum = 0, squares = 0, hits = 0;
+    double peaks = 0, peak_squares = 0;  ///< Of the heaviest alarm of each trial.
+    std::array<double, qos::kCauses> by_cause{};
+  };
+
+  void add(const TrialYields& yields);
+
+  /// What one unit of a yield adds in a second. For a band: its occurrences a second.
+  double scale = 1;
+  std::optional<std::size_t> fault = {};  ///< Only for a band. A fault's bands ascend.
+  bool is_brief = false;                  ///< A band far shorter than any wait.
+  double trials = 0, work = 0;
+  std::uint32_t runs = 0;
+  std::vector<Sums> rows = {};
+};
+
+/// The first stratum counts plain trials, and the second has the forced ones. Bands follow.
+struct TeamStrata {
+  static constexpr std::size_t kCounted = 0, kForced = 1;
+  std::vector<TeamStratum> all;
+  bool is_quiet = false;  ///< Without a fault, nothing is left to chance.
+};
+
+/// The false alarms of the whole team in a second.
+struct TeamRate {
+  Rate rate;
+  std::size_t least_known = 0;  ///< The stratum in which work narrows the interval most.
+};
+
+/// `first_row` has the suspicions with which the alarms of `row` begin. `at_once` is how many
+/// alarms of the row one mistaken verdict on a node makes.
+TeamRate rate_of_row(const TeamStrata& strata, std::size_t row, std::size_t first_row,
+                     double at_once);
+
+}  // namespace flatline::rare

@@ -1,0 +1,129 @@
+#include "rare/teams/team_world.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+#include <tuple>
+#include <variant>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/world/network.hpp"
+#include "world/link_rules.hpp"
+
+namespace flatline::rare {
+namespace {
+
+using Watched = protocol::TeamSettings::Watched;
+
+scenario::Scenario without_end(scenario::Scenario scenario) {
+  constexpr std::int64_t kPaces = 1'000'000;
+  scenario.duration = std::min(scenario.push.interval, kLongestTime / 4 / kPaces) * kPaces;
+  // With so many replications a tally has one batch, which is quickest to make.
+  scenario.replications = qos::BatchPlan::kBatches;
+  // The ordinary run checks the estimate, so the two must not share their draws.
+  scenario.seed = random::rehash(scenario.seed);
+  return scenario;
+}
+
+// One bad member, or one server among many clients, must not hide in a sample of all members. But
+// each class needs trials of its own, so there may only be a few.
+std::vector<std::size_t> classes_in(const TeamWorld& team) {
+  constexpr std::size_t kMostClasses = 6;
+  const world::Cluster& cluster = team.scenario.world.cluster;
+  const std::vector<std::size_t> kinds = world::kinds_of_nodes(team.scenario.world);
+  std::vector<bool> is_watched(cluster.size());
+  for (const NodeId node : team.watched) is_watched[node.value] = true;
+  std::vector<std::size_t> class_of(cluster.size());
+  for (int traits = 3; traits > 0; --traits) {
+    std::map<std::tuple<bool, std::size_t, std::string>, std::size_t> classes;
+    for (const NodeId node : team.members) {
+      const std::string name = cluster.name(node);
+      const std::tuple key(bool{is_watched[node.value]}, traits > 1 ? kinds[node.value] : 0,
+                           traits > 2 ? name.substr(0, name.find('/')) : "");
+      class_of[node.value] = classes.emplace(key, classes.size()).first->second;
+    }
+    if (classes.size() <= kMostClasses) break;
+  }
+  return class_of;
+}
+
+}  // namespace
+
+Family family_of(const scenario::Scenario& scenario) {
+  const protocol::Protocol& watch = scenario.watch;
+  if (scenario.push.gossips) return Family::exchange_gossip;
+  if (std::holds_alternative<protocol::GossipSettings>(watch)) return Family::push_gossip;
+  if (std::holds_alternative<protocol::RaftSettings>(watch)) return Family::raft;
+  return std::holds_alternative<protocol::SwimSettings>(watch) ||
+                 std::holds_alternative<protocol::MemberlistSettings>(watch)
+             ? Family::probes
+             : Family::other;
+}
+
+OpenEndedWorld::OpenEndedWorld(scenario::Scenario given)
+    : scenario(without_end(std::move(given))), prepared(scenario, {}, SIZE_MAX / 2, false) {}
+
+TeamWorld::TeamWorld(const scenario::Scenario& given,
+                     const std::vector<scenario::JudgedSetting>& judged)
+    : scenario(given),
+      settings(judged),
+      members(given.push.to),
+      rows(sim::rows_of(judged, sim::has_several_monitors(given.push))),
+      family(family_of(given)),
+      pace(given.push.interval),
+      watched(given.push.from) {
+  if (given.team && given.team->whom() == Watched::some)
+    std::erase_if(watched, [&](NodeId node) { return !holds(given.team->watched, node); });
+  class_of = classes_in(*this);
+  // A mean of so many gaps is within a few per cent of that of a full window. The rest of the
+  // noise makes a detector trip a little more often, so the estimate errs on the safe side.
+  constexpr std::int64_t kMostSamples = 150, kOfTeam = 2, kOfGossip = 10;
+  std::int64_t samples = 0;
+  for (const scenario::JudgedSetting& one : judged)
+    samples = std::max(samples, given.team ? 0 : detect::samples_wanted(*one.info, one.setting));
+  const bool gossips = family == Family::push_gossip || family == Family::exchange_gossip;
+  warm_up = pace * (std::min(samples, kMostSamples) * 3 / 2 + (gossips ? kOfGossip : kOfTeam));
+  // Full exchanges spread suspicions after a partition, and the first comes only after an interval.
+  if (const auto* memberlist = std::get_if<protocol::MemberlistSettings>(&given.watch)) {
+    const auto size = static_cast<std::uint32_t>(members.size());
+    warm_up += std::min(memberlist->push_pull_interval * protocol::push_pull_scale(size),
+                        pace * kMostSamples);
+  }
+}
+
+SequentialDraws TeamWorld::draws_of(std::uint32_t run) const {
+  return SequentialDraws(random::StreamFactory(scenario.seed, run).stream("short runs"));
+}
+
+// Members probe each other in passes, and the place in a pass matters in a small team.
+SimInstant TeamWorld::settled_at(SequentialDraws& draws) const {
+  constexpr std::int64_t kMostPaces = 10;
+  return SimInstant{} + warm_up + draws.within(pace * std::min(std::ssize(members), kMostPaces));
+}
+
+// The factors were measured on a core with 2 GHz.
+double TeamWorld::work_of(const qos::Tally& tally) const {
+  const auto size = static_cast<double>(members.size());
+  const double judges = scenario.team ? 0 : static_cast<double>(settings.size());
+  const double of_start = 20'000 + size * (3000 + (judges > 0 ? size * (3000 + 200 * judges) : 0));
+  const double of_message = world::has_tcp(scenario.world) ? 600 : 100;
+  const double of_byte = judges > 0 ? 5 + judges : 0.7;
+  return of_start + of_message * static_cast<double>(tally.messages) +
+         of_byte * static_cast<double>(tally.bytes);
+}
+
+double TeamWorld::watched_by(const sim::JudgedRow& row) const {
+  const auto nodes = static_cast<double>(has_leader() ? 1 : watched.size());
+  if (row.state != State::suspected && row.state != State::dead) return nodes;
+  const bool has_roles = scenario.team && scenario.team->whom() == Watched::some;
+  return nodes *
+         static_cast<double>(members.size() - (has_roles ? scenario.team->watched.size() : 1));
+}
+
+bool TeamWorld::has_leader() const {
+  return scenario.team &&
+         (scenario.team->whom() == Watched::leader || scenario.team->whom() == Watched::holder);
+}
+
+}  // namespace flatline::rare

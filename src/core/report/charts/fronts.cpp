@@ -1,0 +1,131 @@
+#include "report/charts/fronts.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+#include "flatline/base/evenly.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/qos/pareto.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/choice/contenders.hpp"
+#include "report/grid/grid_counter.hpp"
+
+namespace flatline::report {
+namespace {
+
+// The best setting and the choice are drawn even if they are not on the front. They may have won by
+// their headroom or their messages.
+ShownLine front_line(std::string name, const Candidates& own, const GridPoint* best,
+                     const GridPoint* choice) {
+  std::vector<qos::CostPair> costs;
+  costs.reserve(own.size());
+  for (const GridPoint* point : own)
+    costs.push_back({point->always_suspects ? kAbsent : point->time.mean, measured_rate(*point)});
+  const std::vector<bool> is_unbeaten = qos::pareto_front(costs);
+  std::vector<std::size_t> order(own.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::stable_sort(
+      order, [&](std::size_t a, std::size_t b) { return is_sooner(*own[b], *own[a]); });
+  ShownLine line;
+  line.name = std::move(name);
+  line.best = best;
+  const GridPoint* slower = nullptr;
+  for (const std::size_t i : order) {
+    const bool is_named = own[i] == best || own[i] == choice;
+    // A setting that is noisier, and hardly faster, would only add a step to the line.
+    const bool is_on_front =
+        is_unbeaten[i] && (is_named || slower == nullptr || is_faster(*own[i], *slower));
+    if (is_on_front) slower = own[i];
+    if (is_on_front || is_named) line.points.push_back(own[i]);
+    if (!is_on_front && is_named) line.apart.push_back(own[i]);
+  }
+  std::ranges::reverse(line.points);
+  if (best == nullptr || best->always_suspects) {
+    line.name += " (no usable setting)";
+  } else if (!std::isfinite(best->time.mean)) {
+    line.name += " (no detection time)";
+  }
+  return line;
+}
+
+// Keeps as many lines as there are colours, and among them that of the choice.
+Curves fronts_in_one_panel(const Curves& whole, std::vector<ShownLine> lines,
+                           const GridPoint* choice, std::size_t in_all) {
+  constexpr auto kColours = static_cast<std::size_t>(kSeriesCount);
+  const std::vector<std::size_t> kept =
+      evenly(lines.size(), kColours - (lines.size() > kColours ? 1 : 0));
+  ShownPanel panel;
+  panel.has_fronts = true;
+  panel.choice = choice;
+  for (std::size_t l = 0; l < lines.size(); ++l) {
+    if (!holds(kept, l) && !holds(lines[l].points, choice)) continue;
+    lines[l].series = static_cast<int>(panel.lines.size());
+    panel.lines.push_back(std::move(lines[l]));
+  }
+  panel.hidden_lines = in_all - panel.lines.size();
+  return with_only(whole, std::move(panel));
+}
+
+FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
+                            const std::vector<Contender>& contenders) {
+  const auto settings = std::make_shared<const std::deque<GridPoint>>(settings_of(c.grid));
+  std::vector<ShownLine> lines;
+  const GridPoint* choice = nullptr;
+  for (const Contender& one : contenders) {
+    Candidates own;
+    const GridPoint* best = nullptr;
+    for (const GridPoint& point : *settings) {
+      if (point.detector == one.best.detector) own.push_back(&point);
+      if (point.index == one.best.index) best = &point;
+    }
+    if (one.best.index == c.choice.best->index) choice = best;
+    lines.push_back(
+        front_line(detector_title(c.grid.detectors[one.best.detector]), own, best, choice));
+  }
+  const std::string kind = compares_protocols(c.grid) ? "protocol" : "detector";
+  FrontChart out{
+      "contenders.svg", "The best of each " + kind,
+      "A line joins the settings of one " + kind +
+          " that none of its others beats in both figures. A ring marks its best setting, "
+          "which headroom or fewer messages can put off the line. The dark label is the choice." +
+          (c.by_condition.empty() ? ""
+                                  : " Each setting has its worst figures under all conditions."),
+      fronts_in_one_panel(whole, std::move(lines), choice, contenders.size())};
+  out.curves.worst_cases = settings;
+  return out;
+}
+
+FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
+  const GridPoint* choice = c.choice.best ? &c.grid.points[c.choice.best->index] : nullptr;
+  std::vector<ShownLine> lines;
+  for (const ConditionChoice& one : c.by_condition) {
+    Candidates own;
+    for (const GridPoint& point : c.grid.points) {
+      if (point.condition == one.condition) own.push_back(&point);
+    }
+    lines.push_back(front_line(c.grid.conditions[one.condition], own, best_under(c, one), choice));
+  }
+  return {"conditions.svg",
+          c.asked.preferred ? "The choice under each condition"
+                            : "The best setting under each condition",
+          std::string("A line joins the settings that no other beats in both figures under one "
+                      "condition. A ring marks ") +
+              (c.asked.preferred ? "the choice" : "the best setting") +
+              " there. The dark label is the choice for all conditions, under its worst one.",
+          fronts_in_one_panel(whole, std::move(lines), choice, c.grid.conditions.size())};
+}
+
+}  // namespace
+
+std::vector<FrontChart> front_charts_of(const Conclusion& c, const Curves& whole) {
+  std::vector<FrontChart> out;
+  if (whole.panels.size() < 2 || facts_about(c.grid).is_run) return out;
+  if (const std::vector<Contender> contenders = contenders_of(c); contenders.size() > 1)
+    out.push_back(contender_fronts(c, whole, contenders));
+  if (!c.by_condition.empty()) out.push_back(condition_fronts(c, whole));
+  std::erase_if(out, [](const FrontChart& one) { return one.curves.drawn == 0; });
+  return out;
+}
+
+}  // namespace flatline::report

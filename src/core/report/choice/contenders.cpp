@@ -1,0 +1,50 @@
+#include "report/choice/contenders.hpp"
+
+#include <algorithm>
+
+#include "report/choice/choosing.hpp"
+
+namespace flatline::report {
+
+std::vector<Contender> contenders_of(const Conclusion& c) {
+  if (!c.choice.best) return {};
+  const Contender winner{*c.choice.best, c.choice.ground};
+  if (c.grid.detectors.size() == 1) return {winner};
+  const std::deque<GridPoint> settings = settings_of(c.grid);
+  std::map<std::uint32_t, Candidates> by_detector;
+  for (const GridPoint& point : settings) by_detector[point.detector].push_back(&point);
+  const auto& picked = robustness_of(c).rivals;
+  std::vector<Contender> out;
+  for (const auto& [detector, own] : by_detector) {
+    if (detector == winner.best.detector) {
+      out.push_back(winner);
+      continue;
+    }
+    const Choice choice = choose(c.grid, c.asked, own);
+    // Without a choice, all its settings suspect healthy nodes all the time.
+    Contender one{choice.best.value_or(*own.back()), choice.ground};
+    for (const GridPoint* point : own) {
+      if (const auto found = picked.find(point->cell); found != picked.end())
+        one = {*point, choice.ground, found->second};
+    }
+    out.push_back(one);
+  }
+  return out;
+}
+
+const GridPoint* best_under(const Conclusion& c, const ConditionChoice& condition) {
+  const std::optional<GridPoint>& best = c.asked.preferred ? c.choice.best : condition.choice.best;
+  if (!best) return nullptr;
+  const auto found = std::ranges::find_if(c.grid.points, [&](const GridPoint& point) {
+    return point.condition == condition.condition && is_same_setting(c.grid, point, *best);
+  });
+  return found == c.grid.points.end() ? nullptr : &*found;
+}
+
+bool compares_protocols(const Grid& grid) {
+  return std::ranges::any_of(grid.table.parameters, [](const Parameter& parameter) {
+    return parameter.column == "watch" && parameter.varies;
+  });
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,26 @@
+#pragma once
+// A contender is a detector or a protocol that the scenario lists.
+
+#include <vector>
+
+#include "report/choice/robustness.hpp"
+
+namespace flatline::report {
+
+struct Contender {
+  GridPoint best;  ///< By the rule of the choice, with its worst figures under all conditions.
+  Ground ground = Ground::nothing;
+  RivalHeadroom headroom = RivalHeadroom::same;
+};
+
+/// In the order of the scenario. The choice is among them. Empty if there is no choice.
+std::vector<Contender> contenders_of(const Conclusion& conclusion);
+
+/// The best setting under one condition. If headroom has chosen, that is the choice. Null if there
+/// is none. It points into Conclusion::grid.
+const GridPoint* best_under(const Conclusion& conclusion, const ConditionChoice& condition);
+
+/// Whether the settings belong to more than one protocol.
+bool compares_protocols(const Grid& grid);
+
+}  // namespace flatline::report

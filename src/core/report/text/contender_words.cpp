@@ -1,0 +1,109 @@
+#include "report/text/contender_words.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <utility>
+
+#include "flatline/base/words.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/choice/contenders.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/grid/grid_roles.hpp"
+
+namespace flatline::report {
+namespace {
+
+// With little jitter, phi_normal waits less than two intervals at most thresholds. The rows show
+// that as several fast settings with alike rates, whose main cause is loss.
+bool is_tripped_by_each_loss(const Grid& grid, const GridPoint& best) {
+  constexpr double kFlat = 5;
+  constexpr std::size_t kSeveral = 3;
+  if (grid.detectors[best.detector].kind != "phi_normal") return false;
+  Candidates line;
+  double fastest = kAbsent;
+  for (const GridPoint& point : grid.points) {
+    if (!share_line(grid, point, best)) continue;
+    fastest = std::fmin(fastest, point.time.mean);
+    if (point.cause_share > 0.5 && grid.table.causes[point.cause] == "loss") line.push_back(&point);
+  }
+  std::vector<double> rates;
+  for (const GridPoint* point : line) {
+    if (point->time.mean < 2 * fastest) rates.push_back(measured_rate(*point));
+  }
+  std::ranges::sort(rates, std::greater());
+  return rates.size() >= kSeveral && rates.front() < kFlat * rates[kSeveral - 1];
+}
+
+// What keeps a setting from meeting the targets.
+std::string shortcoming_of(const Conclusion& c, const GridPoint& point) {
+  const bool is_missed = point.apart.standing == Standing::missed;
+  if (!c.asked.limits[point.apart.limit].is_rate())
+    return is_missed                      ? "is too slow"
+           : std::isfinite(point.time.hi) ? "may be too slow"
+                                          : "saw too few crashes to prove its detection time";
+  return is_missed ? "has too many " + alarm_word(c.grid) + "s" : "is not proved quiet enough";
+}
+
+// Whether chance or the steps of the grid may have decided between the two.
+bool is_close_call(const Conclusion& c, const Contender& rival) {
+  constexpr double kAlike = 1.15;
+  const GridPoint &best = *c.choice.best, &other = rival.best;
+  const bool rates_decide = !c.asked.limits.empty() && std::isnan(rate_limit(c.grid, c.asked));
+  const bool messages_decide =
+      !is_faster(best, other) && !is_faster(other, best) && is_cheaper(best, other);
+  return is_proved(c.choice) && rival.ground == c.choice.ground &&
+         rival.headroom == RivalHeadroom::same && other.time.mean < kAlike * best.time.mean &&
+         best.time.mean < kAlike * other.time.mean && !messages_decide &&
+         !(rates_decide && is_quieter(best, other));
+}
+
+// A sentence without its full stop. Empty if the rows show no reason.
+std::string reason_to_lose(const Conclusion& c, const Contender& rival, const std::string& name) {
+  const GridPoint &best = *c.choice.best, &other = rival.best;
+  if (!other.time.has_mean()) return name + " has no detection time in this run";
+  if (rival.headroom == RivalHeadroom::less) return name + " has no setting with that headroom";
+  if (rival.headroom == RivalHeadroom::unknown)
+    return name + " loses, because its headroom is not known";
+  if (!c.asked.limits.empty() && !is_met(other))
+    return "The nearest setting of " + name + " " + shortcoming_of(c, other);
+  std::vector<std::string> parts;
+  if (is_faster(best, other)) parts.emplace_back("is slower");
+  if (is_quieter(best, other)) parts.push_back("has more " + alarm_word(c.grid) + "s");
+  if (is_cheaper(best, other)) parts.emplace_back("needs more messages");
+  if (parts.empty() && rival.ground != c.choice.ground)
+    parts.emplace_back("is not proved as quiet");
+  return parts.empty() ? "" : name + " loses: its best setting " + joined(parts, " and ");
+}
+
+}  // namespace
+
+std::vector<Remark> contender_remarks(const Conclusion& c) {
+  constexpr std::size_t kMostRemarks = 7;
+  std::vector<Remark> out;
+  bool is_close = false;
+  for (const Contender& rival : contenders_of(c)) {
+    if (rival.best.detector == c.choice.best->detector) continue;
+    const std::string name = detector_said(c.grid.detectors[rival.best.detector]);
+    if (is_close_call(c, rival)) {
+      if (!std::exchange(is_close, true))
+        out.insert(
+            out.begin(),
+            {Priority::important,
+             "The choice is too close to call: " + name + " is about as fast" +
+                 (is_cheaper(*c.choice.best, rival.best) ? ", but needs more messages." : ".")});
+    } else if (rival.ground != c.choice.ground && is_tripped_by_each_loss(c.grid, rival.best)) {
+      out.push_back({Priority::important,
+                     "The curve of " + name +
+                         " is flat, because each lost heartbeat trips it at low thresholds. A "
+                         "larger min_deviation would help."});
+    } else if (const std::string reason = reason_to_lose(c, rival, name);
+               !reason.empty() && !rival.best.always_suspects) {
+      out.push_back({Priority::useful, reason + "."});
+    }
+  }
+  out.resize(std::min(out.size(), kMostRemarks));
+  return out;
+}
+
+}  // namespace flatline::report

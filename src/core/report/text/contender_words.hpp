@@ -1,0 +1,12 @@
+#pragma once
+
+#include <vector>
+
+#include "report/text/conclusion_words.hpp"
+
+namespace flatline::report {
+
+/// For each contender that lost: why, or that the choice is too close to call.
+std::vector<Remark> contender_remarks(const Conclusion& conclusion);
+
+}  // namespace flatline::report

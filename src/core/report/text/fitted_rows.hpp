@@ -1,0 +1,16 @@
+#pragma once
+// The rows of cells.csv on a terminal.
+
+#include <cstddef>
+
+#include "report/input/facts.hpp"
+
+namespace flatline::report {
+
+/// print_rows_of() as plain text in `width` columns. A table that is too wide keeps every row, but
+/// only its main columns.
+Result<Facts> print_fitted_rows(const GridInput& input,
+                                const std::function<void(std::string_view)>& print,
+                                std::size_t width);
+
+}  // namespace flatline::report

@@ -1,0 +1,26 @@
+#pragma once
+// Marks the rates in a table that rest on very few false alarms.
+
+#include <string>
+
+#include "report/grid/grid_counter.hpp"
+#include "report/text/grid_words.hpp"
+
+namespace flatline::report {
+
+/// Whether the rate is counted, and its interval is as wide as that of four independent events.
+inline bool is_rough(const GridPoint& point) {
+  constexpr double kWidest = 2.5;
+  return point.rate.has_mean() && !point.is_estimated && !point.always_suspects &&
+         !(point.rate.hi <= kWidest * point.rate.mean);
+}
+
+inline std::string marked_rate_cell(const GridPoint& point) {
+  return (is_rough(point) ? "~" : "") + rate_cell(point);
+}
+
+inline std::string rough_rate_note(const Grid& grid) {
+  return "A rate with ~ is rough, because the run saw few independent " + alarm_word(grid) + "s.";
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,40 @@
+#include "report/text/run_words.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/words.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/text/grid_words.hpp"
+
+namespace flatline::report {
+
+std::optional<std::string> run_headline(const Conclusion& c) {
+  constexpr std::size_t kMostNamed = 3;
+  const auto& points = c.grid.points;
+  const std::string all = plural(points.size(), "setting");
+  if (c.asked.limits.empty()) {
+    const auto has_time = [](const GridPoint& point) { return std::isfinite(point.time.mean); };
+    if (!std::all_of(points.begin(), points.end(), has_time))
+      return "Detection times and false alarms of " + all;
+    const auto [soonest, latest] = std::minmax_element(points.begin(), points.end(), is_sooner);
+    const std::string from = time_cell(c, *soonest), to = time_cell(c, *latest);
+    return "The " + all + " detect " + time_words(c.grid) + " " + from +
+           (from == to ? "" : " to " + to) +
+           (c.grid.time_state == "first" ? ", by the first monitor" : "");
+  }
+  if (c.choice.ground != Ground::met) return std::nullopt;
+  if (c.choice.meeting == points.size())
+    return (points.size() == 2 ? "Both settings" : "All " + all) + " meet the targets";
+  std::vector<std::string> names;
+  for (const GridPoint& point : points) {
+    if (is_met(point)) names.push_back(name_in_sentence(c.grid, point));
+  }
+  return std::to_string(c.choice.meeting) + " of " + all +
+         (c.choice.meeting == 1 ? " meets" : " meet") + " the targets" +
+         (names.size() == c.choice.meeting && names.size() <= kMostNamed
+              ? ": " + joined(names, " and ")
+              : "");
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,88 @@
+#include "scenario/short_forms.hpp"
+
+#include <string>
+#include <utility>
+
+#include "flatline/base/text.hpp"
+#include "scenario/keys.hpp"
+#include "scenario/places.hpp"
+
+namespace flatline::scenario {
+namespace {
+
+class MemberNamer {
+ public:
+  /// `has_all`: a place is called "all".
+  MemberNamer(std::string group, bool has_all) : group_(std::move(group)), has_all_(has_all) {}
+
+  void name_in(Node& object, std::string_view shape) const {
+    for (Member& member : object.members) {
+      const Key* const key = find_key(shape, member.name);
+      if (key == nullptr) continue;
+      if (key->takes == Takes::node || key->takes == Takes::nodes) name(member.value);
+      if (key->takes == Takes::object) name_in(member.value, key->shape);
+      if (key->takes != Takes::list && key->takes != Takes::places) continue;
+      for (Member& entry : member.value.members) {
+        if (entry.value.kind == Kind::object) name_in(entry.value, key->shape);
+        if (entry.value.kind != Kind::object && key->takes == Takes::places) name(entry.value);
+      }
+    }
+  }
+
+ private:
+  void name(Node& nodes) const {
+    if (nodes.kind == Kind::list) {
+      for (Member& one : nodes.members) name(one.value);
+    } else if (nodes.kind == Kind::integer) {
+      nodes.kind = Kind::text;
+      nodes.text = group_ + "/" + nodes.text;
+    } else if (nodes.kind == Kind::text && nodes.text == "all" && !has_all_) {
+      nodes.text = group_;
+    }
+  }
+
+  std::string group_;
+  bool has_all_;
+};
+
+void expand_nodes(Node& root) {
+  Node* const groups = root.find("nodes");
+  if (groups == nullptr) return;
+  if (groups->kind == Kind::integer) {
+    groups->members = {{"node", groups->line, *groups}};
+    groups->kind = Kind::object;
+    groups->text.clear();
+  }
+  if (groups->kind != Kind::object || groups->members.size() != 1) return;
+  const Node* const places = root.find("places");
+  MemberNamer(groups->members.front().name, places != nullptr && places->find("all") != nullptr)
+      .name_in(root, "scenario");
+}
+
+void halve_round_trip(Node& link) {
+  if (link.find("delay") != nullptr) return;
+  for (Member& member : link.members) {
+    if (member.name != "round_trip" || member.value.kind != Kind::text) continue;
+    const auto time = parse_duration(member.value.text);
+    if (!time) continue;
+    member.name = "delay";
+    member.value.text = format_duration(time.value() / 2);
+  }
+}
+
+}  // namespace
+
+void expand_short_forms(Node& root, std::string_view written) {
+  if (root.kind != Kind::object) return;
+  expand_nodes(root);
+  if (written.starts_with("/link") && written.ends_with("/round_trip")) {
+    if (Node* const link = node_at(root, written.substr(0, written.rfind('/'))))
+      std::erase_if(link->members, [](const Member& member) { return member.name == "delay"; });
+  }
+  if (Node* const link = root.find("link")) halve_round_trip(*link);
+  if (Node* const links = root.find("links")) {
+    for (Member& link : links->members) halve_round_trip(link.value);
+  }
+}
+
+}  // namespace flatline::scenario

@@ -1,0 +1,366 @@
+#include "story/chapters.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/report/text.hpp"
+#include "story/words.hpp"
+
+namespace flatline::story {
+namespace {
+
+using world::FaultKind;
+
+bool kills(FaultKind kind) {
+  return kind == FaultKind::crash || kind == FaultKind::gray_failure;
+}
+
+std::string count_of(std::int64_t count) {
+  return count == 0 ? "none" : report::readable_count(static_cast<double>(count));
+}
+
+// False alarms in a later state weigh more than any number in an earlier one.
+std::array<std::int64_t, kStates.size()> harm_of(const Outcomes& outcomes) {
+  std::array<std::int64_t, kStates.size()> harm{};
+  for (const auto& [key, outcome] : outcomes)
+    harm[harm.size() - 1 - static_cast<std::size_t>(key.second)] += outcome.alarms;
+  return harm;
+}
+
+Duration slowest_detection(const Incident& incident, const Outcomes& outcomes) {
+  SimInstant last = incident.start;
+  for (const auto& [key, outcome] : outcomes) last = std::max(last, outcome.last_to_know);
+  return last - incident.start;
+}
+
+// Collects the rows of one chapter. Settings share a row if it has the same name.
+class ChapterWriter {
+ public:
+  ChapterWriter(const Retelling& retelling, std::string time, std::string heading)
+      : retelling_(retelling), chapter_{std::move(time), std::move(heading)} {}
+
+  report::Chapter take() { return std::move(chapter_); }
+
+  // Times count from `start` if there is one.
+  void add_alarms(const Outcomes& outcomes, std::optional<SimInstant> start, bool even_if_none) {
+    for (std::size_t state = 0; state < kStates.size(); ++state) {
+      const bool has_any = harm_of(outcomes)[kStates.size() - 1 - state] > 0;
+      for (std::size_t s = 0; s < retelling_.settings.size(); ++s) {
+        const std::vector<State>& states = retelling_.settings[s].states;
+        const auto own = static_cast<State>(state);
+        if (holds(states, own) && (has_any || (even_if_none && own == states.front())))
+          add_alarms_of(s, own, outcome_in(outcomes, s, own), start);
+      }
+    }
+  }
+
+  void add_detections(const Incident& incident, const Outcomes& outcomes) {
+    for (std::size_t s = 0; s < retelling_.settings.size(); ++s) {
+      const Setting& setting = retelling_.settings[s];
+      std::int64_t witnesses = 0;
+      const auto tracks = retelling_.tracks_of(incident);
+      for (const world::FaultTrack* track : tracks) {
+        if (has_leaders(retelling_.scenario_of(setting)) &&
+            !holds(leaders_at(setting, incident.start), *track->node))
+          continue;
+        for (const NodeId monitor : retelling_.monitors_of(setting.world, *track->node))
+          witnesses += retelling_.is_up(monitor, incident.start, incident.start) ? 1 : 0;
+      }
+      const bool is_seen =
+          std::any_of(setting.states.begin(), setting.states.end(),
+                      [&](State one) { return outcome_in(outcomes, s, one).knowing > 0; });
+      if (witnesses == 0 && !is_seen) {
+        if (!has_leaders(retelling_.scenario_of(setting))) set("watched by", s, "nobody then");
+        continue;
+      }
+      for (const State state : setting.states)
+        add_detection(s, state, outcome_in(outcomes, s, state), incident,
+                      state > State::dead ? static_cast<std::int64_t>(tracks.size()) : witnesses);
+    }
+  }
+
+  // Who leads from the start of the incident until `until`, and then until one member leads alone.
+  void add_leaders(std::size_t s, SimInstant start, SimInstant until) {
+    const Setting& setting = retelling_.settings[s];
+    for (const bool several : {false, true}) {
+      for (const auto& [begin, end] : leader_gaps(setting, several, start, retelling_.to))
+        until = begin <= until ? std::max(until, end + nanoseconds(1)) : until;
+    }
+    until = std::min(until, retelling_.to);
+    const std::vector<NodeId> before = leaders_at(setting, start);
+    set("leader at that time", s, before.empty() ? "none" : said(before));
+    std::vector<sim::Leadership> later;
+    std::optional<SimInstant> stopped;
+    for (const sim::Leadership& one : setting.leaders) {
+      if (one.start >= start && one.start < until) later.push_back(one);
+      if (one.start < start && one.end >= start && one.end < until) stopped = one.end;
+    }
+    if (stopped > start) set("it stops leading", s, after(*stopped - start));
+    set("next leader", s,
+        !later.empty()              ? said({later[0].node}) + " " + after(later[0].start - start)
+        : stopped || before.empty() ? "none " + by_the_end()
+                                    : "no change");
+    if (later.size() > 1)
+      set(later.size() == 2 ? "then" : "last of " + std::to_string(later.size()) + " new leaders",
+          s, said({later.back().node}) + " " + after(later.back().start - start));
+    add_gaps(s, start, until, !later.empty());
+  }
+
+  void add_gaps(std::size_t s, SimInstant begin, SimInstant end, bool even_if_none) {
+    for (const bool several : {false, true}) {
+      Duration sum{};
+      for (const auto& gap : leader_gaps(retelling_.settings[s], several, begin, end))
+        sum += gap.second - gap.first;
+      // A part ends a nanosecond after --to.
+      if (sum.ns == 1) sum = {};
+      if (sum.ns > 0 || even_if_none)
+        set(several ? "time with two leaders" : "time without a leader", s,
+            sum.ns > 0 ? report::readable_time(sum.seconds()) : "none");
+    }
+  }
+
+  // A row with a `key` is a detail of the row of that name.
+  void set(const std::string& name, std::size_t setting, std::string cell,
+           const std::string& key = {}) {
+    const auto place =
+        static_cast<std::size_t>(std::find(keys_.begin(), keys_.end(), key + name) - keys_.begin());
+    if (place == keys_.size()) {
+      keys_.push_back(key + name);
+      chapter_.rows.push_back(
+          {name, std::vector<std::string>(retelling_.settings.size(), "-"), !key.empty()});
+    }
+    chapter_.rows[place].cells[setting] = std::move(cell);
+  }
+
+  static Outcome outcome_in(const Outcomes& outcomes, std::size_t setting, State state) {
+    const auto found = outcomes.find({setting, state});
+    return found == outcomes.end() ? Outcome{} : found->second;
+  }
+
+  [[nodiscard]] std::string state_said(std::size_t s, State state) const {
+    const scenario::Scenario& scenario = retelling_.scenario_of(retelling_.settings[s]);
+    return state == State::suspected ? "suspected"
+           : state == State::dead    ? "called dead"
+           : state < State::replaced ? "given up"
+                                     : action_said(scenario, state);
+  }
+
+ private:
+  static std::string after(Duration time) {
+    return time.ns == 0 ? "at once" : "after " + report::readable_time(time.seconds());
+  }
+  [[nodiscard]] std::string by_the_end() const {
+    return "by " + time_said(retelling_, retelling_.to);
+  }
+  [[nodiscard]] std::string said(const std::vector<NodeId>& nodes) const {
+    return nodes_said(retelling_.scenario(), nodes);
+  }
+
+  static std::vector<NodeId> leaders_at(const Setting& setting, SimInstant at) {
+    std::vector<NodeId> nodes;
+    for (const sim::Leadership& one : setting.leaders) {
+      if (one.start < at && one.end >= at) nodes.push_back(one.node);
+    }
+    return nodes;
+  }
+
+  void add_alarms_of(std::size_t s, State state, const Outcome& outcome,
+                     std::optional<SimInstant> start) {
+    const scenario::Scenario& scenario = retelling_.scenario_of(retelling_.settings[s]);
+    const std::string name =
+        state != State::suspected
+            ? std::string(has_leaders(scenario) ? "leader wrongly " : "wrongly ") +
+                  state_said(s, state)
+        : disconnects(scenario) ? "needless disconnects"
+                                : "false suspicions";
+    set(name, s, count_of(outcome.alarms));
+    // A sum over many faults has no times.
+    if (outcome.first_alarm == SimInstant::never()) return;
+    const auto when = [&](SimInstant at) {
+      return start ? after(at - *start) : "at " + time_said(retelling_, at);
+    };
+    set("the first begins", s, when(outcome.first_alarm), name);
+    if (disconnects(scenario) || has_leaders(scenario)) return;
+    set("the last ends", s,
+        outcome.last_end == outcome.first_alarm ? "at that instant"
+        : outcome.open == 0                     ? when(outcome.last_end)
+        : outcome.open == outcome.alarms        ? "not " + by_the_end()
+                                                : count_of(outcome.open) + " not " + by_the_end(),
+        name);
+  }
+
+  // `possible`: so many monitors could have noticed, or so many nodes failed.
+  void add_detection(std::size_t s, State state, const Outcome& outcome, const Incident& incident,
+                     std::int64_t possible) {
+    const SimInstant start = incident.start;
+    const std::string what = state_said(s, state);
+    const bool names_monitor = state < State::replaced;
+    const std::string name = what + (possible > 1 ? " first" : "") + (names_monitor ? " by" : "");
+    if (outcome.knowing == 0)
+      return set(name, s,
+                 (names_monitor ? "nobody " : "not ") +
+                     (incident.end < retelling_.to ? "while it is down" : by_the_end()));
+    const auto& [first, monitor] = outcome.first_to_know;
+    set(name, s,
+        (names_monitor ? said({monitor}) + " " : "") +
+            (first == start ? "already" : after(first - start)));
+    if (possible <= 1) return;
+    const Duration last = outcome.last_to_know - start;
+    set(what + (names_monitor ? " by" : ""), s,
+        count_of(outcome.knowing) + " of " + count_of(std::max(possible, outcome.knowing)) +
+            (last.ns == 0 ? " already" : " within " + report::readable_time(last.seconds())));
+  }
+
+  const Retelling& retelling_;
+  report::Chapter chapter_;
+  std::vector<std::string> keys_;  // of the rows
+};
+
+const Outcomes& outcomes_of(const Retelling& retelling, const Incident& incident) {
+  static const Outcomes kNone;
+  const auto found = retelling.outcomes.find(incident);
+  return found == retelling.outcomes.end() ? kNone : found->second;
+}
+
+report::Chapter incident_chapter(const Retelling& retelling, const Incident& incident,
+                                 SimInstant next) {
+  // An election that follows so many heartbeats after the fault's end still belongs to it.
+  constexpr std::int64_t kBeatsAfterFault = 40;
+  ChapterWriter writer(retelling, time_said(retelling, incident.start),
+                       incident_said(retelling, incident, true));
+  const Outcomes& outcomes = outcomes_of(retelling, incident);
+  bool has_only_leaders = true;
+  for (std::size_t s = 0; s < retelling.settings.size(); ++s) {
+    const scenario::Scenario& scenario = retelling.scenario_of(retelling.settings[s]);
+    has_only_leaders = has_only_leaders && has_leaders(scenario);
+    if (!has_leaders(scenario)) continue;
+    const SimInstant end = incident.end == SimInstant::never() ? incident.start : incident.end;
+    const Duration grace =
+        std::min(scenario.push.interval, kLongestTime / kBeatsAfterFault) * kBeatsAfterFault;
+    writer.add_leaders(s, incident.start, next > end ? std::min(next, end + grace) : end + grace);
+  }
+  if (kills(incident.kind)) writer.add_detections(incident, outcomes);
+  writer.add_alarms(outcomes, incident.start, !kills(incident.kind) && !has_only_leaders);
+  return writer.take();
+}
+
+// Sums up the incidents of one kind that have no chapter of their own.
+report::Chapter other_incidents(const Retelling& retelling, const std::vector<Incident>& others,
+                                bool has_notable) {
+  const KindWords& words = words_of(others.front().kind);
+  ChapterWriter writer(retelling, "",
+                       count_of(static_cast<std::int64_t>(others.size())) +
+                           (has_notable ? " other " : " ") +
+                           (others.size() == 1 ? words.one : words.many));
+  Outcomes sum;
+  std::map<std::pair<std::size_t, State>, Duration> slowest;
+  for (const Incident& incident : others) {
+    for (const auto& [key, outcome] : outcomes_of(retelling, incident)) {
+      sum[key].alarms += outcome.alarms;
+      if (outcome.knowing == 0) continue;
+      ++sum[key].knowing;
+      slowest[key] = std::max(slowest[key], outcome.last_to_know - incident.start);
+    }
+  }
+  for (std::size_t s = 0; kills(others.front().kind) && s < retelling.settings.size(); ++s) {
+    for (const State state : retelling.settings[s].states) {
+      const std::int64_t noticed = ChapterWriter::outcome_in(sum, s, state).knowing;
+      const double time = slowest[{s, state}].seconds();
+      writer.set(writer.state_said(s, state), s,
+                 count_of(noticed) + (time > 0 ? " within " + report::readable_time(time) : ""));
+    }
+  }
+  writer.add_alarms(sum, std::nullopt, !kills(others.front().kind));
+  return writer.take();
+}
+
+}  // namespace
+
+std::vector<std::pair<SimInstant, SimInstant>> leader_gaps(const Setting& setting, bool several,
+                                                           SimInstant begin, SimInstant end) {
+  std::vector<std::pair<SimInstant, SimInstant>> gaps;
+  const std::vector<sim::LeaderCount>& counts = setting.leader_counts;
+  for (std::size_t i = 0; i <= counts.size(); ++i) {
+    const std::uint32_t count = i == 0 ? 0 : counts[i - 1].count;
+    const SimInstant first = i == 0 ? begin : std::max(begin, counts[i - 1].at);
+    const SimInstant last = i == counts.size() ? end : std::min(end, counts[i].at);
+    if (first < last && (several ? count > 1 : count == 0)) gaps.emplace_back(first, last);
+  }
+  return gaps;
+}
+
+std::vector<Incident> notable_incidents(const Retelling& retelling) {
+  constexpr std::size_t kMostScripted = 12, kFewOthers = 5, kMostHarmful = 3;
+  std::set<Incident> notable;
+  std::vector<Incident> others;
+  for (const auto& [incident, is_scripted] : retelling.incidents()) {
+    if (is_scripted && notable.size() < kMostScripted) {
+      notable.insert(incident);
+    } else {
+      others.push_back(incident);
+    }
+  }
+  if (others.size() <= kFewOthers) notable.insert(others.begin(), others.end());
+  // Of crashes, the one that took longest to detect says more than the one that lasted longest.
+  std::map<FaultKind, std::pair<Duration, Incident>> longest;
+  std::vector<std::pair<std::array<std::int64_t, kStates.size()>, Incident>> harmful;
+  for (const Incident& one : others) {
+    const Outcomes& outcomes = outcomes_of(retelling, one);
+    const Duration length =
+        kills(one.kind) ? slowest_detection(one, outcomes) : one.end - one.start;
+    auto& known = longest.try_emplace(one.kind, length, one).first->second;
+    if (length > known.first) known = {length, one};
+    if (const auto harm = harm_of(outcomes); harm != decltype(harm){})
+      harmful.emplace_back(harm, one);
+  }
+  for (const auto& [kind, found] : longest) notable.insert(found.second);
+  std::stable_sort(harmful.begin(), harmful.end(), [](const auto& a, const auto& b) {
+    const auto length = [](const Incident& one) { return one.end.ns / 2 - one.start.ns / 2; };
+    return std::pair(a.first, length(a.second)) > std::pair(b.first, length(b.second));
+  });
+  for (std::size_t i = 0; i < std::min(kMostHarmful, harmful.size()); ++i)
+    notable.insert(harmful[i].second);
+  return {notable.begin(), notable.end()};
+}
+
+std::vector<report::Chapter> chapters_of(const Retelling& retelling,
+                                         const std::vector<Incident>& notable) {
+  std::vector<report::Chapter> chapters;
+  for (std::size_t i = 0; i < notable.size(); ++i)
+    chapters.push_back(incident_chapter(
+        retelling, notable[i], i + 1 < notable.size() ? notable[i + 1].start : retelling.to));
+  std::map<FaultKind, std::vector<Incident>> others;
+  for (const auto& [incident, is_scripted] : retelling.incidents()) {
+    if (!std::binary_search(notable.begin(), notable.end(), incident))
+      others[incident.kind].push_back(incident);
+  }
+  for (const auto& [kind, incidents] : others) {
+    const auto is_alike = [&, own = kind](const Incident& one) { return one.kind == own; };
+    chapters.push_back(
+        other_incidents(retelling, incidents, std::ranges::any_of(notable, is_alike)));
+  }
+  ChapterWriter rest(retelling, "", chapters.empty() ? "no fault strikes" : "the rest of the run");
+  // In a team, such alarms may be the aftermath of a fault, which their times then show.
+  Outcomes unexplained = retelling.without_fault;
+  for (auto& [key, outcome] : unexplained) {
+    if (!retelling.scenario_of(retelling.settings[key.first]).team)
+      outcome.first_alarm = SimInstant::never();
+  }
+  rest.add_alarms(unexplained, std::nullopt, true);
+  chapters.push_back(rest.take());
+  ChapterWriter whole(retelling, "", retelling.from.ns > 0 ? "in this part" : "in all");
+  for (std::size_t s = 0; s < retelling.settings.size(); ++s) {
+    const Setting& setting = retelling.settings[s];
+    if (!has_leaders(retelling.scenario_of(setting))) continue;
+    whole.set("new leaders", s,
+              count_of(std::ranges::count_if(setting.leaders, [&](const sim::Leadership& one) {
+                return one.start >= retelling.from && one.start < retelling.to;
+              })));
+    whole.add_gaps(s, retelling.from, retelling.to, true);
+  }
+  if (report::Chapter all = whole.take(); !all.rows.empty()) chapters.push_back(std::move(all));
+  return chapters;
+}
+
+}  // namespace flatline::story

@@ -1,0 +1,26 @@
+// The table of a story: which faults it has, and what each setting made of them.
+#pragma once
+
+#include <vector>
+
+#include "report/story/story_view.hpp"
+#include "story/retelling.hpp"
+
+namespace flatline::story {
+
+/// The incidents that get a chapter, in the order of time. Of few, these are all. Otherwise they
+/// are the scripted ones, the most harmful ones, and the longest of each kind.
+std::vector<Incident> notable_incidents(const Retelling& retelling);
+
+std::vector<report::Chapter> chapters_of(const Retelling& retelling,
+                                         const std::vector<Incident>& notable);
+
+/// The stretches of [begin, end) in which nobody leads, or in which several members do.
+std::vector<std::pair<SimInstant, SimInstant>> leader_gaps(const Setting& setting, bool several,
+                                                           SimInstant begin, SimInstant end);
+
+/// Pictures of the run and of the scripted faults.
+void add_charts(const Retelling& retelling, const std::vector<Incident>& notable,
+                report::Story& story);
+
+}  // namespace flatline::story

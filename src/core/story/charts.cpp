@@ -1,0 +1,464 @@
+// Chooses what the charts of a story show: the lanes, and the time and the gauges of each close-up.
+
+#include <algorithm>
+#include <cmath>
+
+#include "flatline/base/evenly.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/report/text.hpp"
+#include "story/chapters.hpp"
+#include "story/words.hpp"
+
+namespace flatline::story {
+namespace {
+
+using world::FaultKind;
+
+constexpr std::size_t kMostLanes = 12, kMostPanels = 4;
+
+// The time that a chart shows.
+struct Window {
+  SimInstant begin{}, end{};
+
+  [[nodiscard]] bool meets(SimInstant first, SimInstant last) const {
+    return first < end && last >= begin;
+  }
+  [[nodiscard]] report::Shade shade(SimInstant first, SimInstant last, std::string what,
+                                    SimInstant origin = {}) const {
+    return {(std::max(first, begin) - origin).seconds(), (std::min(last, end) - origin).seconds(),
+            std::move(what)};
+  }
+  [[nodiscard]] std::vector<double> times(const std::vector<SimInstant>& all,
+                                          SimInstant origin = {}) const {
+    std::vector<double> out;
+    for (const SimInstant at : all) {
+      if (meets(at, at)) out.push_back((at - origin).seconds());
+    }
+    return out;
+  }
+};
+
+bool has_bars(const Profile& profile) {
+  return !profile.actions.empty() ||
+         std::ranges::any_of(profile.bars, [](const auto& bar) { return !bar.empty(); });
+}
+
+class LaneChooser {
+ public:
+  LaneChooser(const Retelling& retelling, const std::vector<Incident>& notable, Window window)
+      : retelling_(retelling), notable_(notable), window_(window) {}
+
+  // Of a large cluster: the leaders, a few nodes of each notable fault, and then an even sample of
+  // the nodes that were suspected. A first lane adds up all nodes.
+  report::LanePanel panel(const Setting& setting, const std::vector<Profile>& profiles,
+                          const std::string& title) {
+    std::vector<NodeId> shown, suspected;
+    for (std::uint32_t node = 0; node < profiles.size(); ++node) {
+      if (retelling_.shows({node})) shown.push_back({node});
+      if (retelling_.shows({node}) && has_bars(profiles[node])) suspected.push_back({node});
+    }
+    report::LanePanel out{title, {}};
+    if (has_leaders(retelling_.scenario_of(setting))) out.lanes.push_back(gaps_lane(setting));
+    std::vector<NodeId> chosen = shown;
+    if (shown.size() > kMostLanes) {
+      chosen = featured(setting);
+      std::erase_if(suspected, [&](NodeId node) { return holds(chosen, node); });
+      for (const std::size_t i : evenly(suspected.size(), kMostLanes - 1 - chosen.size()))
+        chosen.push_back(suspected[i]);
+      std::sort(chosen.begin(), chosen.end());
+      out.lanes.push_back(lane_of_all(setting, profiles, shown));
+      left_out_ = shown.size() - chosen.size();
+    }
+    for (const NodeId node : chosen) out.lanes.push_back(lane(setting, profiles[node.value], node));
+    return out;
+  }
+
+  [[nodiscard]] std::string what_is_left_out() const {
+    std::string out;
+    if (left_out_ > 0)
+      out +=
+          " The first lane adds up all nodes. The others are those that the faults struck, and a "
+          "sample of those that were suspected: " +
+          report::plural(left_out_, "node") + (left_out_ == 1 ? " has" : " have") + " no lane.";
+    if (hides_faults_) out += " Short faults that caused no alarm are not drawn.";
+    return out;
+  }
+
+ private:
+  [[nodiscard]] std::vector<NodeId> featured(const Setting& setting) const {
+    std::vector<NodeId> nodes;
+    const auto add = [&](NodeId node) {
+      if (nodes.size() < kMostLanes * 2 / 3 && retelling_.shows(node) && !holds(nodes, node))
+        nodes.push_back(node);
+    };
+    for (const Incident& incident : notable_) {
+      if (!window_.meets(incident.start, incident.end)) continue;
+      const auto tracks = retelling_.tracks_of(incident);
+      for (const std::size_t t : evenly(tracks.size(), 2)) {
+        add(tracks[t]->struck().front());
+        if (!tracks[t]->node) add(tracks[t]->sides->b.front());
+      }
+    }
+    for (const sim::Leadership& one : setting.leaders) {
+      if (window_.meets(one.start, one.end)) add(one.node);
+    }
+    return nodes;
+  }
+
+  static void add_bars(const Profile& profile, double monitors, report::NodeLane& lane) {
+    for (std::size_t b = 0; b < profile.bars.size(); ++b) {
+      for (const Profile::Stretch& stretch : profile.bars[b]) {
+        lane.bars[b].resize(kColumns);
+        for (std::size_t column = stretch.first; column <= stretch.last; ++column)
+          lane.bars[b][column] += stretch.monitors / std::max(1.0, monitors);
+      }
+    }
+  }
+
+  [[nodiscard]] report::NodeLane lane_of_all(const Setting& setting,
+                                             const std::vector<Profile>& profiles,
+                                             const std::vector<NodeId>& nodes) const {
+    report::NodeLane lane{"all " + report::readable_count(static_cast<double>(nodes.size()))};
+    double pairs = 0;
+    for (const NodeId node : nodes)
+      pairs += static_cast<double>(retelling_.monitors_of(setting.world, node).size());
+    for (const NodeId node : nodes) add_bars(profiles[node.value], pairs, lane);
+    return lane;
+  }
+
+  [[nodiscard]] report::NodeLane gaps_lane(const Setting& setting) const {
+    report::NodeLane lane{"cluster"};
+    for (const bool several : {false, true}) {
+      for (const auto& [first, last] : leader_gaps(setting, several, window_.begin, window_.end))
+        add_shade(first, last, several ? "two_leaders" : "no_leader", lane);
+    }
+    return lane;
+  }
+
+  // Shades that touch in the picture become one.
+  void add_shade(SimInstant first, SimInstant last, const char* what,
+                 report::NodeLane& lane) const {
+    const report::Shade shade = window_.shade(first, last, what);
+    if (!lane.shades.empty() && lane.shades.back().what == what &&
+        shade.from >= lane.shades.back().from &&
+        shade.from - lane.shades.back().to < column().seconds()) {
+      lane.shades.back().to = std::max(lane.shades.back().to, shade.to);
+    } else {
+      lane.shades.push_back(shade);
+    }
+  }
+
+  [[nodiscard]] Duration column() const { return (window_.end - window_.begin) / kColumns; }
+
+  report::NodeLane lane(const Setting& setting, const Profile& profile, NodeId node) {
+    report::NodeLane lane{retelling_.scenario().world.cluster.name(node)};
+    add_bars(profile, static_cast<double>(retelling_.monitors_of(setting.world, node).size()),
+             lane);
+    lane.actions = window_.times(profile.actions);
+    for (const std::uint32_t number : retelling_.faults().tracks_of(node)) {
+      const world::FaultTrack& track = retelling_.faults().tracks()[number];
+      // If one member of a team is cut off from several, only that member is shaded.
+      if (!track.node && retelling_.scenario_of(setting).team) {
+        const auto &a = track.sides->a, &b = track.sides->b;
+        const std::vector<NodeId>& few = a.size() < b.size() ? a : b;
+        if (few.size() == 1 && a.size() != b.size() && few.front() != node) continue;
+      }
+      for (const world::Occurrence& one : track.occurrences) {
+        if (!window_.meets(one.start, one.end)) continue;
+        const Incident incident{one.start, track.kind, one.end};
+        if (one.end >= one.start + column() / 2 || retelling_.outcomes.contains(incident) ||
+            holds(notable_, incident)) {
+          add_shade(one.start, one.end, words_of(track.kind).key, lane);
+        } else {
+          hides_faults_ = true;
+        }
+      }
+    }
+    for (const sim::Leadership& one : setting.leaders) {
+      if (one.node == node && window_.meets(one.start, one.end))
+        add_shade(one.start, one.end, "leads", lane);
+    }
+    return lane;
+  }
+
+  const Retelling& retelling_;
+  const std::vector<Incident>& notable_;
+  Window window_;
+  std::size_t left_out_ = 0;
+  bool hides_faults_ = false;
+};
+
+constexpr const char* kBarsCaption =
+    "The height of a bar is the share of the nodes that watch this one and suspect it. Faults are "
+    "shaded.";
+
+std::string actions_in(const scenario::Scenario& scenario) {
+  return action_said(scenario, has_leaders(scenario) ? State::replaced : State::acted);
+}
+
+report::LaneChart run_chart(const Retelling& retelling, const std::vector<Incident>& notable,
+                            const std::vector<std::string>& names) {
+  report::LaneChart chart{"run.svg", "Who was suspected, and when", kBarsCaption,
+                          seconds_at(retelling.from), seconds_at(retelling.to)};
+  for (const Incident& incident : notable) {
+    if (incident.start >= retelling.from)
+      chart.marks.emplace_back(seconds_at(incident.start),
+                               incident_said(retelling, incident, false));
+  }
+  LaneChooser chooser(retelling, notable, {retelling.from, retelling.to});
+  for (std::size_t s = 0; s < std::min(names.size(), kMostPanels); ++s) {
+    const Setting& setting = retelling.settings[s];
+    chart.panels.push_back(chooser.panel(setting, setting.profiles, names[s]));
+    if (has_leaders(retelling.scenario_of(setting)))
+      chart.heading = "Who led, and who was suspected";
+    if (setting.states.back() >= State::replaced)
+      chart.action = actions_in(retelling.scenario_of(setting));
+  }
+  chart.caption += " Anything shorter than " +
+                   report::round_time((chart.to - chart.from) / kColumns) + " is drawn that wide." +
+                   chooser.what_is_left_out();
+  if (names.size() > kMostPanels) chart.caption += " The table has the other settings.";
+  return chart;
+}
+
+// From a little before the fault until all have reacted, or until it is over if that is soon.
+Window window_of(const Retelling& retelling, const IncidentCloseUp& close_up) {
+  constexpr std::int64_t kFewestBeats = 5, kBeatsThatFit = 45, kReactionsThatFit = 4;
+  const Incident& incident = close_up.incident;
+  const Duration interval = retelling.worlds[close_up.world].scenario.push.interval;
+  // By setting and state: when the first suspicion of this fault began, and when the last did.
+  std::map<std::pair<std::uint32_t, State>, SimInstant> reactions;
+  SimInstant over = incident.end;
+  for (const ToldSuspicion& one : close_up.suspicions) {
+    if (one.fault != incident.start) continue;
+    SimInstant& known =
+        reactions.try_emplace({one.setting, one.state}, one.suspicion.start).first->second;
+    known = one.suspicion.merit == sim::Merit::right && !close_up.beats.monitor
+                ? std::max(known, one.suspicion.start)
+                : std::min(known, one.suspicion.start);
+    if (one.suspicion.is_taken_back) over = std::max(over, one.suspicion.end);
+  }
+  Duration reaction{};
+  for (const auto& [key, at] : reactions) reaction = std::max(reaction, at - incident.start);
+  const Duration recorded = close_up.beats.to - incident.start;
+  const auto beats = [&](std::int64_t count) { return std::min(interval, recorded) * count; };
+  Duration length = reaction + reaction / 3 + beats(1);
+  if (over < close_up.beats.to &&
+      (reactions.empty() ||
+       over - incident.start <= std::max(beats(kBeatsThatFit), reaction * kReactionsThatFit)))
+    length = std::max(length, (over - incident.start) * 21 / 20 + beats(2));
+  length = std::min(recorded, std::max(length, beats(kFewestBeats)));
+  const Duration before = std::max(interval * 5 / 2, length / 7);
+  return {std::max(close_up.beats.from + interval, incident.start - before),
+          incident.start + length};
+}
+
+// Absent unless the detector holds a level against a threshold.
+double threshold_of(const sim::JudgedSetting& judged) {
+  for (std::size_t p = 0; p < judged.setting.size(); ++p) {
+    if (judged.info->parameters[p].name != "threshold" || !judged.setting[p] ||
+        !detect::has_level(*judged.info, judged.setting))
+      continue;
+    if (const auto* value = std::get_if<double>(&*judged.setting[p])) return *value;
+  }
+  return report::kAbsent;
+}
+
+// The levels in the `gap` after a heartbeat that came `at` that time.
+void add_levels(const sim::Outlook& outlook, double at, double gap, report::Gauge& gauge) {
+  double before = 0, level_before = 0;
+  for (const auto& [since, level] : outlook.levels) {
+    if (since >= gap && since > before) {
+      level_before += (level - level_before) * (gap - before) / (since - before);
+      break;
+    }
+    gauge.curve.emplace_back(at + since, level);
+    std::tie(before, level_before) = std::pair(since, level);
+  }
+  if (!outlook.levels.empty()) gauge.curve.emplace_back(at + gap, level_before);
+}
+
+// The level of an accrual detector against its threshold. Any other detector has the time since
+// the last heartbeat against the time that it allows.
+std::optional<report::Gauge> gauge_of(const Retelling& retelling, const IncidentCloseUp& close_up,
+                                      const Setting& setting, const Window& window) {
+  const sim::JudgedSetting& judged = retelling.worlds[setting.world].cells[setting.cell].judged;
+  // A level on a clock that is set does not follow from the time that has passed.
+  const double threshold = judged.wall_clock ? report::kAbsent : threshold_of(judged);
+  const bool has_level = !std::isnan(threshold);
+  report::Gauge gauge{has_level ? "level" : "silence", has_level ? "threshold" : "deadline"};
+  std::vector<const sim::Outlook*> outlooks;
+  for (const sim::Outlook& one : close_up.beats.outlooks) {
+    if (one.row == setting.first_row && one.at < window.end) outlooks.push_back(&one);
+  }
+  for (std::size_t i = 0; i < outlooks.size(); ++i) {
+    const sim::Outlook& one = *outlooks[i];
+    const SimInstant next = i + 1 < outlooks.size() ? outlooks[i + 1]->at : window.end;
+    if (next <= window.begin) continue;
+    const double at = (one.at - close_up.incident.start).seconds(), gap = (next - one.at).seconds();
+    if (has_level) {
+      add_levels(one, at, gap, gauge);
+    } else {
+      gauge.curve.insert(gauge.curve.end(), {{at, 0}, {at + gap, gap}});
+    }
+    if (one.deadline == SimInstant::never()) continue;
+    const double limit =
+        has_level ? threshold : (std::max(one.deadline, one.at) - one.at).seconds();
+    gauge.limit.insert(gauge.limit.end(), {{at, limit}, {at + gap, limit}});
+  }
+  return gauge.curve.empty() || gauge.limit.empty() ? std::nullopt : std::optional(gauge);
+}
+
+report::PairCloseUp::Detector detector_in(const Retelling& retelling,
+                                          const IncidentCloseUp& close_up, std::size_t s,
+                                          const Window& window) {
+  const SimInstant start = close_up.incident.start;
+  report::PairCloseUp::Detector out{"", "no alarm in this time",
+                                    gauge_of(retelling, close_up, retelling.settings[s], window)};
+  bool has_outcome = false;
+  for (const ToldSuspicion& one : close_up.suspicions) {
+    const sim::Suspicion& suspicion = one.suspicion;
+    if (one.setting != s || !window.meets(suspicion.start, suspicion.end)) continue;
+    out.suspicions.emplace_back(
+        window.shade(suspicion.start, suspicion.end, std::string(name_of(one.state)), start),
+        suspicion.merit == sim::Merit::right);
+    if (has_outcome || suspicion.end <= start) continue;
+    has_outcome = one.fault == start || suspicion.start < start;
+    if (suspicion.start < start) {
+      out.outcome = "it suspected already";
+    } else if (has_outcome) {
+      out.outcome = (suspicion.merit == sim::Merit::right ? "detected" : "false alarm") +
+                    (" after " + report::readable_time((suspicion.start - start).seconds()));
+    } else {
+      out.outcome = "no alarm from this fault";
+    }
+  }
+  return out;
+}
+
+std::string caption_of(const scenario::Scenario& scenario, const report::PairCloseUp& pair) {
+  std::string out = "This is one pair that the fault struck, and other pairs have other times. ";
+  if (scenario.push.asks) out += "The monitor sends pings, and their answers arrive. ";
+  if (scenario.push.gossips) out += "Heartbeats arrive by way of other nodes. ";
+  if (!pair.losses.empty() && scenario.world.default_link.transport == world::Transport::tcp)
+    out += "TCP sends a lost packet again, and may lose it again. ";
+  out += "A detector is due to suspect where its line crosses the dashed one.";
+  if (std::ranges::any_of(pair.faults, [&](const auto& fault) {
+        return fault.first.what == words_of(FaultKind::stall).key && fault.second == pair.monitor;
+      }))
+    out += " A paused monitor decides only when it wakes.";
+  const auto has_no_wait = [](const report::PairCloseUp::Detector& one) {
+    return one.gauge &&
+           std::ranges::any_of(one.gauge->limit, [](const auto& at) { return at.second == 0; });
+  };
+  if (std::ranges::any_of(pair.detectors, has_no_wait))
+    out += " While a deadline is at 0, its detector needs more heartbeats to trust again.";
+  return out;
+}
+
+report::PairCloseUp pair_close_up(const Retelling& retelling, const IncidentCloseUp& close_up,
+                                  const std::vector<std::string>& names) {
+  const sim::CloseUp& beats = close_up.beats;
+  const scenario::Scenario& scenario = retelling.worlds[close_up.world].scenario;
+  const Window window = window_of(retelling, close_up);
+  const SimInstant start = close_up.incident.start;
+  report::PairCloseUp out;
+  out.node = scenario.world.cluster.name(beats.node);
+  out.monitor = scenario.world.cluster.name(*beats.monitor);
+  out.from = (window.begin - start).seconds();
+  out.to = (window.end - start).seconds();
+  out.sends = window.times(beats.sends, start);
+  out.losses = window.times(beats.losses, start);
+  out.arrivals = window.times(beats.arrivals, start);
+  for (const NodeId node : {beats.node, *beats.monitor}) {
+    for (const std::uint32_t number : retelling.faults().tracks_of(node)) {
+      const world::FaultTrack& track = retelling.faults().tracks()[number];
+      if (track.sides != nullptr &&
+          (!retelling.faults().separates(number, beats.node, *beats.monitor) ||
+           (!track.node && node != beats.node)))
+        continue;
+      for (const world::Occurrence& one : track.occurrences) {
+        if (window.meets(one.start, one.end))
+          out.faults.emplace_back(window.shade(one.start, one.end, words_of(track.kind).key, start),
+                                  scenario.world.cluster.name(node));
+      }
+    }
+  }
+  for (std::size_t s = 0; s < names.size() && out.detectors.size() < kMostPanels; ++s) {
+    if (retelling.settings[s].world != close_up.world) continue;
+    out.detectors.push_back(detector_in(retelling, close_up, s, window));
+    out.detectors.back().name = names[s];
+  }
+  out.caption = caption_of(scenario, out);
+  return out;
+}
+
+report::LaneChart team_close_up(const Retelling& retelling, const IncidentCloseUp& close_up,
+                                const std::vector<Incident>& notable,
+                                const std::vector<std::string>& names) {
+  const auto s = static_cast<std::size_t>(
+      std::ranges::find_if(retelling.settings,
+                           [&](const Setting& one) { return one.world == close_up.world; }) -
+      retelling.settings.begin());
+  const Setting& setting = retelling.settings[s];
+  const Window window = window_of(retelling, close_up);
+  std::vector<Profile> profiles(setting.profiles.size());
+  for (std::span<const ToldSuspicion> rest = close_up.suspicions; !rest.empty();) {
+    const NodeId node = rest.front().suspicion.node;
+    std::size_t count = 0;
+    while (count < rest.size() && rest[count].suspicion.node == node) ++count;
+    profiles[node.value] = retelling.profile_of(rest.first(count), window.begin, window.end);
+    rest = rest.subspan(count);
+  }
+  report::LaneChart chart{"",
+                          "",
+                          "",
+                          seconds_at(window.begin),
+                          seconds_at(window.end),
+                          seconds_at(close_up.incident.start)};
+  LaneChooser chooser(retelling, notable, window);
+  chart.panels = {chooser.panel(setting, profiles, names[s])};
+  const std::string sender = retelling.scenario().world.cluster.name(close_up.beats.node);
+  report::NodeLane& messages = chart.panels.front().lanes.emplace_back();
+  messages.name = "messages";
+  messages.sends = window.times(close_up.beats.sends);
+  messages.losses = window.times(close_up.beats.losses);
+  chart.action = actions_in(retelling.scenario_of(setting));
+  chart.caption = "The last lane has the messages that " + sender + " sent. " + kBarsCaption +
+                  chooser.what_is_left_out();
+  return chart;
+}
+
+// Tells the close-ups of one fault apart, if the scenario lists several ways to watch.
+std::string way_of(const Retelling& retelling, const IncidentCloseUp& close_up) {
+  const std::vector<std::string>& values = retelling.worlds[close_up.world].values;
+  return retelling.worlds.size() > 1 && !values.empty()
+             ? " (" + scenario::brief(values.front()) + ")"
+             : "";
+}
+
+}  // namespace
+
+void add_charts(const Retelling& retelling, const std::vector<Incident>& notable,
+                report::Story& story) {
+  story.run = run_chart(retelling, notable, story.settings);
+  std::map<FaultKind, int> counts;
+  for (const IncidentCloseUp& close_up : retelling.close_ups) {
+    const Incident& incident = close_up.incident;
+    const int number = ++counts[incident.kind];
+    const std::string file =
+        words_of(incident.kind).key + (number > 1 ? "_" + std::to_string(number) : "") + ".svg";
+    const std::string heading = "Close-up at " + time_said(retelling, incident.start) + ": " +
+                                incident_said(retelling, incident, false) +
+                                way_of(retelling, close_up);
+    if (close_up.beats.monitor) {
+      story.pairs.push_back(pair_close_up(retelling, close_up, story.settings));
+      std::tie(story.pairs.back().file, story.pairs.back().heading) = std::pair(file, heading);
+    } else {
+      story.teams.push_back(team_close_up(retelling, close_up, notable, story.settings));
+      std::tie(story.teams.back().file, story.teams.back().heading) = std::pair(file, heading);
+    }
+  }
+}
+
+}  // namespace flatline::story

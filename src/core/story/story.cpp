@@ -1,0 +1,146 @@
+#include "story/story.hpp"
+
+#include <algorithm>
+
+#include "base/shell_path.hpp"
+#include "detect/program.hpp"
+#include "flatline/report/text.hpp"
+#include "flatline/study/failure.hpp"
+#include "scenario/node_sample.hpp"
+#include "story/chapters.hpp"
+#include "story/words.hpp"
+#include "sweep/axes.hpp"
+
+namespace flatline::story {
+namespace {
+
+// Says what the story leaves out, and what it only samples.
+std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notable) {
+  const scenario::Scenario& scenario = retelling.scenario();
+  std::vector<std::string> notes;
+  if (notable > 0) notes.emplace_back("Times count from the start of each fault.");
+  if (!has_leaders(scenario) && scenario.push.most_monitors() > 1)
+    notes.emplace_back("Each monitor's suspicion counts by itself.");
+  if (retelling.from.ns > 0 || retelling.to.ns < scenario.duration.ns)
+    notes.push_back("This is the part from " + time_said(retelling, retelling.from) + " to " +
+                    time_said(retelling, retelling.to) + ".");
+  if (!retelling.request.nodes.empty())
+    notes.push_back("Only what concerns " + nodes_said(scenario, retelling.request.nodes) +
+                    " is shown.");
+  if (scenario.replications > 1)
+    notes.push_back("This is the first of " + report::plural(scenario.replications, "run") + ".");
+  if (const auto& sample = scenario.node_sample)
+    notes.push_back("Only a sample is simulated: " +
+                    report::readable_count(static_cast<double>(sample->simulated)) + " of the " +
+                    report::plural(sample->watched, "watched node") + ".");
+  if (const std::size_t all = retelling.incidents().size(); all > notable)
+    notes.push_back("Of " + report::plural(all, "fault") +
+                    ", the table has the scripted, the longest and the most harmful ones.");
+  if (std::ranges::any_of(retelling.worlds,
+                          [](const sweep::World& world) { return disconnects(world.scenario); }))
+    notes.emplace_back(
+        "A real connection would close at such an alarm. The simulation keeps it open, to go on "
+        "counting.");
+  if (std::ranges::any_of(retelling.worlds,
+                          [](const sweep::World& world) { return has_leaders(world.scenario); }))
+    notes.emplace_back(
+        "A leader counts until it steps down, pauses or crashes, even while it is cut off.");
+  return notes;
+}
+
+bool has_set_times(const scenario::Scenario& scenario) {
+  const auto faults = world::list_of(scenario.world.faults);
+  return std::ranges::any_of(
+      faults, [&](const auto& fault) { return fault.at && *fault.at < scenario.duration; });
+}
+
+// About how long one core takes for the first replication of a world with so many settings.
+double seconds_to_tell(const sweep::Plan& plan, const sweep::WorldOutline& world,
+                       std::size_t settings) {
+  constexpr double kEventNs = 100, kStreamNs = 4;
+  return 1e-9 * world.heartbeats / plan.base.replications *
+         (world.coupled ? kEventNs : kStreamNs * static_cast<double>(1 + settings));
+}
+
+// A run tells its story unless that takes long, because it at most doubles the work. The page of a
+// sweep spends only a small part of the sweep's time on it.
+bool is_cheap(const sweep::Plan& plan, std::optional<std::size_t> cell) {
+  constexpr double kRunSeconds = 30, kSweepSeconds = 0.2, kShareOfSweep = 0.05;
+  double all = 0;
+  for (const sweep::WorldOutline& world : plan.worlds)
+    all += seconds_to_tell(plan, world, world.cells);
+  if (!cell) return all <= kRunSeconds;
+  return seconds_to_tell(plan, sweep::outline_of_cell(plan, *cell), 1) <=
+         std::clamp(kShareOfSweep * all * plan.base.replications, kSweepSeconds, kRunSeconds);
+}
+
+}  // namespace
+
+std::vector<sweep::World> worlds_to_tell(const sweep::Plan& plan, std::optional<std::size_t> cell) {
+  std::vector<sweep::World> worlds;
+  if (cell) worlds.push_back(sweep::world_of_cell(plan, *cell));
+  if (cell) worlds.front().first_cell = *cell;
+  for (std::size_t w = 0; !cell && w < plan.worlds.size(); ++w) worlds.push_back(plan.world(w));
+  for (const sweep::World& world : worlds) {
+    for (const sweep::Cell& one : world.cells) {
+      if (detect::is_program(*one.judged.info))
+        study::fail(study::kInvalid,
+                    "the detector " + world.scenario.detectors[one.detector].label +
+                        " is a program, which a timeline cannot ask again; expected detectors "
+                        "that are built in, or plug-ins");
+    }
+  }
+  return worlds;
+}
+
+report::Story story_of(const Retelling& retelling, const std::string& name) {
+  report::Story story{simulated_in(retelling.worlds)};
+  const std::string& scenario = retelling.scenario().name;
+  story.title = "What happened in one run" + (scenario.empty() ? "" : " of \"" + scenario + "\"");
+  for (const Setting& setting : retelling.settings)
+    story.settings.push_back(name.empty() ? setting_said(retelling, setting) : name);
+  const std::vector<Incident> notable = notable_incidents(retelling);
+  story.chapters = chapters_of(retelling, notable);
+  story.notes = notes_on(retelling, notable.size());
+  if (retelling.request.wants_charts) add_charts(retelling, notable, story);
+  return story;
+}
+
+report::Story story_for_page(const std::string& folder, const sweep::Plan& plan,
+                             const report::Conclusion& conclusion, unsigned jobs,
+                             const std::atomic<bool>* stop) {
+  report::Story plain{simulated_in(plan)};
+  const std::optional<report::GridPoint>& choice = conclusion.choice.best;
+  const bool is_swept = sweep::summary_of(plan).is_swept;
+  if (conclusion.input.source.earlier || (is_swept && !choice)) return plain;
+  const auto cell = is_swept ? std::optional(static_cast<std::size_t>(choice->cell)) : std::nullopt;
+  if (cell.value_or(0) >= plan.cells ||
+      !has_set_times(sweep::world_of_cell(plan, cell.value_or(0)).scenario))
+    return plain;
+  std::vector<sweep::World> worlds;
+  try {
+    worlds = worlds_to_tell(plan, cell);
+  } catch (const study::Failure&) {
+    return plain;  // A page starts no program.
+  }
+  try {
+    if (is_cheap(plan, cell)) {
+      const Retelling retelling(std::move(worlds), {{}, {}, {}, true, 0, jobs, stop});
+      std::string name = cell ? report::setting_name(conclusion.grid, *choice) : "";
+      if (cell && !conclusion.grid.conditions[choice->condition].empty())
+        name += ", with " + conclusion.grid.conditions[choice->condition];
+      report::Story story = story_of(retelling, name);
+      story.simulated = std::move(plain.simulated);
+      story.is_of_run = !is_swept;
+      return story;
+    }
+  } catch (const study::Failure& failure) {
+    if (failure.code == study::kInterrupted) return plain;
+  }
+  plain.is_of_run = !is_swept;
+  plain.notes = {"To see what the faults at set times did, simulate the run again:"};
+  plain.command = "flatline timeline " + path_for_shell(folder);
+  return plain;
+}
+
+}  // namespace flatline::story

@@ -1,0 +1,177 @@
+#include "story/words.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/report/units.hpp"
+#include "report/story/story_view.hpp"
+#include "scenario/node_sample.hpp"
+
+namespace flatline::story {
+namespace {
+
+// The members of one group, by their numbers in it.
+std::vector<std::string> members_said(const world::NodeGroup& group, std::uint32_t in_fleet,
+                                      const std::vector<std::uint32_t>& numbers) {
+  constexpr std::size_t kMostRanges = 3;
+  // "workers", but "db nodes" and "proxy nodes".
+  const bool takes_s = group.name.size() > 2 &&
+                       std::string_view("adeklnprt").find(group.name.back()) != std::string::npos;
+  const std::string plural =
+      group.name + (takes_s                                                    ? "s"
+                    : group.name.ends_with("rs") || group.name.ends_with("es") ? ""
+                                                                               : " nodes");
+  if (numbers.size() == group.count && in_fleet > 1)
+    return {report::readable_count(in_fleet) + " " + plural};
+  std::vector<std::string> ranges;
+  for (std::size_t i = 0; i < numbers.size();) {
+    const std::size_t first = i;
+    while (++i < numbers.size() && numbers[i] == numbers[i - 1] + 1) {
+    }
+    ranges.push_back(group.name + "/" + std::to_string(numbers[first]) +
+                     (i - first > 1 ? "-" + std::to_string(numbers[i - 1]) : ""));
+  }
+  if (ranges.size() <= kMostRanges) return ranges;
+  return {report::readable_count(static_cast<double>(numbers.size())) + " of the " + plural};
+}
+
+std::string value_said(const detect::Value& value) {
+  if (const auto* time = std::get_if<Duration>(&value)) return report::exact_time(time->seconds());
+  if (const auto* number = std::get_if<double>(&value)) return format_number(*number);
+  if (const auto* count = std::get_if<std::int64_t>(&value)) return std::to_string(*count);
+  return std::get<std::string>(value);
+}
+
+}  // namespace
+
+std::string nodes_said(const scenario::Scenario& scenario, std::vector<NodeId> nodes) {
+  constexpr std::size_t kMostParts = 4;
+  std::sort(nodes.begin(), nodes.end());
+  nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
+  const std::vector<world::NodeGroup>& groups = scenario.world.cluster.groups();
+  std::vector<std::string> parts;
+  auto node = nodes.begin();
+  for (std::uint32_t g = 0, first = 0; g < groups.size(); first += groups[g++].count) {
+    std::vector<std::uint32_t> numbers;
+    for (; node != nodes.end() && node->value < first + groups[g].count; ++node)
+      numbers.push_back(node->value - first);
+    if (numbers.empty()) continue;
+    const std::uint32_t in_fleet =
+        scenario.node_sample ? scenario.node_sample->groups[g].count : groups[g].count;
+    for (std::string& part : members_said(groups[g], in_fleet, numbers))
+      parts.push_back(std::move(part));
+  }
+  if (parts.size() <= kMostParts) return joined(parts, " and ");
+  return report::readable_count(static_cast<double>(nodes.size())) + " nodes";
+}
+
+const KindWords& words_of(world::FaultKind kind) {
+  static constexpr std::array<KindWords, 8> kWords{
+      {{"crash", "crash", "crashes", "crashes", "crash"},
+       {"stall", "pause", "pauses", "pauses", "pause"},
+       {"partition", "partition", "partitions", nullptr, nullptr},
+       {"hold_up", "hold-up", "hold-ups", nullptr, nullptr},
+       {"route_change", "route change", "route changes", nullptr, nullptr},
+       {"overload", "overload", "overloads", "is overloaded", "are overloaded"},
+       {"gray_failure", "gray failure", "gray failures", "has a gray failure",
+        "have a gray failure"},
+       {"clock_step", "clock step", "clock steps", "has its clock set", "have their clocks set"}}};
+  return kWords[static_cast<std::size_t>(kind)];
+}
+
+std::string sides_said(const scenario::Scenario& scenario, const std::vector<NodeId>& a,
+                       const world::PartitionSides& sides) {
+  std::string one = nodes_said(scenario, a), other = nodes_said(scenario, sides.b);
+  std::string& larger = a.size() > sides.b.size() ? one : other;
+  if (a.size() + sides.b.size() == scenario.world.cluster.size() &&
+      larger.find(" and ") != std::string::npos)
+    larger = "all other nodes";
+  if (sides.direction == world::Direction::a_to_b) return "from " + one + " to " + other;
+  if (sides.direction == world::Direction::b_to_a) return "from " + other + " to " + one;
+  const bool is_plain = (one + other).find(" and ") == std::string::npos;
+  return is_plain ? "between " + one + " and " + other
+                  : "between (" + one + ") and (" + other + ")";
+}
+
+std::string incident_said(const Retelling& retelling, const Incident& incident, bool in_full) {
+  constexpr std::size_t kMostCuts = 3;
+  const KindWords& words = words_of(incident.kind);
+  std::vector<NodeId> nodes;
+  std::vector<std::string> cuts;
+  for (const world::FaultTrack* track : retelling.tracks_of(incident)) {
+    if (track->sides == nullptr) {
+      nodes.push_back(*track->node);
+    } else if (cuts.size() <= kMostCuts) {
+      cuts.push_back(cuts.size() == kMostCuts
+                         ? "others"
+                         : sides_said(retelling.scenario(), track->struck(), *track->sides));
+    }
+  }
+  std::string out = words.verb == nullptr
+                        ? words.one
+                        : nodes_said(retelling.scenario(), nodes) + " " +
+                              (nodes.size() == 1 ? words.verb : words.verb_of_many);
+  if (!in_full) return out;
+  if (incident.end > incident.start && (incident.kind != world::FaultKind::crash ||
+                                        incident.end.ns < retelling.scenario().duration.ns)) {
+    const std::string length = report::readable_time((incident.end - incident.start).seconds());
+    const char* back = nodes.size() == 1 ? ", and is back after " : ", and are back after ";
+    out += (incident.kind == world::FaultKind::crash ? back : " for ") + length;
+  }
+  return cuts.empty() ? out : out + " " + joined(cuts, ", and ");
+}
+
+const std::string& label_of(const Retelling& retelling, const Setting& setting) {
+  const sweep::World& world = retelling.worlds[setting.world];
+  return world.scenario.detectors[world.cells[setting.cell].detector].label;
+}
+
+std::string setting_said(const Retelling& retelling, const Setting& setting) {
+  const sweep::World& world = retelling.worlds[setting.world];
+  const scenario::DetectorEntry& entry =
+      world.scenario.detectors[world.cells[setting.cell].detector];
+  const sim::JudgedSetting& judged = world.cells[setting.cell].judged;
+  std::string name = entry.label;
+  const auto* pull = std::get_if<protocol::PullSettings>(&world.scenario.watch);
+  if (entry.by_protocol && pull != nullptr) {
+    name = pull->fall == 1 ? "wait " + report::exact_time(pull->asks.timeout.seconds())
+                           : "down after " + std::to_string(pull->fall) + " failed checks";
+  } else if (!judged.info->of_team() && entry.label.starts_with(judged.info->name)) {
+    // A label of the user's own says what the user wants to read.
+    for (std::size_t p = 0; p < judged.setting.size(); ++p) {
+      const detect::ParameterInfo& parameter = judged.info->parameters[p];
+      if (!parameter.dial || !judged.setting[p]) continue;
+      if (entry.label == "fixed_timeout") name.clear();
+      if (!name.empty()) name.append(", ");
+      name.append(parameter.name).append(" ").append(value_said(*judged.setting[p]));
+    }
+  }
+  if (judged.dead_after)
+    name += ", dead " + report::exact_time(judged.dead_after->seconds()) + " later";
+  if (retelling.worlds.size() == 1 || world.values.empty()) return name;
+  const std::string way = scenario::brief(world.values.front());
+  return way.starts_with(name) ? way : way + ": " + name;
+}
+
+std::string action_said(const scenario::Scenario& scenario, State state) {
+  if (state == State::replaced) return "replaced";
+  if (const auto* controller = std::get_if<protocol::ControllerSettings>(&scenario.watch))
+    return controller->copy ? "copied anew" : "evicted";
+  if (const auto* quorum = std::get_if<protocol::QuorumSettings>(&scenario.watch))
+    return quorum->product == protocol::QuorumSettings::Product::orleans ? "voted dead"
+                                                                         : "failed over";
+  return has_leaders(scenario) ? "out of service" : "expired";
+}
+
+bool disconnects(const scenario::Scenario& scenario) {
+  const auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch);
+  return pull != nullptr && scenario.push.asks->connected && pull->fall == 1;
+}
+
+std::string time_said(const Retelling& retelling, SimInstant at) {
+  return report::clock_time(seconds_at(at), retelling.scenario().duration.seconds());
+}
+
+}  // namespace flatline::story
