@@ -6,9 +6,8 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <memory>
-#include <utility>
+#include <optional>
 #include <vector>
 
 #include "flatline/random/stream.hpp"
@@ -27,11 +26,16 @@ struct Sender {
 /// rules and faults.
 std::vector<std::size_t> kinds_of_nodes(const Model& model);
 
+class PairLinks;  // Internal.
+
 class Network {
  public:
   using OpenLink = std::function<Link(NodeId from, NodeId to)>;
   /// REQUIRES: all but `open` outlive this.
   Network(const Model& model, const LinkTable& links, const Truth& truth, OpenLink open);
+  ~Network();
+  Network(Network&& other) noexcept;
+  Network& operator=(Network&& other) noexcept;
 
   /// Sends the next message of `from`, whose sender this is. REQUIRES: `t` never goes back.
   [[gnu::always_inline]] Passage transmit(SimInstant t, Sender& sender, NodeId from, NodeId to,
@@ -44,7 +48,7 @@ class Network {
     Passage passage;
     if (path->remembers) [[unlikely]] {
       passage = path->is_only_steered ? transmit_steered(t, *path, sender.draws, index, from, to)
-                                      : transmit_by_link(t, index, from, to, bytes);
+                                      : transmit_by_link(t, *path, index, from, to, bytes);
     } else if (path->cuts.covers(t)) [[unlikely]] {
       passage.fate = Fate::cut;
     } else if (path->may_lose && path->loses(sender.draws.bits(2 * index + 1))) [[unlikely]] {
@@ -62,6 +66,7 @@ class Network {
     bool remembers = false, is_only_steered = false, may_lose = false, always_loses = false;
     std::uint64_t threshold = 0;
     TimelineView cuts;
+    std::optional<BurstLaw> bursts;  // if they are all that its links remember
     [[nodiscard]] bool loses(std::uint64_t bits) const { return always_loses || bits < threshold; }
     [[nodiscard]] SimInstant arrival(SimInstant sent, std::int64_t drawn_ns) const {
       return sent + Duration{drawn_ns + shift.ns < 1 ? 1 : drawn_ns + shift.ns};
@@ -69,7 +74,7 @@ class Network {
   };
 
   std::unique_ptr<Path> make_path(NodeId from, NodeId to) const;
-  Passage transmit_by_link(SimInstant t, std::uint64_t index, NodeId from, NodeId to,
+  Passage transmit_by_link(SimInstant t, Path& path, std::uint64_t index, NodeId from, NodeId to,
                            std::int64_t bytes);
   Passage transmit_steered(SimInstant t, Path& path, const random::Stream& draws,
                            std::uint64_t index, NodeId from, NodeId to) const;
@@ -80,7 +85,7 @@ class Network {
   std::vector<std::size_t> kind_of_;  // by NodeId
   std::size_t kinds_ = 1;
   std::vector<std::unique_ptr<Path>> paths_;  // by the kinds of both
-  std::map<std::pair<NodeId, NodeId>, Link> own_;
+  std::unique_ptr<PairLinks> pairs_;
 };
 
 }  // namespace flatline::world

@@ -251,6 +251,7 @@ class Truth {
   [[nodiscard]] Clock clock(NodeId node) const;
 
   [[nodiscard]] SimInstant begin() const { return begin_; }
+  [[nodiscard]] const random::StreamFactory& streams() const { return streams_; }
   /// Ten times as long after the end as the run takes: what is due before it waits for a stalled
   /// monitor as within the run.
   [[nodiscard]] SimInstant last_stall() const;

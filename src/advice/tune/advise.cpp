@@ -236,8 +236,9 @@ class Adviser {
       // There is no limit to compare with, so each setting's own rate must be measured.
       TrialOptions options = options_;
       options.monthly = 0;
-      for (auto& [step, figures] : offer(request_, options, longest_time(request_, question_))) {
-        const bool is_counted = evaluator_.basis() == Basis::recording;
+      const bool is_counted = evaluator_.basis() == Basis::recording;
+      for (auto& [step, figures] :
+           offer(request_, options, longest_time(request_, question_), !is_counted)) {
         rows_.emplace_back(
             evaluator_.add(std::move(step), is_counted ? std::nullopt : std::optional(figures)), 0);
       }

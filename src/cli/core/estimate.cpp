@@ -16,7 +16,7 @@
 namespace flatline::cli {
 namespace {
 
-constexpr std::size_t kMostSamples = 8;
+constexpr std::size_t kMostSamples = 6;
 constexpr double kEnough = 0.06;  // seconds of one core, for one sample
 constexpr double kFirstBeats = 500;
 constexpr double kGrowth = 4;
@@ -59,7 +59,8 @@ Cost cost_of(const sweep::Plan& plan, std::size_t world, sweep::Engine engine) {
     const double time =
         least_seconds([&] { slice = sweep::run_slice(plan, world, share, engine); });
     const double more = std::max(0.0, time - time_before);
-    if (slice.time >= 1 || (beats_before > 0 && more >= std::max(kEnough, time_before))) {
+    if (slice.time >= 1 ||
+        (beats_before > 0 && (more >= std::max(kEnough, time_before) || time > 2 * kEnough))) {
       const double slope =
           slice.heartbeats > beats_before ? more / (slice.heartbeats - beats_before) : 0;
       const double set_up = std::max(0.0, time - slope * slice.heartbeats) / slice.pairs;
@@ -71,21 +72,9 @@ Cost cost_of(const sweep::Plan& plan, std::size_t world, sweep::Engine engine) {
   }
 }
 
-// Each trial of a fleet has to set up all its nodes, so one world stands for the others if they all
-// need the same engine.
-std::size_t most_samples(const sweep::Plan& plan) {
-  constexpr std::size_t kFleet = 5000;
-  const auto differs = [&](const sweep::WorldOutline& world) {
-    return world.coupled != plan.worlds.front().coupled;
-  };
-  const bool is_fleet = !plan.base.team && watched_at_once(plan.base) >= kFleet;
-  return is_fleet && std::none_of(plan.worlds.begin(), plan.worlds.end(), differs) ? 1
-                                                                                   : kMostSamples;
-}
-
 // Worlds that stand for equal parts of the work, so that a few long ones are not missed.
-std::vector<std::size_t> samples_of(const sweep::Plan& plan) {
-  const std::size_t count = std::min(most_samples(plan), plan.worlds.size());
+std::vector<std::size_t> samples_of(const sweep::Plan& plan, std::size_t most) {
+  const std::size_t count = std::min(most, plan.worlds.size());
   const double all = sweep::expected_ns(plan);
   std::vector<std::size_t> samples;
   double before = 0;
@@ -102,7 +91,7 @@ std::vector<std::size_t> samples_of(const sweep::Plan& plan) {
 // The seconds that a planned nanosecond of an estimate takes here, by the beginnings of a few. Some
 // rows can be far harder than the others, so a mere beginning corrects the plan only within limits.
 double seconds_per_planned_ns(const sweep::Plan& plan) {
-  constexpr double kTrialSeconds = 0.5, kAsPlanned = 1e-9, kMostOff = 3;
+  constexpr double kTrialSeconds = 0.3, kAsPlanned = 1e-9, kMostOff = 3;
   constexpr std::size_t kMostWorlds = 3;
   if (!plan.base.down_to) return kAsPlanned;
   double all_planned = 0, all_seconds = 0;
@@ -137,8 +126,42 @@ double share_before_margins(const sweep::Plan& plan) {
          std::max(1.0, rows + study::planned_robustness_ns(plan) + study::planned_margins_ns(plan));
 }
 
-double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, bool with_margins) {
-  const std::vector<std::size_t> samples = samples_of(plan);
+sweep::WorkSize size_of(const sweep::Plan& plan) {
+  constexpr std::size_t kWorlds = 3;
+  const auto has_fewer = [](const auto& a, const auto& b) { return a.heartbeats < b.heartbeats; };
+  const auto largest = std::ranges::max_element(plan.worlds, has_fewer);
+  const auto own = [&](std::size_t w) { return sweep::size_of(plan.world(w), plan.worlds[w]); };
+  sweep::WorkSize out = own(static_cast<std::size_t>(largest - plan.worlds.begin()));
+  if (plan.worlds.size() == 1) return out;
+  out.ns = 0;
+  const std::vector<std::size_t> samples = samples_of(plan, kWorlds);
+  for (const std::size_t w : samples) {
+    const sweep::WorkSize one = own(w);
+    out.ns += one.ns / sweep::expected_ns(plan.worlds[w]) * sweep::expected_ns(plan) /
+              static_cast<double>(samples.size());
+    out.trial_ns = std::max(out.trial_ns, one.trial_ns);
+    out.bytes = std::max(out.bytes, one.bytes);
+    out.least_bytes = std::max(out.least_bytes, one.least_bytes);
+  }
+  return out;
+}
+
+bool allows_trial(const sweep::WorkSize& size) {
+  constexpr double kMostNs = 1.5e8;  // A trial has at least three slices.
+  return size.trial_ns <= kMostNs;
+}
+
+double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, Forecasting how) {
+  constexpr double kLargeTrialNs = 1e7;
+  const random::KeptLaws kept;
+  const sweep::WorkSize size = size_of(plan);
+  double further_ns = sweep::planned_crashes_ns(plan);
+  if (!allows_trial(size)) {
+    for (const sweep::WorldOutline& world : plan.worlds) further_ns += world.estimate_ns;
+    return (size.ns + further_ns) * 1e-9;
+  }
+  const bool takes_one = how.is_brief || size.trial_ns > kLargeTrialNs;
+  const std::vector<std::size_t> samples = samples_of(plan, takes_one ? 1 : kMostSamples);
   const double all = sweep::expected_ns(plan);
   // The first slice also pays for memory that all others find ready, as the first world will.
   const double begin = core_seconds();
@@ -155,10 +178,9 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, bool wit
     running += cost.per_heartbeat * world.heartbeats / sweep::expected_ns(world);
   }
   const auto count = static_cast<double>(samples.size());
-  const random::KeptLaws kept;
-  const double further_ns = estimates_ns(plan) + study::planned_robustness_ns(plan) +
-                            (with_margins ? study::planned_margins_ns(plan) : 0);
-  return first + further_ns * seconds_per_planned_ns(plan) +
+  further_ns += estimates_ns(plan) + study::planned_robustness_ns(plan) +
+                (how.with_margins ? study::planned_margins_ns(plan) : 0);
+  return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(plan)) +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
 }
 

@@ -4,11 +4,23 @@
 #include <string>
 
 #include "flatline/sweep/execute.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::cli {
 
-/// Seconds of one core that a plan takes, plug-ins included. Simulates for about a second.
-double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, bool with_margins = false);
+/// The time of all worlds together, and the largest trial and memory of one.
+sweep::WorkSize size_of(const sweep::Plan& plan);
+
+/// Whether a short trial of a plan is short indeed.
+bool allows_trial(const sweep::WorkSize& size);
+
+struct Forecasting {
+  bool with_margins = false;
+  bool is_brief = false;  ///< The trials take half a second in place of two, and tell less.
+};
+
+/// Seconds of one core that a plan takes, plug-ins included.
+double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, Forecasting how = {});
 
 /// About which share of the time goes into the rows, if margins follow.
 double share_before_margins(const sweep::Plan& plan);

@@ -1,17 +1,17 @@
 // flatline run and flatline sweep: the same way, with or without axes.
 
 #include <filesystem>
-#include <iostream>
 
 #include "base/shell_path.hpp"
 #include "build_info.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/down_to.hpp"
+#include "cli/core/dry_run.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/file_options.hpp"
-#include "cli/core/fleet_hint.hpp"
 #include "cli/core/folder.hpp"
+#include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/plugins.hpp"
 #include "cli/core/program_runs.hpp"
@@ -23,13 +23,11 @@
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/page_of_charts.hpp"
-#include "flatline/report/units.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/timeline.hpp"
-#include "scenario/node_sample.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::cli {
@@ -119,10 +117,6 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   return request;
 }
 
-const char* name_of(sweep::Engine engine) {
-  return engine == sweep::Engine::stream ? "stream" : "event";
-}
-
 study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
   return {name_of(engine_of(request.simulation, plan)),
           request.command_line,
@@ -133,39 +127,6 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
           request.view.origin ? request.scenario : "",
           request.simulation.overrides.set,
           request.simulation.overrides.axes};
-}
-
-void print_plan(const LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine,
-                const View& view) {
-  std::size_t index = 0;
-  for (const sweep::WorldOutline& outline : plan.worlds) {
-    const sweep::World world = plan.world(index);
-    std::cout << "simulation " << index++ << ":";
-    for (std::size_t i = 0; i < world.values.size(); ++i) {
-      // The waits of pings share a world.
-      const auto differs = [&](const sweep::Cell& cell) {
-        return !cell.values.empty() && cell.values[i] != world.values[i];
-      };
-      if (!world.values[i].empty() && std::ranges::none_of(world.cells, differs))
-        print_as("table", " " + plan.world_axes[i] + "=" + world.values[i]);
-    }
-    std::cout << " combinations " << outline.first_cell << ".."
-              << outline.first_cell + outline.cells - 1 << ", warm-up "
-              << format_duration(world.warm_up) << ", "
-              << report::readable_count(outline.heartbeats) << " heartbeats\n";
-  }
-  const double heartbeats = sweep::planned_heartbeats(plan);
-  const double seconds = estimated_seconds(plan, engine, view.summary && view.has_margins);
-  std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
-            << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
-            << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
-            << "\nengine: " << name_of(engine) << "\n";
-  if (const scenario::NodeSample* sample = plan.base.node_sample.get()) {
-    std::cout << "sample: " << report::readable_count(static_cast<double>(sample->simulated))
-              << " of " << report::readable_count(static_cast<double>(sample->watched))
-              << " watched nodes\n";
-  }
-  if (const std::string hint = fleet_hint(loaded, plan, seconds); !hint.empty()) print_text(hint);
 }
 
 void write_recording(const std::string& path, const sweep::World& world, bool quiet) {
@@ -353,7 +314,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
         "an earlier flatline began this, whose numbers differ: all is simulated again, "
         "and its rows stay in " +
         earlier);
-  if (!request.view.quiet && !request.shard) remark_on_fleet(loaded, plan, engine);
+  if (!request.view.quiet && !request.shard) remark_on_large_job(loaded, plan, engine);
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
@@ -401,6 +362,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   if (!request.view.quiet) {
     print_remarks(loaded);
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
+    if (request.axes) remark_on_large_grid(loaded.scenario);
     const bool is_mended =
         request.until_decided && sim::fair_duration(loaded.scenario) == loaded.scenario.duration;
     const std::string rare =
@@ -419,6 +381,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     print_plan(loaded, plan, engine_of(request.simulation, plan), request.view);
     return kOk;
   }
+  require_memory(plan);
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.view.quiet);
   if (!request.levels.empty()) write_levels(request.levels, plan, request.view.quiet);
   request.programs =

@@ -10,6 +10,7 @@
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "conclusion/decision.hpp"
+#include "conclusion/findings.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
@@ -68,8 +69,10 @@ report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan
                                     const study::Judging& judging, View& view) {
   ProgressMeter own(view.quiet);
   ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
-  const study::Effort effort{view.jobs, &interrupted(), [&](double done) { meter.advance(done); },
-                             view.has_margins};
+  study::Effort effort{view.jobs, &interrupted(), [&](double done) { meter.advance(done); },
+                       view.has_margins};
+  std::optional<study::KeptFindings> kept;
+  if (plan != nullptr) effort.findings = &kept.emplace(folder, *plan, judging).findings();
   meter.enter(view.has_margins ? 0.5 : 1, "looking for headroom");
   report::Conclusion conclusion = study::conclude(folder, plan, judging, &effort);
   meter.finish();
@@ -86,6 +89,7 @@ report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan
   study::add_doubts(view.origin ? *view.origin : study::origin_of(folder, *plan), conclusion, *plan,
                     judging, effort);
   meter.finish();
+  if (!interrupted()) kept->keep();
   return conclusion;
 }
 

@@ -1,10 +1,12 @@
 #include "base/platform.hpp"
 
 #include <fcntl.h>
+#include <sys/resource.h>
 #include <unistd.h>
 #ifdef __linux__
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/sysinfo.h>
 #elif defined(__APPLE__)
 #include <mach-o/dyld.h>
 #endif
@@ -12,6 +14,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <climits>
+#include <cmath>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
@@ -21,6 +24,17 @@
 #include "flatline/base/text.hpp"
 
 namespace flatline::platform {
+
+double memory_limit() {
+  double bytes = HUGE_VAL;
+#ifdef __linux__
+  if (struct sysinfo machine{}; sysinfo(&machine) == 0)
+    bytes = static_cast<double>(machine.totalram + machine.totalswap) * machine.mem_unit;
+#endif
+  if (rlimit own{}; getrlimit(RLIMIT_AS, &own) == 0 && own.rlim_cur != RLIM_INFINITY)
+    bytes = std::min(bytes, static_cast<double>(own.rlim_cur));
+  return bytes;
+}
 
 int anonymous_file() {
 #ifdef __linux__

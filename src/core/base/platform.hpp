@@ -18,6 +18,9 @@ int rename_to_new(const std::string& from, const std::string& to);
 /// The file of the running program; empty if the system does not tell.
 std::string program_path();
 
+/// The bytes that this process can get at most: the machine's memory, or a lower limit of its own.
+double memory_limit();
+
 /// From now on, descendants whose parent ends become children of this process. Only Linux can.
 void adopt_orphans();
 /// Empty on systems that cannot adopt orphans.

@@ -1,10 +1,13 @@
 #include "conclusion/doubts.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
+#include <functional>
 #include <utility>
 
 #include "conclusion/examples.hpp"
+#include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/margins.hpp"
@@ -26,17 +29,22 @@ namespace {
 constexpr std::size_t kMostConditions = 4;
 
 // The worlds of the chosen setting, each with that setting as its only cell. Of many conditions
-// only some are taken. Empty if the plan lacks one of the cells.
+// only some are taken, and the worst comes first. Empty if the plan lacks one of the cells.
 std::vector<sweep::World> worlds_of_choice(const report::Conclusion& c, const sweep::Plan& plan) {
-  std::vector<std::size_t> cells;
+  std::vector<const report::GridPoint*> all, points;
   for (const report::GridPoint& point : c.grid.points) {
-    if (report::is_same_setting(c.grid, point, *c.choice.best))
-      cells.push_back(static_cast<std::size_t>(point.cell));
+    if (report::is_same_setting(c.grid, point, *c.choice.best)) all.push_back(&point);
   }
+  // Axes mostly ascend, so of two conditions with the same bound the later one is worse.
+  for (const std::size_t i : evenly(all.size(), kMostConditions))
+    points.insert(points.begin(), all[i]);
+  std::ranges::stable_sort(points, std::greater(), [](const report::GridPoint* point) {
+    return std::fmax(point->rate.hi, 0);
+  });
   std::vector<sweep::World> worlds;
-  for (const std::size_t i : evenly(cells.size(), kMostConditions)) {
-    if (cells[i] >= plan.cells) return {};
-    worlds.push_back(sweep::world_of_cell(plan, cells[i]));
+  for (const report::GridPoint* point : points) {
+    if (static_cast<std::size_t>(point->cell) >= plan.cells) return {};
+    worlds.push_back(sweep::world_of_cell(plan, static_cast<std::size_t>(point->cell)));
   }
   return worlds;
 }
@@ -102,7 +110,9 @@ void mark_if_fragile(report::Conclusion& c, const std::vector<sweep::World>& wor
   found.is_fragile =
       std::ranges::any_of(c.doubts.margins, is_tight) ||
       (!found.groups.empty() && found.groups.front().standing == report::Standing::missed) ||
-      (std::ranges::any_of(c.doubts.margins, is_known) && is_fragile(worlds, judging, effort));
+      (std::ranges::any_of(c.doubts.margins, is_known) &&
+       found_once(effort, &Findings::is_fragile,
+                  [&] { return is_fragile(worlds, judging, effort); }));
   c.robustness = std::make_shared<const report::Robustness>(std::move(found));
 }
 
@@ -166,7 +176,8 @@ void add_doubts(const ScenarioOrigin& origin, report::Conclusion& c, const sweep
   if (effort.has_margins && is_proved && source.complete && !source.earlier &&
       c.grid.conditions.size() <= kMostConditions &&
       std::none_of(worlds.begin(), worlds.end(), is_too_costly))
-    doubts.margins = margins_of(c, worlds, asked, effort);
+    doubts.margins = found_once(effort, &Findings::margins,
+                                [&] { return margins_of(c, worlds, asked, effort); });
   mark_if_fragile(c, worlds, asked, effort);
 }
 

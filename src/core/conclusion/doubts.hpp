@@ -12,6 +12,8 @@
 
 namespace flatline::study {
 
+struct Findings;
+
 struct Effort {
   unsigned jobs = 1;                        ///< Threads. The result does not depend on them.
   const std::atomic<bool>* stop = nullptr;  ///< Once it is set, the result is incomplete.
@@ -19,6 +21,7 @@ struct Effort {
   std::function<void(double)> on_progress = {};
   bool has_margins = true;
   bool has_details = true;  ///< Otherwise the choice, its groups and incidents suffice.
+  Findings* findings = nullptr;  ///< Supplies what is known, and gets what is found. May be null.
 };
 
 /// How another command can load the scenario of some results.

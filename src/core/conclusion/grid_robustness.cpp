@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "conclusion/deadline_ties.hpp"
+#include "conclusion/findings.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/incidents.hpp"
 #include "conclusion/lost_heartbeats.hpp"
@@ -37,8 +38,10 @@ std::vector<std::size_t> cells_of_setting(const report::Grid& grid, const GridPo
 }
 
 // The choice and its neighbours along the dial, in the world that is hardest for the choice.
-std::vector<GridPoint> worse_line(const report::Conclusion& c, const sweep::Plan& plan,
-                                  const HeadroomChoice& found, const Effort& effort) {
+std::vector<std::pair<std::int64_t, double>> worse_rates(const report::Conclusion& c,
+                                                         const sweep::Plan& plan,
+                                                         const HeadroomChoice& found,
+                                                         const Effort& effort) {
   const report::Grid& grid = c.grid;
   GridPoint middle = *c.choice.best;
   for (const GridPoint& point : grid.points) {
@@ -49,7 +52,7 @@ std::vector<GridPoint> worse_line(const report::Conclusion& c, const sweep::Plan
   for (const GridPoint& point : report::line_around(grid, middle, 2, 1))
     by_world[sweep::outline_of_cell(plan, static_cast<std::size_t>(point.cell)).first_cell]
         .push_back(point);
-  std::vector<GridPoint> line;
+  std::vector<std::pair<std::int64_t, double>> rates;
   for (const auto& [first, points] : by_world) {
     std::vector<std::size_t> cells;
     cells.reserve(points.size());
@@ -58,18 +61,16 @@ std::vector<GridPoint> worse_line(const report::Conclusion& c, const sweep::Plan
     Stress stress = found.hardest;
     if (grid.is_of_cluster) stress.group.reset();
     if (!apply_stress(world, stress, found.headroom.asked, {})) return {};
-    const auto rows = rerun(world, {{grid.state, 0, true}}, budget_of(effort));
+    const auto rows = rerun(world, {{grid.state, rare::Precision::rough}}, budget_of(effort));
     for (std::size_t i = 0; rows && i < points.size(); ++i) {
       const report::Row& row = row_in_state((*rows)[i], grid.state);
-      GridPoint point = points[i];
-      point.rate.mean = grid.is_of_cluster
-                            ? row.of(report::Measure::alarms_of_cluster).mean * report::kOnceAWeek
-                            : row.of(report::Measure::alarms_of_node).mean * report::kOnceAMonth;
-      if (point.rate.has_mean()) line.push_back(point);
+      const double rate = grid.is_of_cluster
+                              ? row.of(report::Measure::alarms_of_cluster).mean * report::kOnceAWeek
+                              : row.of(report::Measure::alarms_of_node).mean * report::kOnceAMonth;
+      if (!std::isnan(rate)) rates.emplace_back(points[i].cell, rate);
     }
   }
-  std::stable_sort(line.begin(), line.end(), report::is_sooner);
-  return line;
+  return rates;
 }
 
 void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
@@ -113,8 +114,9 @@ void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging&
     }
     return best;
   };
-  const HeadroomChoice found =
-      choose_with_headroom(contest, *judging.headroom, with_usual_limit(judging), effort);
+  const HeadroomChoice found = found_once(effort, &Findings::headroom, [&] {
+    return choose_with_headroom(contest, *judging.headroom, with_usual_limit(judging), effort);
+  });
   out.headroom = found.headroom;
   if (!found.headroom.obstacle.empty()) return;
   for (const auto& [setting, headroom] : found.rivals)
@@ -122,8 +124,13 @@ void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging&
   c.asked.preferred = meeting[found.setting]->cell;
   if (c.choice.best->cell != c.asked.preferred) out.without_headroom = c.choice.best;
   c.choice = choose(c.grid, c.asked, all);
-  if (effort.has_details && found.headroom.has_faults && found.headroom.asked > 1)
-    out.worse_line = worse_line(c, plan, found, effort);
+  if (!effort.has_details || !found.headroom.has_faults || found.headroom.asked <= 1) return;
+  const auto find_rates = [&] { return worse_rates(c, plan, found, effort); };
+  for (const auto& [cell, rate] : found_once(effort, &Findings::worse_rates, find_rates)) {
+    const auto point = std::ranges::find(c.grid.points, cell, &GridPoint::cell);
+    if (point != c.grid.points.end()) out.worse_line.emplace_back(*point).rate.mean = rate;
+  }
+  std::ranges::stable_sort(out.worse_line, report::is_sooner);
 }
 
 // Whether a heartbeat that is due at the deadline comes in time is decided by its delay.
@@ -142,7 +149,7 @@ std::optional<report::TimeoutTie> tie_in(sweep::World world, const std::string& 
   prepare_rerun(world, {});
   constexpr double kMostNs = 5e8, kNearlyAsGood = 0.9;
   if (ordinary_ns(world) > kMostNs) return std::nullopt;
-  const auto rows = rerun(world, {{state, 0, true}}, budget_of(effort));
+  const auto rows = rerun(world, {{state, rare::Precision::rough}}, budget_of(effort));
   std::optional<report::TimeoutTie> out;
   for (std::size_t i = 0; rows && i < steps.size(); ++i) {
     const report::Estimate &now = row_in_state((*rows)[0], state).of(report::Measure::mistake_rate),
@@ -171,18 +178,24 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
   }
   out.counts_loss = worst.scenario.down_to && rare::only_counts_loss(worst.scenario);
   out.lost_in_a_row = *std::ranges::min_element(lost);
-  const auto add_groups = [&] { out.groups = group_rates(worlds, judging, c.grid.state, effort); };
+  const auto add_groups = [&] {
+    out.groups = found_once(effort, &Findings::groups,
+                            [&] { return group_rates(worlds, judging, c.grid.state, effort); });
+  };
   const auto add_incident = [&] {
-    if (best.rate.has_mean())
-      out.incident = incident_in(worst, c.grid.state, best.time.mean,
-                                 best.cluster_rate.mean / best.watched / report::kOnceAMonth);
+    if (!best.rate.has_mean()) return;
+    out.incident = found_once(effort, &Findings::incident, [&] {
+      return incident_in(worst, c.grid.state, best.time.mean,
+                         best.cluster_rate.mean / best.watched / report::kOnceAMonth);
+    });
   };
   // An incident takes one thread, so the groups run beside it.
   sweep::Cores(effort.jobs > 1 ? 1 : 0).for_each(2, [&](std::size_t job) {
     job == 0 ? add_groups() : add_incident();
   });
   if (effort.has_details && best.rate.has_mean() && !is_proved(c.choice) && !c.asked.survives)
-    out.tie = tie_in(worst, c.grid.state, effort);
+    out.tie =
+        found_once(effort, &Findings::tie, [&] { return tie_in(worst, c.grid.state, effort); });
 }
 
 }  // namespace

@@ -15,6 +15,7 @@ namespace {
 constexpr std::array kFactors{1.0, 1.05, 1.1, 1.2, 1.3, 1.4, 1.5,           1.6, 1.8,
                               2.0, 2.2,  2.5, 2.7, 3.0, 3.3, 3.6,           4.0, 4.5,
                               5.0, 5.5,  6.0, 7.0, 8.0, 9.0, kLargestFactor};
+using Loads = std::array<double, kFactors.size()>;  // by step; 0 where it is not known
 
 // The trouble's part of the load at one factor, and its shape there.
 struct Anchor {
@@ -63,8 +64,21 @@ class Forecast {
   std::vector<Anchor> anchors_;
 };
 
-// The middle step. A failure at the largest factor often has a wide margin just below it.
-std::size_t step_between(std::size_t holds, std::size_t fails) {
+// The step at which the load should reach the limit, if it grows as a power of the factor between
+// the two trials. Without their loads it is the middle step, but a failure at the largest factor
+// often has a wide margin just below it.
+std::size_t step_between(std::size_t holds, std::size_t fails, const Loads& loads) {
+  // A load near the limit may come from other faults, and then tells nothing about the growth.
+  constexpr double kFarFromLimit = 2;
+  if (fails < kFactors.size() && loads[holds] > 0 && loads[holds] * kFarFromLimit < 1 &&
+      loads[fails] > 1) {
+    const double share = -portable::log(loads[holds]) / portable::log(loads[fails] / loads[holds]);
+    const double factor =
+        kFactors[holds] * portable::exp(share * portable::log(kFactors[fails] / kFactors[holds]));
+    const auto next = std::ranges::lower_bound(kFactors, factor) - kFactors.begin();
+    const std::size_t least = std::max<std::size_t>(1, (fails - holds) / 4);
+    return std::clamp(static_cast<std::size_t>(next), holds + least, fails - least);
+  }
   if (fails + 1 < kFactors.size() || kFactors[holds] >= kWideFactor) return (holds + fails) / 2;
   const auto wide = std::upper_bound(kFactors.begin(), kFactors.end(), kWideFactor) + 1;
   return static_cast<std::size_t>(wide - kFactors.begin());
@@ -84,21 +98,26 @@ void search_margin(const Growth& growth, const std::function<Probed(double)>& pr
   constexpr int kGuidedTrials = 3;
   Forecast forecast(growth);
   std::size_t holds = 0, fails = kFactors.size();
+  Loads loads{growth.of_others + growth.own};
   bool is_guided = true, is_found = true;
   for (int trial = 0; holds + 1 < fails; ++trial) {
     const std::size_t guess = forecast.last_step();
     // A forecast that a trial has refuted tells nothing.
     const bool follows = is_guided && trial < kGuidedTrials && guess >= holds && guess < fails;
-    const std::size_t step = follows ? std::max(guess, holds + 1) : step_between(holds, fails);
+    const std::size_t step =
+        follows ? std::max(guess, holds + 1) : step_between(holds, fails, loads);
     const Probed found = probe(kFactors[step]);
     // Such a trial has cost the most. Only the first is followed by a smaller factor.
     if (found.outcome == Probed::Outcome::unknown && trial > 0) {
       is_found = false;
       break;
     }
+    loads[step] = std::fmax(found.load, 0);
     const bool has_held = found.outcome == Probed::Outcome::holds;
     (has_held ? holds : fails) = step;
     if (!has_held) is_found = found.outcome == Probed::Outcome::fails;
+    // The answer can only be "at least" now, and trials near an unknown one cost as much as it.
+    if (has_held && !is_found && kFactors[holds] >= kWideFactor) break;
     // Without a load, or where the detection time fails, only bisection helps.
     is_guided = is_guided && (has_held ? found.load <= 1 : found.load > 1);
     if (!is_guided) continue;

@@ -72,7 +72,8 @@ class MarginFinder {
       if (follows_from_share(all_[i])) {
         margins_[i].factor = guess;
         margins_[i].end = guess < kLargestFactor ? Margin::End::found : Margin::End::beyond;
-      } else if (guess == kLargestFactor && !is_silence_length(all_[i])) {
+      } else if (guess == kLargestFactor && !is_silence_length(all_[i]) &&
+                 all_[i].aspect != Margin::Aspect::level) {
         slight.push_back(i);
       } else {
         jobs.emplace_back([this, i] { search(i); });
@@ -165,15 +166,26 @@ class MarginFinder {
            of_long_ones(one, 1) >= kExplained * share * load_;
   }
 
+  // The condition that is worst now mostly stays so, and the others only have to confirm its
+  // margin.
   void search(std::size_t i) {
-    search_margin(
-        growth_of(all_[i]), [&](double factor) { return prober_.probe({all_[i]}, factor); },
-        margins_[i]);
+    using Under = Prober::Under;
+    const auto search_under = [&](Under under) {
+      search_margin(
+          growth_of(all_[i]),
+          [&](double factor) { return prober_.probe({all_[i]}, factor, under); }, margins_[i]);
+    };
+    search_under(Under::worst);
+    if (prober_.has_conditions() && margins_[i].factor > 1 &&
+        prober_.probe({all_[i]}, margins_[i].factor, Under::others).outcome !=
+            Probed::Outcome::holds)
+      search_under(Under::all);
     const std::lock_guard lock(reporting_);
     if (effort_.on_progress) effort_.on_progress(++found_ / static_cast<double>(all_.size()));
   }
 
   // Troubles that hardly matter are tried all at once. If the choice holds then, it holds for each.
+  // Steady loss is not among them, because ten times as much of it nearly always matters.
   void try_together(const std::vector<std::size_t>& slight) {
     std::vector<Worsening> together;
     together.reserve(slight.size());

@@ -19,7 +19,11 @@ constexpr double kUsedOfLimit = 0.95;
 // margin matters less than a tight one, and a step with pings takes longer.
 int steps_for(const sweep::World& world, double factor) {
   constexpr int kOfTight = 1300, kOfWide = 400;
-  return (factor < kWideFactor ? kOfTight : kOfWide) / (world.scenario.push.asks ? 2 : 1);
+  const bool asks = world.scenario.push.asks.has_value();
+  return factor < kWideFactor ? kOfTight / (asks ? 2 : 1)
+                              : kOfWide / (asks                  ? 4
+                                           : world.scenario.team ? 2
+                                                                 : 1);
 }
 
 }  // namespace
@@ -45,23 +49,27 @@ Prober::Prober(std::vector<sweep::World> worlds, const Judging& judging, double 
 double Prober::planned_ns() const {
   double sum = 0;
   for (const sweep::World& world : worlds_) {
-    if (is_affordable_)
-      sum += ordinary_ns(world) + (world.scenario.down_to ? sweep::planned_estimate_ns(world) : 0);
+    if (!is_affordable_) break;
+    sum += ordinary_ns(world);
+    if (world.scenario.down_to)
+      sum += sweep::planned_estimate_ns(world, rare::Precision::side_unseen);
   }
   return sum;
 }
 
-Probed Prober::probe(const std::vector<Worsening>& worse, double factor) const {
+Probed Prober::probe(const std::vector<Worsening>& worse, double factor, Under under) const {
   if (!is_affordable_) return {};
   Probed all{Probed::Outcome::holds, report::kAbsent};
-  for (sweep::World world : worlds_) {
+  const std::size_t end = under == Under::worst ? 1 : worlds_.size();
+  for (std::size_t w = under == Under::others ? 1 : 0; w < end; ++w) {
+    sweep::World world = worlds_[w];
     const auto turn = [&](const Worsening& one) { return worsen(world.scenario, one, factor); };
     if (!std::all_of(worse.begin(), worse.end(), turn) ||
         (world.scenario.down_to && !rare::obstacle_in(world.scenario).empty()))
       return {Probed::Outcome::impossible, report::kAbsent};
     const Probed one = judge(world, steps_for(world, factor));
-    if (one.outcome == Probed::Outcome::unknown) return one;
-    all = {std::max(all.outcome, one.outcome), std::fmax(all.load, one.load)};
+    if (one.outcome != Probed::Outcome::holds) return one;
+    all.load = std::fmax(all.load, one.load);
   }
   return all;
 }

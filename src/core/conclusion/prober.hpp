@@ -2,6 +2,7 @@
 // Simulates the chosen setting alone in a worse world, and judges it as a sweep would.
 
 #include <atomic>
+#include <cstdint>
 #include <vector>
 
 #include "conclusion/margin_search.hpp"
@@ -14,7 +15,8 @@ namespace flatline::study {
 
 class Prober {
  public:
-  /// `worlds`: one for each condition, with the chosen setting as its only cell. `load`: the upper
+  /// `worlds`: one for each condition, with the chosen setting as its only cell. A probe ends at
+  /// the first that fails, so the worst should come first. `load`: the upper
   /// bound of the choice's false alarms over the limit. `spread`: that bound over their mean, or 1.
   /// `stop` may be null. REQUIRES: `judging`, `stop` and `cores` outlive this.
   Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, double spread,
@@ -26,10 +28,15 @@ class Prober {
   /// The share of a limit that a margin may use.
   [[nodiscard]] double ceiling() const { return ceiling_; }
 
+  /// The conditions of a probe.
+  enum class Under : std::uint8_t { worst, others, all };
+
   /// About how many nanoseconds of a core with 2 GHz a probe takes.
   [[nodiscard]] double planned_ns() const;
   /// All of `worse` are `factor` times as bad. May be called from several threads.
-  [[nodiscard]] Probed probe(const std::vector<Worsening>& worse, double factor) const;
+  [[nodiscard]] Probed probe(const std::vector<Worsening>& worse, double factor,
+                             Under under = Under::all) const;
+  [[nodiscard]] bool has_conditions() const { return worlds_.size() > 1; }
 
  private:
   [[nodiscard]] Probed judge(const sweep::World& world, int steps) const;

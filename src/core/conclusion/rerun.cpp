@@ -124,9 +124,9 @@ std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
                                           const scenario::Scenario& scenario, double share) {
   std::vector<sweep::WantedRate> wanted;
   for (const scenario::Target& target : judging.targets) {
-    if (target.is_rate())
-      wanted.push_back(
-          {target.state, target.most * monthly_per(target, watched_in_all(scenario)) * share});
+    if (!target.is_rate()) continue;
+    const double limit = target.most * monthly_per(target, watched_in_all(scenario)) * share;
+    wanted.push_back({target.state, rare::Precision::side_unseen, limit});
   }
   return wanted;
 }

@@ -79,6 +79,7 @@ class Sentinel final : public NodeProgram {
     std::uint64_t failover_epoch = 0;
     bool waits = false;  // for an answer since `unanswered`
     bool suspected = false, dead = false, replaced = false;
+    bool has_answers = false;  // some of `others` may say that it is down, or name a leader
     Step step = Step::none;
     Belief belief = Belief::alive;
     std::vector<Other> others;  // by number - 1
@@ -153,7 +154,7 @@ void Sentinel::on_timer(Context& context, TimerId, CatchUp) {
   for (std::uint32_t about = 0; about < masters_.size(); ++about) look_at(context, about, now);
   // 10 to 19 looks a second. Those at which nothing can be due are left out.
   const auto per_second = 10 + up_to(context, nanoseconds(10)).ns;
-  period_ = milliseconds(1000 / per_second);
+  period_ = milliseconds(1000 / static_cast<std::int32_t>(per_second));
   const LocalInstant quiet = quiet_until(now);
   next_look_ = std::max(now + period_, quiet + up_to(context, period_));
   context.set_timer(kLook, next_look_);
@@ -186,6 +187,11 @@ void Sentinel::look_at(Context& context, std::uint32_t about, LocalInstant now) 
   if (now < tilt_until_) return;
   Watch& master = masters_[about];
   master.suspected = master.waits && now - master.unanswered > settings_.patience();
+  if (!master.suspected && !master.has_answers && master.belief == Belief::alive &&
+      master.step == Step::none && !master.replaced) [[likely]] {
+    if (now - master.info > kInfoPeriod) master.info = now;
+    return;
+  }
   std::uint32_t down = 1;
   for (const Other& other : master.others) down += other.says_down ? 1 : 0;
   master.dead = master.suspected && down >= settings_.votes_needed();
@@ -215,12 +221,15 @@ bool Sentinel::starts_failover(Context& context, std::uint32_t about, LocalInsta
 // Whether the others hold it down too; who has begun a failover also wants their vote.
 void Sentinel::ask(Context& context, std::uint32_t about, LocalInstant now, bool at_once) {
   Watch& master = masters_[about];
+  master.has_answers = false;
   for (std::uint32_t i = 0; i < master.others.size(); ++i) {
     if (i + 1 == self_) continue;
     Other& other = master.others[i];
     if (now - other.answered > kAnswerHolds) {
       other.says_down = false;
       other.leader = 0;
+    } else {
+      master.has_answers = true;
     }
     if (!master.suspected || master.replaced) continue;
     if (!at_once && now - other.answered < kAskPeriod) continue;
@@ -340,6 +349,7 @@ void Sentinel::on_message(Context& context, NodeId from, std::span<const std::by
     case SentinelKind::answer: {
       Other& other = master.others[team_.number_of[from.value] - 1];
       other.answered = context.now();
+      master.has_answers = true;
       other.says_down = letter.is_down;
       if (letter.leader == 0) return;
       other.leader = letter.leader;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/sort_stretches.hpp"
+
 namespace flatline::qos {
 
 void FirstMistakes::keep(std::vector<Mistake>& kept, const Mistake& mistake) const {
@@ -14,9 +16,7 @@ void FirstMistakes::keep(std::vector<Mistake>& kept, const Mistake& mistake) con
 
 // Leaves the first `limit_`, in order. One pair's mistakes come in order, so most need no sorting.
 void FirstMistakes::settle(std::vector<Mistake>& kept) const {
-  const auto rest = std::is_sorted_until(kept.begin(), kept.end());
-  if (!std::is_sorted(rest, kept.end())) std::sort(rest, kept.end());
-  std::inplace_merge(kept.begin(), rest, kept.end());
+  sort_stretches(std::span(kept));
   kept.resize(std::min(kept.size(), limit_));
 }
 

@@ -26,13 +26,15 @@ struct Hash {
 
   void absorb(std::string_view text) {
     absorb(static_cast<std::uint64_t>(text.size()));
-    for (std::size_t i = 0; i < text.size(); i += 8) {
+    const auto word_at = [&](std::size_t i, std::size_t bytes) {
       std::uint64_t word = 0;
-      for (std::size_t j = 0; j < 8 && i + j < text.size(); ++j) {
+      for (std::size_t j = 0; j < bytes; ++j)
         word |= std::uint64_t{static_cast<unsigned char>(text[i + j])} << (8 * j);
-      }
-      absorb(word);
-    }
+      return word;
+    };
+    std::size_t i = 0;
+    for (; i + 8 <= text.size(); i += 8) absorb(word_at(i, 8));
+    if (i < text.size()) absorb(word_at(i, text.size() - i));
   }
 };
 

@@ -56,10 +56,10 @@ class WorldEstimate {
     estimates_.assign(rates_.size(), RowEstimate(classes.size()));
   }
 
-  [[nodiscard]] double work_left() const {
+  [[nodiscard]] double work_left(Precision precision = Precision::tight) const {
     double work = 0;
     for (const Group& group : grouping_.groups_of({open_.begin(), open_.end()}))
-      work += usual_work(steady_, classes_.size(), group);
+      work += usual_work(steady_, classes_.size(), group, precision);
     return work;
   }
 
@@ -187,14 +187,16 @@ std::optional<std::vector<VouchedRate>> estimate_with_doubts(
 }
 
 double planned_ns(const Scenario& scenario, const std::vector<JudgedSetting>& settings,
-                  double down_to) {
-  if (is_coupled(scenario)) return expected_team_ns(scenario);
+                  double down_to, Precision precision) {
+  constexpr double kOfTeamIfSide = 0.6;
+  if (is_coupled(scenario))
+    return expected_team_ns(scenario) * (precision >= Precision::side ? kOfTeamIfSide : 1);
   const random::KeptLaws kept;
   const Scenario steady = steady_part(scenario);
   const std::vector<SenderClass> classes = classes_of(steady);
   if (classes.empty() || settings.empty() || !doubt_about_world(steady, classes.size()).empty())
     return 0;
-  return WorldEstimate(steady, classes, settings, {down_to, {}}).work_left();
+  return WorldEstimate(steady, classes, settings, {down_to, {}}).work_left(precision);
 }
 
 std::optional<std::vector<Rate>> estimate(const Scenario& scenario,

@@ -35,6 +35,11 @@ constexpr double kPartIfLarge = 0.25;  // of these, if they would take half of k
 // A row that has seen next to nothing needs kExploring times as many, and must lie kSafety times
 // below its bound.
 constexpr double kExploring = 2.5, kSafety = 30;
+// After half of the fewest episodes the proposals have adapted once. In 943 rows of random worlds,
+// the final rate was then at most 6.5 times the upper bound. After a third it was up to 50 times.
+constexpr double kPartIfFar = 0.5, kFarBelow = 10;
+// Effective counts at which the interval reaches from about 0.6 to 1.5 times the estimate.
+constexpr double kFewestToDecide = 25;
 // An estimate may lie this much below the coincidences, which are rough themselves.
 constexpr double kBelowChance = 3;
 
@@ -81,11 +86,15 @@ double runs_wanted(std::size_t classes, const Episodes& episodes, double work_of
 
 }  // namespace
 
-double usual_work(const scenario::Scenario& steady, std::size_t classes, const Group& group) {
+double usual_work(const scenario::Scenario& steady, std::size_t classes, const Group& group,
+                  Precision precision) {
   // Rows on which several monitors agree take the most episodes.
-  const double beyond_fewest = steady.push.most_monitors() > 1 ? 4 : 1.3;
+  const double beyond_fewest = precision >= Precision::side      ? 0.9
+                               : steady.push.most_monitors() > 1 ? 4
+                                                                 : 1.3;
   const double one = work_of_run(steady, group.episodes);
-  return std::clamp(beyond_fewest * one * static_cast<double>(classes) *
+  const double of_alarms = kWorkOfEvent * group.alarms_per_s * group.episodes.whole_run().seconds();
+  return std::clamp(beyond_fewest * (one + of_alarms) * static_cast<double>(classes) *
                         runs_wanted(classes, group.episodes, one),
                     kWorkForSmooth, kMostWork);
 }
@@ -105,6 +114,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
       rows_(std::move(so_far)),
       coincidences_(rows_.size()),
       left_open_(settings_.size()),
+      alarms_(settings_.size()),
       is_joint_(rows_.size()),
       work_of_run_(work_of_run(steady, group.episodes)) {
   for (const SenderClass& one : classes)
@@ -146,7 +156,7 @@ bool GroupEstimate::run() {
   constexpr double kNearEnd = 0.8;     // The usual work alone moves the progress no further.
   const double before = work_, usual = usual_work(scenario_, classes_.size(), group_);
   double done = 0;
-  while (work_ < kMostWork && !is_too_large_ && !are_all_above_limits()) {
+  while (work_ < kMostWork && !is_too_large_ && !is_known_early()) {
     const std::vector<std::size_t> runs = next_runs();
     if (runs.empty() || leave_hard_settings_open()) break;
     done = std::max({done, std::min(kNearEnd, (work_ - before) / usual),
@@ -162,20 +172,26 @@ bool GroupEstimate::run() {
 }
 
 bool GroupEstimate::leave_hard_settings_open() {
-  // A split pays only if much work is left, or if the false alarms of the finished settings take
-  // half of the work. It must also shed a third of the settings.
-  constexpr double kNearlyDone = 0.5, kCostlyAlarms = 2;
+  // A split pays if the false alarms of the finished settings take half of the work. Otherwise much
+  // work has to be left, and the split must shed a third of the settings.
+  constexpr double kNearlyDone = 0.5;
   // A new group has to try every kind of fault again.
-  const double of_runs = work_of_run_ * runs_;
-  if (share_tried() < 1 || work_ < 2 * kWorkForSmooth || work_ > kMostWork / 3 ||
-      (share_known() > kNearlyDone && work_ < kCostlyAlarms * of_runs))
-    return false;
+  const bool has_tried = share_tried() >= 1;
+  if (work_ < 2 * kWorkForSmooth || work_ > kMostWork / 2) return false;
   std::vector<bool> open(settings_.size());
   for (const auto& [setting, state, row] :
        sim::rows_of(settings_, sim::has_several_monitors(scenario_.push))) {
-    if (task_.goals[row].is_wanted && need_of(row) != Need::nothing) open[setting] = true;
+    if (task_.goals[row].is_wanted &&
+        (has_tried ? need_of(row) != Need::nothing : !is_frequent(row)))
+      open[setting] = true;
   }
-  if (3 * std::ranges::count(open, true) > 2 * std::ssize(open)) return false;
+  double shed = 0, kept = 0;
+  for (const Progress& one : progress_) kept += work_of_run_ * one.runs;
+  for (std::size_t s = 0; s < open.size(); ++s)
+    (open[s] ? kept : shed) += kWorkOfEvent * alarms_[s];
+  const bool sheds_settings = has_tried && share_known() <= kNearlyDone && work_ <= kMostWork / 3 &&
+                              3 * std::ranges::count(open, true) <= 2 * std::ssize(open);
+  if (shed <= kept && !sheds_settings) return false;
   left_open_ = std::move(open);
   return true;
 }
@@ -188,14 +204,18 @@ RowEstimate GroupEstimate::so_far(std::size_t row) const {
 }
 
 VouchedRate GroupEstimate::rate(std::size_t row) const {
+  if (is_frequent(row)) return {rows_[row].all.rate(), {}};
   if (!task_.goals[row].is_wanted && (share_tried() < 1 || need_of(row) == Need::exploring))
     return {{}, "no target needs this state"};
-  if (share_tried() < 1 && !are_all_above_limits())
+  if (share_tried() < 1 && !is_known_early())
     return {{}, "trying every kind of fault would take the estimate too long"};
   if (rows_[row].all.heard() <= 0) return {};
   const Rate found = rows_[row].all.rate();
   if (lies_below_chance(row))
     return {found, "the estimate found fewer false alarms than chance alone would make"};
+  if (is_far_below_limit(row) &&
+      (share_tried() < 1 || rows_[row].all.effective_count() < kFewestToBound))
+    return {{{found.monthly.mean, 0, early_bound(row)}, found.shares}, {}};
   if (found.monthly.hi.value_or(0) < kLowest * task_.down_to)
     return {{{{}, {}, kLowest * task_.down_to}, {}}, {}};
   if (rows_[row].all.effective_count() < kFewestToBound && is_decided(row))
@@ -246,7 +266,11 @@ void GroupEstimate::add_run(std::size_t of_class, WeightedAlarms& found) {
       progress.suspicions[row][pair].share_of_time += found.suspicions[row][pair].share_of_time;
     }
   }
-  work_ += work_of_run_ + kWorkOfEvent * static_cast<double>(found.alarms);
+  work_ += work_of_run_;
+  for (std::size_t s = 0; s < alarms_.size(); ++s) {
+    alarms_[s] += static_cast<double>(found.alarms[s]);
+    work_ += kWorkOfEvent * static_cast<double>(found.alarms[s]);
+  }
 }
 
 // The fewer false alarms an interval rests on, the more it may have missed.
@@ -257,13 +281,16 @@ double GroupEstimate::cautious_bound(std::size_t row) const {
 
 // Whether a caller who needs less than the promise knows enough.
 bool GroupEstimate::is_decided(std::size_t row) const {
-  // The interval then reaches from about 0.6 to 1.5 times the estimate.
-  constexpr double kFewestToDecide = 25;
   const RowGoal& goal = task_.goals[row];
   const qos::Estimate rate = rows_[row].all.rate().monthly;
   const double alarms = rows_[row].all.effective_count();
+  const bool is_dear = work_ >= kWorkForSeeking;
+  if (goal.precision == Precision::tight_if_cheap && !is_dear) return false;
+  if (goal.precision == Precision::rough)
+    return alarms >= (is_dear ? kFewestToBound : kFewestToDecide);
   if (alarms >= kFewestToDecide)
-    return goal.is_rough || (goal.limit > 0 && (rate.hi < goal.limit || rate.lo > goal.limit));
+    return goal.limit > 0 && (rate.hi < goal.limit || rate.lo > goal.limit);
+  if (is_far_below_limit(row)) return true;
   return (alarms >= kFewestToBound || share_tried() >= kExploring) &&
          cautious_bound(row) < goal.limit;
 }
@@ -297,15 +324,35 @@ bool GroupEstimate::is_hopeless(std::size_t row) const {
          alarms < kFewestToBound && (alarms + 1) * kAffordable < needed * work_of_run_ * runs_;
 }
 
-// Ways to a false alarm that no episode has tried yet could only add to these rates.
-bool GroupEstimate::are_all_above_limits() const {
+// Whether the row errs in so many slots that a way which no episode has taken cannot matter.
+bool GroupEstimate::is_frequent(std::size_t row) const {
+  constexpr double kInSlot = 0.1;
+  return rows_[row].all.effective_count() >= kSmooth &&
+         rows_[row].all.rate().monthly.lo >
+             kInSlot * units::kSecondsPerMonth / group_.episodes.slot.seconds();
+}
+
+double GroupEstimate::early_bound(std::size_t row) const {
+  return std::max(cautious_bound(row), kFarBelow * rows_[row].all.rate().monthly.hi.value_or(0));
+}
+
+bool GroupEstimate::is_far_below_limit(std::size_t row) const {
+  return task_.goals[row].precision == Precision::side_unseen && share_tried() >= kPartIfFar &&
+         rows_[row].all.effective_count() > 0 && early_bound(row) < task_.goals[row].limit &&
+         !lies_below_chance(row);
+}
+
+// Whether no row needs all of the fewest episodes. Ways to a false alarm that no episode has tried
+// yet could only add to a rate that is above its limit.
+bool GroupEstimate::is_known_early() const {
   for (std::size_t row = 0; row < rows_.size(); ++row) {
-    const auto [is_wanted, limit, is_rough, is_main] = task_.goals[row];
-    if (is_wanted && (limit <= 0 || rows_[row].all.effective_count() < kPromised ||
-                      rows_[row].all.rate().monthly.lo <= limit))
-      return false;
+    const RowGoal& goal = task_.goals[row];
+    const bool is_above = goal.precision >= Precision::side && share_tried() >= kPartIfLarge &&
+                          rows_[row].all.effective_count() >= kFewestToDecide &&
+                          rows_[row].all.rate().monthly.lo > goal.limit;
+    if (goal.is_wanted && !is_above && !is_far_below_limit(row) && !is_frequent(row)) return false;
   }
-  return share_tried() >= kPartIfLarge;
+  return runs_ > 0 && fewest_runs() > 0;
 }
 
 // Adapts the proposals. The rows with the least precise rates have the most influence.
@@ -409,7 +456,8 @@ GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
     if (can_faults_coincide_ && share_tried() < kExploring) return Need::exploring;
     return most * kSafety < lowest ? Need::nothing : Need::precision;
   }
-  if (task_.goals[row].limit > 0 && work_ < kWorkForSmooth) return Need::precision;
+  if (task_.goals[row].precision >= Precision::side && work_ < kWorkForSmooth)
+    return Need::precision;
   const bool is_precise =
       work_ < kWorkForSmooth
           ? alarms >= kSmooth

@@ -24,7 +24,8 @@ namespace flatline::rare {
 inline constexpr double kLowest = 0.1;
 
 /// The work of a group whose rates are not hard to find, in nanoseconds.
-double usual_work(const scenario::Scenario& steady, std::size_t classes, const Group& group);
+double usual_work(const scenario::Scenario& steady, std::size_t classes, const Group& group,
+                  Precision precision = Precision::tight);
 
 /// What the episodes so far say about a row.
 struct RowEstimate {
@@ -68,7 +69,10 @@ class GroupEstimate {
   [[nodiscard]] bool is_hopeless(std::size_t row) const;
   [[nodiscard]] bool straddles_round_limit(std::size_t row) const;
   [[nodiscard]] bool is_decided(std::size_t row) const;
-  [[nodiscard]] bool are_all_above_limits() const;
+  [[nodiscard]] bool is_frequent(std::size_t row) const;
+  [[nodiscard]] double early_bound(std::size_t row) const;
+  [[nodiscard]] bool is_far_below_limit(std::size_t row) const;
+  [[nodiscard]] bool is_known_early() const;
   bool leave_hard_settings_open();
   void learn();
   void expect_runs();
@@ -93,6 +97,7 @@ class GroupEstimate {
   std::vector<RowEstimate> rows_;
   std::vector<double> urgency_, coincidences_;
   std::vector<bool> left_open_;  // by setting
+  std::vector<double> alarms_;   // by setting: how many were simulated
   std::vector<bool> is_joint_;   // by row: several monitors have to agree
   bool can_faults_coincide_ = false, is_too_large_ = false;
   double work_of_run_;

@@ -50,26 +50,32 @@ double correlation_s(const world::Model& model) {
   return longest.seconds();
 }
 
+Duration longest_backoff(const world::Model& model) {
+  Duration backoff = world::Tcp{}.longest_timeout;
+  for_each_rule(model, [&](const world::LinkRule& rule) {
+    if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
+  });
+  return backoff;
+}
+
 // A cut connection stays silent until its next retry, for up to as long again as the cut lasted. If
 // monitors have to agree, such a silence from the past takes part.
 double backoff_memory_s(const Scenario& scenario) {
   if (!has_tcp(scenario.world) || scenario.push.most_monitors() < 2) return 0;
   double cut_s = 0;
-  Duration backoff = world::Tcp{}.longest_timeout;
   for (const auto& fault : list_of(scenario.world.faults)) {
     if (fault.kind != world::FaultKind::partition) continue;
     cut_s = std::max(
         cut_s, fault.length != nullptr ? longest_s(*fault.length) : fault.set_length->seconds());
   }
   for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
-    if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
     if (!rule.loss || !rule.loss->bursts) return;
     constexpr double kLongInMeans = 9;  // e^-9 is about the 1 in 10,000 of longest_s()
     const world::GilbertElliott& bursts = *rule.loss->bursts;
     cut_s = std::max(cut_s, bursts.laws ? longest_s(bursts.laws->bad)
                                         : kLongInMeans * bursts.bad_mean.seconds());
   });
-  return 2 * std::min(cut_s, backoff.seconds());
+  return 2 * std::min(cut_s, longest_backoff(scenario.world).seconds());
 }
 
 // How long a setting remembers heartbeats and faults.
@@ -92,17 +98,26 @@ double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
 }
 
 // How long a fault that is cut off at the end of an episode can still have an effect.
-double rest_s(const world::Model& model, double active_s, Duration interval) {
+double rest_s(const world::Model& model, const Episodes& episodes) {
   constexpr double kCorrelationTimes = 6;  // They leave a correlation of e^-6, or 0.25 %.
-  // The timeout of tcp begins anew after each episode, and remembers this many round trips.
-  constexpr double kRoundTripsRemembered = 64;
+  // The timeout of tcp begins anew after each episode, and remembers this many round trips. Those
+  // of the next episode's past count too.
+  constexpr std::int64_t kRoundTripsRemembered = 64;
+  const double active_s = (episodes.past + episodes.window()).seconds();
   double rest = kCorrelationTimes * correlation_s(model);
-  Duration backoff = world::Tcp{}.longest_timeout;
-  for_each_rule(model, [&](const world::LinkRule& rule) {
-    if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
-  });
-  if (has_tcp(model))
-    rest += std::min(backoff.seconds(), active_s) + kRoundTripsRemembered * interval.seconds();
+  if (has_tcp(model)) {
+    // A connection backs off for as long as it has failed. Losses are forced only in the window.
+    const auto cuts = [](const auto& fault) { return fault.sides != nullptr; };
+    const auto has_bursts = [](const world::LinkRule& rule) {
+      return rule.loss && rule.loss->bursts;
+    };
+    const bool fails_earlier =
+        std::ranges::any_of(list_of(model.faults), cuts) || world::any_link_rule(model, has_bursts);
+    rest +=
+        std::min(longest_backoff(model).seconds(),
+                 fails_earlier ? active_s : episodes.window().seconds()) +
+        std::max(Duration{}, episodes.interval * kRoundTripsRemembered - episodes.past).seconds();
+  }
   for (const world::Overload& overload : model.faults.overloads)
     rest += active_s * overload.growth / overload.drain;
   if (model.reconnect) rest += longest_s(model.reconnect->takes);
@@ -124,7 +139,7 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
   out.lead = time_of(lead_s);
   out.slot = time_of(kSlotInLeads * lead_s);
   out.past = time_of(past_s);
-  out.rest = time_of(rest_s(scenario.world, past_s + out.window().seconds(), interval));
+  out.rest = time_of(rest_s(scenario.world, out));
   out.past += interval - Duration{out.length().ns % interval.ns} +
               time_of(kGoldenPart * interval.seconds());
   const double beats = out.length().seconds() / interval.seconds() *
@@ -162,6 +177,24 @@ bool try_silence(const Scenario& steady, std::size_t sender, std::uint32_t numbe
           std::max(patience[row.setting], alarms.back().start - SimInstant{at.ns});
   }
   return all_noticed;
+}
+
+// By setting: the false alarms a second in a short ordinary run of one watched node, in all rows.
+// This finds only settings that err so often that their false alarms cost more than the heartbeats.
+std::vector<double> frequent_alarms(Scenario steady, const std::vector<JudgedSetting>& settings) {
+  constexpr std::int64_t kIntervals = 512;
+  double memory = 0;
+  for (const JudgedSetting& judged : settings) memory = std::max(memory, memory_s(steady, judged));
+  steady.duration = time_of(kIntervals * steady.push.interval.seconds());
+  steady.replications = qos::BatchPlan::kBatches;
+  const sim::PreparedWorld world(steady, time_of(memory), 0, false);
+  const std::size_t sender = steady.push.first_watched();
+  const qos::Tally tally = sim::run_steered(world, settings, {0, sender, sender + 1}, nullptr);
+  std::vector<double> out(settings.size());
+  for (const sim::JudgedRow& row : sim::rows_of(settings, sim::has_several_monitors(steady.push)))
+    out[row.setting] += static_cast<double>(tally.rows[row.tallied].batches.front().mistakes) /
+                        steady.duration.seconds();
+  return out;
 }
 
 // On a link that keeps the order, one very late heartbeat holds up many others, and they arrive at
@@ -251,26 +284,34 @@ Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& set
   const double interval_s = steady.push.interval.seconds();
   const double lingering = lingering_s(steady), of_backoff = backoff_memory_s(steady);
   // Over tcp, a retry may end one silence and begin the next. So the losses behind a false alarm
-  // can begin a whole silence earlier.
-  const double silences = has_tcp(steady.world) ? 2 : 1;
+  // can begin a whole silence earlier, but no earlier than the backoff needs to reach its limit.
+  const double backoff_s = has_tcp(steady.world) ? 2 * longest_backoff(steady.world).seconds() : 0;
+  const std::vector<double> alarms_per_s = frequent_alarms(steady, settings);
   for (std::size_t s = 0; s < settings.size(); ++s) {
     const JudgedSetting& judged = settings[s];
     const Duration later =
         judged.check_every.value_or(Duration{}) + (judged.guard ? judged.guard->hold : Duration{});
     const double memory = memory_s(steady, judged);
-    const double lead_s = kMargin * silences * patience[s].seconds() +
+    const double patience_s = patience[s].seconds();
+    const double lead_s = kMargin * (patience_s + std::min(patience_s, backoff_s)) +
                           kMarginInIntervals * interval_s + later.seconds() + lingering +
                           (remembers_late_heartbeats(steady, judged, negligible) ? memory : 0);
-    needs_.push_back(
-        {lead_s, std::max(memory, of_backoff), patience[s], wait_of(steady.push, judged)});
+    needs_.push_back({lead_s, std::max(memory, of_backoff), patience[s],
+                      wait_of(steady.push, judged), alarms_per_s[s]});
   }
 }
 
 // Heartbeats that only fill a detector's memory are cheap. So a setting joins one with a longer
 // memory, unless that would be nearly all of its work. A hard setting needs many episodes, and so
-// accepts a tenth as much.
-bool Grouping::may_join(const Needs& own, const Needs& longest) {
-  const double memory_in_leads = own.is_hard ? 15 : 150;
+// accepts a tenth as much. For a setting that errs at many heartbeats, no heartbeat is cheap.
+bool Grouping::may_join(const Needs& own, const Needs& longest) const {
+  constexpr double kCostlyAlarms = 0.1;  // in an interval; each costs as much as ten heartbeats
+  const auto is_noisy = [&](const Needs& one) {
+    return one.alarms_per_s * steady_.push.interval.seconds() >
+           kCostlyAlarms * static_cast<double>(steady_.push.most_monitors());
+  };
+  if (is_noisy(own) != is_noisy(longest)) return false;
+  const double memory_in_leads = own.is_hard || is_noisy(own) ? 15 : 150;
   const auto [less, more] = std::minmax(own.memory_s, longest.memory_s);
   const auto steered = [](const Wait& wait) { return wait.needs_runs ? wait.length : Duration{}; };
   return own.is_hard == longest.is_hard && own.lead_s * kSpread >= longest.lead_s &&
@@ -288,6 +329,7 @@ Group Grouping::group_of(std::vector<std::size_t> settings) const {
     memory = std::max(memory, needs_[s].memory_s);
     longest = std::max(longest, order_.timeouts[s]);
     group.wait = std::min(group.wait, needs_[s].wait.length);
+    group.alarms_per_s += needs_[s].alarms_per_s;
   }
   for (const std::size_t s : settings) {
     const Duration own = order_.timeouts[s];

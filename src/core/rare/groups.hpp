@@ -40,6 +40,7 @@ struct Group {
   std::vector<scenario::JudgedSetting> guests;
   Episodes episodes;
   Duration wait{};  ///< Where monitors ask: the shortest time after which a check has failed.
+  double alarms_per_s = 0;  ///< Of all rows of a watched node together, if nothing is forced.
 };
 
 /// The mean time from the end of a fault to the start of the next, in seconds.
@@ -75,9 +76,10 @@ class Grouping {
     double lead_s = 0, memory_s = 0;
     Duration patience{};
     Wait wait;
+    double alarms_per_s = 0;
     bool is_hard = false;
   };
-  static bool may_join(const Needs& own, const Needs& longest);
+  [[nodiscard]] bool may_join(const Needs& own, const Needs& longest) const;
   [[nodiscard]] Group group_of(std::vector<std::size_t> settings) const;
 
   const scenario::Scenario& steady_;

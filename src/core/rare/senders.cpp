@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 
 #include "flatline/rare/node_kinds.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "scenario/node_sample.hpp"
 #include "scenario/pair_traits.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -15,8 +17,9 @@ namespace {
 using Marks = std::vector<std::int64_t>;
 
 // For each node, the numbers of the node lists (of faults, links and clocks) that contain it,
-// and its zone.
-std::vector<Marks> marks_of(const world::Model& model) {
+// and its zone. `only_shared` leaves out the entries that act on each pair by itself. PairTraits
+// tells all about those by value.
+std::vector<Marks> marks_of(const world::Model& model, bool only_shared = false) {
   std::vector<Marks> marks(model.cluster.size());
   std::int64_t list = 0;
   const auto add = [&](const std::vector<NodeId>& nodes) {
@@ -32,12 +35,22 @@ std::vector<Marks> marks_of(const world::Model& model) {
     if (fault.together != nullptr) add_each({fault.together});
     if (fault.sides != nullptr) add_each({&fault.sides->a, &fault.sides->b});
     if (fault.target == nullptr) continue;
+    if (only_shared && fault.target->places.empty() && fault.target->nodes.size() == 1) continue;
     for (const world::Place& place : fault.target->places) add(place.nodes);
     ++list;
     add_each({&fault.target->nodes});
   }
-  for (const world::LinkRule& rule : model.links) add_each({&rule.from, &rule.to});
-  for (const world::ClockRule& rule : model.clocks) add_each({&rule.nodes});
+  const auto shares = [](const world::LinkRule& rule) {
+    return (rule.queue && !rule.queue->shared.empty()) ||
+           (rule.loss && rule.loss->bursts && !rule.loss->bursts->shared.empty());
+  };
+  const bool has_links = !only_shared || world::any_link_rule(model, shares);
+  for (const world::LinkRule& rule : model.links) {
+    if (has_links) add_each({&rule.from, &rule.to});
+  }
+  for (const world::ClockRule& rule : model.clocks) {
+    if (!only_shared) add_each({&rule.nodes});
+  }
   for (std::size_t i = 0; model.zones && i < marks.size(); ++i)
     marks[i].push_back(-2 - model.zones->zone_of[i]);
   return marks;
@@ -56,37 +69,70 @@ std::vector<std::vector<std::size_t>> places_struck(const world::Model& model) {
   return out;
 }
 
-// Groups the senders by their marks, by those of their monitors, and by who shares a place.
-std::vector<std::vector<std::size_t>> partition_senders(const scenario::Scenario& scenario) {
-  using Role = std::vector<std::size_t>;
-  std::map<Marks, std::size_t> kinds;
-  std::vector<std::size_t> kind_of;
-  for (Marks& marks : marks_of(scenario.world))
-    kind_of.push_back(kinds.emplace(std::move(marks), kinds.size()).first->second);
-  const std::vector<std::vector<std::size_t>> places = places_struck(scenario.world);
-  const protocol::PushSettings& push = scenario.push;
-  std::map<std::vector<Role>, std::vector<std::size_t>> classes;
-  for (std::size_t s = 0; s < push.from.size(); ++s) {
-    const std::vector<NodeId> monitors = push.monitors_of(s);
-    if (monitors.empty()) continue;
-    std::vector<Role> key;
+// Describes a sender by its marks, by those of its monitors, and by who shares a place.
+class SenderKeys {
+ public:
+  using Key = std::vector<std::vector<std::size_t>>;
+
+  SenderKeys(const scenario::Scenario& scenario, bool by_value)
+      : push_(scenario.push), places_(places_struck(scenario.world)) {
+    std::map<Marks, std::size_t> kinds;
+    for (Marks& marks : marks_of(scenario.world, by_value))
+      kind_of_.push_back(kinds.emplace(std::move(marks), kinds.size()).first->second);
+    if (by_value) traits_.emplace(scenario.world);
+  }
+
+  Key of(std::size_t sender) {
+    const NodeId node = push_.from[sender];
+    const std::vector<NodeId> monitors = push_.monitors_of(sender);
+    Key key;
     key.reserve(monitors.size() + 1);
-    for (const NodeId monitor : monitors) key.push_back({kind_of[monitor.value]});
-    for (const std::vector<std::size_t>& place_of : places) {
+    for (const NodeId monitor : monitors) {
+      key.push_back({kind_of_[monitor.value]});
+      if (traits_)
+        key.back().push_back(
+            pairs_.emplace(traits_->of(node, monitor), pairs_.size()).first->second);
+    }
+    for (const std::vector<std::size_t>& place_of : places_) {
       std::map<std::size_t, std::size_t> monitors_in;
       for (const NodeId monitor : monitors) ++monitors_in[place_of[monitor.value]];
       for (std::size_t m = 0; m < monitors.size(); ++m) {
         const std::size_t place = place_of[monitors[m].value];
-        key[m].push_back(place == place_of[push.from[s].value] ? 0 : monitors_in[place]);
+        key[m].push_back(place == place_of[node.value] ? 0 : monitors_in[place]);
       }
     }
     std::sort(key.begin(), key.end());
-    key.push_back({kind_of[push.from[s].value]});
-    classes[key].push_back(s);
+    key.push_back({kind_of_[node.value]});
+    return key;
+  }
+
+ private:
+  const protocol::PushSettings& push_;
+  std::vector<std::vector<std::size_t>> places_;
+  std::vector<std::size_t> kind_of_;  // by NodeId
+  std::optional<scenario::PairTraits> traits_;
+  std::map<scenario::PairTraits::Traits, std::size_t> pairs_;
+};
+
+// Sorts the senders by the entries that name them, which is quick also for a fleet. One sender of
+// each such class then shows which classes differ only in their entries, and not in any value.
+std::vector<std::vector<std::size_t>> partition_senders(const scenario::Scenario& scenario) {
+  SenderKeys by_entry(scenario, false);
+  std::map<SenderKeys::Key, std::vector<std::size_t>> classes;
+  for (std::size_t s = 0; s < scenario.push.from.size(); ++s) {
+    if (SenderKeys::Key key = by_entry.of(s); key.size() > 1) classes[std::move(key)].push_back(s);
   }
   std::vector<std::vector<std::size_t>> out;
-  out.reserve(classes.size());
-  for (auto& [key, senders] : classes) out.push_back(std::move(senders));
+  if (classes.size() == 1) out.push_back(std::move(classes.begin()->second));
+  if (classes.size() < 2) return out;
+  SenderKeys by_value(scenario, true);
+  std::map<SenderKeys::Key, std::size_t> merged;
+  for (const auto& [key, senders] : classes) {
+    const std::size_t place =
+        merged.emplace(by_value.of(senders.front()), merged.size()).first->second;
+    out.resize(merged.size());
+    out[place].insert(out[place].end(), senders.begin(), senders.end());
+  }
   return out;
 }
 

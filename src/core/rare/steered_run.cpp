@@ -6,23 +6,12 @@
 #include <memory>
 #include <utility>
 
+#include "base/sort_stretches.hpp"
 #include "base/time_units.hpp"
 #include "rare/fault_proposal.hpp"
 
 namespace flatline::rare {
 namespace {
-
-// The engine takes one pair after the other, so the steps come in a few sorted stretches.
-void sort_steps(std::vector<LinkStep>& steps) {
-  const auto is_before = [](const LinkStep& a, const LinkStep& b) { return a.sent < b.sent; };
-  while (!std::is_sorted(steps.begin(), steps.end(), is_before)) {
-    for (auto first = steps.begin(); first != steps.end();) {
-      const auto middle = std::is_sorted_until(first, steps.end(), is_before);
-      const auto last = std::is_sorted_until(middle, steps.end(), is_before);
-      std::inplace_merge(std::exchange(first, last), middle, last, is_before);
-    }
-  }
-}
 
 // The mixture of all proposals, for the episodes of one run.
 class SteeredRun final : public world::Steering {
@@ -63,7 +52,7 @@ class SteeredRun final : public world::Steering {
   // the run.
   void settle() {
     std::vector<LinkStep>& steps = run_.steps;
-    sort_steps(steps);
+    sort_stretches(std::span(steps), [](const auto& a, const auto& b) { return a.sent < b.sent; });
     auto step = steps.begin();
     for (std::size_t e = 0; e < episodes_.size(); ++e) {
       const auto first = step;
@@ -297,6 +286,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   out.spared.resize(rows.size());
   Proposals& variances = out.variances.emplace(sources.proposals.blank());
   out.heard.resize(rows.size());
+  out.alarms.resize(settings.size());
   out.suspicions.resize(out.pair_rows);
   const auto pairs_of = [&](std::size_t row) {
     return row < out.pair_rows ? static_cast<double>(sources.pairs.size()) : 1;
@@ -315,7 +305,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
         static_cast<double>(tally.rows[tallied[r].tallied].batches.front().unknown_ns) /
         static_cast<double>(episodes.whole_run().ns);
     out.heard[row] = 1 - std::round(unheard) / pairs_of(row);
-    out.alarms += alarms[r].size();
+    out.alarms[setting] += alarms[r].size();
     if (row < out.pair_rows && sources.pairs.size() > 1)
       out.suspicions[row] = suspicions_of(run, episodes, sources, alarms[r]);
     const Group::Member& member = group.members[setting];

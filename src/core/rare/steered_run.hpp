@@ -43,7 +43,7 @@ struct WeightedAlarms {
   /// By row of pairs, and pair. Empty with a single monitor.
   std::vector<std::vector<Suspicion>> suspicions;
   std::size_t pair_rows = 0;  ///< The first rows count per pair, the others per node.
-  std::size_t alarms = 0;     ///< The number of simulated false alarms, without weights.
+  std::vector<std::size_t> alarms;  ///< By setting: the simulated false alarms, without weights.
 };
 
 /// Also adds the variance of each false alarm to its episode's proposals: its rate squared, times

@@ -1,6 +1,7 @@
 #pragma once
 // The estimate, with the reason for each row that it cannot vouch for.
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,12 +16,21 @@ struct VouchedRate {
   std::string doubt;
 };
 
-/// What the caller has to know of a row. By default: an interval as tight as promised.
+/// How well a caller has to know a rate.
+enum class Precision : std::uint8_t {
+  tight,           ///< The interval is as tight as promised.
+  tight_if_cheap,  ///< Where that takes long, it is enough to know on which side of the limit it
+                   ///< is.
+  rough,           ///< One digit is enough.
+  side,            ///< The side of the limit is enough.
+  side_unseen      ///< The same, and nobody sees the figure. So its upper bound may be loose.
+};
+
 struct RowGoal {
   bool is_wanted = true;  ///< Otherwise the row gets what the episodes of the others show.
-  double limit = 0;       ///< If above 0, only the side of this monthly rate matters.
-  bool is_rough = false;  ///< One digit is enough.
   bool is_main = true;    ///< Of a team's rows, the others get only a part of the budget.
+  Precision precision = Precision::tight;
+  double limit = 0;  ///< A monthly rate; 0 if the precision needs none.
 };
 
 /// Calls job(0) to job(count - 1), in any order and on any threads.
@@ -28,7 +38,7 @@ using ForEach = std::function<void(std::size_t count, const std::function<void(s
 
 struct Task {
   double down_to = 0;
-  GoOn go_on;             ///< Called once for each run of episodes.
+  GoOn go_on;             ///< Called once for each run of episodes, or for as much work in a team.
   ForEach for_each = {};  ///< Empty: one thread does all. The result does not depend on it.
   std::vector<RowGoal> goals = {};  ///< By row of a tally, or empty.
 };
@@ -41,6 +51,7 @@ std::optional<std::vector<VouchedRate>> estimate_with_doubts(
 /// About how many nanoseconds one core of 2 GHz takes for that. Unlike expected_ns(), this
 /// simulates a little to learn how long the settings wait.
 double planned_ns(const scenario::Scenario& scenario,
-                  const std::vector<scenario::JudgedSetting>& settings, double down_to);
+                  const std::vector<scenario::JudgedSetting>& settings, double down_to,
+                  Precision precision);
 
 }  // namespace flatline::rare

@@ -8,6 +8,7 @@
 #include "sim/check_exchange.hpp"
 #include "sim/external/programs.hpp"
 #include "sim/membership/ledger.hpp"
+#include "world/pair_links.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -240,8 +241,7 @@ std::unique_ptr<PairAccount> Stage::open_account(NodeId monitored, NodeId monito
 }
 
 std::string Stage::link_name(NodeId from, NodeId to) const {
-  const world::Cluster& cluster = world->scenario().world.cluster;
-  return "link/" + cluster.name(from) + "/" + cluster.name(to);
+  return world::link_name(world->scenario().world.cluster, from, to);
 }
 
 world::Conditions Stage::conditions_of(NodeId from, NodeId to) const {

@@ -71,17 +71,17 @@ std::size_t tallied_rows(const std::vector<sim::JudgedRow>& rows) {
 
 std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows,
                                     const std::vector<WantedRate>& wanted) {
-  std::vector<rare::RowGoal> goals(tallied_rows(rows), {wanted.empty(), 0, false, false});
+  std::vector<rare::RowGoal> goals(tallied_rows(rows), {wanted.empty(), false});
   for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
     std::vector<std::string> states;
     for (; end < rows.size() && rows[end].setting == rows[first].setting; ++end)
       states.emplace_back(name_of(rows[end].state));
     goals[rows[first + results::judged_state(states, "").value_or(0)].tallied].is_main = true;
-    for (const auto& [state, limit, is_rough] : wanted) {
+    for (const auto& [state, precision, limit] : wanted) {
       rare::RowGoal& goal =
           goals[rows[first + results::judged_state(states, state).value_or(0)].tallied];
       goal.is_wanted = goal.is_main = true;
-      goal.is_rough = is_rough;
+      goal.precision = precision;
       if (limit > 0) goal.limit = goal.limit > 0 ? std::min(goal.limit, limit) : limit;
     }
   }
@@ -90,7 +90,7 @@ std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows,
 
 }  // namespace
 
-double planned_estimate_ns(const World& world) {
+double planned_estimate_ns(const World& world, rare::Precision precision) {
   constexpr std::size_t kMostSettings = 32;
   std::vector<sim::JudgedSetting> settings;
   for (const std::size_t c : evenly(world.cells.size(), kMostSettings)) {
@@ -98,7 +98,7 @@ double planned_estimate_ns(const World& world) {
   }
   return rare::planned_ns(
       world.scenario, settings,
-      scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value());
+      scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value(), precision);
 }
 
 double planned_estimate_ns(const Plan& plan) {

@@ -18,14 +18,14 @@ std::vector<std::string> estimate_columns();
 
 /// A state whose false alarms a caller needs.
 struct WantedRate {
-  std::string state;      ///< Empty: the state that a cluster acts on.
-  double limit = 0;       ///< Per node and month. If above 0, only the side of this limit matters.
-  bool is_rough = false;  ///< One digit is enough.
+  std::string state;  ///< Empty: the state that a cluster acts on.
+  rare::Precision precision = rare::Precision::tight;
+  double limit = 0;  ///< Per node and month; 0 if the precision needs none.
 };
 
 /// About how many nanoseconds a core of 2 GHz takes for the estimate of a world, and for those of
 /// a plan. Without "down_to" they go down to once a year. REQUIRES: no obstacle to an estimate.
-double planned_estimate_ns(const World& world);
+double planned_estimate_ns(const World& world, rare::Precision precision = rare::Precision::tight);
 double planned_estimate_ns(const Plan& plan);
 
 /// The estimate of one world.

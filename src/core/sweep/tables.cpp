@@ -198,8 +198,10 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
 // The rows of one world in the tables.
 results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Tally& tally,
                              const std::optional<Estimated>& estimated = std::nullopt,
-                             const qos::Tally* recurring = nullptr) {
-  const WorldMeasurer measurer(world, tally, crash_experiments(world, tally, plan.worlds.size()));
+                             const qos::Tally* recurring = nullptr, bool adds_crashes = true) {
+  const WorldMeasurer measurer(
+      world, tally,
+      adds_crashes ? crash_experiments(world, tally, plan.worlds.size()) : std::nullopt);
   std::optional<OneOffSplit> split;
   if (recurring != nullptr && summary_of(plan).has_one_offs)
     split.emplace(plan, world, tally, *recurring);
@@ -348,7 +350,7 @@ Result<std::monostate> store_part(const results::ResultsFolder& folder, const Pl
 void tabulate(const Plan& plan, const Slice& slice) {
   // Hashing is what a part costs, when it is kept and when it goes into the tables.
   results::Sha256 hash;
-  const std::string part = pack(piece_of(plan, slice.world, slice.tally));
+  const std::string part = pack(piece_of(plan, slice.world, slice.tally, {}, nullptr, false));
   for (int times = 0; times < 2; ++times) hash.update(part);
 }
 

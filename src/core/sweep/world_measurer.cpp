@@ -113,17 +113,20 @@ double seconds_watched(const qos::Tally& tally, std::size_t row) {
 }  // namespace
 
 // The budget counts events, so that no clock decides a result.
+double crash_budget_ns(const scenario::Scenario& scenario, double messages, std::size_t worlds) {
+  constexpr double kOfMessageNs = 100, kOfSweepNs = 2e9, kOfEstimateNs = 1e10;
+  return std::max(kOfMessageNs * messages,
+                  scenario.down_to ? kOfEstimateNs : kOfSweepNs / static_cast<double>(worlds));
+}
+
 std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,
                                             std::size_t worlds) {
-  constexpr double kOfMessageNs = 100, kOfSweepNs = 2e9, kOfEstimateNs = 1e10;
   if (!world.scenario.team || static_cast<double>(crashes_in(tally)) >=
                                   rare::kCrashesForBound * sim::crashes_together(world.scenario))
     return std::nullopt;
-  const double budget_ns =
-      std::max(kOfMessageNs * static_cast<double>(tally.messages),
-               world.scenario.down_to ? kOfEstimateNs : kOfSweepNs / static_cast<double>(worlds));
-  std::optional<qos::Tally> found =
-      rare::crash_experiments(world.scenario, settings_in(world.cells), budget_ns);
+  std::optional<qos::Tally> found = rare::crash_experiments(
+      world.scenario, settings_in(world.cells),
+      crash_budget_ns(world.scenario, static_cast<double>(tally.messages), worlds));
   if (found && crashes_in(*found) <= crashes_in(tally)) found.reset();
   return found;
 }

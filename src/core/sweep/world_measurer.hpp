@@ -13,6 +13,10 @@
 
 namespace flatline::sweep {
 
+/// The most work that the crash experiments of one of so many `worlds` may take. `messages` are
+/// those of its ordinary run.
+double crash_budget_ns(const scenario::Scenario& scenario, double messages, std::size_t worlds);
+
 /// Further crashes for a team whose `tally` has too few. Empty for any other world, and if the
 /// budget allows for no more than it has. The plan has `worlds` worlds, which share a budget.
 std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,

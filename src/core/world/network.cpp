@@ -1,15 +1,22 @@
 #include "flatline/world/network.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <utility>
 
 #include "flatline/world/extra_delay.hpp"
 #include "world/message_steering.hpp"
+#include "world/pair_links.hpp"
 
 namespace flatline::world {
 
 Network::Network(const Model& model, const LinkTable& links, const Truth& truth, OpenLink open)
-    : links_(&links), truth_(&truth), open_(std::move(open)), kind_of_(kinds_of_nodes(model)) {
+    : links_(&links),
+      truth_(&truth),
+      open_(std::move(open)),
+      kind_of_(kinds_of_nodes(model)),
+      pairs_(std::make_unique<PairLinks>(model.cluster, truth.streams(), truth.begin())) {
   for (const std::size_t kind : kind_of_) kinds_ = std::max(kinds_, kind + 1);
   paths_.resize(kinds_ * kinds_);
   // Nodes that are cut off by themselves cannot share a path, so each pair gets a link.
@@ -31,6 +38,10 @@ Network::Network(const Model& model, const LinkTable& links, const Truth& truth,
     }
   }
 }
+
+Network::~Network() = default;
+Network::Network(Network&& other) noexcept = default;
+Network& Network::operator=(Network&& other) noexcept = default;
 
 // A node's kind is the list of all sides that it is on.
 std::vector<std::size_t> kinds_of_nodes(const Model& model) {
@@ -71,11 +82,16 @@ std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const 
   auto path = std::make_unique<Path>();
   LinkLaw law = links_->law(from, to);
   const auto* of_messages = dynamic_cast<const MessageSteering*>(truth_->steering());
-  path->remembers = (truth_->steering() != nullptr && of_messages == nullptr) || law.bursts ||
+  path->remembers = (truth_->steering() != nullptr && of_messages == nullptr) ||
                     law.duplicate > 0 || law.order == Order::fifo || law.correlation_time.ns > 0 ||
                     law.record || law.queue.bytes_per_second > 0 ||
                     law.transport == Transport::tcp || !truth_->hold_ups(from, to).empty() ||
                     !truth_->route_shifts(from, to).empty() || !truth_->backlogs(from, to).empty();
+  if (law.bursts) {
+    law.loss = law.bursts->law.loss_good;
+    if (!path->remembers && truth_->steering() == nullptr) path->bursts = std::move(law.bursts);
+    path->remembers = true;
+  }
   if (!path->remembers && of_messages != nullptr && of_messages->steers_messages())
     path->remembers = path->is_only_steered = true;
   path->delay = std::move(law.delay);
@@ -100,11 +116,21 @@ Passage Network::transmit_steered(SimInstant t, Path& path, const random::Stream
           {}};
 }
 
-Passage Network::transmit_by_link(SimInstant t, std::uint64_t index, NodeId from, NodeId to,
-                                  std::int64_t bytes) {
-  auto found = own_.find({from, to});
-  if (found == own_.end()) found = own_.emplace(std::pair(from, to), open_(from, to)).first;
-  return found->second.transmit(t, index, bytes);
+Passage Network::transmit_by_link(SimInstant t, Path& path, std::uint64_t index, NodeId from,
+                                  NodeId to, std::int64_t bytes) {
+  PairLinks::Pair& pair = pairs_->of(from, to, path.bursts ? &*path.bursts : nullptr);
+  if (t < pair.calm_until) {
+    if (path.cuts.covers(t)) return {Fate::cut, {}, {}};
+    if (path.may_lose && path.loses(pair.loss_draws.bits(index))) return {Fate::lost, {}, {}};
+    return {Fate::delivered, path.arrival(t, path.delay(pair.delay_draws.bits(index))), {}};
+  }
+  if (!pair.link) pair.link = std::make_unique<Link>(open_(from, to));
+  if (path.bursts) {
+    const Losing now = pair.link->losing(t);
+    if (now.probability == static_cast<double>(path.threshold) * 0x1p-64 && !path.always_loses)
+      pair.calm_until = now.until;
+  }
+  return pair.link->transmit(t, index, bytes);
 }
 
 }  // namespace flatline::world

@@ -3,6 +3,7 @@
 
 import json
 import re
+import resource
 
 from program import ProgramTest, flowing, main, small
 from tiers import slow
@@ -25,6 +26,41 @@ class Waiting(ProgramTest):
         self.assertEqual(self.margins("a"), self.margins("b"))
         self.assertTrue(self.margins("a"))
         self.assertEqual(self.margins("c"), [])
+
+    def report(self, *options):
+        """The conclusion that `report` writes, and its processor time."""
+        before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
+        self.succeed("report", "a", *options)
+        seconds = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before
+        return [(self.folder / "a" / name).read_text() for name in ("conclusion.json", "report.html")], seconds
+
+    @slow
+    def test_a_report_repeats_no_simulation_for_the_same_question(self):
+        self.write("s.json", {**GRID, "link": {"loss": 0.01, "transport": "tcp"}, "headroom": 1.5})
+        self.succeed("sweep", "s.json", "--all", "--out", "a")
+        first, simulating = self.report()
+        again, reading = self.report()
+        self.assertEqual(again, first)
+        self.assertLess(reading, simulating / 2)
+        for question in (["--at-most", "1/day"], ["--headroom", "3"]):
+            other = self.report(*question)[0]
+            (self.folder / "a/.flatline-findings").unlink()
+            self.assertEqual(self.report(*question)[0], other)
+            self.assertNotEqual(other, first)
+        self.assertEqual(self.report()[0], first)
+        with open(self.folder / "a/.flatline-findings", "r+") as findings:
+            findings.seek(70)
+            findings.write("9 9 9 9")
+        self.assertEqual(self.report()[0], first)
+
+    def test_equal_entries_of_links_give_the_estimate_of_one_entry(self):
+        def rates(entries):
+            links = [{"from": nodes, "to": "monitor", "loss": 0.05} for nodes in entries]
+            self.write("s.json", {**GRID, "nodes": {"worker": 6, "monitor": 1}, "links": links})
+            rows = self.succeed("sweep", "s.json", "--format", "json", "--out", f"of-{len(entries)}").out
+            return [row["false_alarms_per_node_month_hi"] for row in json.loads(rows)]
+        far = ["worker/3", "worker/4", "worker/5"]
+        self.assertEqual(rates(far), rates([far]))
 
     def test_only_a_long_estimate_is_proposed_with_its_cost(self):
         for timeouts, is_long in (("8s,9s", False), ("8s,2h", True)):

@@ -71,7 +71,9 @@ OWNERS = {
 }
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_double.hpp",
-          "base/shell_path.hpp", "base/time_units.hpp", "conclusion/decision.hpp",
+          "base/shell_path.hpp", "base/sort_stretches.hpp", "conclusion/findings.hpp", "rare/groups.hpp",
+          "sim/least_memory.hpp", "sweep/work_size.hpp", "world/pair_links.hpp",
+          "base/time_units.hpp", "conclusion/decision.hpp",
           "conclusion/headroom.hpp", "conclusion/incidents.hpp", "conclusion/node_groups.hpp",
           "report/choice/choosing.hpp", "report/choice/robustness.hpp", "report/text/robustness_words.hpp",
           "conclusion/doubts.hpp", "conclusion/lot_judge.hpp", "config/reach.hpp",

@@ -13,8 +13,8 @@ from tiers import exhaustive
 
 SHIPPED = SOURCE / "results"
 COMMANDS = re.findall(r"^ +flatline (.*)$", (SHIPPED / "README.md").read_text(), re.MULTILINE)
-# The large tables of a sweep, and the manifest, which names the commit.
-NOT_SHIPPED = {"detection.csv", "mistakes.csv", "timeline.csv", "manifest.json"}
+# The large tables of a sweep, the manifest, which names the commit, and what only saves time.
+NOT_SHIPPED = {"detection.csv", "mistakes.csv", "timeline.csv", "manifest.json", ".flatline-findings"}
 # A sweep's page names the compiler of the program, and has a checksum of itself.
 BUILD = re.compile(rb"Compiler</th><td>[^<]*|[0-9a-f]{32} -->")
 WRITE = "--write" in sys.argv

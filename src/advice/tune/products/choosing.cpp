@@ -27,6 +27,17 @@ class Picker {
     return out;
   }
 
+  // Long waits are the slowest to estimate, and cannot be chosen if they are too slow anyway.
+  std::size_t pick_only() {
+    if (asks(false) && asks(true) && evaluator_.basis() == Basis::assumed) {
+      const std::size_t slow =
+          first_where(0, size(), ladder_.start, [&](std::size_t i) { return !is_quick(i); });
+      wants_other_end_ = false;
+      if (slow > 0 && slow < size() && !is_patient(slow - 1)) return last_quick(slow).chosen;
+    }
+    return choose().chosen;
+  }
+
  private:
   Pick choose() {
     const bool has_wish = request_.has_wish();
@@ -274,7 +285,7 @@ class Picker {
   // The first patient step after `chosen`. `wanted` may lie beyond it, as a default that stays
   // does.
   std::optional<std::size_t> other_end(std::size_t chosen, std::size_t wanted) {
-    if (!is_patient(wanted)) return std::nullopt;
+    if (!wants_other_end_ || !is_patient(wanted)) return std::nullopt;
     // A count says nothing about the false alarms of quicker settings.
     const bool is_blind = evaluator_.judges_alarms() && evaluator_.is_counted_today();
     const std::size_t from = std::min(wanted, std::max(chosen + 1, is_blind ? ladder_.start : 0));
@@ -375,6 +386,7 @@ class Picker {
   Ladder& ladder_;
   bool has_regular_alarms_ = has_regular_alarms(request_.record.get());
   bool is_refined_ = false;  // the ladder has its finer steps
+  bool wants_other_end_ = true;
 };
 
 }  // namespace
@@ -395,6 +407,11 @@ bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id) 
 Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
           Ladder& ladder) {
   return Picker(request, question, evaluator, ladder).pick();
+}
+
+std::size_t pick_only(const TuneRequest& request, const Question& question,
+                      SettingEvaluator& evaluator, Ladder& ladder) {
+  return Picker(request, question, evaluator, ladder).pick_only();
 }
 
 }  // namespace flatline::study

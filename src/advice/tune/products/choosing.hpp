@@ -33,6 +33,10 @@ struct Pick {
 Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
           Ladder& ladder);
 
+/// The same Pick::chosen. This spends no work on steps that are too slow.
+std::size_t pick_only(const TuneRequest& request, const Question& question,
+                      SettingEvaluator& evaluator, Ladder& ladder);
+
 /// Whether the counted false alarms are too few to justify a change when no limit is given: fewer
 /// than three, or fewer than one a month on all nodes.
 bool are_few(double alarms, double node_months, std::size_t nodes);

@@ -118,7 +118,7 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
   };
   const auto reach_of = [&](const LadderStart& start) {
     Ladder ladder = ladder_of_product(request, site, start, today, evaluator);
-    const std::size_t place = pick(request, question, evaluator, ladder).chosen;
+    const std::size_t place = pick_only(request, question, evaluator, ladder);
     const SettingEvaluator::Id id = ladder.steps[place];
     // Only --within has pressed the dial this far down, so a shorter interval serves better.
     const bool is_pressed = &start == &usual && place != ladder.start && !request.prefer &&

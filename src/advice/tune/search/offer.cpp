@@ -69,9 +69,9 @@ Space space_to_offer(const TuneRequest& request, Duration longest) {
 }  // namespace
 
 std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const TrialOptions& given,
-                                            Duration longest) {
+                                            Duration longest, bool keeps_figures) {
   TrialOptions options = given;
-  options.precision = kOverview;
+  options.precision = keeps_figures ? kOverview : kOnlyOverview;
   const Space space = space_to_offer(request, longest);
   if (request.on_look) request.on_look("comparing settings");
   const auto figures = try_out(space.sites, space.lines, kMonths * kMonth, 0, options);
@@ -89,12 +89,14 @@ std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const Tr
   std::vector<Line> lines;
   for (Offered& one : is_asked ? all : all = best_of(all)) lines.push_back(std::move(one.line));
   // The best of many look better than they are, so other worlds give their figures.
-  const auto afresh = try_out(space.sites, lines, kMonths * kMonth, 1, options);
+  const auto afresh = keeps_figures ? try_out(space.sites, lines, kMonths * kMonth, 1, options)
+                                    : std::vector<std::vector<Figures>>();
   std::vector<std::pair<Step, Figures>> out;
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    if (!out.empty() && !is_asked && !is_quieter(afresh[i].front(), out.back().second)) continue;
+    const Figures& own = keeps_figures ? afresh[i].front() : all[i].figures;
+    if (!out.empty() && !is_asked && !is_quieter(own, out.back().second)) continue;
     const auto site = std::make_shared<const Site>(space.sites[lines[i].site]);
-    out.emplace_back(step_of(request, site, lines[i], lines[i].setting(0)), afresh[i].front());
+    out.emplace_back(step_of(request, site, lines[i], lines[i].setting(0)), own);
   }
   return out;
 }

@@ -9,7 +9,8 @@
 namespace flatline::study {
 
 /// The settings that no other one beats on both detection time and false alarms, a dozen of them.
+/// Unless the caller `keeps_figures`, they only have to tell which settings are worth showing.
 std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const TrialOptions& options,
-                                            Duration longest);
+                                            Duration longest, bool keeps_figures);
 
 }  // namespace flatline::study

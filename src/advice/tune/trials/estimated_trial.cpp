@@ -142,13 +142,16 @@ bool needs_only_side(const TrialOptions& options) {
 }
 
 std::vector<sweep::WantedRate> wanted_rates(const TrialOptions& options) {
+  using rare::Precision;
   // Without a limit, the table of a product shows one digit.
+  const bool is_rough = options.is_of_product && options.monthly == 0;
   std::vector<sweep::WantedRate> out{
-      {options.state_of_rates(), 0, options.is_of_product && options.monthly == 0}};
+      {options.state_of_rates(), is_rough ? Precision::rough : Precision::tight}};
   for (const scenario::Target& target : *options.targets) {
     if (!target.is_rate()) continue;
     const double limit = target.most * monthly_per(target, static_cast<std::size_t>(options.nodes));
-    out.push_back({options.state_of(target), needs_only_side(options) ? limit : 0});
+    out.push_back({options.state_of(target),
+                   needs_only_side(options) ? Precision::side : Precision::tight_if_cheap, limit});
   }
   return out;
 }

@@ -56,7 +56,7 @@ class Trial {
     }
   }
 
-  std::vector<std::vector<Figures>> figures() {
+  void look_briefly() {
     // What is frequent comes first: it tells how soon crashes are noticed, and so which of the rare
     // troubles cannot make anybody err.
     std::vector<Runs> first(worlds_.size()), runs(worlds_.size());
@@ -71,17 +71,27 @@ class Trial {
         if (!frequent.may_err(worlds_[w])) runs[w].count = 0;
     }
     simulate(runs, 1);
+  }
+
+  [[nodiscard]] bool wants_more() const { return !are_none(still_wanted()); }
+
+  // REQUIRES: look_briefly() came first.
+  void look_closely() {
     const std::uint64_t rounds = options_.precision >= kOnlyOverview ? kCoarseRounds : kRounds;
     for (std::uint64_t round = 2; round <= rounds; ++round) {
-      runs = still_wanted();
+      const std::vector<Runs> runs = still_wanted();
       if (are_none(runs)) break;
       simulate(runs, round);
     }
     for (std::uint64_t round = 1; round <= kRoundsOfCrashes; ++round) {
-      runs = more_crashes();
+      const std::vector<Runs> runs = more_crashes();
       if (are_none(runs)) break;
       simulate(runs, kRounds + round);
     }
+  }
+
+  std::vector<std::vector<Figures>> figures() {
+    for (auto& line : found_) line.assign(line.size(), std::nullopt);
     for (const auto& [whose, condition] : conditions_) take(whose.first, condition);
     std::vector<std::vector<Figures>> out;
     for (const auto& line : found_) {
@@ -100,7 +110,6 @@ class Trial {
     Duration simulated{};  // of each run of the former
   };
   static constexpr std::uint64_t kRounds = 5, kCoarseRounds = 3, kRoundsOfCrashes = 3;
-  static constexpr double kOnlyOverview = 0.3;  // a precision that only sorts settings out
   static constexpr std::uint64_t kSeedOfRound = 0xd1b54a32d192ed03ULL;
   static constexpr double kMostCost = 4e7;  // of a round at one site, in heartbeats
   static constexpr double kMostCostOfTeam = 1e8;
@@ -245,6 +254,53 @@ class Trial {
   std::vector<std::vector<std::optional<Figures>>> found_;               // by line and setting
 };
 
+// Whether a setting errs so often that a brief look has counted its rate well, and that its false
+// alarms would take most of the time of a longer one.
+bool is_plainly_noisy(const Figures& figures, const TrialOptions& options) {
+  constexpr double kOfHeartbeat = 1e-3, kAboveLimit = 2, kTight = 1.5;
+  const double least = figures.monthly.lo.value_or(0);
+  return least * figures.interval.seconds() > kOfHeartbeat * kMonth &&
+         least > kAboveLimit * options.monthly &&
+         figures.monthly.hi.value_or(HUGE_VAL) < kTight * least;
+}
+
+std::vector<std::vector<Figures>> count_lines(const std::vector<Site>& sites,
+                                              const std::vector<Line>& lines, double node_seconds,
+                                              std::uint64_t number, const TrialOptions& options) {
+  Trial all(sites, lines, node_seconds, number, options);
+  all.look_briefly();
+  std::vector<std::vector<Figures>> out;
+  std::vector<Line> quiet = lines;
+  std::vector<Figures*> open;
+  bool sheds = false;
+  if (std::ranges::any_of(lines, [](const Line& line) { return line.size() > 1; }) &&
+      all.wants_more()) {
+    out = all.figures();
+    for (std::size_t l = 0; l < lines.size(); ++l) {
+      // A line keeps its last value, so that it is never empty.
+      if (lines[l].dial) quiet[l].values.clear();
+      for (std::size_t i = 0; i < lines[l].size(); ++i) {
+        const bool is_shed = i + 1 < lines[l].size() && is_plainly_noisy(out[l][i], options);
+        sheds = sheds || is_shed;
+        if (!is_shed) open.push_back(&out[l][i]);
+        if (!is_shed && lines[l].dial) quiet[l].values.push_back(lines[l].values[i]);
+      }
+    }
+  }
+  if (!sheds) {
+    all.look_closely();
+    return all.figures();
+  }
+  Trial rest(sites, quiet, node_seconds, number, options);
+  rest.look_briefly();
+  rest.look_closely();
+  auto place = open.begin();
+  for (std::vector<Figures>& line : rest.figures()) {
+    for (Figures& figures : line) **place++ = std::move(figures);
+  }
+  return out;
+}
+
 }  // namespace
 
 void fail_as_interrupted(const TrialOptions& options) {
@@ -301,7 +357,7 @@ std::vector<std::vector<Figures>> try_out(const std::vector<Site>& sites,
                                           const std::vector<Line>& lines, double node_seconds,
                                           std::uint64_t number, const TrialOptions& options) {
   if (!is_by_occurrence(sites, options)) return estimate_lines(sites, lines, number, options);
-  return Trial(sites, lines, node_seconds, number, options).figures();
+  return count_lines(sites, lines, node_seconds, number, options);
 }
 
 }  // namespace flatline::study

@@ -18,6 +18,9 @@
 
 namespace flatline::study {
 
+/// A TrialOptions::precision that only sorts settings out.
+inline constexpr double kOnlyOverview = 0.3;
+
 /// A world that a setting meets.
 struct Met {
   sweep::World world;         ///< Its cells are filled in when it is simulated.

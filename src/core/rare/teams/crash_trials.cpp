@@ -12,6 +12,7 @@
 #include "rare/teams/team_estimate.hpp"
 #include "rare/teams/team_world.hpp"
 #include "sim/short_run.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -21,6 +22,9 @@ using Victims = std::vector<NodeId>;
 // A team that has not elected a leader or noticed a crash after so many paces never will.
 constexpr std::int64_t kMostPaces = 5000;
 constexpr std::uint32_t kFirstTrials = 3, kFruitless = 30;
+// With few more than kCrashesForBound, the bound is the slowest crash. Cheap trials go on.
+constexpr std::uint32_t kEnough = 450, kMost = 2000;
+constexpr double kCheapNs = 6e7;
 
 // The members that crash together, and how often they do.
 struct CrashPlan {
@@ -178,12 +182,15 @@ std::optional<Duration> measure_patience(TeamWorld& team, const OpenEndedWorld& 
   return trials.longest().ns > 0 ? std::optional(trials.longest()) : std::nullopt;
 }
 
+double expected_crashes_ns(const scenario::Scenario& scenario) {
+  constexpr double kOfMember = 8e3, kOverTcp = 6;  // in a trial
+  return std::max(kCheapNs, kEnough * kOfMember * static_cast<double>(scenario.push.to.size()) *
+                                (world::has_tcp(scenario.world) ? kOverTcp : 1));
+}
+
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
                                             const std::vector<scenario::JudgedSetting>& settings,
                                             double budget_ns) {
-  // With few more than kCrashesForBound, the bound is the slowest crash. Cheap trials go on.
-  constexpr std::uint32_t kEnough = 450, kMost = 2000;
-  constexpr double kCheapNs = 6e7;
   const random::KeptLaws kept;
   TeamWorld team(scenario, settings);
   // Every trial begins at 0, so a fault at a set time would strike all of them or none.

@@ -22,8 +22,8 @@ namespace {
 
 using scenario::Scenario;
 
-// Nanoseconds of work. The first limit lets a grid of 15 worlds end within half a minute. A large
-// team gets more, because an interval needs some hundred trials however dear each is.
+// Nanoseconds of work. The first limit keeps the estimates of a grid of 15 worlds within about 20
+// s. A large team gets more, because an interval needs some hundred trials however dear each is.
 constexpr double kUsualBudget = 1.4e9, kMostBudget = 2e10, kTrialsInBudget = 1500;
 
 Scenario without_faults(Scenario scenario) {
@@ -115,18 +115,24 @@ class TeamEstimate {
 
  private:
   static constexpr std::size_t kInARow = 12;
+  static constexpr double kWorkOfStep = 1e7;  // about that of a run of episodes
   static constexpr std::int64_t kCountedPaces = 200;
 
   // Each stratum gets a few trials. A quarter of the budget limits them where they are dear.
   bool begin() {
-    constexpr double kCounts = 8, kForced = 150, kOfBand = 16;
+    constexpr double kCounts = 8, kForced = 150, kOfBand = 16, kPartIfUnseen = 0.5;
     if (!add_runs(TeamStrata::kCounted, 2)) return false;
     const double of_trial = work_ / 2 * (team_.warm_up + patience_ * 2).seconds() /
                             (team_.warm_up + count_length_).seconds();
     budget_ = std::clamp(kTrialsInBudget * of_trial / static_cast<double>(in_a_row_),
                          team_.scenario.team ? kUsualBudget : 3 * kUsualBudget, kMostBudget);
     const double wanted = kForced + kOfBand * static_cast<double>(bands_.size());
+    // The bounds allow for what few trials may hide, so a loose bound needs fewer to begin with.
+    const bool is_unseen = std::ranges::all_of(team_.rows, [&](const sim::JudgedRow& row) {
+      return !goal_of(row).is_wanted || goal_of(row).precision == Precision::side_unseen;
+    });
     const double part =
+        (is_unseen ? kPartIfUnseen : 1) *
         std::min(1 / static_cast<double>(in_a_row_), budget_ / 4 / of_trial / wanted);
     if (!add_runs(TeamStrata::kCounted, kCounts * part)) return false;
     if (tilts_ && !tilts_->empty() && !add_runs(TeamStrata::kForced, kForced * part)) return false;
@@ -175,7 +181,11 @@ class TeamEstimate {
       stratum.add(yields);
       work_ += yields.work;
     }
-    return task_.go_on(std::min(1.0, work_ / budget_));
+    bool goes_on = true;
+    do {
+      goes_on = task_.go_on(std::min(1.0, work_ / budget_));
+    } while (goes_on && (reported_work_ += kWorkOfStep) < work_);
+    return goes_on;
   }
 
   // For a node or pair, and a month.
@@ -202,8 +212,10 @@ class TeamEstimate {
     const RowGoal goal = goal_of(row);
     const double lo = rate.lo.value_or(0), hi = *rate.hi;
     if (!goal.is_wanted || hi < kLowest * task_.down_to || hi <= kSmoothRatio * lo) return 0;
-    if (goal.limit > 0) return lo < goal.limit && hi >= goal.limit ? kForLimit : 0;
-    if (goal.is_rough) return hi > kRough * lo && hi >= task_.down_to ? kForSmooth : 0;
+    if (goal.precision >= Precision::side)
+      return lo < goal.limit && hi >= goal.limit ? kForLimit : 0;
+    if (goal.precision == Precision::rough)
+      return hi > kRough * lo && hi >= task_.down_to ? kForSmooth : 0;
     // Where settings share the trials, those that may keep the usual limit come first.
     const bool straddles = lo < kUsualLimit && hi >= kUsualLimit;
     if (straddles || !is_tight(rate, task_.down_to))
@@ -268,7 +280,7 @@ class TeamEstimate {
   std::size_t in_a_row_;
   Duration count_length_;
   TeamStrata strata_;
-  double work_ = 0, budget_ = kMostBudget;
+  double work_ = 0, reported_work_ = 0, budget_ = kMostBudget;
 };
 
 }  // namespace

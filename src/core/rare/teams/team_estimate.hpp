@@ -42,5 +42,7 @@ inline constexpr std::int64_t kCrashesForBound = 368;
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
                                             const std::vector<scenario::JudgedSetting>& settings,
                                             double budget_ns);
+/// About how many nanoseconds they take if their budget is enough.
+double expected_crashes_ns(const scenario::Scenario& scenario);
 
 }  // namespace flatline::rare

@@ -1,7 +1,10 @@
 #include "sim/verdicts/node_view.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <tuple>
+
+#include "base/sort_stretches.hpp"
 
 namespace flatline::sim {
 
@@ -37,21 +40,33 @@ SimInstant* NodeView::report_many(std::int64_t first, std::size_t count) {
 }
 
 void NodeView::merge(SimInstant until, SimInstant deaths) {
-  const auto later = std::partition(changes_.begin(), changes_.end(),
-                                    [&](const Change& c) { return c.at < until; });
-  // In which order pairs report what happens at one instant must not matter.
-  std::stable_sort(changes_.begin(), later, [](const Change& a, const Change& b) {
-    return std::tie(a.shared, a.at, a.delta, a.turns, a.cause, a.monitor) <
-           std::tie(b.shared, b.at, b.delta, b.turns, b.cause, b.monitor);
-  });
-  const Change* const end = changes_.data() + (later - changes_.begin());
-  for (const Change* first = changes_.data(); first != end;) {
-    const Change* last = first;
-    while (last != end && last->shared == first->shared && last->at == first->at) ++last;
-    apply(first, last);
-    first = last;
+  // The changes are dealt out by row first. Within a row, those of each pair are in order already.
+  const std::size_t rows = shared_.size();
+  const auto place_of = [&](const Change& change) -> std::size_t {
+    if (change.at >= until) return 2 * rows + 1;
+    if (change.shared == kWatching) return 2 * rows;
+    return (change.shared & kKnows) != 0 ? rows + (change.shared & ~kKnows) : change.shared;
+  };
+  std::vector<std::size_t> ends(2 * rows + 3);
+  for (const Change& change : changes_) ++ends[place_of(change) + 1];
+  std::partial_sum(ends.begin(), ends.end(), ends.begin());
+  std::vector<Change> dealt(changes_.size());
+  for (const Change& change : changes_) dealt[ends[place_of(change)]++] = change;
+  Change* first = dealt.data();
+  for (std::size_t place = 0; place <= 2 * rows; ++place) {
+    Change* const end = dealt.data() + ends[place];
+    // In which order pairs report what happens at one instant must not matter.
+    sort_stretches(std::span(first, end), [](const Change& a, const Change& b) {
+      if (a.at != b.at) return a.at < b.at;
+      return std::tie(a.delta, a.turns, a.cause, a.monitor) <
+             std::tie(b.delta, b.turns, b.cause, b.monitor);
+    });
+    for (Change* last = first; first != end; first = last) {
+      while (last != end && last->at == first->at) ++last;
+      apply(first, last);
+    }
   }
-  changes_.erase(changes_.begin(), later);
+  changes_.assign(first, dealt.data() + dealt.size());
   // Where there are a million pairs, the room of their first changes is needed for other things.
   constexpr std::size_t kWorthKeeping = 256;
   if (changes_.size() < kWorthKeeping && changes_.capacity() > kWorthKeeping)

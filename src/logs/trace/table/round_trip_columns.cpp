@@ -129,6 +129,7 @@ bool holds_http_codes(const Columns& all, std::size_t column) {
 // The columns whose names show round trips most surely. Several are the targets of each row.
 std::vector<std::size_t> named_round_trips(const Columns& all) {
   const auto any = [](std::size_t) { return true; };
+  const bool has_text = all.named(Meaning::text, any).has_value();
   std::array<std::vector<std::size_t>, 6> by_hint;
   for (std::size_t i = 0; i < all.size(); ++i) {
     const bool is_nameless =
@@ -137,8 +138,7 @@ std::vector<std::size_t> named_round_trips(const Columns& all) {
     if (hint < TripHint::weak) continue;
     const TripSample sample(all, i);
     // In a log of other events, a row without a round trip is no failed probe.
-    const bool is_sparse =
-        all[i].given() * 2 <= all.sample().size() && all.named(Meaning::text, any);
+    const bool is_sparse = has_text && all[i].given() * 2 <= all.sample().size();
     // Many rows without a duration show that it is that of some work, and not of a probe.
     const auto lacks_one = [](std::string_view cell) { return cell == "0"; };
     const std::size_t lacking = all.sample().size() - all[i].given() + all.count(i, lacks_one);

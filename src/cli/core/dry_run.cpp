@@ -1,0 +1,57 @@
+#include "cli/core/dry_run.hpp"
+
+#include <algorithm>
+#include <iostream>
+#include <string>
+
+#include "cli/core/estimate.hpp"
+#include "cli/core/large_job.hpp"
+#include "cli/core/output.hpp"
+#include "cli/core/terminal.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/report/units.hpp"
+#include "scenario/node_sample.hpp"
+
+namespace flatline::cli {
+
+void print_plan(const study::LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine,
+                const View& view) {
+  // Making a world takes the longer the more combinations there are.
+  constexpr std::size_t kManyCells = 100'000, kListedOfMany = 10;
+  std::size_t index = 0;
+  for (const sweep::WorldOutline& outline : plan.worlds) {
+    if (plan.cells > kManyCells && index == kListedOfMany) {
+      std::cout << "...\n";
+      break;
+    }
+    const sweep::World world = plan.world(index);
+    std::cout << "simulation " << index++ << ":";
+    for (std::size_t i = 0; i < world.values.size(); ++i) {
+      // The waits of pings share a world.
+      const auto differs = [&](const sweep::Cell& cell) {
+        return !cell.values.empty() && cell.values[i] != world.values[i];
+      };
+      if (!world.values[i].empty() && std::ranges::none_of(world.cells, differs))
+        print_as("table", " " + plan.world_axes[i] + "=" + world.values[i]);
+    }
+    std::cout << " combinations " << outline.first_cell << ".."
+              << outline.first_cell + outline.cells - 1 << ", warm-up "
+              << format_duration(world.warm_up) << ", "
+              << report::readable_count(outline.heartbeats) << " heartbeats\n";
+  }
+  const double heartbeats = sweep::planned_heartbeats(plan);
+  const double seconds = estimated_seconds(plan, engine, {view.summary && view.has_margins});
+  std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
+            << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
+            << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
+            << "\nengine: " << name_of(engine) << "\n";
+  if (const scenario::NodeSample* sample = plan.base.node_sample.get()) {
+    std::cout << "sample: " << report::readable_count(static_cast<double>(sample->simulated))
+              << " of " << report::readable_count(static_cast<double>(sample->watched))
+              << " watched nodes\n";
+  }
+  if (const std::string size = size_sentences(plan); !size.empty()) print_text(size);
+  if (const std::string hint = fleet_hint(loaded, plan, seconds); !hint.empty()) print_text(hint);
+}
+
+}  // namespace flatline::cli

@@ -1,0 +1,103 @@
+#include "cli/core/large_job.hpp"
+
+#include <algorithm>
+
+#include "base/platform.hpp"
+#include "cli/core/command.hpp"
+#include "cli/core/estimate.hpp"
+#include "cli/core/terminal.hpp"
+#include "flatline/report/units.hpp"
+#include "report/text/traffic_words.hpp"
+#include "scenario/node_sample.hpp"
+
+namespace flatline::cli {
+namespace {
+
+constexpr std::size_t kSample = 200;
+constexpr std::size_t kWorthIt = 3;  // the least size of the fleet, in samples
+constexpr double kLongSeconds = 20;
+constexpr double kManyBytes = 1e9;
+
+// The hint, whatever the run takes.
+std::string sample_advice(const study::LoadedScenario& loaded, const sweep::Plan& plan) {
+  if (loaded.scenario.sample_nodes) return {};
+  // An axis may change the number of nodes.
+  const auto busiest =
+      std::max_element(plan.worlds.begin(), plan.worlds.end(),
+                       [](const auto& a, const auto& b) { return a.heartbeats < b.heartbeats; });
+  const sweep::World world = plan.world(static_cast<std::size_t>(busiest - plan.worlds.begin()));
+  const std::size_t watched = watched_at_once(world.scenario);
+  if (watched < kWorthIt * kSample) return {};
+  const auto document = scenario::Document::parse(resolved_json(world.scenario), "")
+                            .value()
+                            .with("/sample_nodes", std::to_string(kSample), "");
+  const auto sampled = scenario::read_scenario(document.value(), loaded.folder, loaded.options);
+  if (!sampled || watched < kWorthIt * watched_at_once(sampled.value())) return {};
+  const auto count = [](std::size_t nodes) {
+    return report::readable_count(static_cast<double>(nodes));
+  };
+  return "All " + count(watched) +
+         " watched nodes are simulated. With --set sample_nodes=" + std::to_string(kSample) +
+         ", only " + count(watched_at_once(sampled.value())) +
+         " are, and the figures of the cluster still hold for all.";
+}
+
+}  // namespace
+
+std::string fleet_hint(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+                       double seconds) {
+  return seconds < kLongSeconds ? "" : sample_advice(loaded, plan);
+}
+
+std::string size_sentences(const sweep::Plan& plan) {
+  const sweep::WorkSize size = size_of(plan);
+  const double on_disk =
+      plan.with_detection ? sweep::kRowBytes * static_cast<double>(plan.rows) : 0;
+  std::string out;
+  if (!allows_trial(size))
+    out += " That time is a guess from the size, because even a short trial would take long.";
+  if (size.bytes >= kManyBytes)
+    out += " Each simulation may need " + report::format_bytes(size.bytes) + " of memory.";
+  if (on_disk >= kManyBytes)
+    out += " The tables take about " + report::format_bytes(on_disk) + " on disk.";
+  return out.empty() ? out : out.substr(1);
+}
+
+void remark_on_large_grid(const scenario::Scenario& scenario) {
+  constexpr double kManyCombinations = 200'000, kMillion = 1e6;
+  double combinations = 1;
+  for (const scenario::Axis& axis : scenario.sweep.axes)
+    combinations *= static_cast<double>(axis.values.size());
+  if (combinations < kManyCombinations) return;
+  print_remark("The axes have up to " + report::readable_count(combinations) +
+               " combinations, so their plan takes a while. Each million rows then takes " +
+               time_on_one_core(kMillion * sweep::kRowNs * 1e-9) + ", and " +
+               report::format_bytes(kMillion * sweep::kRowBytes) + " on disk.");
+}
+
+void require_memory(const sweep::Plan& plan) {
+  const double least = size_of(plan).least_bytes, limit = platform::memory_limit();
+  if (least <= limit) return;
+  fail(kFailed,
+       "out of memory: the nodes of this scenario keep state about each other, which takes "
+       "at least " +
+           report::format_bytes(least) + ", but this process can get only " +
+           report::format_bytes(limit) + "; expected fewer nodes, or more memory");
+}
+
+void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+                         sweep::Engine engine) {
+  constexpr double kMinute = 60;
+  const sweep::WorkSize size = size_of(plan);
+  const std::string sentences = size_sentences(plan);
+  double most_ns = size.ns;
+  for (const sweep::WorldOutline& world : plan.worlds) most_ns += world.estimate_ns;
+  if (most_ns * 1e-9 < kLongSeconds && size.bytes < kManyBytes) return;
+  const double seconds = estimated_seconds(plan, engine, {.is_brief = true});
+  const std::string hint = fleet_hint(loaded, plan, seconds);
+  if (seconds < kMinute && size.bytes < kManyBytes && hint.empty()) return;
+  print_remark("This takes " + time_on_one_core(seconds) + "." + (sentences.empty() ? "" : " ") +
+               sentences + (hint.empty() ? "" : " ") + hint);
+}
+
+}  // namespace flatline::cli

@@ -1,0 +1,30 @@
+#pragma once
+// What a user learns before a job that takes minutes or gigabytes.
+
+#include <string>
+
+#include "flatline/sweep/execute.hpp"
+#include "study/loading.hpp"
+
+namespace flatline::cli {
+
+/// Points to "sample_nodes" for a plan that takes so many seconds of one core. Empty if that is
+/// short, or if a sample is refused or would save little.
+std::string fleet_hint(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+                       double seconds);
+
+/// Sentences on the memory and the disk that a plan needs, if that is much. They also say if its
+/// time could not be measured. Empty if there is nothing to say.
+std::string size_sentences(const sweep::Plan& plan);
+
+/// Says so if the axes have so many combinations that even their plan takes seconds.
+void remark_on_large_grid(const scenario::Scenario& scenario);
+
+/// Throws Failure if one simulation surely needs more memory than this process can get.
+void require_memory(const sweep::Plan& plan);
+
+/// Prints the cost of a large job. That takes about a second at most, and no time for a small one.
+void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+                         sweep::Engine engine);
+
+}  // namespace flatline::cli

@@ -1,0 +1,142 @@
+// The file has a digest of the question in its first line, and then all values in the order of
+// their fields. Its own digest stands in the list of flatline's files, so a changed file is not
+// read.
+
+#include "conclusion/findings.hpp"
+
+#include <bit>
+#include <iomanip>
+#include <sstream>
+#include <tuple>
+#include <type_traits>
+#include <utility>
+
+#include "build_info.hpp"
+#include "flatline/results/edition.hpp"
+#include "flatline/results/own_files.hpp"
+#include "flatline/results/sha256.hpp"
+#include "flatline/results/store.hpp"
+#include "flatline/study/failure.hpp"
+
+namespace flatline::study {
+namespace {
+
+constexpr const char* kFindingsFile = ".flatline-findings";
+
+// Structured bindings name the fields, so that a new field cannot be forgotten.
+auto fields_of(report::Estimate& all) {
+  auto& [mean, lo, hi] = all;
+  return std::tie(mean, lo, hi);
+}
+auto fields_of(report::Headroom& all) {
+  auto& [asked, obstacle, factor, faults, groups, trips, one_offs, limit, unchanged] = all;
+  return std::tie(asked, obstacle, factor, faults, groups, trips, one_offs, limit, unchanged);
+}
+auto fields_of(Stress& all) {
+  auto& [condition, group, round_trip] = all;
+  return std::tie(condition, group, round_trip);
+}
+auto fields_of(HeadroomChoice& all) {
+  auto& [headroom, setting, hardest, rivals] = all;
+  return std::tie(headroom, setting, hardest, rivals);
+}
+auto fields_of(report::GroupRate& all) {
+  auto& [names, monthly, standing, is_too_slow] = all;
+  return std::tie(names, monthly, standing, is_too_slow);
+}
+auto fields_of(report::Incident& all) {
+  auto& [faults, per_second, nodes, has_all_nodes] = all;
+  return std::tie(faults, per_second, nodes, has_all_nodes);
+}
+auto fields_of(report::TimeoutTie& all) {
+  auto& [longer_s, spared] = all;
+  return std::tie(longer_s, spared);
+}
+auto fields_of(report::Margin& all) {
+  auto& [fault, aspect, factor, end] = all;
+  return std::tie(fault, aspect, factor, end);
+}
+auto fields_of(Findings& all) {
+  auto& [headroom, worse_rates, groups, incident, tie, margins, is_fragile] = all;
+  return std::tie(headroom, worse_rates, groups, incident, tie, margins, is_fragile);
+}
+template <typename First, typename Second>
+auto fields_of(std::pair<First, Second>& all) {
+  return std::tie(all.first, all.second);
+}
+
+// Passes values to a stream or takes them from it, so that one list of fields serves both ways.
+class Archive {
+ public:
+  Archive(std::stringstream& text, bool reads) : text_(text), reads_(reads) {}
+
+  void pass(std::string& text) {
+    reads_ ? void(text_ >> std::quoted(text)) : void(text_ << std::quoted(text) << ' ');
+  }
+  void pass(double& number) { number = std::bit_cast<double>(word(std::bit_cast<Word>(number))); }
+  template <typename Value>
+  void pass(std::optional<Value>& value) {
+    if (word(value.has_value() ? 1 : 0) != 0) pass(value ? *value : value.emplace());
+  }
+  template <typename Value>
+  void pass(std::vector<Value>& values) {
+    values.resize(word(values.size()));
+    for (Value& value : values) pass(value);
+  }
+  template <typename Value>
+  void pass(Value& value) {
+    if constexpr (std::is_class_v<Value>) {
+      std::apply([this](auto&... fields) { (this->pass(fields), ...); }, fields_of(value));
+    } else {
+      value = static_cast<Value>(word(static_cast<Word>(value)));
+    }
+  }
+
+ private:
+  using Word = std::uint64_t;
+  Word word(Word value) {
+    reads_ ? void(text_ >> value) : void(text_ << value << ' ');
+    return text_ ? value : 0;
+  }
+
+  std::stringstream& text_;
+  bool reads_;
+};
+
+std::string question_of(const std::string& folder, const sweep::Plan& plan, Judging judging) {
+  std::stringstream text;
+  text << value_or_fail(results::read_manifest(folder), kInputOutput).digest << ' '
+       << plan.sha256(FLATLINE_VERSION) << ' ' << results::kEdition << ' ';
+  Archive archive(text, false);
+  archive.pass(judging.headroom);
+  for (scenario::Target& target : judging.targets) {
+    archive.pass(target.measure);
+    archive.pass(target.most);
+    archive.pass(target.state);
+  }
+  return results::sha256_hex(text.str()) + "\n";
+}
+
+}  // namespace
+
+KeptFindings::KeptFindings(std::string folder, const sweep::Plan& plan, const Judging& judging)
+    : folder_(std::move(folder)), question_(question_of(folder_, plan, judging)) {
+  const std::string path = folder_ + "/" + kFindingsFile;
+  if (results::origin_of(path) != results::Origin::own) return;
+  const Result<std::string> stored = results::read_file(path);
+  if (!stored || !stored.value().starts_with(question_)) return;
+  stored_ = stored.value();
+  std::stringstream text(stored_.substr(question_.size()));
+  Archive(text, true).pass(findings_);
+  if (!text) findings_ = {};
+}
+
+void KeptFindings::keep() {
+  std::stringstream text;
+  text << question_;
+  Archive(text, false).pass(findings_);
+  if (text.str() != stored_ && (findings_.headroom || findings_.margins))
+    std::ignore = results::OwnFiles(folder_, "findings").replace({{kFindingsFile, text.str()}});
+}
+
+}  // namespace flatline::study

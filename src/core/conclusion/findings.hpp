@@ -1,0 +1,51 @@
+#pragma once
+// What the further simulations of a conclusion have found. They can take most of a sweep's time, so
+// a results folder keeps them, and the same question on the same results does not repeat them.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "conclusion/headroom.hpp"
+
+namespace flatline::study {
+
+/// Each part is empty until it has been worked out.
+struct Findings {
+  std::optional<HeadroomChoice> headroom;
+  /// The cells of Robustness::worse_line, each with its false alarms a second.
+  std::optional<std::vector<std::pair<std::int64_t, double>>> worse_rates;
+  std::optional<std::vector<report::GroupRate>> groups;
+  std::optional<std::optional<report::Incident>> incident;
+  std::optional<std::optional<report::TimeoutTie>> tie;
+  std::optional<std::vector<report::Margin>> margins;
+  std::optional<bool> is_fragile;
+};
+
+/// Gives this part of the effort's findings. It calls `find` only if the part is not known yet.
+template <typename Part, typename Find>
+Part found_once(const Effort& effort, std::optional<Part> Findings::*part, const Find& find) {
+  if (effort.findings == nullptr) return find();
+  std::optional<Part>& known = effort.findings->*part;
+  return known ? *known : known.emplace(find());
+}
+
+/// The findings of a results folder, for one question.
+class KeptFindings {
+ public:
+  /// Reads them. They count only if this version found them for the same tables, plan, targets and
+  /// headroom. Throws Failure.
+  KeptFindings(std::string folder, const sweep::Plan& plan, const Judging& judging);
+
+  [[nodiscard]] Findings& findings() { return findings_; }
+  /// Writes what is new. A folder that cannot be written only loses time, so that is no error.
+  void keep();
+
+ private:
+  std::string folder_, question_, stored_;
+  Findings findings_;
+};
+
+}  // namespace flatline::study

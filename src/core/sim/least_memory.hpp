@@ -1,0 +1,11 @@
+#pragma once
+// What a simulation cannot do without.
+
+#include "flatline/scenario/scenario.hpp"
+
+namespace flatline::sim {
+
+/// A sure lower bound of the bytes that one replication holds at once.
+double least_bytes_of(const scenario::Scenario& scenario);
+
+}  // namespace flatline::sim

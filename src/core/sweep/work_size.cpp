@@ -1,0 +1,106 @@
+// The constants were measured with clusters of 100 to 20,000 nodes. Their state does not fit into
+// the processor's caches, so a message takes longer there than in a small cluster.
+
+#include "sweep/work_size.hpp"
+
+#include <algorithm>
+#include <variant>
+
+#include "flatline/base/evenly.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "rare/groups.hpp"
+#include "rare/teams/team_estimate.hpp"
+#include "sim/least_memory.hpp"
+#include "sweep/world_measurer.hpp"
+#include "world/link_rules.hpp"
+
+namespace flatline::sweep {
+namespace {
+
+// What one replication takes, apart from its faults.
+struct UnitCosts {
+  double set_up_ns = 0, bytes = 0;
+  double heartbeat_ns = 0;  // of a pair's heartbeat, or of a team's message
+};
+
+UnitCosts costs_of_team(const scenario::Scenario& scenario, double messages) {
+  constexpr double kMemberNs = 2e4, kMemberBytes = 1e4, kMessageNs = 300;
+  constexpr double kCounterNs = 3, kConnectionNs = 3000, kConnectionBytes = 1500;
+  // The first election of Raft has many candidates, and each of them asks all members.
+  constexpr double kElectionNs = 10, kElectionBytes = 1;
+  const auto members = static_cast<double>(scenario.team->members.size());
+  const double pairs = members * members;
+  UnitCosts out{members * kMemberNs, members * kMemberBytes + sim::least_bytes_of(scenario),
+                kMessageNs};
+  if (std::holds_alternative<protocol::GossipSettings>(scenario.watch))
+    out.heartbeat_ns += kCounterNs * members;
+  if (std::holds_alternative<protocol::RaftSettings>(scenario.watch)) {
+    out.set_up_ns += kElectionNs * pairs;
+    out.bytes += kElectionBytes * pairs;
+  }
+  if (world::has_tcp(scenario.world)) {
+    const bool meets_all = scenario.team->whom() == protocol::TeamSettings::Watched::each_other;
+    const double connections = std::min(messages, meets_all ? pairs : 2 * members);
+    out.set_up_ns += kConnectionNs * connections;
+    out.bytes += kConnectionBytes * connections;
+  }
+  return out;
+}
+
+UnitCosts costs_of_pairs(const scenario::Scenario& scenario, const WorldOutline& outline) {
+  constexpr double kPairNs = 1e4, kPairBytes = 1800, kEventNs = 700, kPingNs = 60, kUnderWayNs = 3;
+  const auto monitors = static_cast<double>(scenario.push.most_monitors());
+  const double pairs = static_cast<double>(scenario.push.from.size()) * monitors;
+  const double judging_ns = expected_ns(outline) / (outline.heartbeats + 1);
+  // A crash is timed against all heartbeats that are under way.
+  const std::optional<random::Distribution>& delay = scenario.world.default_link.delay;
+  const double under_way =
+      delay ? random::compile(*delay).value().mean_seconds() / scenario.push.interval.seconds() : 0;
+  const double of_engine = outline.coupled ? kEventNs : scenario.push.asks ? kPingNs : 0;
+  return {pairs * (kPairNs + kUnderWayNs * under_way * under_way),
+          (outline.coupled ? pairs : monitors) * kPairBytes,
+          std::min(judging_ns, kEventNs) + of_engine + kUnderWayNs * under_way};
+}
+
+}  // namespace
+
+WorkSize size_of(const World& world, const WorldOutline& outline) {
+  constexpr double kFaultNs = 30;
+  constexpr double kSliceIntervals = 8, kSlicePairs = 2048;  // as run_slice() takes them
+  const scenario::Scenario& scenario = world.scenario;
+  const double runs = scenario.replications, heartbeats = outline.heartbeats / runs;
+  const double run_s = (scenario.duration + world.warm_up).seconds();
+  const auto senders = static_cast<double>(scenario.push.from.size());
+  const UnitCosts each =
+      scenario.team ? costs_of_team(scenario, heartbeats) : costs_of_pairs(scenario, outline);
+  // Of a team, all members together meet as many faults as the monitors of one node would.
+  const double faults =
+      rare::faults_per_second(rare::steady_part(scenario)) * run_s * (scenario.team ? 1 : senders);
+  const double running_ns = heartbeats * each.heartbeat_ns + faults * kFaultNs;
+  const double time_share = std::min(
+      1.0, kSliceIntervals * scenario.push.interval.seconds() / scenario.duration.seconds());
+  const double senders_in_slice =
+      std::max(1.0, kSlicePairs / static_cast<double>(scenario.push.most_monitors()));
+  const bool runs_together =
+      scenario.team || scenario.push.gossips || world::has_shared_queue(scenario.world);
+  const double pair_share = runs_together ? 1 : std::min(1.0, senders_in_slice / senders);
+  return {runs * (each.set_up_ns + running_ns) + kRowNs * static_cast<double>(outline.rows),
+          pair_share * (each.set_up_ns + time_share * running_ns), each.bytes,
+          sim::least_bytes_of(scenario)};
+}
+
+double planned_crashes_ns(const Plan& plan) {
+  constexpr std::size_t kMostWorlds = 4;
+  const std::vector<std::size_t> some = evenly(plan.worlds.size(), kMostWorlds);
+  double sum = 0;
+  for (const std::size_t w : some) {
+    if (!plan.worlds[w].coupled) continue;
+    const scenario::Scenario scenario = plan.world(w).scenario;
+    if (!scenario.team) continue;
+    sum += std::min(rare::expected_crashes_ns(scenario),
+                    crash_budget_ns(scenario, plan.worlds[w].heartbeats, plan.worlds.size()));
+  }
+  return sum * static_cast<double>(plan.worlds.size()) / static_cast<double>(some.size());
+}
+
+}  // namespace flatline::sweep

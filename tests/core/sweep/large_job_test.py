@@ -1,0 +1,82 @@
+#!/usr/bin/env python3
+"""A job that takes minutes or gigabytes says so at once, and only one that cannot fit is refused."""
+
+import os
+import re
+import resource
+import select
+import subprocess
+
+import program
+from program import ProgramTest, flowing, main, small
+from tiers import slow
+
+TIMEOUT = [{"fixed_timeout": {"timeout": "9s"}}]
+MOST_SECONDS = 2  # of processor time, until the remark
+
+
+def cluster(nodes, watch, **more):
+    return {"nodes": {"node": nodes}, "watch": watch, "duration": "1m", **more}
+
+
+def limit_memory():
+    resource.setrlimit(resource.RLIMIT_AS, (4 * 10**9, 4 * 10**9))
+    resource.setrlimit(resource.RLIMIT_CPU, (MOST_SECONDS, MOST_SECONDS))
+
+
+class LargeJobs(ProgramTest):
+    def first_words(self, scenario, *options):
+        """What the program says before it is stopped, and its exit code if it ends by itself."""
+        self.write("s.json", scenario)
+        with subprocess.Popen([program.FLATLINE, "sweep", "s.json", "-j1", *options], cwd=self.folder,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, preexec_fn=limit_memory) as process:
+            said = b""
+            while b"This takes" not in said or select.select([process.stdout], [], [], 0.1)[0]:
+                if not (more := os.read(process.stdout.fileno(), 4096)):
+                    return flowing(said.decode()), process.wait()
+                said += more
+            process.kill()
+        return flowing(said.decode()), None
+
+    def setUp(self):
+        super().setUp()
+        if subprocess.run([program.FLATLINE, "--version"], preexec_fn=limit_memory, capture_output=True).returncode:
+            self.skipTest("a sanitizer needs more address space")
+
+    def test_a_world_too_large_for_a_trial_gets_a_guess(self):
+        everybody = {"all_to_all": {"members": "node", "interval": "1s"}}
+        said, _ = self.first_words(cluster(100_000, everybody, detectors=TIMEOUT))
+        self.assertRegex(said, r"This takes about [\d.]+ (h|d) on one core\. That time is a guess")
+
+    def test_memory_that_is_only_likely_is_named_and_not_refused(self):
+        said, code = self.first_words(cluster(100_000, {"raft": {"members": "node"}}))
+        self.assertRegex(said, r"may need [\d.]+ GB of memory")
+        self.assertIsNone(code)
+
+    def test_state_that_cannot_fit_is_refused_with_its_cause(self):
+        for scenario in (cluster(100_000, {"gossip": {"members": "node", "fail_after": "20s"}}),
+                         cluster(5000, {"gossip": {"members": "node", "style": "cassandra"}}, detectors=TIMEOUT)):
+            said, code = self.first_words(scenario)
+            self.assertEqual(code, 1, said)
+            self.assertRegex(said, r"keep state about each other, which takes at least [\d.]+ GB")
+            self.assertFalse((self.folder / "results").exists())
+            self.assertEqual(self.first_words(scenario, "--dry-run")[1], 0)
+
+    def test_very_frequent_faults_count_as_work(self):
+        pauses = {"stall": {"nodes": "worker", "mean_time_between": "1ns", "length": "1ns"}}
+        self.assertRegex(self.first_words(small(faults=[pauses]))[0], r"This takes about [\d.]+ (h|d) on one core")
+
+    @slow
+    def test_a_long_run_is_measured_first(self):
+        said, _ = self.first_words(small(duration="30y", nodes={"worker": 200, "monitor": 1}, link={"loss": 0.05}))
+        self.assertTrue(re.search(r"This takes about [\d.]+ (min|h) on one core", said), said)
+        self.assertNotIn("guess", said)
+
+    def test_a_small_job_gets_no_remark(self):
+        said, code = self.first_words(small())
+        self.assertEqual(code, 0)
+        self.assertNotIn("This takes", said)
+
+
+if __name__ == "__main__":
+    main()
