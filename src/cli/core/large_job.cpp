@@ -6,6 +6,7 @@
 #include "cli/core/command.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/terminal.hpp"
+#include "conclusion/doubts.hpp"
 #include "flatline/report/units.hpp"
 #include "report/text/traffic_words.hpp"
 #include "scenario/node_sample.hpp"
@@ -86,18 +87,21 @@ void require_memory(const sweep::Plan& plan) {
 }
 
 void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
-                         sweep::Engine engine) {
+                         sweep::Engine engine, bool with_margins) {
   constexpr double kMinute = 60;
   const sweep::WorkSize size = size_of(plan);
   const std::string sentences = size_sentences(plan);
-  double most_ns = size.ns;
+  double most_ns = size.ns + sweep::planned_crashes_ns(plan);
   for (const sweep::WorldOutline& world : plan.worlds) most_ns += world.estimate_ns;
-  if (most_ns * 1e-9 < kLongSeconds && size.bytes < kManyBytes) return;
-  const double seconds = estimated_seconds(plan, engine, {.is_brief = true});
+  const auto is_small = [&] { return most_ns * 1e-9 < kLongSeconds && size.bytes < kManyBytes; };
+  if (is_small() && with_margins && allows_trial(size))
+    most_ns += study::planned_robustness_ns(plan) + study::planned_margins_ns(plan);
+  if (is_small()) return;
+  const double seconds = estimated_seconds(plan, engine, {with_margins, /*is_brief=*/true});
   const std::string hint = fleet_hint(loaded, plan, seconds);
   if (seconds < kMinute && size.bytes < kManyBytes && hint.empty()) return;
-  print_remark("This takes " + time_on_one_core(seconds) + "." + (sentences.empty() ? "" : " ") +
-               sentences + (hint.empty() ? "" : " ") + hint);
+  print_remark("The whole job takes " + time_on_one_core(seconds) + "." +
+               (sentences.empty() ? "" : " ") + sentences + (hint.empty() ? "" : " ") + hint);
 }
 
 }  // namespace flatline::cli

@@ -25,6 +25,6 @@ void require_memory(const sweep::Plan& plan);
 
 /// Prints the cost of a large job. That takes about a second at most, and no time for a small one.
 void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
-                         sweep::Engine engine);
+                         sweep::Engine engine, bool with_margins);
 
 }  // namespace flatline::cli

@@ -314,7 +314,8 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
         "an earlier flatline began this, whose numbers differ: all is simulated again, "
         "and its rows stay in " +
         earlier);
-  if (!request.view.quiet && !request.shard) remark_on_large_job(loaded, plan, engine);
+  if (!request.view.quiet && !request.shard)
+    remark_on_large_job(loaded, plan, engine, request.view.summary && request.view.has_margins);
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
@@ -381,7 +382,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     print_plan(loaded, plan, engine_of(request.simulation, plan), request.view);
     return kOk;
   }
-  require_memory(plan);
+  if (!request.shard) require_memory(plan);  // A shard may get only the smaller worlds.
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.view.quiet);
   if (!request.levels.empty()) write_levels(request.levels, plan, request.view.quiet);
   request.programs =

@@ -16,7 +16,6 @@
 #include "flatline/results/own_files.hpp"
 #include "flatline/results/sha256.hpp"
 #include "flatline/results/store.hpp"
-#include "flatline/study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -105,8 +104,11 @@ class Archive {
 
 std::string question_of(const std::string& folder, const sweep::Plan& plan, Judging judging) {
   std::stringstream text;
-  text << value_or_fail(results::read_manifest(folder), kInputOutput).digest << ' '
-       << plan.sha256(FLATLINE_VERSION) << ' ' << results::kEdition << ' ';
+  // The findings name settings by their place among the rows, and somebody may have edited those.
+  results::Sha256 tables;
+  for (const char* name : {"/cells.csv", "/mistakes.csv"})
+    std::ignore = results::read_pieces(folder + name, [&](auto piece) { tables.update(piece); });
+  text << tables.hex() << ' ' << plan.sha256(FLATLINE_VERSION) << ' ' << results::kEdition << ' ';
   Archive archive(text, false);
   archive.pass(judging.headroom);
   for (scenario::Target& target : judging.targets) {

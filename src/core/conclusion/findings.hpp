@@ -36,7 +36,7 @@ Part found_once(const Effort& effort, std::optional<Part> Findings::*part, const
 class KeptFindings {
  public:
   /// Reads them. They count only if this version found them for the same tables, plan, targets and
-  /// headroom. Throws Failure.
+  /// headroom.
   KeptFindings(std::string folder, const sweep::Plan& plan, const Judging& judging);
 
   [[nodiscard]] Findings& findings() { return findings_; }

@@ -48,6 +48,14 @@ class Waiting(ProgramTest):
             self.assertEqual(self.report(*question)[0], other)
             self.assertNotEqual(other, first)
         self.assertEqual(self.report()[0], first)
+        cells = (self.folder / "a/cells.csv").read_text()
+        header, *_, last = cells.splitlines(keepends=True)
+        self.write("a/cells.csv", header + last)
+        of_one_row = self.report()[0]
+        (self.folder / "a/.flatline-findings").unlink()
+        self.assertEqual(self.report()[0], of_one_row)
+        self.write("a/cells.csv", cells)
+        self.report()
         with open(self.folder / "a/.flatline-findings", "r+") as findings:
             findings.seek(70)
             findings.write("9 9 9 9")

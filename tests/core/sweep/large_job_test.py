@@ -31,7 +31,7 @@ class LargeJobs(ProgramTest):
         with subprocess.Popen([program.FLATLINE, "sweep", "s.json", "-j1", *options], cwd=self.folder,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, preexec_fn=limit_memory) as process:
             said = b""
-            while b"This takes" not in said or select.select([process.stdout], [], [], 0.1)[0]:
+            while b"job takes" not in said or select.select([process.stdout], [], [], 0.1)[0]:
                 if not (more := os.read(process.stdout.fileno(), 4096)):
                     return flowing(said.decode()), process.wait()
                 said += more
@@ -46,7 +46,7 @@ class LargeJobs(ProgramTest):
     def test_a_world_too_large_for_a_trial_gets_a_guess(self):
         everybody = {"all_to_all": {"members": "node", "interval": "1s"}}
         said, _ = self.first_words(cluster(100_000, everybody, detectors=TIMEOUT))
-        self.assertRegex(said, r"This takes about [\d.]+ (h|d) on one core\. That time is a guess")
+        self.assertRegex(said, r"The whole job takes about [\d.]+ (h|d) on one core\. That time is a guess")
 
     def test_memory_that_is_only_likely_is_named_and_not_refused(self):
         said, code = self.first_words(cluster(100_000, {"raft": {"members": "node"}}))
@@ -64,18 +64,19 @@ class LargeJobs(ProgramTest):
 
     def test_very_frequent_faults_count_as_work(self):
         pauses = {"stall": {"nodes": "worker", "mean_time_between": "1ns", "length": "1ns"}}
-        self.assertRegex(self.first_words(small(faults=[pauses]))[0], r"This takes about [\d.]+ (h|d) on one core")
+        said, _ = self.first_words(small(faults=[pauses]))
+        self.assertRegex(said, r"The whole job takes about [\d.]+ (h|d) on one core")
 
     @slow
     def test_a_long_run_is_measured_first(self):
         said, _ = self.first_words(small(duration="30y", nodes={"worker": 200, "monitor": 1}, link={"loss": 0.05}))
-        self.assertTrue(re.search(r"This takes about [\d.]+ (min|h) on one core", said), said)
+        self.assertTrue(re.search(r"The whole job takes about [\d.]+ (min|h) on one core", said), said)
         self.assertNotIn("guess", said)
 
     def test_a_small_job_gets_no_remark(self):
         said, code = self.first_words(small())
         self.assertEqual(code, 0)
-        self.assertNotIn("This takes", said)
+        self.assertNotIn("The whole job takes", said)
 
 
 if __name__ == "__main__":

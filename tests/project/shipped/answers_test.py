@@ -33,6 +33,7 @@ class Answers(ProgramTest):
             self.succeed(*shlex.split(command), PATH="")  # Without a converter there are no PNG files.
         made = files_of(self.folder / "results" / folder)
         self.assertIn("report.html", made)
+        made[".flatline-files"] = re.sub(rb"(?m)^.*findings.*\n", b"", made[".flatline-files"])
         if WRITE:
             (SHIPPED / name).mkdir(exist_ok=True)
             for file in files_of(SHIPPED / name):
