@@ -27,6 +27,7 @@
 #include "report/input/facts.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/next_step.hpp"
+#include "scenario/fault_facts.hpp"
 #include "story/story.hpp"
 #include "study/add_ons.hpp"
 #include "study/listed_alarm.hpp"
@@ -39,7 +40,7 @@ namespace {
 
 void describe_faults(const scenario::Scenario& world, report::Source& source) {
   for (const auto& fault : list_of(world.world.faults)) {
-    const std::string kind = rare::plural_name(fault.kind);
+    const std::string kind = scenario::facts_of_kind(fault.kind).stored.many;
     if (!holds(source.faults, kind)) source.faults.push_back(kind);
   }
   for (const rare::ScriptedFaults& faults : rare::one_offs_in(world)) {

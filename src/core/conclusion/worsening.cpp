@@ -10,6 +10,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/random/exponential_times.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "scenario/fault_facts.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 
 namespace flatline::study {
@@ -55,27 +56,9 @@ double mean_seconds(const Distribution& law) {
 
 // A name for all faults of a kind, and their causes. Failures have neither.
 Worsening of_kind(FaultKind kind) {
-  const auto named = [](const char* name, std::vector<Cause> causes) {
-    return Worsening{name, Aspect::rate, std::move(causes), std::nullopt, 0};
-  };
-  switch (kind) {
-    case FaultKind::stall:
-      return named("pauses", {Cause::sender_stall, Cause::monitor_stall, Cause::host_stall});
-    case FaultKind::partition:
-      return named("partitions", {Cause::partition});
-    case FaultKind::hold_up:
-      return named("hold-ups", {Cause::hold_up});
-    case FaultKind::route_change:
-      return named("route changes", {Cause::delay});
-    case FaultKind::overload:
-      return named("overloads", {Cause::overload});
-    case FaultKind::clock_step:
-      return named("clock steps", {Cause::clock});
-    case FaultKind::crash:
-    case FaultKind::gray_failure:
-      break;
-  }
-  return {};
+  const qos::FaultFacts& facts = scenario::facts_of_kind(kind);
+  if (kind == FaultKind::crash || facts.cause_count == 0) return {};
+  return {facts.noun.many, Aspect::rate, facts.causes(), std::nullopt, 0};
 }
 
 std::string struck_by(const world::Cluster& cluster, const ListedFault& fault) {

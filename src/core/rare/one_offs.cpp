@@ -6,7 +6,6 @@
 #include <iterator>
 #include <map>
 #include <set>
-#include <string_view>
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
@@ -18,12 +17,14 @@
 #include "rare/groups.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
+#include "scenario/fault_facts.hpp"
 #include "scenario/node_sample.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
 
+using scenario::facts_of_kind;
 using scenario::JudgedSetting;
 using scenario::Scenario;
 using world::FaultKind;
@@ -33,11 +34,6 @@ using Fault = world::FaultIn<world::Faults>;
 constexpr std::size_t kPairs = 32;
 constexpr std::int64_t kFaultPhases = 16;
 constexpr double kLongestInIntervals = 1e5;
-
-// In the order of FaultKind.
-constexpr std::array<std::string_view, 8> kNames{"crash",        "stall",        "partition",
-                                                 "hold-up",      "route change", "overload",
-                                                 "gray failure", "clock step"};
 
 // A suspicion during such a fault is correct, and no false alarm.
 bool is_failure(const Fault& fault) {
@@ -52,29 +48,6 @@ bool is_one_off(const Fault& fault, Duration duration) {
          (times > 0 && times <= (duration - *fault.at - nanoseconds(1)).ns / every.ns);
 }
 
-std::vector<qos::Cause> causes_of_alarms(FaultKind kind) {
-  using qos::Cause;
-  switch (kind) {
-    case FaultKind::crash:
-      return {Cause::restart};
-    case FaultKind::stall:
-      return {Cause::sender_stall, Cause::monitor_stall, Cause::host_stall};
-    case FaultKind::partition:
-      return {Cause::partition};
-    case FaultKind::hold_up:
-      return {Cause::hold_up};
-    case FaultKind::route_change:
-      return {Cause::delay};
-    case FaultKind::overload:
-      return {Cause::overload};
-    case FaultKind::clock_step:
-      return {Cause::clock};
-    case FaultKind::gray_failure:
-      break;
-  }
-  return {};
-}
-
 // `place` is that of the fault in list_of(faults), which begins with the scheduled crashes.
 template <typename Of>
 bool is_scripted_once(const world::Faults& faults, std::size_t place,
@@ -86,8 +59,7 @@ bool is_scripted_once(const world::Faults& faults, std::size_t place,
 
 std::string name_of(const Fault& fault) {
   const bool repeats = fault.repeat->every.ns > 0 && fault.repeat->times > 1;
-  return std::string(kNames[static_cast<std::size_t>(fault.kind)]) + " at " +
-         format_duration(*fault.at) +
+  return std::string(facts_of_kind(fault.kind).stored.one) + " at " + format_duration(*fault.at) +
          (repeats ? " (" + std::to_string(fault.repeat->times) + " times)" : "");
 }
 
@@ -342,11 +314,6 @@ std::vector<std::vector<std::string>> names_by_row(const Scenario& scenario,
 
 }  // namespace
 
-std::string plural_name(FaultKind kind) {
-  return std::string(kNames[static_cast<std::size_t>(kind)]) +
-         (kind == FaultKind::crash ? "es" : "s");
-}
-
 bool has_one_offs(const Scenario& scenario) {
   const auto all = list_of(scenario.world.faults);
   for (std::size_t f = 0; f < all.size(); ++f) {
@@ -363,14 +330,15 @@ std::vector<ScriptedFaults> one_offs_in(const Scenario& scenario) {
     const Fault& fault = all[f];
     if (!is_scripted_once(faults, f, fault)) continue;
     if (out.empty() || out.back().kind != fault.kind)
-      out.push_back({fault.kind, name_of(fault), causes_of_alarms(fault.kind), {}});
+      out.push_back({fault.kind, name_of(fault), facts_of_kind(fault.kind).causes(), {}});
     ScriptedFaults& own = out.back();
     const std::pair span(fault.at->seconds(),
                          (*fault.at + longest_of(fault, scenario.push.interval)).seconds());
     // One fault of several places has an entry for each.
     if (!holds(own.spans, span)) own.spans.push_back(span);
     if (own.spans.size() > 1)
-      own.name = std::to_string(own.spans.size()) + " one-off " + plural_name(fault.kind);
+      own.name =
+          std::to_string(own.spans.size()) + " one-off " + facts_of_kind(fault.kind).stored.many;
   }
   return out;
 }

@@ -33,7 +33,4 @@ std::vector<std::vector<std::string>> tripped_in_trials(
     const scenario::Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
     Duration warm_up);
 
-/// "stalls", "crashes"
-std::string plural_name(world::FaultKind kind);
-
 }  // namespace flatline::rare

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "flatline/base/text.hpp"
+#include "qos/fault_kinds.hpp"
 #include "scenario/reader.hpp"
 
 namespace flatline::scenario {
@@ -266,11 +267,9 @@ class TroubleFinder {
   /// The causes of mistakes that such a fault makes.
   [[nodiscard]] std::vector<std::string> causes_of(const std::string& kind,
                                                    const Node& fault) const {
-    if (kind == "gray_failure") return {};
-    if (kind == "crash") return {"restart"};
-    if (kind == "route_change") return {"delay"};
-    if (kind == "clock_step") return {"clock"};
-    if (kind != "stall") return {kind};
+    const qos::FaultFacts* facts = qos::fault_with_key(kind);
+    if (facts == nullptr) return {};
+    if (kind != "stall") return facts->cause_names();
     if (fault.find("places") != nullptr) return {"host_stall"};
     const Member* protocol = protocol_of(root_);
     std::vector<std::string> struck = texts_of(fault.find("node"));

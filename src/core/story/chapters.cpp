@@ -248,11 +248,11 @@ report::Chapter incident_chapter(const Retelling& retelling, const Incident& inc
 // Sums up the incidents of one kind that have no chapter of their own.
 report::Chapter other_incidents(const Retelling& retelling, const std::vector<Incident>& others,
                                 bool has_notable) {
-  const KindWords& words = words_of(others.front().kind);
+  const qos::FaultFacts& words = facts_of_kind(others.front().kind);
   ChapterWriter writer(retelling, "",
                        count_of(static_cast<std::int64_t>(others.size())) +
                            (has_notable ? " other " : " ") +
-                           (others.size() == 1 ? words.one : words.many));
+                           (others.size() == 1 ? words.noun.one : words.noun.many));
   Outcomes sum;
   std::map<std::pair<std::size_t, State>, Duration> slowest;
   for (const Incident& incident : others) {

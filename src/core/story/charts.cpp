@@ -168,7 +168,7 @@ class LaneChooser {
         const Incident incident{one.start, track.kind, one.end};
         if (one.end >= one.start + column() / 2 || retelling_.outcomes.contains(incident) ||
             holds(notable_, incident)) {
-          add_shade(one.start, one.end, words_of(track.kind).key, lane);
+          add_shade(one.start, one.end, facts_of_kind(track.kind).key, lane);
         } else {
           hides_faults_ = true;
         }
@@ -344,7 +344,8 @@ std::string caption_of(const scenario::Scenario& scenario, const report::PairClo
     out += "TCP sends a lost packet again, and may lose it again. ";
   out += "A detector is due to suspect where its line crosses the dashed one.";
   if (std::ranges::any_of(pair.faults, [&](const auto& fault) {
-        return fault.first.what == words_of(FaultKind::stall).key && fault.second == pair.monitor;
+        return fault.first.what == facts_of_kind(FaultKind::stall).key &&
+               fault.second == pair.monitor;
       }))
     out += " A paused monitor decides only when it wakes.";
   const auto has_no_wait = [](const report::PairCloseUp::Detector& one) {
@@ -379,8 +380,9 @@ report::PairCloseUp pair_close_up(const Retelling& retelling, const IncidentClos
         continue;
       for (const world::Occurrence& one : track.occurrences) {
         if (window.meets(one.start, one.end))
-          out.faults.emplace_back(window.shade(one.start, one.end, words_of(track.kind).key, start),
-                                  scenario.world.cluster.name(node));
+          out.faults.emplace_back(
+              window.shade(one.start, one.end, facts_of_kind(track.kind).key, start),
+              scenario.world.cluster.name(node));
       }
     }
   }
@@ -446,8 +448,8 @@ void add_charts(const Retelling& retelling, const std::vector<Incident>& notable
   for (const IncidentCloseUp& close_up : retelling.close_ups) {
     const Incident& incident = close_up.incident;
     const int number = ++counts[incident.kind];
-    const std::string file =
-        words_of(incident.kind).key + (number > 1 ? "_" + std::to_string(number) : "") + ".svg";
+    const std::string file = facts_of_kind(incident.kind).key +
+                             (number > 1 ? "_" + std::to_string(number) : "") + ".svg";
     const std::string heading = "Close-up at " + time_said(retelling, incident.start) + ": " +
                                 incident_said(retelling, incident, false) +
                                 way_of(retelling, close_up);

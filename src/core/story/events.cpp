@@ -122,7 +122,7 @@ class EventWriter {
     fields[1] = word(is_crash       ? (event.is_end ? "recover" : "crash")
                      : event.is_end ? "fault_end"
                                     : "fault_begin");
-    fields[6] = word(words_of(track.kind).key);
+    fields[6] = word(facts_of_kind(track.kind).key);
     if (track.node) fields[2] = nodes_[track.node->value];
     if (track.sides == nullptr) return;
     const std::vector<NodeId>&b = track.sides->b, a = track.struck();

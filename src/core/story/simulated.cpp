@@ -308,7 +308,7 @@ Pieces fault_pieces(const scenario::Scenario& scenario) {
   Pieces out{"Faults: "};
   for (std::size_t f = 0; f < std::min(faults.size(), kMostFaults); ++f) {
     const auto& fault = faults[f];
-    const std::string kind = words_of(fault.kind).one;
+    const std::string kind = facts_of_kind(fault.kind).noun.one;
     append(out, {(f > 0 ? "; a" : "a") + std::string(kind.starts_with('o') ? "n " : " ") + kind,
                  targets_said(scenario, fault)});
     if (fault.at) {

@@ -67,20 +67,6 @@ std::string nodes_said(const scenario::Scenario& scenario, std::vector<NodeId> n
   return report::readable_count(static_cast<double>(nodes.size())) + " nodes";
 }
 
-const KindWords& words_of(world::FaultKind kind) {
-  static constexpr std::array<KindWords, 8> kWords{
-      {{"crash", "crash", "crashes", "crashes", "crash"},
-       {"stall", "pause", "pauses", "pauses", "pause"},
-       {"partition", "partition", "partitions", nullptr, nullptr},
-       {"hold_up", "hold-up", "hold-ups", nullptr, nullptr},
-       {"route_change", "route change", "route changes", nullptr, nullptr},
-       {"overload", "overload", "overloads", "is overloaded", "are overloaded"},
-       {"gray_failure", "gray failure", "gray failures", "has a gray failure",
-        "have a gray failure"},
-       {"clock_step", "clock step", "clock steps", "has its clock set", "have their clocks set"}}};
-  return kWords[static_cast<std::size_t>(kind)];
-}
-
 std::string sides_said(const scenario::Scenario& scenario, const std::vector<NodeId>& a,
                        const world::PartitionSides& sides) {
   std::string one = nodes_said(scenario, a), other = nodes_said(scenario, sides.b);
@@ -97,7 +83,7 @@ std::string sides_said(const scenario::Scenario& scenario, const std::vector<Nod
 
 std::string incident_said(const Retelling& retelling, const Incident& incident, bool in_full) {
   constexpr std::size_t kMostCuts = 3;
-  const KindWords& words = words_of(incident.kind);
+  const qos::FaultFacts& words = facts_of_kind(incident.kind);
   std::vector<NodeId> nodes;
   std::vector<std::string> cuts;
   for (const world::FaultTrack* track : retelling.tracks_of(incident)) {
@@ -109,10 +95,10 @@ std::string incident_said(const Retelling& retelling, const Incident& incident, 
                          : sides_said(retelling.scenario(), track->struck(), *track->sides));
     }
   }
-  std::string out = words.verb == nullptr
-                        ? words.one
+  std::string out = words.verb.one == nullptr
+                        ? words.noun.one
                         : nodes_said(retelling.scenario(), nodes) + " " +
-                              (nodes.size() == 1 ? words.verb : words.verb_of_many);
+                              (nodes.size() == 1 ? words.verb.one : words.verb.many);
   if (!in_full) return out;
   if (incident.end > incident.start && (incident.kind != world::FaultKind::crash ||
                                         incident.end.ns < retelling.scenario().duration.ns)) {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "scenario/fault_facts.hpp"
 #include "story/retelling.hpp"
 
 namespace flatline::story {
@@ -11,14 +12,7 @@ namespace flatline::story {
 /// "node/4", "node/0-2 and node/7", "20 workers", "37 of the workers".
 std::string nodes_said(const scenario::Scenario& scenario, std::vector<NodeId> nodes);
 
-struct KindWords {
-  const char* key;  ///< As in a scenario.
-  const char* one;
-  const char* many;
-  const char* verb;  ///< What one node does or is; null for a fault between two sides.
-  const char* verb_of_many;
-};
-const KindWords& words_of(world::FaultKind kind);
+using scenario::facts_of_kind;
 
 /// "between node/0-1 and node/2-4", "from node/0 to monitor/0".
 std::string sides_said(const scenario::Scenario& scenario, const std::vector<NodeId>& a,

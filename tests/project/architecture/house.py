@@ -24,7 +24,7 @@ GROUPS = {
         "protocol": "base detect",
         "qos": "base",
         "oracle": "base",
-        "scenario": "base random detect world protocol",
+        "scenario": "base random detect world protocol qos",
         "sim": "base random detect engine world protocol qos scenario",
         "rare": "base random detect world protocol qos scenario sim",
         "results": "base",
@@ -72,7 +72,8 @@ OWNERS = {
 # The private headers that other rooms may include, if they use the room.
 SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_double.hpp",
           "base/shell_path.hpp", "base/sort_stretches.hpp", "conclusion/findings.hpp", "rare/groups.hpp",
-          "sim/least_memory.hpp", "sweep/work_size.hpp", "world/pair_links.hpp",
+          "sim/least_memory.hpp", "sweep/work_size.hpp", "world/pair_links.hpp", "qos/fault_kinds.hpp",
+          "scenario/fault_facts.hpp",
           "base/time_units.hpp", "conclusion/decision.hpp",
           "conclusion/headroom.hpp", "conclusion/incidents.hpp", "conclusion/node_groups.hpp",
           "report/choice/choosing.hpp", "report/choice/robustness.hpp", "report/text/robustness_words.hpp",

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "flatline/report/rates.hpp"
+#include "qos/fault_kinds.hpp"
 #include "report/adapter/json_members.hpp"
 #include "report/input/facts.hpp"
 
@@ -15,25 +16,6 @@ Problem not_json(const std::string& file) {
   problem.message = "is not a JSON object";
   problem.expected = "a file that flatline wrote";
   return problem;
-}
-
-struct FaultWords {
-  const char* key;
-  std::string one, many;
-  std::vector<std::string> causes;
-};
-
-const std::vector<FaultWords>& fault_words() {
-  static const std::vector<FaultWords> kFaults{
-      {"stall", "stall", "stalls", {"sender_stall", "monitor_stall", "host_stall"}},
-      {"partition", "partition", "partitions", {"partition"}},
-      {"crash", "crash", "crashes", {"restart"}},
-      {"hold_up", "hold-up", "hold-ups", {"hold_up"}},
-      {"overload", "overload", "overloads", {"overload"}},
-      {"route_change", "route change", "route changes", {"delay"}},
-      {"clock_step", "clock step", "clock steps", {"clock"}},
-      {"gray_failure", "gray failure", "gray failures", {}}};
-  return kFaults;
 }
 
 // The short name pause_length stands for the key "length".
@@ -62,14 +44,15 @@ bool happens_once(const Json& fault) {
          (!(seconds_of(fault, "every") > 0) || member_of(fault, "times") == 1);
 }
 
-void read_faults_of_kind(const Json& scenario, const FaultWords& kind, Source& out) {
-  OneOffs once{"", kind.causes, true, {}};
+void read_faults_of_kind(const Json& scenario, const qos::FaultFacts& kind, Source& out) {
+  const std::string key(kind.key), one = kind.stored.one, many = kind.stored.many;
+  OneOffs once{"", kind.cause_names(), true, {}};
   for (const Json& entry : member_of(scenario, "faults")) {
     const Json& fault = member_of(entry, kind.key);
     if (!fault.is_object()) continue;
-    if (out.faults.empty() || out.faults.back() != kind.many) out.faults.push_back(kind.many);
+    if (out.faults.empty() || out.faults.back() != many) out.faults.push_back(many);
     const std::string place =
-        "/faults/" + std::to_string(&entry - &scenario["faults"][0]) + "/" + kind.key;
+        "/faults/" + std::to_string(&entry - &scenario["faults"][0]) + "/" + key;
     if (!happens_once(fault) || member_of(scenario, "sweep").contains(place + "/every") ||
         sweeps_any(scenario, {"times", "faults"})) {
       once.is_only_source = false;
@@ -79,16 +62,18 @@ void read_faults_of_kind(const Json& scenario, const FaultWords& kind, Source& o
     const char* length = fault.contains("length") ? "length" : "recover_after";
     once.spans.emplace_back(at, at + (fault.contains(length) ? seconds_of(fault, length) : 0));
   }
-  if (once.spans.empty() || kind.causes.empty()) return;
+  if (once.spans.empty() || kind.cause_count == 0) return;
+  const qos::Cause cause = kind.first_causes.front();
   // Links delay messages, a record of delays brings stalls, and clocks may drift.
-  if (kind.causes.front() == "delay" || (kind.one == "stall" && has_recorded_stalls(scenario)) ||
-      (kind.causes.front() == "clock" && !member_of(scenario, "clocks").empty()))
+  if (cause == qos::Cause::delay ||
+      (cause == qos::Cause::sender_stall && has_recorded_stalls(scenario)) ||
+      (cause == qos::Cause::clock && !member_of(scenario, "clocks").empty()))
     once.is_only_source = false;
   const bool moves = sweeps_any(scenario, {"at", "length", "recover_after"});
   once.name = once.spans.size() > 1
-                  ? "the " + std::to_string(once.spans.size()) + " one-off " + kind.many
-              : moves ? "the one-off " + kind.one
-                      : "the " + kind.one + " at " + span_said(once.spans.front().first);
+                  ? "the " + std::to_string(once.spans.size()) + " one-off " + many
+              : moves ? "the one-off " + one
+                      : "the " + one + " at " + span_said(once.spans.front().first);
   const auto is_open = [](const auto& span) { return !(span.second >= span.first); };
   if (moves || std::any_of(once.spans.begin(), once.spans.end(), is_open)) once.spans.clear();
   out.one_offs.push_back(std::move(once));
@@ -102,7 +87,7 @@ void read_world(const Json& scenario, Source& out) {
   for (const Json& target : member_of(scenario, "targets")) {
     if (target.is_string()) out.targets.push_back(target.get<std::string>());
   }
-  for (const FaultWords& kind : fault_words()) read_faults_of_kind(scenario, kind, out);
+  for (const qos::FaultFacts& kind : qos::kFaultKinds) read_faults_of_kind(scenario, kind, out);
 }
 
 }  // namespace
