@@ -30,7 +30,7 @@ from lab import Lab, summary
 
 DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs" / "reference"
 HEAD = """This page shows how well the simulation matches real systems and published figures. `python3 tools/validation` simulates every case \
-again and writes this page. The real times are in `tests/data`, and tests compare the simulation with them."""
+again and writes this page, except its last section. The real times are in `tests/data`, and tests compare the simulation with them."""
 PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.
 PARTS = {"timeouts": stacks.timeouts, "checks": checks.compare, "stacks": stacks.layers, "pauses": pauses.survived,
@@ -83,7 +83,8 @@ class Page:
 
     def write(self):
         times = table(["product", "case", "real: mean, median, 90 %", "simulated"], self.times)
-        self.save(["## Detection times", times, "\n".join(self.notes), *self.sections])
+        by_hand = [section for section in stored_sections() if section.startswith("## Checks of the methods")]
+        self.save(["## Detection times", times, "\n".join(self.notes), *self.sections, *by_hand])
 
     def save(self, sections):
         body = "\n\n".join(sections)
