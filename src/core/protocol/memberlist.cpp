@@ -391,8 +391,8 @@ class MemberlistMember : public Member {
         held().expect(m);
         dead_.expect(m);
       });
-      news_.expect_letters(count *
-                           room_beside(kBytesOfKind[static_cast<std::size_t>(Kind::gossip)]));
+      news_.prefetch_messages(count *
+                              room_beside(kBytesOfKind[static_cast<std::size_t>(Kind::gossip)]));
     }
     for (const std::uint32_t to : some(context, count, fits)) {
       if (news_.empty()) break;

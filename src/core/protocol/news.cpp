@@ -48,7 +48,7 @@ class News::Many {
     expect_end(stacks_[0]);
   }
 
-  void expect_letters(std::size_t count) {
+  void prefetch_messages(std::size_t count) {
     if (count <= fetched_) return;
     fetched_ = static_cast<std::uint32_t>(count);
     expect_tops(count);
@@ -154,7 +154,7 @@ class News::Many {
   }
 
   void pass_on(Letter& letter, std::size_t count) {
-    expect_letters(count);
+    prefetch_messages(count);
     fetched_ -= static_cast<std::uint32_t>(count);
     std::array<Piece, Letter::kMostItems>& passed = store_->passed_;
     // Pieces taken from one stack move to the next, after the next stack has given its own pieces.
@@ -215,8 +215,8 @@ void News::expect(std::span<const std::uint32_t> members) {
   if (many_) many_->expect(members);
 }
 
-void News::expect_letters(std::size_t items) {
-  if (many_) many_->expect_letters(std::min(items, many_->size()));
+void News::prefetch_messages(std::size_t items) {
+  if (many_) many_->prefetch_messages(std::min(items, many_->size()));
 }
 
 void News::expect_many() const {

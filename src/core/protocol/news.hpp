@@ -142,8 +142,8 @@ class News {
     if (many_) expect_many();
   }
 
-  /// Begins to fetch what the next letters take, if that is so many items.
-  void expect_letters(std::size_t items);
+  /// Starts to load into the cache the first `items` items that the next messages will carry.
+  void prefetch_messages(std::size_t items);
 
   /// Writes up to `room` items into a letter. What was passed on `limit` times is dropped.
   void write(Letter& letter, std::size_t room, std::uint32_t limit) {

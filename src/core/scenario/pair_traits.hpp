@@ -1,6 +1,6 @@
 #pragma once
-// What a world does to a node and its monitor, by value: equal copies of an entry give equal
-// traits.
+// A key that pairs of a node and its monitor share if their faults, links and clocks are equal.
+// It compares values, so two entries of a scenario that say the same give the same key.
 
 #include <cstddef>
 #include <map>

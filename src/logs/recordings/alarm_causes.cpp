@@ -108,7 +108,7 @@ class CauseFinder {
   AlarmCauses find(const std::vector<trace::HostPauses>& pauses) {
     json_ = {{"of", all_},      {"node", nullptr}, {"in_pauses", nullptr},
              {"hour", nullptr}, {"zone", nullptr}, {"symptoms", nlohmann::ordered_json::array()}};
-    is_unspared_ = !std::ranges::all_of(log_.regularities, &trace::Regularity::is_spared);
+    timeout_cannot_help_ = !std::ranges::all_of(log_.regularities, &trace::Regularity::is_spared);
     by_node();
     by_pauses(pauses);
     if (const std::int64_t beyond = beyond_timeout_in(log_); beyond > 0)
@@ -153,7 +153,7 @@ class CauseFinder {
                           "proxy that closes connections.";
       }
       // A node or an hour says more about a job than its period does.
-      if (!is_unspared_ && (blames_a_node_ || !json_["hour"].is_null())) continue;
+      if (!timeout_cannot_help_ && (blames_a_node_ || !json_["hour"].is_null())) continue;
       out.push_back(text +
                     (one.is_spared ? " A longer wait helps only if a job pauses the node."
                      : one.kind == Kind::age
@@ -173,14 +173,14 @@ class CauseFinder {
     const bool is_telling =
         stands_out(count, all_, 1.0 / static_cast<double>(std::max<std::int64_t>(log_.nodes, 2)));
     json_["node"] = {{"name", node}, {"alarms", count}, {"stands_out", is_telling}};
-    blames_a_node_ = is_telling && !log_.is_of_lease && !is_unspared_ &&
+    blames_a_node_ = is_telling && !log_.is_of_lease && !timeout_cannot_help_ &&
                      is_to_blame(static_cast<double>(count), static_cast<double>(all_), log_.nodes);
     if (!is_telling) return;
     const char* const advice =
         log_.is_of_lease
             ? "Only the holder can lose a lease, so look at both its node and the API server."
-        : is_unspared_ ? "Look there first."
-                       : "Mend or replace that node first: its CPU, disk and network.";
+        : timeout_cannot_help_ ? "Look there first."
+                               : "Mend or replace that node first: its CPU, disk and network.";
     sentences_.push_back(of_all(count, all_) + (blames_a_node_ ? " false alarms" : "") +
                          " are of " + node_text(log_, node) + ". " + advice);
   }
@@ -289,7 +289,7 @@ class CauseFinder {
   std::vector<const trace::Alarm*> alarms_;  // the alarms that are or may be false
   std::map<std::size_t, std::vector<const trace::Alarm*>> events_;
   std::int64_t all_ = 0;
-  bool blames_a_node_ = false, is_unspared_ = false;
+  bool blames_a_node_ = false, timeout_cannot_help_ = false;
   std::vector<std::string> sentences_;
   nlohmann::ordered_json json_;
 };

@@ -37,7 +37,7 @@ std::optional<Problem> take_alarms(FilesRead& read, const ObserveOptions& option
   }
   if (!signs) return std::nullopt;
   if (options.lists_lines) list_lines(signs->signs.signs(), out.lines);
-  signs->signs.tell(signs->log);
+  signs->signs.write_to(signs->log);
   if (read.has_guess && !read.of_form && signs->log.product.empty() && signs->log.nodes == 1)
     signs->log.doubts.push_back(
         {"The sentences of this log were guessed, and they name only one thing. It may be no node. "

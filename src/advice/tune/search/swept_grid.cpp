@@ -19,7 +19,7 @@
 namespace flatline::study {
 namespace {
 
-// Otherwise the search is free, and no setting of the scenario needs the figures of a sweep.
+// Whether the scenario lists the values to try. If it does not, `tune` chooses the values itself.
 bool has_grid(const sweep::Plan& plan) {
   const auto is_free = [](const scenario::DetectorEntry& one) {
     return !one.by_protocol && dial_of(*one.info).has_value();

@@ -14,7 +14,7 @@ namespace flatline::trace {
 /// What the files say about their nodes, before it is turned into alarms.
 struct SignsRead {
   SignCollector signs;
-  AlarmLog log;  ///< Lacks the fields that SignCollector::tell() fills in.
+  AlarmLog log;  ///< Lacks the fields that SignCollector::write_to() fills in.
 };
 
 /// Reads all files of one form, in the order of their names.

@@ -176,7 +176,7 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
                                   std::int64_t first_ns, std::int64_t last_ns, std::int64_t count) {
   ++events_;
   if (reason == "NodeNotReady") ++not_ready_events_;
-  signs_.saw(last_ns);
+  signs_.extend_span(last_ns);
   kept_from_ns_ = std::min(kept_from_ns_, last_ns);
   const auto* const found = std::find_if(kReasons.begin(), kReasons.end(),
                                          [&](const auto& one) { return one.first == reason; });
@@ -210,7 +210,7 @@ void KubernetesReader::take_node(const json& node) {
   ++node_objects_;
   const bool is_first = !reports_.contains(name);
   for (const json& condition : inside(node, {"status", "conditions"})) {
-    if (const auto heard = instant(condition, {{"lastHeartbeatTime"}})) signs_.saw(*heard);
+    if (const auto heard = instant(condition, {{"lastHeartbeatTime"}})) signs_.extend_span(*heard);
     const auto since = instant(condition, {{"lastTransitionTime"}});
     // The controller also sets "Unknown" for a node that has never reported. That is no alarm.
     if (text_in(condition, "type") != "Ready" || !since ||

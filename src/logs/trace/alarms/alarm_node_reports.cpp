@@ -63,7 +63,7 @@ class NodeSignBuilder {
     bool has_unseen_causes = false;
     for (std::size_t i = 0; i < reports_.size(); ++i) {
       const CountedReport& report = reports_[i];
-      if (!report.is_old) out_.saw(report.at_ns);
+      if (!report.is_old) out_.extend_span(report.at_ns);
       if (report.news == NodeEvent::given_up) {
         give_up(i);
         continue;

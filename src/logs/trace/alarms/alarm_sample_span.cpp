@@ -137,8 +137,8 @@ SampleSpan add_sample_span(const Samples& samples, SignCollector& out, AlarmLog&
       first_of_node = std::min(first_of_node, runs.front().first_ms);
     }
   }
-  out.saw(samples.first_ms * 1'000'000);
-  out.saw(samples.last_ms * 1'000'000);
+  out.extend_span(samples.first_ms * 1'000'000);
+  out.extend_span(samples.last_ms * 1'000'000);
   const std::int64_t span = samples.last_ms - samples.first_ms;
   const SampleHoles holes = holes_in(covered_by(samples), samples);
   if (is_continuous) out.missed(holes.ms * 1'000'000);

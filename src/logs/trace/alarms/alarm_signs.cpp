@@ -22,7 +22,7 @@ std::uint32_t Names::place_of(std::string_view name) {
   return place;
 }
 
-void SignCollector::saw(std::int64_t at_ns) {
+void SignCollector::extend_span(std::int64_t at_ns) {
   is_far_off_ = is_far_off_ || at_ns < kEarliestSignNs || at_ns > kLatestSignNs;
   at_ns = std::clamp(at_ns, kEarliestSignNs, kLatestSignNs);
   first_ns_ = any_ ? std::min(first_ns_, at_ns) : at_ns;
@@ -32,7 +32,7 @@ void SignCollector::saw(std::int64_t at_ns) {
 
 void SignCollector::add(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id,
                         std::uint32_t observer) {
-  saw(at_ns);
+  extend_span(at_ns);
   note({at_ns, 0, 0, observer, file_, line_, sign}, node, id);
 }
 
@@ -76,11 +76,11 @@ void SignCollector::take(const SignCollector& other, std::uint32_t observer,
   is_far_off_ = is_far_off_ || other.is_far_off_;
   for (const auto& [node, zone] : other.zones_) in_zone(node, zone);
   if (!other.any_) return;
-  saw(other.first_ns_ + shift_ns);
-  saw(other.last_ns_ + shift_ns);
+  extend_span(other.first_ns_ + shift_ns);
+  extend_span(other.last_ns_ + shift_ns);
 }
 
-void SignCollector::tell(AlarmLog& log) {
+void SignCollector::write_to(AlarmLog& log) {
   // A reader that excludes gaps from the span has set the span already.
   if (log.span_ns == 0) {
     log.from_ns = first_ns_;

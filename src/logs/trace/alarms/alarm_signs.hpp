@@ -95,7 +95,7 @@ class SignCollector {
   void knew(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id = {});
   void in_zone(std::string_view node, std::string_view zone);
   /// Extends the span of the record to this time.
-  void saw(std::int64_t at_ns);
+  void extend_span(std::int64_t at_ns);
   /// Takes `ns` of unobserved time out of the span.
   void missed(std::int64_t ns) { missed_ns_ += ns; }
 
@@ -118,7 +118,7 @@ class SignCollector {
   void take(const SignCollector& other, std::uint32_t observer, std::int64_t shift_ns = 0);
 
   /// Fills in the alarms of all observers, and the doubts about them. Consumes the signs.
-  void tell(AlarmLog& log);
+  void write_to(AlarmLog& log);
 
  private:
   void note(NodeSign sign, std::string_view node, std::string_view id);

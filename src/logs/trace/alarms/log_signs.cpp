@@ -188,7 +188,7 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const ProductMatch& match, cons
   doubt_span(span, out);
   doubt_other_files(logs, match, of_logs, out);
   SignCollector book(std::move(signs));
-  book.saw(span.first);
+  book.extend_span(span.first);
   return {std::move(book), std::move(out)};
 }
 

@@ -295,7 +295,7 @@ std::optional<Problem> RowArrivals::settle_time(std::int64_t& ns, Sender& sender
         layout_.at.is_stamp
             ? "the heartbeats of each sender in the order of their receipt"
             : "no time before the one of the row above, by the receiver's monotonic clock" +
-                  or_a_list(*rows_));
+                  list_hint(*rows_));
   }
   // Unsigned: from the most negative to the largest time is more than 63 bits.
   const std::uint64_t span =

@@ -131,7 +131,7 @@ Result<TimeField> LayoutChooser::time_field(std::size_t column, const std::strin
   } else if (!chosen.value()) {
     if (other == nullptr) {
       Problem problem = no_unit(rows_, column);
-      problem.expected += or_a_list(rows_);
+      problem.expected += list_hint(rows_);
       return problem;
     }
     out.column.unit = out_.at.column.unit;
@@ -429,7 +429,7 @@ Result<RowLayout> LayoutChooser::run(bool is_log) {
     const auto found = by_name ? by_name : arrivals_by_contents();
     if (!found) {
       Problem problem = rows_.unclear();
-      problem.expected += or_a_list(rows_);
+      problem.expected += list_hint(rows_);
       return problem;
     }
     column = *found;

@@ -302,7 +302,7 @@ std::string option_for_list(const FieldRows& rows, const std::string& unit) {
   return "--rtt 1" + (unit_suffix(rows.name_of(0)) ? "" : ":" + (unit.empty() ? "ms" : unit));
 }
 
-std::string or_a_list(const FieldRows& rows) {
+std::string list_hint(const FieldRows& rows) {
   const std::string fitted = "round trips are fitted with flatline fit FILE ";
   if (rows.width() == 1) return "; " + fitted + option_for_list(rows, "");
   if (!rows.columns().empty() || rows.sample().empty()) return "";

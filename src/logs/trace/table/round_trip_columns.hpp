@@ -40,7 +40,7 @@ std::string unused_round_trips(const FieldRows& rows, const Columns& all,
 /// The option that reads a table of one column as round trips. `unit` may be empty.
 std::string option_for_list(const FieldRows& rows, const std::string& unit);
 /// What to add to a refusal if the table may be a list of round trips; else empty.
-std::string or_a_list(const FieldRows& rows);
+std::string list_hint(const FieldRows& rows);
 
 /// How a column of round trips that is not used marks a failed probe.
 enum class FailureMarks : std::uint8_t { none, words, words_and_blanks };
