@@ -128,6 +128,7 @@ double share_before_margins(const sweep::Plan& plan) {
 
 sweep::WorkSize size_of(const sweep::Plan& plan) {
   constexpr std::size_t kWorlds = 3;
+  const random::KeptLaws kept;
   const auto has_fewer = [](const auto& a, const auto& b) { return a.heartbeats < b.heartbeats; };
   const auto largest = std::ranges::max_element(plan.worlds, has_fewer);
   const auto own = [&](std::size_t w) { return sweep::size_of(plan.world(w), plan.worlds[w]); };
@@ -153,7 +154,6 @@ bool allows_trial(const sweep::WorkSize& size) {
 
 double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, Forecasting how) {
   constexpr double kLargeTrialNs = 1e7;
-  const random::KeptLaws kept;
   const sweep::WorkSize size = size_of(plan);
   double further_ns = sweep::planned_crashes_ns(plan);
   if (!allows_trial(size)) {
@@ -178,6 +178,8 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, Forecast
     running += cost.per_heartbeat * world.heartbeats / sweep::expected_ns(world);
   }
   const auto count = static_cast<double>(samples.size());
+  // The trials above must not keep distributions, because each world of the sweep compiles its own.
+  const random::KeptLaws kept;
   further_ns += estimates_ns(plan) + study::planned_robustness_ns(plan) +
                 (how.with_margins ? study::planned_margins_ns(plan) : 0);
   return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(plan)) +
