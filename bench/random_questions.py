@@ -76,7 +76,7 @@ class Scenario:
             self.nodes["m"] = 3 if self.way == "quorum" or self.draws.sometimes(0.2) else 1
         if self.way in ("push", "all_to_all", "ring", "cassandra"):
             self.add_detectors()
-        keys: Json = {
+        ways: dict[str, Json] = {
             "push": {"from": members, "to": "m", "interval": interval},
             "pull": {"from": "m", "to": members, "interval": interval, "timeout": interval,
                      "fall": self.draws.pick(1, 2, 3), "rise": 1},
@@ -90,8 +90,8 @@ class Scenario:
                      "product": self.draws.pick("etcd", "hashicorp")},
             "quorum": {"monitors": "m", "of": members, "votes": 2, "timeout": self.time(5)},
             "lease": {"holders": members, "grantors": "m", "ttl": self.time(10)},
-            "session": {"clients": members, "servers": "m", "timeout": self.time(6), "tick": interval}}[self.way]
-        self.keys["watch"] = {"gossip" if self.way == "cassandra" else self.way: keys}
+            "session": {"clients": members, "servers": "m", "timeout": self.time(6), "tick": interval}}
+        self.keys["watch"] = {"gossip" if self.way == "cassandra" else self.way: ways[self.way]}
         waits = {"pull": ("timeout", 1, 2, 4, 8, 12, 20), "gossip": ("fail_after", 8, 12, 16, 20),
                  "swim": ("suspicion", 2, 3, 5, 8, 12), "raft": ("election_timeout", 5, 10, 20, 50),
                  "quorum": ("timeout", 3, 5, 10), "lease": ("ttl", 5, 10, 20), "session": ("timeout", 4, 8, 16)}

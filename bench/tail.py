@@ -60,7 +60,7 @@ def ask(seed: int, options: argparse.Namespace, top: Path) -> Timing:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("flatline", type=os.path.abspath)
+    parser.add_argument("flatline", type=lambda path: str(Path(path).resolve()))
     parser.add_argument("seeds", nargs="+", help="such as 1-100, or 7 12")
     parser.add_argument("--keep", type=Path, help="a folder that keeps each question and its answer, for a profiler")
     parser.add_argument("--limit", type=int, default=120, help="stop a question after so many seconds of CPU time")
