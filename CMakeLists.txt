@@ -1,6 +1,10 @@
 cmake_minimum_required(VERSION 3.25)
 set(CMAKE_OSX_DEPLOYMENT_TARGET 13.3 CACHE STRING "The first macOS with to_chars() for a double")
-project(flatline VERSION 0.1.0 LANGUAGES CXX
+# The version stands only in CITATION.cff, because that file cannot take it from another.
+file(STRINGS CITATION.cff flatline_version REGEX "^version: ")
+string(REPLACE "version: " "" flatline_version "${flatline_version}")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS CITATION.cff)
+project(flatline VERSION ${flatline_version} LANGUAGES CXX
         DESCRIPTION "Which heartbeat settings to run, by simulation")
 
 option(FLATLINE_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})

@@ -10,8 +10,8 @@ install(TARGETS flatline_all EXPORT flatlineTargets)
 install(EXPORT flatlineTargets NAMESPACE flatline:: DESTINATION ${flatline_package_dir})
 configure_package_config_file(${PROJECT_SOURCE_DIR}/cmake/flatlineConfig.cmake.in
                               ${PROJECT_BINARY_DIR}/flatlineConfig.cmake INSTALL_DESTINATION ${flatline_package_dir})
-# While the version is 0.x a minor release may change the interface.
-write_basic_package_version_file(${PROJECT_BINARY_DIR}/flatlineConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+# Every release keeps the interfaces of all earlier ones, so it also serves a request for 0.1.
+write_basic_package_version_file(${PROJECT_BINARY_DIR}/flatlineConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
 install(FILES ${PROJECT_BINARY_DIR}/flatlineConfig.cmake ${PROJECT_BINARY_DIR}/flatlineConfigVersion.cmake
               ${PROJECT_SOURCE_DIR}/cmake/FlatlineYaml.cmake
         DESTINATION ${flatline_package_dir})

@@ -2,7 +2,6 @@
 
 #include <filesystem>
 
-#include "build_info.hpp"
 #include "flatline/results/sha256.hpp"
 #include "flatline/study/failure.hpp"
 
@@ -12,14 +11,15 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kNameDigits = 16;  // of the question's digest
+// Version 0.1.0 named its folders with this prefix. Another prefix would lose half-done work.
+constexpr const char* kDigestPrefix = "0.1.0\n";
 
 }  // namespace
 
 SharedWork::SharedWork(const std::string& folder, const std::string& question,
                        const results::Shard& shard)
     : folder_(folder + "/.flatline-work-" +
-              results::sha256_hex(std::string(FLATLINE_VERSION) + "\n" + std::to_string(shard.of) +
-                                  "\n" + question)
+              results::sha256_hex(kDigestPrefix + std::to_string(shard.of) + "\n" + question)
                   .substr(0, kNameDigits)) {
   std::error_code error;
   fs::create_directories(folder_, error);

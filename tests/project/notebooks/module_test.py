@@ -115,7 +115,8 @@ class Module(unittest.TestCase):
         self.assertEqual((copy._repr_html_(), len(copy.detection)), (page, len(copy.rows)))
 
     def test_the_distribution_has_the_version_of_the_program(self):
-        version = re.search('(?m)^version = "(.*)"', (SOURCE / "pyproject.toml").read_text())[1]
+        file, pattern = re.search("input = \"(.*)\"\nregex = '(.*)'", (SOURCE / "pyproject.toml").read_text()).groups()
+        version = re.search(pattern, (SOURCE / file).read_text())["value"]
         self.assertEqual(version, self.results.manifest["version"])
 
     def test_an_installed_module_finds_its_own_program(self):

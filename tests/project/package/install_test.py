@@ -103,8 +103,9 @@ class Install(unittest.TestCase):
             self.assertIn("C++20", (SOURCE / manual).read_text(), manual)
 
     @slow
-    def test_a_package_of_another_version_is_refused(self):
-        for version in ("0.2", "1.0", "0.0"):
+    def test_a_request_for_a_later_version_is_refused(self):
+        major, minor = (int(build_setting(f"CMAKE_PROJECT_VERSION_{part}")) for part in ("MAJOR", "MINOR"))
+        for version in (f"{major}.{minor + 1}", f"{major + 1}.0"):
             folder = Path(self.folder.name) / f"version-{version}"
             folder.mkdir()
             (folder / "CMakeLists.txt").write_text(
