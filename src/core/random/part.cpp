@@ -1,7 +1,5 @@
 #include "flatline/random/part.hpp"
 
-#include <cmath>
-
 #include "flatline/base/check.hpp"
 
 namespace flatline::random {
@@ -32,22 +30,6 @@ std::vector<Distribution::Component> plain_parts(const Distribution& law) {
     }
   }
   return out;
-}
-
-double share_above(const Sampler& law, Duration length) {
-  if (law.max_ns() <= length.ns) return 0;
-  // Samples never decrease as the draw grows, so a binary search finds the first draw with a longer
-  // sample.
-  std::uint64_t low = 0, high = kLast;
-  while (low < high) {
-    const std::uint64_t middle = low + (high - low) / 2;
-    if (law(middle) > length.ns) {
-      high = middle;
-    } else {
-      low = middle + 1;
-    }
-  }
-  return (static_cast<double>(kLast - low) + 1) / kDraws;
 }
 
 Distribution longest_between(const Sampler& law, double most, double least, std::size_t count) {

@@ -1,14 +1,15 @@
 #include "flatline/random/tail.hpp"
 
-#include <cmath>
 #include <utility>
+
+#include "flatline/random/part.hpp"
 
 namespace flatline::random {
 namespace {
 
 // The share of all draws that lie in [first, last].
 double share_of_draws(std::uint64_t first, std::uint64_t last) {
-  return std::ldexp(static_cast<double>(last - first) + 1, -64);
+  return (static_cast<double>(last - first) + 1) * 0x1p-64;
 }
 
 // REQUIRES: samples rise with their draws, and the largest is above the limit.
@@ -26,6 +27,11 @@ std::uint64_t least_draw_above(const Sampler& law, std::int64_t limit_ns) {
 }
 
 }  // namespace
+
+double share_above(const Sampler& law, Duration length) {
+  if (law.max_ns() <= length.ns) return 0;
+  return share_of_draws(least_draw_above(law, length.ns), UINT64_MAX);
+}
 
 Tail::Tail(Sampler law, std::int64_t limit_ns) : law_(std::move(law)), limit_ns_(limit_ns) {
   const Sampler::Table& table = law_.table();

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <cmath>
 #include <utility>
 
 namespace flatline::rare {
@@ -70,9 +69,7 @@ Lateness::Lateness(const world::LinkLaw& request, const world::LinkLaw& reply, D
 
 std::size_t Lateness::band_of(Duration request) const {
   const auto lies_in = [&](const Tails::Tail& edge) { return request > edge.above; };
-  return static_cast<std::size_t>(std::partition_point(edges.begin(), edges.end(), lies_in) -
-                                  edges.begin()) -
-         1;
+  return static_cast<std::size_t>(std::ranges::partition_point(edges, lies_in) - edges.begin()) - 1;
 }
 
 void AttemptProposal::begin(std::size_t episode, const Forcing& forcing) {

@@ -5,8 +5,10 @@
 #include "base/time_units.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
-#include "rare/periodic_faults.hpp"
+#include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
+#include "world/link_rules.hpp"
+#include "world/own_cuts.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -35,7 +37,46 @@ bool outlasts_its_rate(const AnyFault& fault) {
          length_s > kPartOfPeriod * fault.variation->diurnal->period.seconds();
 }
 
+bool is_constant(const random::Distribution* distribution) {
+  return distribution == nullptr || distribution->family == random::Family::constant;
+}
+
+// As count_periodic_faults(), for links whose good and bad times both have a fixed length.
+std::size_t count_periodic_links(const scenario::Scenario& steady) {
+  const bool has_several_links =
+      steady.push.most_monitors() > 1 || steady.push.asks || has_tcp(steady.world);
+  std::size_t count = 0;
+  for_each_rule(steady.world, [&](const world::LinkRule& rule) {
+    if (!has_bursts(rule) || !rule.loss->bursts->laws) return;
+    const world::GilbertElliott& bursts = *rule.loss->bursts;
+    if (is_constant(&bursts.laws->good) && is_constant(&bursts.laws->bad))
+      count += bursts.shared.empty() && has_several_links ? 2U : 1U;
+  });
+  return count;
+}
+
 }  // namespace
+
+std::size_t count_periodic_faults(const scenario::Scenario& steady) {
+  const protocol::PushSettings& push = steady.push;
+  const auto strikes_any = [](const world::FaultTarget& target, const std::vector<NodeId>& nodes) {
+    return std::ranges::find_first_of(nodes, target.nodes) != nodes.end();
+  };
+  std::size_t count = push.phase == protocol::Phase::synchronised ? 1 : 0;
+  for (const auto& fault : list_of(steady.world.faults)) {
+    const bool is_regular =
+        fault.at || (fault.variation->between && is_constant(&*fault.variation->between) &&
+                     is_constant(fault.length));
+    if (!is_regular) continue;
+    // Each node of a target has its own periodic schedule, so one fault can count twice.
+    const bool strikes_both = fault.target != nullptr && strikes_any(*fault.target, push.to) &&
+                              (push.to.size() > 1 || strikes_any(*fault.target, push.from));
+    const bool cuts_monitors = cuts_each(steady.world.faults, fault.sides) && push.to.size() > 1 &&
+                               strikes_any({fault.sides->a, {}}, push.to);
+    count += strikes_both || cuts_monitors ? 2 : 1;
+  }
+  return count;
+}
 
 std::string doubt_about_world(const scenario::Scenario& steady, std::size_t classes) {
   if (classes > kMostKinds)

@@ -180,9 +180,8 @@ double FaultChain::likelihood_ratio(std::span<const OccurrenceHistory> histories
   const auto occurrence_of = [&](const Member& member) -> const Occurrence& {
     return histories[member.fault].occurrences()[member.number];
   };
-  std::stable_sort(members.begin(), members.end(), [&](const Member& a, const Member& b) {
-    return occurrence_of(a).start < occurrence_of(b).start;
-  });
+  std::ranges::stable_sort(members, {},
+                           [&](const Member& one) { return occurrence_of(one).start; });
   std::vector<double> goes_on;  // by member: the chains that go on after it
   goes_on.reserve(members.size());
   double all = 0;

@@ -8,13 +8,14 @@
 #include "base/time_units.hpp"
 #include "flatline/world/clock.hpp"
 #include "flatline/world/extra_delay.hpp"
+#include "qos/fault_kinds.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
 
 // Steers nothing. It only records the faults and links that a run asks about.
-struct SourceRecorder final : world::Steering {
+struct SourceRecorder final : FaultLister {
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring& fault) override {
     faults.emplace(stream, fault);
@@ -110,16 +111,12 @@ std::set<std::string> streams_at(const Probe& probe, NodeId one, std::optional<N
   SourceRecorder recorder;
   world::Truth truth = probe.world.truth({0, 0});
   truth.steer(&recorder);
-  static_cast<void>(truth.stalls(one));
-  static_cast<void>(truth.overloads(one));
-  static_cast<void>(truth.clock(one));
+  recorder.ask(truth, one);
   std::set<std::string> streams;
-  for (std::size_t way = 0; other && way < 2; ++way) {
-    const NodeId from = way == 0 ? one : *other, to = way == 0 ? *other : one;
-    static_cast<void>(truth.partitions(from, to));
-    static_cast<void>(truth.hold_ups(from, to));
-    static_cast<void>(truth.route_shifts(from, to));
-    streams.insert(stream_of_bursts(probe, from, to));
+  if (other) {
+    recorder.ask(truth, one, other);
+    recorder.ask(truth, *other, one);
+    streams = {stream_of_bursts(probe, one, *other), stream_of_bursts(probe, *other, one)};
   }
   for (const auto& [stream, fault] : recorder.faults) streams.insert(stream);
   return streams;
@@ -129,23 +126,53 @@ std::set<std::string> streams_at(const Probe& probe, NodeId one, std::optional<N
 // more often than other faults.
 void share_out(std::vector<FaultSources::RecurringFault>& faults) {
   for (FaultSources::RecurringFault& fault : faults) {
-    const auto alike = std::count_if(faults.begin(), faults.end(), [&](const auto& other) {
-      return other.forced == fault.forced;
-    });
+    const auto alike =
+        std::ranges::count(faults, fault.forced, &FaultSources::RecurringFault::forced);
     fault.share = 1 / static_cast<double>(alike);
   }
 }
 
+// Returns the value of `key` in a list of pairs. A missing value is constructed from `arguments`.
+template <typename Key, typename Value, typename... Arguments>
+const Value& find_or_add(std::deque<std::pair<Key, Value>>& list, const Key& key,
+                         Arguments&... arguments) {
+  const auto known = std::ranges::find(list, key, &std::pair<Key, Value>::first);
+  return known != list.end() ? known->second : list.emplace_back(key, Value(arguments...)).second;
+}
+
 }  // namespace
+
+void FaultLister::ask(const world::Truth& truth, NodeId node, std::optional<NodeId> to) {
+  for (std::size_t kind = 0; kind < qos::kFaultKinds.size(); ++kind) {
+    asked_.kind = static_cast<world::FaultKind>(kind);
+    switch (asked_.kind) {
+      case world::FaultKind::crash:
+      case world::FaultKind::gray_failure:
+        break;  // steady_part() has removed these.
+      case world::FaultKind::stall:
+        if (!to) std::ignore = truth.stalls(node);
+        break;
+      case world::FaultKind::overload:
+        if (!to) std::ignore = truth.overloads(node);
+        break;
+      case world::FaultKind::clock_step:
+        if (!to) std::ignore = truth.clock(node);
+        break;
+      case world::FaultKind::partition:
+        if (to) std::ignore = truth.partitions(node, *to);
+        break;
+      case world::FaultKind::hold_up:
+        if (to) std::ignore = truth.hold_ups(node, *to);
+        break;
+      case world::FaultKind::route_change:
+        if (to) std::ignore = truth.route_shifts(node, *to);
+        break;
+    }
+  }
+}
 
 Probe::Probe(const scenario::Scenario& steady, scenario::JudgedSetting any_setting)
     : scenario(probe_of(steady)), world(scenario, {}, 0, false), setting(std::move(any_setting)) {}
-
-struct FaultSources::BuildContext {
-  const Probe& probe;
-  const Group& group;
-  double rarest;
-};
 
 FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Group& group,
                            double rarest)
@@ -156,8 +183,9 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
                  world::any_link_rule(probe.scenario.world,
                                       [](const auto& rule) { return rule.loss.has_value(); })}),
       probe_(&probe),
-      wait_(group.wait) {
-  const BuildContext context{probe, group, rarest};
+      episodes_(group.episodes),
+      wait_(group.wait),
+      rarest_(rarest) {
   const protocol::PushSettings& push = probe.scenario.push;
   const NodeId node = push.from[sender];
   SourceRecorder recorder;
@@ -176,10 +204,10 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
            (pairs.size() > 1 && pairs_struck[stream].size() == pairs.size());
   };
   for (const auto& [stream, fault] : recorder.faults) {
-    add_fault(context, stream, fault.entry, *fault.process, Placement::window, is_common(stream));
+    add_fault(stream, fault.entry, *fault.process, Placement::window, is_common(stream));
   }
   for (const auto& [from, to] : recorder.links) {
-    add_link(context, from, to, push.asks ? recorder.links.size() : pairs.size());
+    add_link(from, to, push.asks ? recorder.links.size() : pairs.size());
     links.back().acknowledges = !push.asks && from != node;
   }
   share_out(faults);
@@ -191,7 +219,7 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
   for (Pair& pair : pairs) pair.struck_briefly = share_struck_briefly(pair.monitor);
   // The hidden chain of a link is all that a single monitor of heartbeats needs.
   if (!push.asks && pairs.size() == 1) return;
-  for (Pair& pair : pairs) add_attempts(context, pair);
+  for (Pair& pair : pairs) add_attempts(pair);
 }
 
 BeatGrid FaultSources::beats_in(std::uint32_t replication) const {
@@ -202,43 +230,28 @@ BeatGrid FaultSources::beats_in(std::uint32_t replication) const {
   return {push.interval, wait_, sends.instants()};
 }
 
-void FaultSources::add_fault(const BuildContext& context, const std::string& stream,
-                             const void* entry, const world::Process& process, Placement placement,
-                             bool is_common) {
-  const std::tuple key(entry, placement, is_common);
-  const auto known = std::find_if(forced_faults_.begin(), forced_faults_.end(),
-                                  [&](const auto& one) { return one.first == key; });
-  const ForcedFault& forced =
-      known != forced_faults_.end()
-          ? known->second
-          : forced_faults_
-                .emplace_back(key, ForcedFault(process, placement, context.group.episodes,
-                                               context.rarest, proposals.faults))
-                .second;
+void FaultSources::add_fault(const std::string& stream, const void* entry,
+                             const world::Process& process, Placement placement, bool is_common) {
+  const ForcedFault& forced = find_or_add(forced_faults_, {entry, placement, is_common}, process,
+                                          placement, episodes_, rarest_, proposals.faults);
   faults.push_back({stream, &forced, 1});
 }
 
-void FaultSources::add_link(const BuildContext& context, NodeId from, NodeId to,
-                            std::size_t all_links) {
-  const world::LinkLaw link_model = context.probe.world.links().law(from, to);
-  const auto known = std::find_if(forced_links_.begin(), forced_links_.end(), [&](const auto& one) {
-    return is_steered_alike(one.first, link_model);
-  });
-  const ForcedLink& forced =
-      known != forced_links_.end()
-          ? known->second
-          : forced_links_
-                .emplace_back(link_model, ForcedLink(link_model, all_links, context.group.episodes,
-                                                     context.rarest))
-                .second;
+void FaultSources::add_link(NodeId from, NodeId to, std::size_t all_links) {
+  const world::LinkLaw link_model = probe_->world.links().law(from, to);
+  auto known = std::ranges::find_if(
+      forced_links_, [&](const auto& one) { return is_steered_alike(one.first, link_model); });
+  if (known == forced_links_.end())
+    known = forced_links_.emplace(known, link_model,
+                                  ForcedLink(link_model, all_links, episodes_, rarest_));
+  const ForcedLink& forced = known->second;
   Link& link = links.emplace_back(Link{from, to, &forced, {}});
   if (!link_model.bursts) return;
-  const std::string stream = stream_of_bursts(context.probe, from, to);
-  const auto same = std::find_if(faults.begin(), faults.end(),
-                                 [&](const RecurringFault& one) { return one.stream == stream; });
+  const std::string stream = stream_of_bursts(*probe_, from, to);
+  const auto same = std::ranges::find(faults, stream, &RecurringFault::stream);
   link.bursts = static_cast<std::size_t>(same - faults.begin());
   if (same != faults.end()) return;
-  add_fault(context, stream, &forced, bursts_of(*link_model.bursts),
+  add_fault(stream, &forced, bursts_of(*link_model.bursts),
             forced.chain ? Placement::window_begin : Placement::window, false);
 }
 
@@ -272,36 +285,28 @@ double FaultSources::share_struck_briefly(NodeId monitor) const {
   return of_check;
 }
 
-void FaultSources::add_attempts(const BuildContext& context, Pair& pair) {
+void FaultSources::add_attempts(Pair& pair) {
   const auto link_of = [&](NodeId from, NodeId to) -> std::optional<std::size_t> {
     for (std::size_t l = 0; l < links.size(); ++l) {
       if (links[l].from == from && links[l].to == to) return l;
     }
     return std::nullopt;
   };
-  const protocol::PushSettings& push = context.probe.scenario.push;
+  const protocol::PushSettings& push = probe_->scenario.push;
   const NodeId node = push.from[sender];
   pair.opens = push.asks ? link_of(pair.monitor, node) : link_of(node, pair.monitor);
   if (push.asks && pair.opens) pair.closes = link_of(node, pair.monitor);
   if (!pair.closes) return;
-  const world::LinkLaw request = context.probe.world.links().law(pair.monitor, node);
-  const world::LinkLaw reply = context.probe.world.links().law(node, pair.monitor);
+  const world::LinkLaw request = probe_->world.links().law(pair.monitor, node);
+  const world::LinkLaw reply = probe_->world.links().law(node, pair.monitor);
   const std::tuple<const void*, const void*, Duration> key(
       links[*pair.opens].forced, links[*pair.closes].forced, request.shift + reply.shift);
-  const auto has_key = [&](const auto& one) { return one.first == key; };
   if (push.asks->connects_anew()) {
-    const auto alike = std::find_if(checks_.begin(), checks_.end(), has_key);
-    pair.check = alike != checks_.end()
-                     ? &alike->second
-                     : &checks_.emplace_back(key, CheckLosses(*push.asks, request, reply)).second;
+    pair.check = &find_or_add(checks_, key, *push.asks, request, reply);
     return;
   }
-  const auto known = std::find_if(latenesses_.begin(), latenesses_.end(), has_key);
-  const double negligible = context.rarest * push.interval.seconds() / units::kSecondsPerMonth;
-  pair.lateness =
-      known != latenesses_.end()
-          ? &known->second
-          : &latenesses_.emplace_back(key, Lateness(request, reply, wait_, negligible)).second;
+  const double negligible = rarest_ * push.interval.seconds() / units::kSecondsPerMonth;
+  pair.lateness = &find_or_add(latenesses_, key, request, reply, wait_, negligible);
 }
 
 }  // namespace flatline::rare

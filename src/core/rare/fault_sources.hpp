@@ -1,7 +1,7 @@
 #pragma once
 // The sources of false alarms about one watched node: its recurring faults and its links. A short
-// run with a steering that only listens finds them, so this module needs no list of the kinds of
-// fault. Bursts of loss count as faults here. Each source gets the parameters that force it.
+// run with a steering that only listens finds them. Bursts of loss count as faults here. Each
+// source gets the parameters that force it.
 
 #include <cstddef>
 #include <cstdint>
@@ -17,6 +17,17 @@
 #include "rare/link_proposal.hpp"
 
 namespace flatline::rare {
+
+/// A steering that learns of a world's recurring faults: asking the truth for a timeline makes the
+/// truth call intervals() for each fault in that timeline.
+class FaultLister : public world::Steering {
+ public:
+  /// Asks for the faults of `node`, or else of its link to `to`. REQUIRES: this steers `truth`.
+  void ask(const world::Truth& truth, NodeId node, std::optional<NodeId> to = {});
+
+ protected:
+  world::FaultIn<const world::Faults> asked_;  ///< Holds only the kind that is being asked for.
+};
 
 /// A short world in which a run meets every fault and link of a sender.
 struct Probe {
@@ -72,15 +83,16 @@ class FaultSources {
   Proposals proposals;
 
  private:
-  struct BuildContext;
-  void add_fault(const BuildContext& context, const std::string& stream, const void* entry,
-                 const world::Process& process, Placement placement, bool is_common);
-  void add_link(const BuildContext& context, NodeId from, NodeId to, std::size_t all_links);
+  void add_fault(const std::string& stream, const void* entry, const world::Process& process,
+                 Placement placement, bool is_common);
+  void add_link(NodeId from, NodeId to, std::size_t all_links);
   [[nodiscard]] double share_struck_briefly(NodeId monitor) const;
-  void add_attempts(const BuildContext& context, Pair& pair);
+  void add_attempts(Pair& pair);
 
   const Probe* probe_;
+  Episodes episodes_;
   Duration wait_;
+  double rarest_;
   // Alike faults and links share what forces them. The lists are short, so a search will do.
   std::deque<std::pair<std::tuple<const void*, Placement, bool>, ForcedFault>> forced_faults_;
   std::deque<std::pair<world::LinkLaw, ForcedLink>> forced_links_;

@@ -11,13 +11,12 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <span>
 
 #include "rare/beat_grid.hpp"
 #include "rare/episodes.hpp"
+#include "rare/occurrence_history.hpp"
 #include "rare/proposal_weights.hpp"
 #include "rare/recurrence.hpp"
-#include "rare/occurrence_history.hpp"
 
 namespace flatline::rare {
 

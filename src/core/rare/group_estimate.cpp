@@ -108,6 +108,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
       classes_(classes),
       group_(group),
       settings_(std::move(settings)),
+      judged_rows_(sim::rows_of(settings_, sim::has_several_monitors(steady.push))),
       task_(std::move(task)),
       probe_(scenario_, settings_.front()),
       progress_(classes.size()),
@@ -119,7 +120,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
       work_of_run_(work_of_run(steady, group.episodes)) {
   for (const SenderClass& one : classes)
     sources_.emplace_back(probe_, one.sender, group, kRarest * task_.down_to);
-  can_faults_coincide_ = std::any_of(sources_.begin(), sources_.end(), [](const FaultSources& one) {
+  can_faults_coincide_ = std::ranges::any_of(sources_, [](const FaultSources& one) {
     return !one.faults.empty() || one.pairs.size() > 1;
   });
   const double work_of_round = work_of_run_ * static_cast<double>(classes.size());
@@ -136,8 +137,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
 // Aimed faults miss heartbeats that jitter or drift. The row of a setting that counts deaths has
 // the setting's patience, and its row of suspicions needs less.
 void GroupEstimate::expect_runs() {
-  for (const auto& [setting, state, row] :
-       sim::rows_of(settings_, sim::has_several_monitors(scenario_.push))) {
+  for (const auto& [setting, state, row] : judged_rows_) {
     is_joint_[row] = state == State::majority || state == State::all;
     if (is_joint_[row]) continue;
     for (std::size_t c = 0; c < classes_.size(); ++c) {
@@ -179,8 +179,7 @@ bool GroupEstimate::leave_hard_settings_open() {
   const bool has_tried = share_tried() >= 1;
   if (work_ < 2 * kWorkForSmooth || work_ > kMostWork / 2) return false;
   std::vector<bool> open(settings_.size());
-  for (const auto& [setting, state, row] :
-       sim::rows_of(settings_, sim::has_several_monitors(scenario_.push))) {
+  for (const auto& [setting, state, row] : judged_rows_) {
     if (task_.goals[row].is_wanted &&
         (has_tried ? need_of(row) != Need::nothing : !is_frequent(row)))
       open[setting] = true;
@@ -213,14 +212,13 @@ VouchedRate GroupEstimate::rate(std::size_t row) const {
   const Rate found = rows_[row].all.rate();
   if (lies_below_chance(row))
     return {found, "the estimate found fewer false alarms than chance alone would make"};
-  if (is_far_below_limit(row) &&
-      (share_tried() < 1 || rows_[row].all.effective_count() < kFewestToBound))
+  if (is_far_below_limit(row) && (share_tried() < 1 || count_of(row) < kFewestToBound))
     return {{{found.monthly.mean, 0, early_bound(row)}, found.shares}, {}};
   if (found.monthly.hi.value_or(0) < kLowest * task_.down_to)
     return {{{{}, {}, kLowest * task_.down_to}, {}}, {}};
-  if (rows_[row].all.effective_count() < kFewestToBound && is_decided(row))
+  if (count_of(row) < kFewestToBound && is_decided(row))
     return {{{{}, {}, cautious_bound(row)}, {}}, {}};
-  if (rows_[row].all.effective_count() < kFewestToBound)
+  if (count_of(row) < kFewestToBound)
     return {found, "the estimate found too few of its false alarms within its limit of work"};
   return {found, {}};
 }
@@ -275,15 +273,14 @@ void GroupEstimate::add_run(std::size_t of_class, WeightedAlarms& found) {
 
 // The fewer false alarms an interval rests on, the more it may have missed.
 double GroupEstimate::cautious_bound(std::size_t row) const {
-  const RateEstimator& own = rows_[row].all;
-  return own.rate().monthly.hi.value_or(0) * kSafety / std::max(1.0, own.effective_count());
+  return rows_[row].all.rate().monthly.hi.value_or(0) * kSafety / std::max(1.0, count_of(row));
 }
 
 // Whether a caller who needs less than the promise knows enough.
 bool GroupEstimate::is_decided(std::size_t row) const {
   const RowGoal& goal = task_.goals[row];
   const qos::Estimate rate = rows_[row].all.rate().monthly;
-  const double alarms = rows_[row].all.effective_count();
+  const double alarms = count_of(row);
   const bool is_dear = work_ >= kWorkForSeeking;
   if (goal.precision == Precision::tight_if_cheap && !is_dear) return false;
   if (goal.precision == Precision::rough)
@@ -317,7 +314,7 @@ bool GroupEstimate::straddles_round_limit(std::size_t row) const {
 bool GroupEstimate::is_hopeless(std::size_t row) const {
   // Less than all the work, because the forecast rests on a handful of false alarms.
   constexpr double kAffordable = 0.6 * kMostWork;
-  const double alarms = rows_[row].all.effective_count();
+  const double alarms = count_of(row);
   const double needed =
       rows_[row].all.rate().monthly.hi < task_.down_to ? kFewestToBound : kPromised;
   return is_joint_[row] && group_.episodes.is_remembered && work_ > kWorkForSeeking &&
@@ -327,7 +324,7 @@ bool GroupEstimate::is_hopeless(std::size_t row) const {
 // Whether the row errs in so many slots that a way which no episode has taken cannot matter.
 bool GroupEstimate::is_frequent(std::size_t row) const {
   constexpr double kInSlot = 0.1;
-  return rows_[row].all.effective_count() >= kSmooth &&
+  return count_of(row) >= kSmooth &&
          rows_[row].all.rate().monthly.lo >
              kInSlot * units::kSecondsPerMonth / group_.episodes.slot.seconds();
 }
@@ -338,8 +335,7 @@ double GroupEstimate::early_bound(std::size_t row) const {
 
 bool GroupEstimate::is_far_below_limit(std::size_t row) const {
   return task_.goals[row].precision == Precision::side_unseen && share_tried() >= kPartIfFar &&
-         rows_[row].all.effective_count() > 0 && early_bound(row) < task_.goals[row].limit &&
-         !lies_below_chance(row);
+         count_of(row) > 0 && early_bound(row) < task_.goals[row].limit && !lies_below_chance(row);
 }
 
 // Whether no row needs all of the fewest episodes. Ways to a false alarm that no episode has tried
@@ -348,7 +344,7 @@ bool GroupEstimate::is_known_early() const {
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const RowGoal& goal = task_.goals[row];
     const bool is_above = goal.precision >= Precision::side && share_tried() >= kPartIfLarge &&
-                          rows_[row].all.effective_count() >= kFewestToDecide &&
+                          count_of(row) >= kFewestToDecide &&
                           rows_[row].all.rate().monthly.lo > goal.limit;
     if (goal.is_wanted && !is_above && !is_far_below_limit(row) && !is_frequent(row)) return false;
   }
@@ -386,8 +382,7 @@ void GroupEstimate::learn() {
 // The rows of a node count what the last row of pairs before them holds: suspicion, or death.
 void GroupEstimate::update_coincidences() {
   std::size_t of_pairs = 0;
-  for (const auto& [setting, state, row] :
-       sim::rows_of(settings_, sim::has_several_monitors(scenario_.push))) {
+  for (const auto& [setting, state, row] : judged_rows_) {
     if (state == State::suspected || state == State::dead) of_pairs = row;
     if (!is_joint_[row]) continue;
     coincidences_[row] = 0;
@@ -403,8 +398,7 @@ void GroupEstimate::update_coincidences() {
       for (Suspicion& monitor : monitors) {
         const double of_heartbeat =
             monitor.monthly * group_.episodes.interval.seconds() / units::kSecondsPerMonth;
-        if (group_.episodes.is_remembered && !scenario_.push.asks &&
-            rows_[row].all.effective_count() < kFewestToBound)
+        if (group_.episodes.is_remembered && !scenario_.push.asks && count_of(row) < kFewestToBound)
           monitor.share_of_time =
               std::max(monitor.share_of_time, of_heartbeat / static_cast<double>(enough));
       }
@@ -414,9 +408,7 @@ void GroupEstimate::update_coincidences() {
 }
 
 double GroupEstimate::fewest_runs() const {
-  return std::min_element(progress_.begin(), progress_.end(),
-                          [](const Progress& a, const Progress& b) { return a.runs < b.runs; })
-      ->runs;
+  return std::ranges::min_element(progress_, {}, &Progress::runs)->runs;
 }
 
 // Runs done divided by runs needed, in the class with the fewest runs.
@@ -429,7 +421,7 @@ double GroupEstimate::share_known() const {
   double least = 1;
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const Need need = task_.goals[row].is_wanted ? need_of(row) : Need::nothing;
-    const double alarms = rows_[row].all.effective_count();
+    const double alarms = count_of(row);
     if (need == Need::exploring) least = std::min(least, share_tried() / kExploring);
     if (need != Need::precision) continue;
     least = std::min({least, std::max(alarms / kPromised, work_ / kMostWork),
@@ -442,12 +434,12 @@ double GroupEstimate::share_known() const {
 bool GroupEstimate::lies_below_chance(std::size_t row) const {
   const double most =
       std::max(rows_[row].all.rate().monthly.hi.value_or(0), kLowest * task_.down_to);
-  return coincidences_[row] > kBelowChance * most && rows_[row].all.effective_count() < kPromised;
+  return coincidences_[row] > kBelowChance * most && count_of(row) < kPromised;
 }
 
 GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
   const double most = rows_[row].all.rate().monthly.hi.value_or(0);
-  const double alarms = rows_[row].all.effective_count(), lowest = kLowest * task_.down_to;
+  const double alarms = count_of(row), lowest = kLowest * task_.down_to;
   const bool may_seek = work_ < kWorkForSeeking;
   if (may_seek && lies_below_chance(row)) return Need::exploring;
   if (is_decided(row) || is_hopeless(row)) return Need::nothing;
@@ -467,7 +459,7 @@ GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
 
 // The class of each of the next runs; empty if all rows are precise enough.
 std::vector<std::size_t> GroupEstimate::next_runs() const {
-  constexpr double kGrowth = 0.2;  // share of runs added between two checks of the precision
+  constexpr double kGrowth = 0.2;    // share of runs added between two checks of the precision
   constexpr double kFewestMore = 4;  // keeps several threads busy
   const auto grown = [&](double runs) {
     const double more = std::max(kFewestMore, 2 * std::ceil(kGrowth * runs / 2));
@@ -478,8 +470,7 @@ std::vector<std::size_t> GroupEstimate::next_runs() const {
   for (std::size_t row = 0; row < rows_.size() && !explores; ++row) {
     const Need need = task_.goals[row].is_wanted ? need_of(row) : Need::nothing;
     explores = need == Need::exploring;
-    if (need == Need::precision &&
-        (least == nullptr || rows_[row].all.effective_count() < least->effective_count()))
+    if (need == Need::precision && (least == nullptr || count_of(row) < least->effective_count()))
       least = &rows_[row].all;
   }
   std::vector<std::size_t> runs;

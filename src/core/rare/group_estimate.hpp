@@ -65,6 +65,7 @@ class GroupEstimate {
 
   bool add_runs(std::span<const std::size_t> of_classes, double done);
   void add_run(std::size_t of_class, WeightedAlarms& found);
+  [[nodiscard]] double count_of(std::size_t row) const { return rows_[row].all.effective_count(); }
   [[nodiscard]] double cautious_bound(std::size_t row) const;
   [[nodiscard]] bool is_hopeless(std::size_t row) const;
   [[nodiscard]] bool straddles_round_limit(std::size_t row) const;
@@ -89,6 +90,7 @@ class GroupEstimate {
   const std::vector<SenderClass>& classes_;
   const Group& group_;
   std::vector<scenario::JudgedSetting> settings_;
+  std::vector<sim::JudgedRow> judged_rows_;
   Task task_;
   Probe probe_;
   std::deque<FaultSources> sources_;  // by class

@@ -7,6 +7,7 @@
 
 #include "base/time_units.hpp"
 #include "flatline/sim/run.hpp"
+#include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
 #include "world/link_rules.hpp"
 
@@ -29,12 +30,6 @@ constexpr double kHeartbeatsOfRun = 2e5, kMostAlarmsOfRun = 1.5e6, kMostFaultsOf
 // In episodes. Longer runs share the cost of setting up, and shorter ones give more samples for the
 // variance.
 constexpr double kShortestRun = 4, kLongestRun = 125;
-
-template <typename Use>
-void for_each_rule(const world::Model& model, const Use& use) {
-  use(model.default_link);
-  for (const world::LinkRule& rule : model.links) use(rule);
-}
 
 // A length that only one sample in 10,000 exceeds, in seconds.
 double longest_s(const random::Distribution& distribution) {
@@ -69,7 +64,7 @@ double backoff_memory_s(const Scenario& scenario) {
         cut_s, fault.length != nullptr ? longest_s(*fault.length) : fault.set_length->seconds());
   }
   for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
-    if (!rule.loss || !rule.loss->bursts) return;
+    if (!has_bursts(rule)) return;
     constexpr double kLongInMeans = 9;  // e^-9 is about the 1 in 10,000 of longest_s()
     const world::GilbertElliott& bursts = *rule.loss->bursts;
     cut_s = std::max(cut_s, bursts.laws ? longest_s(bursts.laws->bad)
@@ -108,9 +103,6 @@ double rest_s(const world::Model& model, const Episodes& episodes) {
   if (has_tcp(model)) {
     // A connection backs off for as long as it has failed. Losses are forced only in the window.
     const auto cuts = [](const auto& fault) { return fault.sides != nullptr; };
-    const auto has_bursts = [](const world::LinkRule& rule) {
-      return rule.loss && rule.loss->bursts;
-    };
     const bool fails_earlier =
         std::ranges::any_of(list_of(model.faults), cuts) || world::any_link_rule(model, has_bursts);
     rest +=
@@ -154,20 +146,26 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
   return out;
 }
 
+// An unforced run of one sender, after a warm-up that fills the memory of every setting.
+qos::Tally run_warmed_up(Scenario scenario, const std::vector<JudgedSetting>& settings,
+                         std::size_t sender, std::uint32_t replication, std::size_t most_listed) {
+  double memory = 0;
+  for (const JudgedSetting& one : settings) memory = std::max(memory, memory_s(scenario, one));
+  scenario.replications = qos::BatchPlan::kBatches;
+  const sim::PreparedWorld world(scenario, time_of(memory), most_listed, false);
+  return sim::run_steered(world, settings, {replication, sender, sender + 1}, nullptr);
+}
+
 // Stalls a sender until the run ends, and raises each setting's `patience` to the time that it took
 // to suspect the sender. Returns whether all rows suspected it.
 bool try_silence(const Scenario& steady, std::size_t sender, std::uint32_t number, Duration length,
                  const std::vector<JudgedSetting>& settings, std::vector<Duration>& patience) {
-  double memory = 0;
-  for (const JudgedSetting& judged : settings) memory = std::max(memory, memory_s(steady, judged));
   Scenario silent = steady;
   const Duration at = steady.push.interval * number / kSilences;
   silent.world.faults.scheduled_stalls.push_back(
       {{steady.push.from[sender]}, at, length * 2, world::OnWake::send, {}, false});
   silent.duration = length;
-  silent.replications = qos::BatchPlan::kBatches;
-  const sim::PreparedWorld world(silent, time_of(memory), kAllMistakes, false);
-  const qos::Tally tally = sim::run_steered(world, settings, {number, sender, sender + 1}, nullptr);
+  const qos::Tally tally = run_warmed_up(std::move(silent), settings, sender, number, kAllMistakes);
   bool all_noticed = true;
   for (const sim::JudgedRow& row : sim::rows_of(settings, sim::has_several_monitors(steady.push))) {
     const std::vector<qos::Mistake> alarms = tally.first_mistakes.of(row.tallied);
@@ -183,13 +181,8 @@ bool try_silence(const Scenario& steady, std::size_t sender, std::uint32_t numbe
 // This finds only settings that err so often that their false alarms cost more than the heartbeats.
 std::vector<double> frequent_alarms(Scenario steady, const std::vector<JudgedSetting>& settings) {
   constexpr std::int64_t kIntervals = 512;
-  double memory = 0;
-  for (const JudgedSetting& judged : settings) memory = std::max(memory, memory_s(steady, judged));
   steady.duration = time_of(kIntervals * steady.push.interval.seconds());
-  steady.replications = qos::BatchPlan::kBatches;
-  const sim::PreparedWorld world(steady, time_of(memory), 0, false);
-  const std::size_t sender = steady.push.first_watched();
-  const qos::Tally tally = sim::run_steered(world, settings, {0, sender, sender + 1}, nullptr);
+  const qos::Tally tally = run_warmed_up(steady, settings, steady.push.first_watched(), 0, 0);
   std::vector<double> out(settings.size());
   for (const sim::JudgedRow& row : sim::rows_of(settings, sim::has_several_monitors(steady.push)))
     out[row.setting] += static_cast<double>(tally.rows[row.tallied].batches.front().mistakes) /
@@ -223,25 +216,20 @@ bool remembers_late_heartbeats(const Scenario& scenario, const JudgedSetting& ju
 double mean_gap_s(const world::FaultIn<const world::Faults>& fault) {
   if (fault.at) return fault.repeat->every.seconds();
   const std::optional<random::Distribution>& between = fault.variation->between;
-  return between ? random::compile(*between).value().mean_seconds()
-                 : fault.mean_time_between->seconds();
+  return between ? mean_s(*between) : fault.mean_time_between->seconds();
 }
 
 double faults_per_second(const Scenario& steady) {
   double of_link = 0, of_faults = 0;
   for_each_rule(steady.world, [&](const world::LinkRule& rule) {
-    if (!rule.loss || !rule.loss->bursts) return;
+    if (!has_bursts(rule)) return;
     const world::GilbertElliott& bursts = *rule.loss->bursts;
-    const auto mean_s = [](const auto& distribution) {
-      return random::compile(distribution).value().mean_seconds();
-    };
     of_link =
         std::max(of_link, 1 / (bursts.laws ? mean_s(bursts.laws->good) + mean_s(bursts.laws->bad)
                                            : (bursts.good_mean + bursts.bad_mean).seconds()));
   });
   for (const auto& fault : list_of(steady.world.faults)) {
-    const double length_s =
-        fault.length != nullptr ? random::compile(*fault.length).value().mean_seconds() : 0;
+    const double length_s = fault.length != nullptr ? mean_s(*fault.length) : 0;
     of_faults = std::max(of_faults, 1 / (mean_gap_s(fault) + length_s + 1e-9));
   }
   return (of_link + of_faults) * static_cast<double>(steady.push.most_monitors());

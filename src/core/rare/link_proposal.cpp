@@ -1,7 +1,6 @@
 #include "rare/link_proposal.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 #include "base/time_units.hpp"

@@ -6,8 +6,9 @@
 #include "flatline/random/part.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
+#include "rare/doubts.hpp"
 #include "rare/groups.hpp"
-#include "rare/periodic_faults.hpp"
+#include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
 #include "sim/check_exchange.hpp"
 
@@ -109,12 +110,10 @@ std::string obstacle_in(const scenario::Scenario& scenario) {
   std::vector<std::string> found{of_watch(scenario)};
   if (scenario.evidence)
     found.emplace_back("the scenario was made from a record, which cannot show rarer faults");
-  found.push_back(of_link(scenario.world.default_link, scenario.push.interval));
-  found.push_back(of_late_checks(scenario, scenario.world.default_link));
-  for (const world::LinkRule& rule : scenario.world.links) {
+  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
     found.push_back(of_link(rule, scenario.push.interval));
     found.push_back(of_late_checks(scenario, rule));
-  }
+  });
   const scenario::Scenario steady = steady_part(scenario);
   found.push_back(of_periodic_faults(steady));
   for (const world::RouteChange& change : steady.world.faults.route_changes) {

@@ -96,20 +96,14 @@ std::optional<SimInstant> OccurrenceHistory::next_by_rate(SimInstant from, int d
 
 // Adds an occurrence that begins at `start`, and all later ones.
 void OccurrenceHistory::add_from(std::optional<SimInstant> start) {
-  if (!start || *start >= span_.to) return;
-  occurrences_.push_back({*start, {recurrence_->process.length(draws_.bits())}});
-  add_later();
+  for (; start && *start < span_.to; start = draw_next_start())
+    occurrences_.push_back({*start, {recurrence_->process.length(draws_.bits())}});
 }
 
-void OccurrenceHistory::add_later() {
-  for (;;) {
-    const Occurrence last = occurrences_.back();
-    const std::optional<SimInstant> start =
-        recurrence_->has_varying_rate() ? next_by_rate(last.end(), 1)
-                                        : last.end() + recurrence_->gap_after(last.length, draws_);
-    if (!start || *start >= span_.to) return;
-    occurrences_.push_back({*start, {recurrence_->process.length(draws_.bits())}});
-  }
+std::optional<SimInstant> OccurrenceHistory::draw_next_start() {
+  const Occurrence& last = occurrences_.back();
+  if (recurrence_->has_varying_rate()) return next_by_rate(last.end(), 1);
+  return last.end() + recurrence_->gap_after(last.length, draws_);
 }
 
 // REQUIRES: there is one occurrence so far.

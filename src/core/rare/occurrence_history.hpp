@@ -65,7 +65,8 @@ class OccurrenceHistory {
   [[nodiscard]] double share_of_highest(SimInstant t) const;
   std::optional<SimInstant> next_by_rate(SimInstant from, int direction);
   void add_from(std::optional<SimInstant> start);
-  void add_later();
+  std::optional<SimInstant> draw_next_start();
+  void add_later() { add_from(draw_next_start()); }
   void add_earlier();
 
   const Recurrence* recurrence_;

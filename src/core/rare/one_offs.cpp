@@ -37,7 +37,7 @@ constexpr double kLongestInIntervals = 1e5;
 
 // A suspicion during such a fault is correct, and no false alarm.
 bool is_failure(const Fault& fault) {
-  return fault.kind == FaultKind::crash || fault.kind == FaultKind::gray_failure;
+  return fault.kind == FaultKind::crash || facts_of_kind(fault.kind).causes().empty();
 }
 
 // A fault that repeats until the run ends counts as one that repeats for ever.
@@ -54,7 +54,7 @@ bool is_scripted_once(const world::Faults& faults, std::size_t place,
                       const world::FaultIn<Of>& fault) {
   if (!fault.at || (fault.repeat->every.ns > 0 && fault.repeat->times != 1)) return false;
   return fault.kind == FaultKind::crash ? faults.scheduled_crashes[place].recover_after.has_value()
-                                        : fault.kind != FaultKind::gray_failure;
+                                        : !facts_of_kind(fault.kind).causes().empty();
 }
 
 std::string name_of(const Fault& fault) {
@@ -86,9 +86,7 @@ std::vector<std::size_t> senders_for(const Fault& fault, const protocol::PushSet
   for (std::size_t s = 0; s < push.from.size(); ++s) {
     const NodeId sender = push.from[s];
     const std::vector<NodeId> monitors = push.monitors_of(s);
-    const auto any = [&](const auto& is) {
-      return std::any_of(monitors.begin(), monitors.end(), is);
-    };
+    const auto any = [&](const auto& is) { return std::ranges::any_of(monitors, is); };
     const auto cuts = [&](const std::vector<NodeId>& own, const std::vector<NodeId>& other) {
       return holds(own, sender) && any([&](NodeId monitor) { return holds(other, monitor); });
     };
@@ -113,27 +111,28 @@ Duration longest_of(const Fault& fault, Duration interval) {
   return std::min(longest, time_of(kLongestInIntervals * interval.seconds()));
 }
 
-bool is_earlier(const Fault& a, const Fault& b) {
-  return a.at < b.at;
-}
+// Some faults that are tried together: their indices in list_of(), and their names.
+struct FaultTrial {
+  std::vector<std::size_t> places;
+  std::vector<std::string> names;
+};
 
 // The sets of faults to try: each one-off fault alone, and then each chain of faults that follow
 // each other closely. `places` are the indices of the one-off faults in `all`.
-std::vector<std::vector<std::size_t>> trials_of(const std::vector<Fault>& all,
-                                                std::vector<std::size_t> places, Duration interval,
-                                                Duration patience) {
-  std::stable_sort(places.begin(), places.end(),
-                   [&](std::size_t a, std::size_t b) { return is_earlier(all[a], all[b]); });
-  std::vector<std::vector<std::size_t>> trials, chains;
+std::vector<FaultTrial> trials_of(const std::vector<Fault>& all, std::vector<std::size_t> places,
+                                  Duration interval, Duration patience) {
+  std::ranges::stable_sort(places, {}, [&](std::size_t f) { return all[f].at; });
+  std::vector<FaultTrial> trials, chains;
   Duration end{};
   for (const std::size_t f : places) {
-    trials.push_back({f});
+    trials.push_back({{f}, {name_of(all[f])}});
     if (chains.empty() || *all[f].at > end + patience + interval) chains.emplace_back();
-    chains.back().push_back(f);
+    chains.back().places.push_back(f);
+    chains.back().names.push_back(name_of(all[f]));
     end = std::max(end, *all[f].at + longest_of(all[f], interval));
   }
   std::copy_if(chains.begin(), chains.end(), std::back_inserter(trials),
-               [](const auto& chain) { return chain.size() > 1; });
+               [](const auto& chain) { return chain.places.size() > 1; });
   return trials;
 }
 
@@ -224,7 +223,7 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
                                Duration warm_up, Duration patience, Duration longest) {
   const std::vector<Fault> faults = list_of(alone.world.faults);
   const Duration interval = alone.push.interval;
-  const Duration first = *std::min_element(faults.begin(), faults.end(), is_earlier)->at;
+  const Duration first = *std::ranges::min_element(faults, {}, &Fault::at)->at;
   // The faults move earlier by whole intervals, so they keep their phase to the heartbeats.
   const Duration sooner = interval * (first.ns / interval.ns - 1);
   Duration end{};
@@ -270,22 +269,6 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
   return trials.tripped();
 }
 
-// Some faults that are tried together: their indices in list_of(), and their names.
-struct FaultTrial {
-  std::vector<std::size_t> places;
-  std::vector<std::string> names;
-};
-
-std::vector<FaultTrial> with_names(const std::vector<Fault>& all,
-                                   const std::vector<std::vector<std::size_t>>& trials) {
-  std::vector<FaultTrial> out;
-  for (const std::vector<std::size_t>& places : trials) {
-    FaultTrial& trial = out.emplace_back(FaultTrial{places, {}});
-    for (const std::size_t f : places) trial.names.push_back(name_of(all[f]));
-  }
-  return out;
-}
-
 // A fault counts for at most `longest`.
 std::vector<std::vector<std::string>> names_by_row(const Scenario& scenario,
                                                    const std::vector<JudgedSetting>& settings,
@@ -304,8 +287,7 @@ std::vector<std::vector<std::string>> names_by_row(const Scenario& scenario,
     const std::vector<bool> tripped =
         rows_tripped(std::move(alone), settings, warm_up, patience, longest);
     for (std::size_t row = 0; row < std::min(tripped.size(), out.size()); ++row) {
-      const bool is_named = std::find_first_of(out[row].begin(), out[row].end(), names.begin(),
-                                               names.end()) != out[row].end();
+      const bool is_named = std::ranges::find_first_of(out[row], names) != out[row].end();
       if (tripped[row] && !is_named) out[row].push_back(joined(names, " with "));
     }
   }
@@ -370,8 +352,7 @@ std::vector<std::vector<std::string>> tripped_in_trials(const Scenario& scenario
   const Duration patience = std::min(time_of(intervals * interval.seconds()), scenario.duration);
   constexpr std::size_t kMostApart = 8;
   std::vector<FaultTrial> trials{{places, {kSomeOneOffs}}};
-  if (places.size() <= kMostApart)
-    trials = with_names(all, trials_of(all, places, interval, patience));
+  if (places.size() <= kMostApart) trials = trials_of(all, places, interval, patience);
   return names_by_row(scenario, settings, trials, warm_up, patience, scenario.duration);
 }
 
@@ -413,8 +394,7 @@ std::vector<std::vector<std::string>> tripped_by(const Scenario& scenario,
                                          ? std::vector{patience_of_team(steady, settings)}
                                          : patience_of(steady, classes_of(steady), settings);
   const Duration patience = *std::max_element(each.begin(), each.end());
-  return names_by_row(scenario, settings,
-                      with_names(all, trials_of(all, places, scenario.push.interval, patience)),
+  return names_by_row(scenario, settings, trials_of(all, places, scenario.push.interval, patience),
                       warm_up, patience, kLongestTime);
 }
 

@@ -48,15 +48,9 @@ double RateEstimator::Sums::variance_of_mean() const {
   return std::max(0.0, squares - monthly * monthly / runs) / (runs * (runs - 1));
 }
 
-double RateEstimator::mean() const {
+double RateEstimator::sum_of_means(double Sums::*value) const {
   double sum = 0;
-  for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.monthly / sums.runs : 0;
-  return sum;
-}
-
-double RateEstimator::heard() const {
-  double sum = 0;
-  for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.heard / sums.runs : 0;
+  for (const Sums& sums : classes_) sum += sums.runs > 0 ? sums.*value / sums.runs : 0;
   return sum;
 }
 
@@ -69,10 +63,7 @@ double RateEstimator::effective_count() const {
 
 std::size_t RateEstimator::least_known() const {
   const auto gain = [](const Sums& sums) { return sums.variance_of_mean() / (sums.runs + 1); };
-  const auto most =
-      std::max_element(classes_.begin(), classes_.end(),
-                       [&](const Sums& a, const Sums& b) { return gain(a) < gain(b); });
-  return static_cast<std::size_t>(most - classes_.begin());
+  return static_cast<std::size_t>(std::ranges::max_element(classes_, {}, gain) - classes_.begin());
 }
 
 Rate RateEstimator::rate() const {

@@ -29,7 +29,7 @@ class RateEstimator {
 
   /// The share of pairs or nodes that were heard at all. The rate is per pair or node that was
   /// heard.
-  [[nodiscard]] double heard() const;
+  [[nodiscard]] double heard() const { return sum_of_means(&Sums::heard); }
 
   /// The number of unweighted false alarms that would give the same relative error; 0 if none was
   /// seen.
@@ -46,7 +46,8 @@ class RateEstimator {
 
     [[nodiscard]] double variance_of_mean() const;
   };
-  [[nodiscard]] double mean() const;
+  [[nodiscard]] double sum_of_means(double Sums::*value) const;
+  [[nodiscard]] double mean() const { return sum_of_means(&Sums::monthly); }
 
   std::vector<Sums> classes_;
 };

@@ -7,8 +7,6 @@
 //
 // Either way, occurrences begin at the mean rate 1 / cycle, where cycle = mean length + mean gap.
 
-#include <optional>
-
 #include "rare/size_biased.hpp"
 #include "rare/tails.hpp"
 #include "world/process.hpp"
@@ -46,7 +44,7 @@ struct Recurrence {
 
   world::Process process;
   SizeBiased size_biased_length;  ///< Of the occurrence that a random moment lies in.
-  double cycle_s = 0;     ///< From one start to the next, on average.
+  double cycle_s = 0;             ///< From one start to the next, on average.
   /// The chances that the times are busy: when an occurrence begins, and between two occurrences.
   double busy_at_start = 0, busy_in_gap = 0;
 

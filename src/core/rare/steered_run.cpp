@@ -4,11 +4,13 @@
 #include <cmath>
 #include <deque>
 #include <memory>
+#include <numeric>
 #include <utility>
 
 #include "base/sort_stretches.hpp"
 #include "base/time_units.hpp"
 #include "rare/fault_proposal.hpp"
+#include "rare/subset.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -192,27 +194,21 @@ class SteeredRun final : public world::Steering {
   double ratio_of_joint_failures_ = 0;
 };
 
-// Adds a false alarm to its pair: its weight, and the part of it that lies in slots.
-void add_suspicion(const SteeredRun& run, const Episodes& episodes, const qos::Mistake& alarm,
-                   Suspicion& of_pair) {
-  const double slots_s = episodes.slot.seconds() * static_cast<double>(episodes.count);
-  const std::size_t episode = episodes.at(alarm.start);
-  if (alarm.start >= episodes.slot_begin(episode))
-    of_pair.monthly += run.weight_at(alarm.start) * units::kSecondsPerMonth / slots_s;
-  const SimInstant from = std::max(alarm.start, episodes.slot_begin(episode));
-  const SimInstant to = std::min(alarm.end, episodes.end(episode) - nanoseconds(1));
-  if (from < to) of_pair.share_of_time += run.weight_at(to) * (to - from).seconds() / slots_s;
-}
-
+// For each pair, the rate of its false alarms and the share of the slots in which they last.
 std::vector<Suspicion> suspicions_of(const SteeredRun& run, const Episodes& episodes,
                                      const FaultSources& sources,
                                      const std::vector<qos::Mistake>& alarms) {
+  const double slots_s = episodes.slot.seconds() * static_cast<double>(episodes.count);
   std::vector<Suspicion> out(sources.pairs.size());
   for (const qos::Mistake& alarm : alarms) {
-    const auto pair = std::find_if(sources.pairs.begin(), sources.pairs.end(),
-                                   [&](const auto& one) { return one.monitor == alarm.monitor; });
-    add_suspicion(run, episodes, alarm,
-                  out[static_cast<std::size_t>(pair - sources.pairs.begin())]);
+    const auto pair = std::ranges::find(sources.pairs, alarm.monitor, &FaultSources::Pair::monitor);
+    Suspicion& of_pair = out[static_cast<std::size_t>(pair - sources.pairs.begin())];
+    const std::size_t episode = episodes.at(alarm.start);
+    if (alarm.start >= episodes.slot_begin(episode))
+      of_pair.monthly += run.weight_at(alarm.start) * units::kSecondsPerMonth / slots_s;
+    const SimInstant from = std::max(alarm.start, episodes.slot_begin(episode));
+    const SimInstant to = std::min(alarm.end, episodes.end(episode) - nanoseconds(1));
+    if (from < to) of_pair.share_of_time += run.weight_at(to) * (to - from).seconds() / slots_s;
   }
   return out;
 }
@@ -270,18 +266,14 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   run.settle();
   const double months =
       episodes.slot.seconds() * static_cast<double>(episodes.count) / units::kSecondsPerMonth;
-  // The rows of the members come first in both lists, but the tally numbers them in another way.
-  const bool several = sim::has_several_monitors(world.scenario().push);
-  const std::vector<sim::JudgedRow> rows = sim::rows_of(settings, several),
-                                    tallied = sim::rows_of(with_guests, several);
-  std::vector<std::vector<qos::Mistake>> alarms;
-  std::vector<std::size_t> first_row;  // by setting
+  std::vector<std::size_t> places(settings.size());
+  std::iota(places.begin(), places.end(), std::size_t{0});
+  const Subset members(world.scenario(), with_guests, places);
+  const std::vector<Subset::Row>& rows = members.rows;
+  std::vector<std::vector<qos::Mistake>> alarms(members.all_rows.size());  // by row of the tally
+  for (std::size_t row = 0; row < alarms.size(); ++row) alarms[row] = tally.first_mistakes.of(row);
   WeightedAlarms out;
-  for (const sim::JudgedRow& row : tallied) {
-    if (row.setting == first_row.size()) first_row.push_back(alarms.size());
-    alarms.push_back(tally.first_mistakes.of(row.tallied));
-    out.pair_rows += row.setting < settings.size() && row.tallied < tally.pair_rows ? 1U : 0U;
-  }
+  for (const Subset::Row& row : rows) out.pair_rows += row.among_all < tally.pair_rows ? 1U : 0U;
   out.monthly.resize(rows.size());
   out.spared.resize(rows.size());
   Proposals& variances = out.variances.emplace(sources.proposals.blank());
@@ -298,22 +290,19 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
       run.add_variance(one.at, monthly * monthly * urgency[one.row], variances);
   };
   std::vector<Weighing> plain, joint;
-  for (std::size_t r = 0; r < rows.size(); ++r) {
-    const auto& [setting, state, row] = rows[r];
+  for (const auto& [setting, state, row, tallied] : rows) {
     // In whole runs of a pair. Rounding drops the moments before a first heartbeat.
-    const double unheard =
-        static_cast<double>(tally.rows[tallied[r].tallied].batches.front().unknown_ns) /
-        static_cast<double>(episodes.whole_run().ns);
+    const double unheard = static_cast<double>(tally.rows[tallied].batches.front().unknown_ns) /
+                           static_cast<double>(episodes.whole_run().ns);
     out.heard[row] = 1 - std::round(unheard) / pairs_of(row);
-    out.alarms[setting] += alarms[r].size();
+    out.alarms[setting] += alarms[tallied].size();
     if (row < out.pair_rows && sources.pairs.size() > 1)
-      out.suspicions[row] = suspicions_of(run, episodes, sources, alarms[r]);
+      out.suspicions[row] = suspicions_of(run, episodes, sources, alarms[tallied]);
     const Group::Member& member = group.members[setting];
-    add_weighings(
-        alarms[r],
-        member.longer ? &alarms[first_row[*member.longer] + r - first_row[setting]] : nullptr, row,
-        row < out.pair_rows, episodes, member.earlier,
-        state == State::majority || state == State::all ? joint : plain);
+    add_weighings(alarms[tallied],
+                  member.longer ? &alarms[members.among_all(*member.longer, state)] : nullptr, row,
+                  row < out.pair_rows, episodes, member.earlier,
+                  state == State::majority || state == State::all ? joint : plain);
     for (const Weighing& one : plain) add(one, run.weight_at(one.at));
     plain.clear();
   }

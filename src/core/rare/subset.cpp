@@ -1,6 +1,6 @@
 #include "rare/subset.hpp"
 
-#include "flatline/sim/run.hpp"
+#include <algorithm>
 
 namespace flatline::rare {
 
@@ -8,13 +8,14 @@ Subset::Subset(const scenario::Scenario& scenario, const std::vector<scenario::J
                const std::vector<std::size_t>& places) {
   for (const std::size_t place : places) settings.push_back(all[place]);
   const bool several = sim::has_several_monitors(scenario.push);
-  // Both lists of rows are in the order of their settings, and then of the states.
-  const std::vector<sim::JudgedRow> all_rows = sim::rows_of(all, several);
-  auto among_all = all_rows.begin();
-  for (const sim::JudgedRow& row : sim::rows_of(settings, several)) {
-    while (among_all->setting != places[row.setting]) ++among_all;
-    rows.push_back({places[row.setting], row.tallied, (among_all++)->tallied});
-  }
+  all_rows = sim::rows_of(all, several);
+  for (const auto& [own, state, row] : sim::rows_of(settings, several))
+    rows.push_back({places[own], state, row, among_all(places[own], state)});
+}
+
+std::size_t Subset::among_all(std::size_t setting, State state) const {
+  const auto first = std::ranges::lower_bound(all_rows, setting, {}, &sim::JudgedRow::setting);
+  return std::ranges::find(first, all_rows.end(), state, &sim::JudgedRow::state)->tallied;
 }
 
 }  // namespace flatline::rare

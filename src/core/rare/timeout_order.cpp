@@ -17,8 +17,7 @@ using scenario::JudgedSetting;
 template <typename T>
 T value_of(const JudgedSetting& judged, std::string_view name) {
   const std::vector<detect::ParameterInfo>& all = judged.info->parameters;
-  const auto at =
-      std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.name == name; });
+  const auto at = std::ranges::find(all, name, &detect::ParameterInfo::name);
   return std::get<T>(*judged.setting[static_cast<std::size_t>(at - all.begin())]);
 }
 

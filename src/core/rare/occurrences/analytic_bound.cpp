@@ -1,11 +1,11 @@
 #include "rare/occurrences/analytic_bound.hpp"
 
 #include <algorithm>
-#include <cmath>
 
 #include "base/time_units.hpp"
 #include "flatline/random/part.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "rare/model_queries.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -59,8 +59,8 @@ AnalyticBound::AnalyticBound(const scenario::Scenario& scenario)
     longest_pause_s_ = std::max(longest_pause_s_, times * longest + reconnect_s_);
   };
   // With several links, take the worst of each property.
-  const auto add = [&](const world::LinkRule& link) {
-    if (link.loss && link.loss->bursts) {
+  for_each_rule(model, [&](const world::LinkRule& link) {
+    if (has_bursts(link)) {
       const world::GilbertElliott& bursts = *link.loss->bursts;
       loss_ = std::max(loss_, bursts.loss_good);
       applies_ = applies_ && bursts.laws.has_value();
@@ -71,9 +71,7 @@ AnalyticBound::AnalyticBound(const scenario::Scenario& scenario)
     if (!link.delay) return;
     for (const auto& part : random::plain_parts(*link.delay))
       delays_.emplace_back(part.weight, random::compile(part.of).value());
-  };
-  add(model.default_link);
-  for (const world::LinkRule& link : model.links) add(link);
+  });
   for (const auto& fault : list_of(model.faults)) {
     if (fault.silences() && fault.kind != world::FaultKind::overload) add_pause(*fault.length);
   }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "flatline/qos/scaled.hpp"
+
 namespace flatline::rare {
 
 void OccurrenceTally::add(const qos::Tally& tally, std::uint32_t worlds) {
@@ -41,10 +43,7 @@ Addend OccurrenceTally::addend(std::size_t r, double seconds, double monthly,
   qos::Reach reach;
   if (is_shared) reach.together = std::max(1.0, all / worlds_);
   const qos::Estimate each = qos::rate_of_trials(row.alarms, struck, reach);
-  const auto often = [&](const std::optional<double>& value) {
-    return value ? std::optional(*value * monthly) : std::nullopt;
-  };
-  out.alarms = {often(each.mean), often(each.lo), often(each.hi)};
+  out.alarms = qos::times(each, monthly);
   const double weight = monthly / all;
   for (std::size_t c = 0; c < qos::kCauses; ++c)
     out.by_cause[c] = static_cast<double>(row.by_cause[c]) * weight;

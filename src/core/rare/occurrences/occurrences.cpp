@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -54,11 +53,7 @@ std::vector<FaultVictims> victims_of(const RandomFault& fault, const scenario::S
     return scenario.team || std::find(monitors.begin(), monitors.end(), node) != monitors.end();
   };
   std::vector<FaultVictims> out;
-  world::FaultTarget apart = *target, watching = *target;
-  apart.places.clear();
-  apart.nodes.clear();
-  watching.places.clear();
-  watching.nodes.clear();
+  world::FaultTarget apart{{}, target->stream}, watching = apart;
   for (const NodeId node : target->nodes) (watches(node) ? watching : apart).nodes.push_back(node);
   // A node that watches nobody cannot affect the others' false alarms. So all such nodes are hit in
   // the same worlds.
@@ -89,12 +84,8 @@ std::vector<FaultVictims> victims_of(const RandomFault& fault, const scenario::S
     const double times = static_cast<double>(nodes.size()) / static_cast<double>(few);
     out.push_back({watching, times, 1, true, std::nullopt});
   }
-  for (const world::Place& place : target->places) {
-    world::FaultTarget one = *target;
-    one.nodes.clear();
-    one.places = {place};
-    out.push_back({one, 1, 1, true, {}});
-  }
+  for (const world::Place& place : target->places)
+    out.push_back({world::FaultTarget{{}, target->stream, {place}}, 1, 1, true, {}});
   return out;
 }
 

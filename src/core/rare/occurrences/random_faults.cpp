@@ -4,6 +4,7 @@
 
 #include "flatline/random/exponential_times.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "rare/model_queries.hpp"
 #include "world/own_cuts.hpp"
 
 namespace flatline::rare {
@@ -35,10 +36,6 @@ void lose_more_often(world::Loss& loss, double times) {
   if (loss.bursts) loss.bursts->loss_good = std::min(kMostLost, loss.bursts->loss_good * times);
 }
 
-double mean_seconds_of(const random::Distribution& distribution) {
-  return random::compile(distribution).value().mean_seconds();
-}
-
 }  // namespace
 
 RandomFault::RandomFault(world::Loss& loss)
@@ -48,13 +45,12 @@ RandomFault::RandomFault(world::Loss& loss)
 
 double RandomFault::cycle_s() const {
   if (loss_ == nullptr) {
-    const double between =
-        variation_->between ? mean_seconds_of(*variation_->between) : mean_->seconds();
-    return between + mean_seconds_of(*length_);
+    const double between = variation_->between ? mean_s(*variation_->between) : mean_->seconds();
+    return between + mean_s(*length_);
   }
   const world::GilbertElliott& bursts = *loss_->bursts;
   if (!bursts.laws) return bursts.good_mean.seconds() + bursts.bad_mean.seconds();
-  return mean_seconds_of(bursts.laws->good) + mean_seconds_of(bursts.laws->bad);
+  return mean_s(bursts.laws->good) + mean_s(bursts.laws->bad);
 }
 
 random::Distribution RandomFault::length() const {
@@ -87,11 +83,9 @@ std::vector<RandomFault> random_faults_of(world::Model& model) {
                        cuts_each(model.faults, fault.sides) ? &fault.sides->a : nullptr,
                        fault.remove);
   }
-  const auto add_bursts = [&](world::LinkRule& rule) {
-    if (rule.loss && rule.loss->bursts) out.emplace_back(*rule.loss);
-  };
-  add_bursts(model.default_link);
-  for (world::LinkRule& rule : model.links) add_bursts(rule);
+  for_each_rule(model, [&](world::LinkRule& rule) {
+    if (has_bursts(rule)) out.emplace_back(*rule.loss);
+  });
   return out;
 }
 
@@ -106,10 +100,9 @@ void come_more_often(world::Model& model, double times, const std::vector<bool>&
     if (!fault.strikes.at)
       come_sooner(fault.strikes.mean_time_between, fault.strikes.variation, times);
   }
-  if (model.default_link.loss) lose_more_often(*model.default_link.loss, times);
-  for (world::LinkRule& link : model.links) {
-    if (link.loss) lose_more_often(*link.loss, times);
-  }
+  for_each_rule(model, [&](world::LinkRule& rule) {
+    if (rule.loss) lose_more_often(*rule.loss, times);
+  });
 }
 
 }  // namespace flatline::rare

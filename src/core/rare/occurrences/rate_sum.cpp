@@ -10,29 +10,18 @@ namespace {
 // The lowest bound that any model supports, per node and month: once in a thousand years.
 constexpr double kSurelyLess = 1.0 / 12'000;
 
-const std::vector<qos::CommonBatch>& common_of(const qos::Tally& tally, std::size_t row) {
-  return row >= tally.pair_rows ? tally.of_nodes : tally.common;
-}
-
-// The causes of a row's false alarms. `monthly` scales the tally to one month.
-Addend scaled_to_month(const qos::Tally& tally, std::size_t row, double monthly) {
-  Addend out;
-  const qos::RowTally& counts = tally.rows[row];
-  for (std::size_t c = 0; c < qos::kCauses; ++c)
-    out.by_cause[c] = static_cast<double>(counts.causes[c]) * monthly;
-  for (const qos::RowBatch& batch : counts.batches) out.seen += batch.mistakes;
-  return out;
-}
-
 }  // namespace
 
 Addend of_time(const qos::Tally& tally, std::size_t row, const qos::Estimate& alarms) {
   double watched_s = 0;
-  for (const qos::CommonBatch& batch : common_of(tally, row))
+  for (const qos::CommonBatch& batch : row >= tally.pair_rows ? tally.of_nodes : tally.common)
     watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;
-  Addend out =
-      watched_s > 0 ? scaled_to_month(tally, row, units::kSecondsPerMonth / watched_s) : Addend{};
-  out.alarms = alarms;
+  Addend out{alarms};
+  if (watched_s <= 0) return out;
+  const qos::RowTally& counts = tally.rows[row];
+  for (std::size_t c = 0; c < qos::kCauses; ++c)
+    out.by_cause[c] = static_cast<double>(counts.causes[c]) * (units::kSecondsPerMonth / watched_s);
+  for (const qos::RowBatch& batch : counts.batches) out.seen += batch.mistakes;
   return out;
 }
 

@@ -5,12 +5,10 @@
 #include <set>
 #include <tuple>
 
-#include "flatline/base/holds.hpp"
 #include "flatline/base/plain_math.hpp"
-#include "flatline/world/clock.hpp"
-#include "flatline/world/extra_delay.hpp"
 #include "flatline/world/network.hpp"
-#include "rare/episodes.hpp"
+#include "rare/fault_sources.hpp"
+#include "rare/model_queries.hpp"
 #include "rare/occurrences/analytic_bound.hpp"
 #include "sim/short_run.hpp"
 #include "world/link_rules.hpp"
@@ -20,7 +18,7 @@ namespace flatline::rare {
 namespace {
 
 // Lists the recurring faults of a world, by asking its truth for every timeline.
-class FaultCensus final : public world::Steering {
+class FaultCensus final : public FaultLister {
  public:
   FaultCensus(const TeamWorld& team, const OpenEndedWorld& world) {
     const random::StreamFactory streams(0, 0);
@@ -33,14 +31,10 @@ class FaultCensus final : public world::Steering {
     std::erase_if(others, [&](NodeId node) { return ++taken[kinds[node.value]] > 2; });
     for (const NodeId node : team.members) {
       class_ = team.class_of[node.value];
-      silences_ = true;
-      std::ignore = truth.stalls(node);
-      std::ignore = truth.overloads(node);
-      silences_ = false;
-      std::ignore = truth.clock(node);
+      ask(truth, node);
       for (const NodeId other : others) {
-        if (other != node) ask_way(truth, node, other);
-        if (other != node) ask_way(truth, other, node);
+        if (other != node) ask(truth, node, other);
+        if (other != node) ask(truth, other, node);
       }
     }
   }
@@ -52,7 +46,7 @@ class FaultCensus final : public world::Steering {
     const world::Process& process = *fault.process;
     if (is_new) {
       const bool renews = !process.at && !process.diurnal && !process.bursty;
-      faults.push_back({Tails(fault.length), 0, process.on_wake, silences_,
+      faults.push_back({Tails(fault.length), 0, process.on_wake, asked_.silences(),
                         renews ? std::optional(process.gap) : std::nullopt, process.repeat.every});
     }
     faults[place->second].streams.push_back(stream);
@@ -64,18 +58,9 @@ class FaultCensus final : public world::Steering {
   std::vector<TeamFault> faults;
 
  private:
-  void ask_way(const world::Truth& truth, NodeId from, NodeId to) {
-    silences_ = true;
-    std::ignore = truth.partitions(from, to);
-    std::ignore = truth.hold_ups(from, to);
-    silences_ = false;
-    std::ignore = truth.route_shifts(from, to);
-  }
-
   std::set<std::string> seen_;
   std::map<std::pair<const void*, std::size_t>, std::size_t> places_;  // only looked up
   std::size_t class_ = 0;
-  bool silences_ = true;
 };
 
 Duration length_in(const LengthBand& band, const Tails& lengths, SequentialDraws& draws) {
@@ -104,9 +89,6 @@ FaultBands::FaultBands(const TeamWorld& team, const TeamLinks& links, const Open
       world_(world),
       patience_(patience),
       faults_(FaultCensus(team, world).faults) {
-  const auto has_bursts = [](const world::LinkRule& rule) {
-    return rule.loss && rule.loss->bursts;
-  };
   if (world::any_link_rule(team.scenario.world, has_bursts)) add_bursts();
 }
 

@@ -6,6 +6,7 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/world/network.hpp"
+#include "rare/model_queries.hpp"
 
 namespace flatline::rare {
 
@@ -60,12 +61,10 @@ void TeamLinks::add(const TeamWorld& team, const world::LinkLaw& given) {
 scenario::Scenario without_bursts(scenario::Scenario scenario) {
   // A link over TCP sends again only if it can lose.
   static constexpr double kHardlyEver = 1e-15;
-  const auto strip = [](world::LinkRule& rule) {
-    if (rule.loss && rule.loss->bursts)
+  for_each_rule(scenario.world, [](world::LinkRule& rule) {
+    if (has_bursts(rule))
       rule.loss = world::Loss{std::max(kHardlyEver, rule.loss->bursts->loss_good), {}};
-  };
-  strip(scenario.world.default_link);
-  for (world::LinkRule& rule : scenario.world.links) strip(rule);
+  });
   return scenario;
 }
 

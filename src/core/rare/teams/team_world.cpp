@@ -1,7 +1,6 @@
 #include "rare/teams/team_world.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <string>
 #include <tuple>

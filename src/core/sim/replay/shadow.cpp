@@ -1,7 +1,6 @@
 #include "flatline/sim/shadow.hpp"
 
 #include <algorithm>
-#include <optional>
 
 #include "sim/replay/warm_up.hpp"
 #include "sim/verdicts/judge.hpp"

@@ -1,0 +1,23 @@
+#pragma once
+// Small questions about the link rules and distributions of a world.
+
+#include "flatline/scenario/scenario.hpp"
+
+namespace flatline::rare {
+
+/// Calls use(rule) for the default link and then for each entry of `links`. `Model` may be const.
+template <typename Model, typename Use>
+void for_each_rule(Model& model, const Use& use) {
+  use(model.default_link);
+  for (auto& rule : model.links) use(rule);
+}
+
+inline bool has_bursts(const world::LinkRule& rule) {
+  return rule.loss && rule.loss->bursts;
+}
+
+inline double mean_s(const random::Distribution& distribution) {
+  return random::compile(distribution).value().mean_seconds();
+}
+
+}  // namespace flatline::rare
