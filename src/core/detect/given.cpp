@@ -1,3 +1,4 @@
+// Registers the detector "given", whose deadlines come from a user's table.
 #include "flatline/detect/given.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Presents the waits that an outside program or table has given as a family of detectors.
 #include "detect/given_family.hpp"
 
 #include <algorithm>

@@ -38,7 +38,7 @@ class Answers {
   [[nodiscard]] virtual std::span<const double> settings() const = 0;
   /// The monitor takes in its next heartbeat.
   virtual void next(const GivenBeat& beat, std::span<Duration> waits) = 0;
-  /// Changes the waits as the last heartbeat of the trial would. Nothing moves on.
+  /// Sets the waits that the trial's last heartbeat would give, without changing the detector.
   virtual void ahead(const Trial& trial, std::span<Duration> waits) = 0;
 };
 
@@ -48,8 +48,8 @@ using OpenAnswers = std::function<std::shared_ptr<Answers>()>;
 /// looks ahead, which is all that a crash experiment asks of it.
 class GivenFamily final : public Family {
  public:
-  /// It is warm once it has a deadline, and has seen more than `window` heartbeats. `open` is
-  /// called at the first heartbeat, unless listen_to() was.
+  /// The family is warm once it has a deadline and has seen more than `window` heartbeats. `open`
+  /// is called at the first heartbeat, unless listen_to() has already supplied the answers.
   GivenFamily(std::vector<double> settings, std::int64_t window, OpenAnswers open);
 
   /// REQUIRES: the answers have all settings of the family.

@@ -1,3 +1,4 @@
+// The detectors of a monitor that counts failed pings or health checks.
 #include "detect/ping_counter.hpp"
 
 #include <algorithm>

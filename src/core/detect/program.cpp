@@ -1,3 +1,4 @@
+// Registers a placeholder detector for each outside program that --program names.
 #include "detect/program.hpp"
 
 #include <list>

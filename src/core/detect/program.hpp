@@ -1,6 +1,6 @@
 #pragma once
-// The detector "program": a user's own, which another process runs (--program). A scenario can only
-// hold its place. So find_detector() knows it, but detectors() does not list it.
+// The detector "program" stands for a user's detector that another process runs (--program). In a
+// scenario it is only a placeholder, so find_detector() knows it, but detectors() does not list it.
 
 #include <string>
 #include <string_view>
@@ -14,10 +14,10 @@ inline constexpr std::string_view kProgram = "program";
 
 struct Entry;
 
-/// Each label has a detector of its own, which stays where it is.
+/// Each label has a detector of its own, whose address never changes.
 const DetectorInfo& program_named(const std::string& label);
 
-/// Null unless `info` is one of those.
+/// Null unless `info` comes from program_named().
 const Entry* program_entry(const DetectorInfo& info);
 inline bool is_program(const DetectorInfo& info) {
   return info.name == kProgram && program_entry(info) != nullptr;

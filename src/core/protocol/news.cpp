@@ -1,3 +1,5 @@
+// The queue of membership updates ("news") that SWIM and memberlist attach to their messages. The
+// update that was sent least often goes first. A short queue is a sorted list, a long one is Many.
 #include "protocol/news.hpp"
 
 #include <boost/container/small_vector.hpp>
@@ -44,15 +46,15 @@ class News::Many {
 
   void expect(std::span<const std::uint32_t> members) const {
     for (const std::uint32_t about : members) latest_.expect(about);
-    expect_replaced();
-    expect_end(stacks_[0]);
+    prefetch_replaced();
+    prefetch_end(stacks_[0]);
   }
 
   void prefetch_messages(std::size_t count) {
     if (count <= fetched_) return;
     fetched_ = static_cast<std::uint32_t>(count);
-    expect_tops(count);
-    expect_replaced();
+    prefetch_tops(count);
+    prefetch_replaced();
   }
 
   /// REQUIRES: there are `count` items, and the letter has room for them.
@@ -80,15 +82,15 @@ class News::Many {
   [[nodiscard]] static bool is_replaced(const Piece& piece, const std::uint64_t* replaced) {
     return (replaced[piece.number / kBits] >> piece.number % kBits & 1) != 0;
   }
-  void expect_replaced() const {
+  void prefetch_replaced() const {
     prefetch_all(std::span(replaced_).first(std::min<std::size_t>(replaced_.size(), 64)));
   }
-  static void expect_end(const Stack& stack) {
+  static void prefetch_end(const Stack& stack) {
     if (stack.top != nullptr) prefetch(stack.top->pieces.data() + stack.in_top);
   }
   // Prefetches the `count` pieces that the next letters will take.
-  void expect_tops(std::size_t count) const {
-    const auto expect_last = [&](const Chunk& chunk, std::size_t pieces) {
+  void prefetch_tops(std::size_t count) const {
+    const auto prefetch_last = [&](const Chunk& chunk, std::size_t pieces) {
       const std::size_t taken = std::min(count, pieces);
       prefetch_all(std::span(chunk.pieces).first(pieces).last(taken));
       count -= taken;
@@ -98,10 +100,10 @@ class News::Many {
       if (stack.top == nullptr) continue;
       // Pieces from the previous stack will be pushed here.
       if (count == 0) return prefetch_all(std::span(stack.top->pieces).subspan(stack.in_top));
-      expect_last(*stack.top, stack.in_top);
+      prefetch_last(*stack.top, stack.in_top);
       if (stack.second == nullptr) continue;
       prefetch(&stack.second->below);
-      expect_last(*stack.second, Chunk::kPieces);
+      prefetch_last(*stack.second, Chunk::kPieces);
     }
   }
 

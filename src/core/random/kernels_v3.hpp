@@ -1,5 +1,5 @@
 #pragma once
-// What the two files of kernels for x86-64-v3 share.
+// Declarations that the AVX2 kernels of random draws share (kernels_v3.cpp and searches_v3.cpp).
 
 #if defined(__x86_64__)
 

@@ -1,3 +1,4 @@
+// Draws samples of a distribution in a layout that suits vector instructions.
 #include "flatline/random/lane_samples.hpp"
 
 #include <cstdlib>

@@ -1,3 +1,4 @@
+// Finds the samples that exceed a limit from their raw draws, without computing each sample.
 #include "flatline/random/tail.hpp"
 
 #include <utility>

@@ -1,3 +1,5 @@
+// Forces runs of failed heartbeats or checks between two nodes, and computes their likelihood ratio
+// with the two-state filter that the header derives.
 #include "rare/attempt_proposal.hpp"
 
 #include <algorithm>
@@ -80,8 +82,8 @@ void AttemptProposal::begin(std::size_t episode, const Forcing& forcing) {
   packet_ = CheckLosses::kPassed;
 }
 
-std::optional<world::Transmission> AttemptProposal::open(SimInstant sent, double loss,
-                                                         double loss_of_reply) {
+std::optional<world::Transmission> AttemptProposal::on_request(SimInstant sent, double loss,
+                                                               double loss_of_reply) {
   if (check_ != nullptr) {
     const bool goes_on = (*check_)[packet_].is_to_node && sent < check_begun_ + check_->longest();
     turn_ = goes_on ? Turn::reply : Turn::request;
@@ -120,8 +122,8 @@ void AttemptProposal::begin_attempt(SimInstant sent) {
   if (is_in_run_ && forcing_.length > 0) {
     is_in_run_ = --forcing_.length > 0;
   } else if (is_in_run_) {
-    is_in_run_ =
-        draws_.hits(forcing_.chance > 0 ? chance_to_continue(failure_) : goes_on_jointly());
+    is_in_run_ = draws_.hits(forcing_.chance > 0 ? chance_to_continue(failure_)
+                                                 : joint_chance_to_continue());
   } else if (sent >= forcing_.from) {
     is_in_run_ = true;
     forcing_.from = SimInstant::never();
@@ -143,7 +145,7 @@ double AttemptProposal::failure_of_reply(double loss) const {
   return loss + (late() > 0 ? (1 - loss) * lateness_->too_late[band_].share : 0);
 }
 
-std::optional<world::Transmission> AttemptProposal::close(double loss) {
+std::optional<world::Transmission> AttemptProposal::on_reply(double loss) {
   if (check_ != nullptr) {
     const bool is_expected = packet_ >= CheckLosses::kFirst && !(*check_)[packet_].is_to_node;
     turn_ = is_expected ? Turn::reply : Turn::other;
@@ -157,7 +159,7 @@ std::optional<world::Transmission> AttemptProposal::close(double loss) {
   return world::Transmission{false, lateness_->replies.draw(lateness_->too_late[band_], draws_)};
 }
 
-double AttemptProposal::goes_on_jointly() const {
+double AttemptProposal::joint_chance_to_continue() const {
   // About this share of the pairs fails together, and their runs share the e^-30 of one run. The
   // cap keeps the runs of many monitors long enough for a timeout.
   constexpr double kStruckShare = 0.8, kMostTogether = 5;
@@ -173,7 +175,7 @@ double AttemptProposal::weigh(SimInstant sent, const world::Transmission& outcom
   double failure_now = outcome.is_lost ? 1 : 0;  // the chance that the attempt fails
   if (turn_ == Turn::request) {
     step.begins = true;
-    if (pairs_ > 1) step.goes_on = goes_on_jointly();
+    if (pairs_ > 1) step.goes_on = joint_chance_to_continue();
     chance_of_run_ = chance_of_run_ * chance_to_continue(failure_) + (1 - chance_of_run_) * chance;
     awaits_reply_ = lateness_ != nullptr && !outcome.is_lost;
     if (awaits_reply_ && late() > 0) band_ = lateness_->band_of(outcome.delay->time);

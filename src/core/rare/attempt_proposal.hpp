@@ -73,7 +73,7 @@ class AttemptProposal {
 
   [[nodiscard]] std::size_t pair() const { return pair_; }
   /// Each attempt is a check on a connection of its own. REQUIRES: `losses` outlives this.
-  void follow(const CheckLosses& losses) { check_ = &losses; }
+  void use_check_losses(const CheckLosses& losses) { check_ = &losses; }
 
   /// How runs begin in an episode: at each attempt with some chance, or once from an instant on.
   struct Forcing {
@@ -86,9 +86,9 @@ class AttemptProposal {
 
   /// Announces a heartbeat or a request. The arguments are the chances to lose it, and to lose a
   /// reply. Returns its outcome if a run forces it.
-  std::optional<world::Transmission> open(SimInstant sent, double loss, double loss_of_reply);
+  std::optional<world::Transmission> on_request(SimInstant sent, double loss, double loss_of_reply);
   /// Announces a reply, in the same way.
-  std::optional<world::Transmission> close(double loss);
+  std::optional<world::Transmission> on_reply(double loss);
   /// Weighs the outcome of the transmission that was just announced. Returns its likelihood ratio
   /// if runs begin at each attempt with this chance.
   double weigh(SimInstant sent, const world::Transmission& outcome, double chance);
@@ -104,7 +104,7 @@ class AttemptProposal {
   std::optional<world::Transmission> packet_of_check(double loss);
   double weigh_packet(bool is_lost);
 
-  [[nodiscard]] double goes_on_jointly() const;
+  [[nodiscard]] double joint_chance_to_continue() const;
 
   std::size_t pair_, pairs_;
   std::vector<AttemptStep> steps_;

@@ -1,3 +1,4 @@
+// Builds the tree of packet losses of a health check, by playing the check with each list of fates.
 #include "rare/check_losses.hpp"
 
 #include <algorithm>

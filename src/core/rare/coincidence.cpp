@@ -1,3 +1,4 @@
+// Formulas for the false alarms that independent failures cause. They check an estimate from below.
 #include "rare/coincidence.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Finds the parts of a scenario that importance sampling only approximates, and words the reasons.
 #include "rare/doubts.hpp"
 
 #include <algorithm>

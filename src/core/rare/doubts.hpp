@@ -1,6 +1,6 @@
 #pragma once
-// What a scenario can say that the episodes only approximate. Unlike an obstacle, a doubt refuses
-// nothing: its rows get the rates of the ordinary run. Each doubt is a clause, or empty.
+// A doubt is a reason why the estimate may miss false alarms, as a clause; empty if there is none.
+// Unlike an obstacle, a doubt refuses nothing: its rows get the rates of the ordinary run.
 
 #include <cstddef>
 #include <string>

@@ -1,3 +1,5 @@
+// Estimates rare false alarms by importance sampling (steered_run.hpp has the method). This file
+// runs the groups of settings in turn, and then makes the rates of neighbouring timeouts agree.
 #include "flatline/rare/estimate.hpp"
 
 #include <algorithm>
@@ -144,7 +146,7 @@ class WorldEstimate {
     auto& [rate, doubt] = rates_[row.tallied];
     const double tolerated =
         std::max(kLowest * task_.down_to, kMayBeMissed * rate.monthly.mean.value_or(0));
-    // This also explains why the episodes may have found too few false alarms.
+    // This doubt replaces an earlier one, because it explains why too few false alarms were found.
     if (std::string own = doubt_about_setting(steady_, patience_[row.setting], tolerated);
         !own.empty())
       doubt = std::move(own);

@@ -1,3 +1,5 @@
+// Forces several short faults in a row, which together make one long silence. Each function that
+// draws has a partner that gives the density of the draw, and the two must stay in step.
 #include "rare/fault_chain.hpp"
 
 #include <algorithm>
@@ -17,10 +19,10 @@ constexpr double kUsualLength = 0.5;
 // The chance that a short occurrence covers the next heartbeat. The rest serves heartbeats that
 // jitter.
 constexpr double kAimedAtNext = 0.65;
-// The chance that a fault that flaps does so. The rest lets other faults follow it.
+// The chance that a flapping fault returns after a short gap. Otherwise any fault may follow.
 constexpr double kFlaps = 0.6;
-// Of a more frequent fault, only the occurrences that cover a heartbeat take part. The others
-// would cost much time.
+// If a fault occurs more often than this in a window, only the occurrences that cover a heartbeat
+// take part in chains. Weighing the others would cost much time.
 constexpr double kMostInWindow = 20;
 
 // Where the next occurrence may begin, counted from the end of the last.

@@ -1,3 +1,5 @@
+// Draws the faults of each episode of importance sampling: none forced, or one, a pair or a chain.
+// The likelihood ratio sums over all ways to force the same history; the header has the formula.
 #include "rare/fault_proposal.hpp"
 
 #include <algorithm>
@@ -135,8 +137,8 @@ std::vector<PairFault> FaultProposal::pair_faults() const {
   return out;
 }
 
-// The likelihood ratio of a forced occurrence is this, times the density of its start, divided by
-// the sum of the weights of all faults that could have been picked.
+// Returns a factor of a forced occurrence's likelihood ratio. The caller multiplies by the density
+// of its start, and divides by the sum of the weights of all faults that could have been picked.
 double FaultProposal::ratio_of(std::size_t fault, const Occurrence& occurrence) const {
   const FaultSources::RecurringFault& source = sources_->faults[fault];
   return source.share *

@@ -1,3 +1,4 @@
+// Finds the faults and links that can silence one watched node, and prepares to force each of them.
 #include "rare/fault_sources.hpp"
 
 #include <algorithm>
@@ -124,7 +125,7 @@ std::set<std::string> streams_at(const Probe& probe, NodeId one, std::optional<N
 
 // Splits the weight of a scenario's fault among the nodes that it strikes, so that it is not forced
 // more often than other faults.
-void share_out(std::vector<FaultSources::RecurringFault>& faults) {
+void split_weights(std::vector<FaultSources::RecurringFault>& faults) {
   for (FaultSources::RecurringFault& fault : faults) {
     const auto alike =
         std::ranges::count(faults, fault.forced, &FaultSources::RecurringFault::forced);
@@ -210,7 +211,7 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
     add_link(from, to, push.asks ? recorder.links.size() : pairs.size());
     links.back().acknowledges = !push.asks && from != node;
   }
-  share_out(faults);
+  split_weights(faults);
   for (std::size_t t = 0; t < faults.size(); ++t) {
     const std::vector<std::size_t>& struck = pairs_struck[faults[t].stream];
     if (!struck.empty() && !is_common(faults[t].stream) && faults[t].forced->lengths.size() > 0)
@@ -294,13 +295,14 @@ void FaultSources::add_attempts(Pair& pair) {
   };
   const protocol::PushSettings& push = probe_->scenario.push;
   const NodeId node = push.from[sender];
-  pair.opens = push.asks ? link_of(pair.monitor, node) : link_of(node, pair.monitor);
-  if (push.asks && pair.opens) pair.closes = link_of(node, pair.monitor);
-  if (!pair.closes) return;
+  pair.request_link = push.asks ? link_of(pair.monitor, node) : link_of(node, pair.monitor);
+  if (push.asks && pair.request_link) pair.reply_link = link_of(node, pair.monitor);
+  if (!pair.reply_link) return;
   const world::LinkLaw request = probe_->world.links().law(pair.monitor, node);
   const world::LinkLaw reply = probe_->world.links().law(node, pair.monitor);
-  const std::tuple<const void*, const void*, Duration> key(
-      links[*pair.opens].forced, links[*pair.closes].forced, request.shift + reply.shift);
+  const std::tuple<const void*, const void*, Duration> key(links[*pair.request_link].forced,
+                                                           links[*pair.reply_link].forced,
+                                                           request.shift + reply.shift);
   if (push.asks->connects_anew()) {
     pair.check = &find_or_add(checks_, key, *push.asks, request, reply);
     return;

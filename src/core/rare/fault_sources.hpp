@@ -66,7 +66,7 @@ class FaultSources {
   struct Pair {
     NodeId monitor{};
     /// Indices in `links`: of the heartbeats or requests, and of the replies.
-    std::optional<std::size_t> opens, closes;
+    std::optional<std::size_t> request_link, reply_link;
     const Lateness* lateness = nullptr;  ///< Null without replies.
     const CheckLosses* check = nullptr;  ///< In its place, if each check opens a connection.
     /// The faults that strike this pair, but no earlier pair and not all pairs.

@@ -1,3 +1,5 @@
+// Chooses the tails from which a forced fault takes its length, and places the fault in an episode.
+// density_of() must be the exact density of forced_start(), or the estimated rates are biased.
 #include "rare/forced_fault.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Decides how many episodes of importance sampling a group of settings gets. A row's precision is
+// its effective count of false alarms, mean^2 / variance. The header lists the rules for stopping.
 #include "rare/group_estimate.hpp"
 
 #include <algorithm>
@@ -127,16 +129,17 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
   const double wanted = runs_wanted(classes.size(), group.episodes, work_of_run_);
   runs_needed_ = std::min(wanted, kMostWork / 2 / work_of_round);
   is_too_large_ = runs_needed_ < kPartIfLarge * wanted;
-  expect_runs();
+  add_chance_rates();
   for (const RowEstimate& row : rows_) {
     work_ = std::max(work_, row.work);
     runs_ = std::max(runs_, row.next_run);
   }
 }
 
-// Aimed faults miss heartbeats that jitter or drift. The row of a setting that counts deaths has
-// the setting's patience, and its row of suspicions needs less.
-void GroupEstimate::expect_runs() {
+// Computes how often short faults in a row trip each row by chance alone. That checks the estimate,
+// whose aimed faults miss heartbeats that jitter or drift. The patience is that of a setting's
+// slowest row, so the result is a lower bound for its other rows.
+void GroupEstimate::add_chance_rates() {
   for (const auto& [setting, state, row] : judged_rows_) {
     is_joint_[row] = state == State::majority || state == State::all;
     if (is_joint_[row]) continue;
@@ -156,16 +159,16 @@ bool GroupEstimate::run() {
   constexpr double kNearEnd = 0.8;     // The usual work alone moves the progress no further.
   const double before = work_, usual = usual_work(scenario_, classes_.size(), group_);
   double done = 0;
-  while (work_ < kMostWork && !is_too_large_ && !is_known_early()) {
+  while (work_ < kMostWork && !is_too_large_ && !can_end_early()) {
     const std::vector<std::size_t> runs = next_runs();
     if (runs.empty() || leave_hard_settings_open()) break;
     done = std::max({done, std::min(kNearEnd, (work_ - before) / usual),
-                     std::min(share_tried(), share_known())});
+                     std::min(share_tried(), share_done())});
     for (std::size_t i = 0; i < runs.size() && work_ < kMostWork; i += kAtOnce) {
       if (!add_runs(std::span(runs).subspan(i, std::min(kAtOnce, runs.size() - i)), done))
         return false;
     }
-    learn();
+    adapt();
     update_coincidences();
   }
   return true;
@@ -188,7 +191,7 @@ bool GroupEstimate::leave_hard_settings_open() {
   for (const Progress& one : progress_) kept += work_of_run_ * one.runs;
   for (std::size_t s = 0; s < open.size(); ++s)
     (open[s] ? kept : shed) += kWorkOfEvent * alarms_[s];
-  const bool sheds_settings = has_tried && share_known() <= kNearlyDone && work_ <= kMostWork / 3 &&
+  const bool sheds_settings = has_tried && share_done() <= kNearlyDone && work_ <= kMostWork / 3 &&
                               3 * std::ranges::count(open, true) <= 2 * std::ssize(open);
   if (shed <= kept && !sheds_settings) return false;
   left_open_ = std::move(open);
@@ -206,7 +209,7 @@ VouchedRate GroupEstimate::rate(std::size_t row) const {
   if (is_frequent(row)) return {rows_[row].all.rate(), {}};
   if (!task_.goals[row].is_wanted && (share_tried() < 1 || need_of(row) == Need::exploring))
     return {{}, "no target needs this state"};
-  if (share_tried() < 1 && !is_known_early())
+  if (share_tried() < 1 && !can_end_early())
     return {{}, "trying every kind of fault would take the estimate too long"};
   if (rows_[row].all.heard() <= 0) return {};
   const Rate found = rows_[row].all.rate();
@@ -216,7 +219,7 @@ VouchedRate GroupEstimate::rate(std::size_t row) const {
     return {{{found.monthly.mean, 0, early_bound(row)}, found.shares}, {}};
   if (found.monthly.hi.value_or(0) < kLowest * task_.down_to)
     return {{{{}, {}, kLowest * task_.down_to}, {}}, {}};
-  if (count_of(row) < kFewestToBound && is_decided(row))
+  if (count_of(row) < kFewestToBound && meets_loose_goal(row))
     return {{{{}, {}, cautious_bound(row)}, {}}, {}};
   if (count_of(row) < kFewestToBound)
     return {found, "the estimate found too few of its false alarms within its limit of work"};
@@ -276,15 +279,15 @@ double GroupEstimate::cautious_bound(std::size_t row) const {
   return rows_[row].all.rate().monthly.hi.value_or(0) * kSafety / std::max(1.0, count_of(row));
 }
 
-// Whether a caller who needs less than the promise knows enough.
-bool GroupEstimate::is_decided(std::size_t row) const {
+// Whether the row meets a goal that asks for less than a tight interval.
+bool GroupEstimate::meets_loose_goal(std::size_t row) const {
   const RowGoal& goal = task_.goals[row];
   const qos::Estimate rate = rows_[row].all.rate().monthly;
   const double alarms = count_of(row);
-  const bool is_dear = work_ >= kWorkForSeeking;
-  if (goal.precision == Precision::tight_if_cheap && !is_dear) return false;
+  const bool is_costly = work_ >= kWorkForSeeking;
+  if (goal.precision == Precision::tight_if_cheap && !is_costly) return false;
   if (goal.precision == Precision::rough)
-    return alarms >= (is_dear ? kFewestToBound : kFewestToDecide);
+    return alarms >= (is_costly ? kFewestToBound : kFewestToDecide);
   if (alarms >= kFewestToDecide)
     return goal.limit > 0 && (rate.hi < goal.limit || rate.lo > goal.limit);
   if (is_far_below_limit(row)) return true;
@@ -309,8 +312,8 @@ bool GroupEstimate::straddles_round_limit(std::size_t row) const {
       kDaysOfLimits, [&](double days) { return rate.lo < 30 / days && rate.hi > 30 / days; });
 }
 
-// What several monitors remember cannot be forced at once. If their agreement rests on that, false
-// alarms may come so slowly that no affordable work would find enough.
+// The windows of several monitors cannot be forced at once. If their agreement depends on those
+// windows, false alarms may come so slowly that no affordable work would find enough.
 bool GroupEstimate::is_hopeless(std::size_t row) const {
   // Less than all the work, because the forecast rests on a handful of false alarms.
   constexpr double kAffordable = 0.6 * kMostWork;
@@ -340,7 +343,7 @@ bool GroupEstimate::is_far_below_limit(std::size_t row) const {
 
 // Whether no row needs all of the fewest episodes. Ways to a false alarm that no episode has tried
 // yet could only add to a rate that is above its limit.
-bool GroupEstimate::is_known_early() const {
+bool GroupEstimate::can_end_early() const {
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const RowGoal& goal = task_.goals[row];
     const bool is_above = goal.precision >= Precision::side && share_tried() >= kPartIfLarge &&
@@ -352,7 +355,7 @@ bool GroupEstimate::is_known_early() const {
 }
 
 // Adapts the proposals. The rows with the least precise rates have the most influence.
-void GroupEstimate::learn() {
+void GroupEstimate::adapt() {
   // The first update waits for about a third of the fewest episodes, because earlier ones follow
   // noise. The later ones come at growing distances, so each rests on more episodes.
   constexpr double kFirstEpisodes = 900, kFirstPart = 0.3, kLater = 1.7;
@@ -365,21 +368,21 @@ void GroupEstimate::learn() {
     const bool matters = monthly > 0 && rate.hi >= kLowest * task_.down_to / kSafety;
     const double scale = std::max(monthly, kLowest * task_.down_to);
     const bool needs_less =
-        rate.hi < task_.down_to || is_decided(number) || !task_.goals[number].is_wanted;
+        rate.hi < task_.down_to || meets_loose_goal(number) || !task_.goals[number].is_wanted;
     urgency_.push_back(
         matters ? (needs_less ? kFewestToBound / kPromised : 1) / (scale * scale * alarms) : 0);
   }
   for (std::size_t c = 0; c < classes_.size(); ++c) {
     const double episodes = progress_[c].runs * static_cast<double>(group_.episodes.count);
-    if (episodes < std::max(kFirstEpisodes, kLater * progress_[c].learnt_at) ||
+    if (episodes < std::max(kFirstEpisodes, kLater * progress_[c].adapted_at) ||
         progress_[c].runs < kFirstPart * runs_needed_)
       continue;
-    progress_[c].learnt_at = episodes;
-    sources_[c].proposals.learn();
+    progress_[c].adapted_at = episodes;
+    sources_[c].proposals.adapt();
   }
 }
 
-// The rows of a node count what the last row of pairs before them holds: suspicion, or death.
+// Computes how often independent monitors would agree, from the setting's last row of pairs.
 void GroupEstimate::update_coincidences() {
   std::size_t of_pairs = 0;
   for (const auto& [setting, state, row] : judged_rows_) {
@@ -417,7 +420,7 @@ double GroupEstimate::share_tried() const {
 }
 
 // Roughly the share of the work that is done, judged by the least precise row.
-double GroupEstimate::share_known() const {
+double GroupEstimate::share_done() const {
   double least = 1;
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const Need need = task_.goals[row].is_wanted ? need_of(row) : Need::nothing;
@@ -430,7 +433,8 @@ double GroupEstimate::share_known() const {
   return least;
 }
 
-// A precise estimate needs no such check. Its monitors may also be unable to err together.
+// Whether chance alone should give far more false alarms than were found. A precise estimate is
+// trusted anyway, because its monitors may be unable to err together.
 bool GroupEstimate::lies_below_chance(std::size_t row) const {
   const double most =
       std::max(rows_[row].all.rate().monthly.hi.value_or(0), kLowest * task_.down_to);
@@ -442,7 +446,7 @@ GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
   const double alarms = count_of(row), lowest = kLowest * task_.down_to;
   const bool may_seek = work_ < kWorkForSeeking;
   if (may_seek && lies_below_chance(row)) return Need::exploring;
-  if (is_decided(row) || is_hopeless(row)) return Need::nothing;
+  if (meets_loose_goal(row) || is_hopeless(row)) return Need::nothing;
   if (most < lowest) {
     if (alarms >= kFewestToBound || !may_seek) return Need::nothing;
     if (can_faults_coincide_ && share_tried() < kExploring) return Need::exploring;

@@ -2,10 +2,12 @@
 // Runs the episodes of one group of settings until the rates of its rows are precise enough.
 //
 // Each round adds runs, adapts the proposals, and asks what each row still needs. Precision is
-// measured by the effective count of rate_estimator.hpp. A way to a false alarm that no episode has
-// taken yet does not show in that count. So a least number of episodes comes first, and rows that
-// have seen little get wider bounds. The constants trade time against the risk of stopping before
-// such a way is found.
+// measured by the effective count of rate_estimator.hpp, which cannot show a way to a false alarm
+// that no episode has taken yet. So a minimum of episodes comes first. The work ends when
+// - the minimum is reached (share_tried() >= 1), and need_of() asks for nothing more;
+// - every row is so clear that the minimum does not matter (can_end_early());
+// - only hard settings are left, which continue in a new group; or the budget is used up.
+// The constants trade time against the risk of stopping before a rare way is found.
 
 #include <cstddef>
 #include <cstdint>
@@ -44,8 +46,8 @@ class GroupEstimate {
                 const Group& group, std::vector<scenario::JudgedSetting> settings, Task task,
                 std::vector<RowEstimate> so_far);
 
-  /// Ends early if a few settings need far more episodes than the others. They had better go on in
-  /// a group of their own. Returns false if `go_on` stopped it.
+  /// Ends early if a few settings need far more episodes than the others, so that those settings
+  /// can continue in a group of their own. Returns false if Task::go_on stopped the work.
   bool run();
   /// `row`: its number in a tally of the group's settings.
   [[nodiscard]] VouchedRate rate(std::size_t row) const;
@@ -57,10 +59,10 @@ class GroupEstimate {
   // What is known of one class of senders.
   struct Progress {
     double runs = 0;
-    double learnt_at = 0;                            // its episodes when its proposals last adapted
+    double adapted_at = 0;                           // its episodes when its proposals last adapted
     std::vector<std::vector<Suspicion>> suspicions;  // summed over its runs
   };
-  // What a row still needs.
+  // `precision` adds runs to the least known class of senders, and `exploring` to all classes.
   enum class Need : std::uint8_t { nothing, precision, exploring };
 
   bool add_runs(std::span<const std::size_t> of_classes, double done);
@@ -69,18 +71,18 @@ class GroupEstimate {
   [[nodiscard]] double cautious_bound(std::size_t row) const;
   [[nodiscard]] bool is_hopeless(std::size_t row) const;
   [[nodiscard]] bool straddles_round_limit(std::size_t row) const;
-  [[nodiscard]] bool is_decided(std::size_t row) const;
+  [[nodiscard]] bool meets_loose_goal(std::size_t row) const;
   [[nodiscard]] bool is_frequent(std::size_t row) const;
   [[nodiscard]] double early_bound(std::size_t row) const;
   [[nodiscard]] bool is_far_below_limit(std::size_t row) const;
-  [[nodiscard]] bool is_known_early() const;
+  [[nodiscard]] bool can_end_early() const;
   bool leave_hard_settings_open();
-  void learn();
-  void expect_runs();
+  void adapt();
+  void add_chance_rates();
   void update_coincidences();
   [[nodiscard]] double fewest_runs() const;
   [[nodiscard]] double share_tried() const;
-  [[nodiscard]] double share_known() const;
+  [[nodiscard]] double share_done() const;
   [[nodiscard]] bool lies_below_chance(std::size_t row) const;
   [[nodiscard]] Need need_of(std::size_t row) const;
   [[nodiscard]] std::vector<std::size_t> next_runs() const;

@@ -1,3 +1,5 @@
+// Sorts settings into groups that share episodes of importance sampling, and sizes those episodes
+// from the settings' waits and memories. An episode that is too short misses false alarms.
 #include "rare/groups.hpp"
 
 #include <algorithm>

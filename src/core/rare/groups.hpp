@@ -29,8 +29,8 @@ inline constexpr std::size_t kAllMistakes = std::size_t{1} << 30;
 struct Group {
   std::vector<std::size_t> settings;  ///< Indices into the list of all settings.
   struct Member {
-    Duration patience{};
-    /// Its slot lies so much earlier. All timeouts of a group then count the same silences.
+    Duration patience{};  ///< See patience_of().
+    /// How much earlier its slot lies. All timeouts of a group then count the same silences.
     Duration earlier{};
     /// The next longer timeout, as an index into `members`, and beyond them into `guests`.
     std::optional<std::size_t> longer;

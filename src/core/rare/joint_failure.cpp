@@ -1,3 +1,5 @@
+// Forces several monitors to lose a node at the same instant, so that a majority errs. The
+// likelihood ratio averages over a grid of such instants; the header has the formula.
 #include "rare/joint_failure.hpp"
 
 #include <algorithm>
@@ -41,7 +43,7 @@ JointFailureProposal::JointFailureProposal(const FaultSources& sources, const Ep
     for (const std::size_t fault : source.faults) pair.weight += weights[fault];
     pair.can_fail = source.lateness != nullptr && source.lateness->share > 0;
     pair.spread = nearness(episodes) * 2;
-    for (const std::optional<std::size_t>& place : {source.opens, source.closes}) {
+    for (const std::optional<std::size_t>& place : {source.request_link, source.reply_link}) {
       if (!place) continue;
       const ForcedLink& link = *sources.links[*place].forced;
       pair.can_fail = pair.can_fail || link.loss > 0 || link.loss_in_burst > 0;

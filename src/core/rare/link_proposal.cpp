@@ -1,3 +1,7 @@
+// Forces runs of lost or late messages on one link, for importance sampling. A hidden Markov chain
+// picks the runs. filter() sums the likelihood ratio over all paths of states, message by message:
+//   belief'(s) = ratio of the message's fate in s * sum over r of belief(r) * transition(r, s)
+// The chances below change only the variance, because the draws and the filter share them.
 #include "rare/link_proposal.hpp"
 
 #include <algorithm>
@@ -148,20 +152,20 @@ double LinkProposal::chance_of_burst_at(SimInstant t) const {
 }
 
 // Advances the burst probability to `sent`, and returns the unforced chance of a loss then.
-double LinkProposal::loss_at(SimInstant sent, bool in_burst) {
+double LinkProposal::advance_loss_to(SimInstant sent, bool in_burst) {
   if (!link_->chain) return in_burst ? link_->loss_in_burst : link_->loss;
   chance_of_burst_ = chance_of_burst_at(sent);
   return chance_of_burst_ * link_->loss_in_burst + (1 - chance_of_burst_) * link_->loss;
 }
 
-// About what loss_at() will give for a message that is sent soon after `t`.
+// About what advance_loss_to() will give for a message that is sent soon after `t`.
 double LinkProposal::expected_loss(SimInstant t, std::size_t episode) const {
   if (!link_->chain) return is_in_burst(t) ? link_->loss_in_burst : link_->loss;
   const double in_burst = episode == episode_ ? chance_of_burst_at(t) : link_->chain->share_bad;
   return in_burst * link_->loss_in_burst + (1 - in_burst) * link_->loss;
 }
 
-void LinkProposal::take_part(AttemptProposal& attempts, LinkProposal* replies) {
+void LinkProposal::attach_attempts(AttemptProposal& attempts, LinkProposal* replies) {
   attempts_ = &attempts;
   replies_ = replies;
   if (replies == nullptr) return;
@@ -179,9 +183,9 @@ std::optional<world::Transmission> LinkProposal::announce(SimInstant sent, doubl
     forcing.length = runs.length;
   }
   attempts_->begin(episode_, forcing);
-  if (carries_replies_) return attempts_->close(loss);
-  return attempts_->open(sent, loss,
-                         replies_ != nullptr ? replies_->expected_loss(sent, episode_) : 0);
+  if (carries_replies_) return attempts_->on_reply(loss);
+  return attempts_->on_request(sent, loss,
+                               replies_ != nullptr ? replies_->expected_loss(sent, episode_) : 0);
 }
 
 bool LinkProposal::is_burst_likely() const {
@@ -192,7 +196,7 @@ bool LinkProposal::is_burst_likely() const {
 // the last one.
 double LinkProposal::loss_of_acknowledgement(SimInstant t) {
   t = std::max(t, last_);
-  const double loss = loss_at(t, !link_->chain && is_in_burst(t));
+  const double loss = advance_loss_to(t, !link_->chain && is_in_burst(t));
   last_ = t;
   return loss;
 }
@@ -200,7 +204,7 @@ double LinkProposal::loss_of_acknowledgement(SimInstant t) {
 // Losses do most harm right after a silence, and before a burst is over.
 LinkProposal::Moment LinkProposal::moment_at(SimInstant sent, bool in_burst) {
   const double interval_s = link_->interval.seconds();
-  Moment moment{loss_at(sent, in_burst)};
+  Moment moment{advance_loss_to(sent, in_burst)};
   bool suspects_burst = is_burst_likely();
   if (acknowledgements_ != nullptr) {
     moment.ack_loss = acknowledgements_->loss_of_acknowledgement(sent);
@@ -231,7 +235,7 @@ LinkProposal::Moment LinkProposal::moment_at(SimInstant sent, bool in_burst) {
 }
 
 // Updates the burst probability with the fate of a message, by Bayes' rule.
-void LinkProposal::learn(double loss, bool is_lost) {
+void LinkProposal::update_burst_chance(double loss, bool is_lost) {
   failures_ = failures_ << 1 | (is_lost ? 1U : 0U);
   if (!link_->chain) return;
   const double factor =
@@ -239,10 +243,10 @@ void LinkProposal::learn(double loss, bool is_lost) {
   chance_of_burst_ = std::min(1.0, chance_of_burst_ * factor);
 }
 
-LinkProposal::Next LinkProposal::next_from(std::size_t state, LinkForcing forcing,
-                                           const Moment& moment) const {
+LinkProposal::Transitions LinkProposal::transitions_from(std::size_t state, LinkForcing forcing,
+                                                         const Moment& moment) const {
   const bool can_lose = moment.failure > 0;
-  Next next;
+  Transitions next;
   next.reach = link_->delays.size();
   if (state == kUnforced) {
     const bool forces_all = forcing == LinkForcing::all_links;
@@ -273,7 +277,7 @@ LinkProposal::Next LinkProposal::next_from(std::size_t state, LinkForcing forcin
   return next;
 }
 
-void LinkProposal::change_state(const Next& next) {
+void LinkProposal::change_state(const Transitions& next) {
   // The chances are in the order of the states. The last is the chance to stay in the same tail.
   const std::size_t way = draws_.pick(
       std::array{next.unforced, next.losing, next.few, next.retries, next.late, next.same});
@@ -296,9 +300,9 @@ double LinkProposal::filter(Belief& belief, LinkForcing forcing, const Moment& m
   while (tails < delays.size() && seen.delay->time > delays[tails].above) ++tails;
   const std::size_t used = seen.is_lost || tails > 0 || moment.ack_loss > 0 ? kLate + tails : 1;
   std::array<double, kLate + kMostTails>& of = belief.of;
-  Next flow{0};  // into the next states
+  Transitions flow{0};  // into the next states
   const auto leave = [&](std::size_t from, double mass) {
-    const Next next = next_from(from, forcing, moment);
+    const Transitions next = transitions_from(from, forcing, moment);
     flow.unforced += mass * next.unforced;
     flow.losing += mass * next.losing;
     flow.few += mass * next.few;
@@ -318,7 +322,7 @@ double LinkProposal::filter(Belief& belief, LinkForcing forcing, const Moment& m
   }
   if (tails > 0 || belief.used > kLate) {
     // All tails have the same chances to go on. Each reaches itself and those before it.
-    const Next next = next_from(kLate, forcing, moment);
+    const Transitions next = transitions_from(kLate, forcing, moment);
     double into_each = flow.late / static_cast<double>(delays.size()), in_tails = 0;
     for (std::size_t state = std::max(used, belief.used); state-- > kLate;) {
       const double mass = state < belief.used ? of[state] : 0;
@@ -339,18 +343,18 @@ double LinkProposal::filter(Belief& belief, LinkForcing forcing, const Moment& m
   return belief.sum_up();
 }
 
-bool LinkProposal::loses(const Moment& moment) {
+bool LinkProposal::draw_loss(const Moment& moment) {
   if (state_ == kLosingRetries) return true;
   if (state_ != kLosing && state_ != kLosingFew) return draws_.uniform() < moment.loss;
   return moment.ack_loss == 0 || draws_.uniform() * moment.failure < moment.loss;
 }
 
 // The state does not change between a message and its acknowledgement.
-bool LinkProposal::loses_acknowledgement(SimInstant at) {
+bool LinkProposal::draw_ack_loss(SimInstant at) {
   const double loss = acknowledgements_->loss_of_acknowledgement(at);
   if (loss == 0) return false;
   const bool is_lost = state_ == kLosing || state_ == kLosingFew || draws_.uniform() < loss;
-  acknowledgements_->learn(loss, is_lost);
+  acknowledgements_->update_burst_chance(loss, is_lost);
   const auto update = [&](Belief& belief) {
     for (const std::size_t losing : {kLosing, kLosingFew})
       belief.of[losing] *= is_lost ? 1 / loss : 0;
@@ -379,30 +383,30 @@ bool LinkProposal::enters_window(SimInstant sent) {
                                                                            bool in_burst) {
   std::optional<world::Transmission> out;
   if (messages_ == nullptr) {
-    if (enters_window(sent)) decide(sent, in_burst, out.emplace());
+    if (enters_window(sent)) draw_and_weigh(sent, in_burst, out.emplace());
   } else if (sent < messages_->end_ && sent >= messages_->end_ - run_->episodes->length()) {
-    out.emplace().is_lost = messages_->loses_acknowledgement(sent);
+    out.emplace().is_lost = messages_->draw_ack_loss(sent);
   }
   return out;
 }
 
-void LinkProposal::decide(SimInstant sent, bool in_burst, world::Transmission& out) {
+void LinkProposal::draw_and_weigh(SimInstant sent, bool in_burst, world::Transmission& out) {
   const Moment moment = moment_at(sent, in_burst);
   const LinkForcing forcing = run_->forcing[episode_];
   if (forcing == LinkForcing::one_link || forcing == LinkForcing::all_links)
-    change_state(next_from(state_, forcing, moment));
+    change_state(transitions_from(state_, forcing, moment));
   const std::optional<world::Transmission> of_attempt =
       attempts_ != nullptr ? announce(sent, moment.loss) : std::nullopt;
   if (of_attempt) {
     out = *of_attempt;
   } else {
-    out.is_lost = loses(moment);
+    out.is_lost = draw_loss(moment);
   }
   if (!out.is_lost && !out.delay) {
     const Tails& delays = link_->delays;
     out.delay = state_ >= kLate ? delays.draw(delays[state_ - kLate], draws_) : delays.draw(draws_);
   }
-  learn(moment.loss, out.is_lost);
+  update_burst_chance(moment.loss, out.is_lost);
 
   last_step_ = run_->steps.size();
   LinkStep& step = run_->steps.emplace_back();

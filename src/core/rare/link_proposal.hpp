@@ -3,7 +3,7 @@
 //
 // A hidden Markov chain steers the link. In each state the link is unforced, loses every message,
 // or draws every delay from one tail of its distribution. The state may change before each message,
-// with the probabilities T of next_from(). Many paths of states give the same messages, so a
+// with the probabilities T of transitions_from(). Many paths of states give the same messages, so a
 // forward filter sums over them. After message n, with a_0 = 1 in the unforced state:
 //
 //   a_n(s) = e_n(s) * sum over r of a_(n-1)(r) * T_n(r, s)        R = sum over s of a_n(s)
@@ -71,7 +71,7 @@ class LinkProposal final : public world::LinkSteering {
   /// What all links of a run share.
   struct Run {
     const Episodes* episodes = nullptr;
-    std::vector<LinkForcing> forcing;  ///< By episode.
+    std::vector<LinkForcing> forcing;   ///< By episode.
     std::vector<JointRuns> joint_runs;  ///< By episode.
     bool may_force_all_links = false;
     std::vector<LinkStep> steps;  ///< The transmissions of all links.
@@ -89,14 +89,14 @@ class LinkProposal final : public world::LinkSteering {
   }
 
   /// From now on this link carries only the acknowledgements of `messages`, whose chain steers it.
-  void acknowledge(LinkProposal& messages) {
+  void carry_acks_of(LinkProposal& messages) {
     messages_ = &messages;
     messages.acknowledgements_ = this;
   }
 
   /// This link carries the heartbeats or requests of a pair, and `replies` (may be null) the
   /// replies. REQUIRES: both outlive this.
-  void take_part(AttemptProposal& attempts, LinkProposal* replies);
+  void attach_attempts(AttemptProposal& attempts, LinkProposal* replies);
 
   /// Each tail is a state of the filter. So many reach a probability of 8^-14, or 2e-13.
   static constexpr std::size_t kMostTails = 14;
@@ -128,7 +128,7 @@ class LinkProposal final : public world::LinkSteering {
     bool is_at_hole = false;
   };
   // The transition probabilities. `late` is split evenly among the first `reach` tails.
-  struct Next {
+  struct Transitions {
     double unforced = 1, losing = 0, few = 0, retries = 0, late = 0, same = 0;
     std::size_t reach = 0;
   };
@@ -136,19 +136,20 @@ class LinkProposal final : public world::LinkSteering {
   void begin(std::size_t episode);
   [[nodiscard]] bool is_in_burst(SimInstant t) const;
   [[nodiscard]] double chance_of_burst_at(SimInstant t) const;
-  double loss_at(SimInstant sent, bool in_burst);
+  double advance_loss_to(SimInstant sent, bool in_burst);
   [[nodiscard]] double expected_loss(SimInstant t, std::size_t episode) const;
   std::optional<world::Transmission> announce(SimInstant sent, double loss);
   [[nodiscard]] bool is_burst_likely() const;
   double loss_of_acknowledgement(SimInstant t);
-  bool loses(const Moment& moment);
-  bool loses_acknowledgement(SimInstant at);
+  bool draw_loss(const Moment& moment);
+  bool draw_ack_loss(SimInstant at);
   bool enters_window(SimInstant sent);
-  void decide(SimInstant sent, bool in_burst, world::Transmission& out);
+  void draw_and_weigh(SimInstant sent, bool in_burst, world::Transmission& out);
   Moment moment_at(SimInstant sent, bool in_burst);
-  void learn(double loss, bool is_lost);
-  [[nodiscard]] Next next_from(std::size_t state, LinkForcing forcing, const Moment& moment) const;
-  void change_state(const Next& next);
+  void update_burst_chance(double loss, bool is_lost);
+  [[nodiscard]] Transitions transitions_from(std::size_t state, LinkForcing forcing,
+                                             const Moment& moment) const;
+  void change_state(const Transitions& next);
   double filter(Belief& belief, LinkForcing forcing, const Moment& moment,
                 const world::Transmission& seen) const;
 
@@ -168,7 +169,7 @@ class LinkProposal final : public world::LinkSteering {
   bool was_in_burst_ = false;
   unsigned failures_ = 0;  // a bit for each lost message of the window; the last one is lowest
   double faults_seen_ = 0, holes_seen_ = 0;  // in this window
-  double chance_of_burst_ = 0;  // with a chain: given the transmissions so far
+  double chance_of_burst_ = 0;               // with a chain: given the transmissions so far
   std::size_t state_ = kUnforced;
   Belief one_link_, all_links_;
 };

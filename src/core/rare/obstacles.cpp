@@ -19,7 +19,7 @@ namespace {
 constexpr std::size_t kMostMonitors = 200, kMostMembers = 2000;
 constexpr std::int64_t kMostCorrelated = 10, kMostLingering = 1000;  // intervals
 
-std::string of_watch(const scenario::Scenario& scenario) {
+std::string size_obstacle(const scenario::Scenario& scenario) {
   if (scenario.team) {
     if (scenario.team->members.size() <= kMostMembers) return {};
     return "the team has more than " + std::to_string(kMostMembers) +
@@ -32,7 +32,7 @@ std::string of_watch(const scenario::Scenario& scenario) {
   return {};
 }
 
-std::string of_link(const world::LinkRule& rule, Duration interval) {
+std::string link_obstacle(const world::LinkRule& rule, Duration interval) {
   if (rule.correlation_time.value_or(Duration{}) / kMostCorrelated > interval) {
     return "the delays of a link are correlated over more than " + std::to_string(kMostCorrelated) +
            " intervals, and so slow a rise cannot be forced";
@@ -46,7 +46,7 @@ std::string of_link(const world::LinkRule& rule, Duration interval) {
 }
 
 // Steering forces the losses of such a check, but no delays of its packets that add up.
-std::string of_late_checks(const scenario::Scenario& scenario, const world::LinkRule& rule) {
+std::string late_check_obstacle(const scenario::Scenario& scenario, const world::LinkRule& rule) {
   constexpr std::int64_t kPacketsOfCheck = 4;
   constexpr double kNegligible = 1e-9;
   const std::optional<protocol::Asking>& asks = scenario.push.asks;
@@ -62,9 +62,9 @@ std::string of_late_checks(const scenario::Scenario& scenario, const world::Link
 constexpr double kLeastChance = 0.01;
 
 // Whether a few thousand samples cover the whole distribution.
-bool has_no_rare_part(const random::Distribution& law) {
+bool has_no_rare_part(const random::Distribution& distribution) {
   using random::Family;
-  const std::vector<random::Distribution::Component> parts = random::plain_parts(law);
+  const std::vector<random::Distribution::Component> parts = random::plain_parts(distribution);
   return std::all_of(parts.begin(), parts.end(), [](const auto& part) {
     const Family family = part.of.family;
     const double values =
@@ -75,7 +75,7 @@ bool has_no_rare_part(const random::Distribution& law) {
   });
 }
 
-std::string of_periodic_faults(const scenario::Scenario& steady) {
+std::string phase_obstacle(const scenario::Scenario& steady) {
   if (count_periodic_faults(steady) < 2) return {};
   return "a fault that repeats at set times keeps its place beside another one or beside "
          "synchronised heartbeats, and the estimate draws each place anew";
@@ -88,7 +88,8 @@ bool has_wrong_clock(const world::Model& model) {
   });
 }
 
-std::string of_detector(const scenario::Scenario& scenario, const scenario::DetectorEntry& entry) {
+std::string detector_obstacle(const scenario::Scenario& scenario,
+                              const scenario::DetectorEntry& entry) {
   const std::string& name = entry.info->name;
   if (name == "sfd")
     return "the detector sfd tunes itself by its own false alarms, which forced faults would "
@@ -107,15 +108,15 @@ std::string of_detector(const scenario::Scenario& scenario, const scenario::Dete
 }  // namespace
 
 std::string obstacle_in(const scenario::Scenario& scenario) {
-  std::vector<std::string> found{of_watch(scenario)};
+  std::vector<std::string> found{size_obstacle(scenario)};
   if (scenario.evidence)
     found.emplace_back("the scenario was made from a record, which cannot show rarer faults");
   for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
-    found.push_back(of_link(rule, scenario.push.interval));
-    found.push_back(of_late_checks(scenario, rule));
+    found.push_back(link_obstacle(rule, scenario.push.interval));
+    found.push_back(late_check_obstacle(scenario, rule));
   });
   const scenario::Scenario steady = steady_part(scenario);
-  found.push_back(of_periodic_faults(steady));
+  found.push_back(phase_obstacle(steady));
   for (const world::RouteChange& change : steady.world.faults.route_changes) {
     if (!has_no_rare_part(change.extra))
       found.emplace_back(
@@ -126,7 +127,7 @@ std::string obstacle_in(const scenario::Scenario& scenario) {
                     std::to_string(kMostLingering) + " intervals, which is too long for a trial");
   }
   for (const scenario::DetectorEntry& entry : scenario.detectors)
-    found.push_back(of_detector(scenario, entry));
+    found.push_back(detector_obstacle(scenario, entry));
   std::erase(found, "");
   return found.empty() ? "" : found.front();
 }

@@ -1,3 +1,4 @@
+// Draws the occurrences of one fault during a short span, as an endless run would have them.
 #include "rare/occurrence_history.hpp"
 
 #include <algorithm>

@@ -1,3 +1,6 @@
+// One-off faults strike at a set time and have no rate. This file separates them from the recurring
+// faults, and finds the settings that each one trips. For that, it compares short runs with and
+// without the fault, at many phases between two heartbeats.
 #include "flatline/rare/one_offs.hpp"
 
 #include <algorithm>
@@ -136,9 +139,9 @@ std::vector<FaultTrial> trials_of(const std::vector<Fault>& all, std::vector<std
   return trials;
 }
 
-// Whether the faults of a trial added a false alarm to the same run without them. Loss and delay
-// cause false alarms without any fault, but a route change counts as delay too. Where members act
-// on each other the two runs drift apart, so more of the same proves nothing there.
+// Whether a trial has a false alarm that the same run without faults lacks. A route change counts
+// as delay, which also occurs without faults, so the totals are compared too. If members act on
+// each other, the two runs drift apart, and a higher total counts only against a total of 0.
 bool has_new_alarm(const qos::RowTally& with, const qos::RowTally& calm, bool is_coupled) {
   for (std::size_t c = 0; c < qos::kCauses; ++c) {
     const auto cause = static_cast<qos::Cause>(c);
@@ -269,7 +272,7 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
   return trials.tripped();
 }
 
-// A fault counts for at most `longest`.
+// For each row, the names of the trials that trip it. A fault is simulated for at most `longest`.
 std::vector<std::vector<std::string>> names_by_row(const Scenario& scenario,
                                                    const std::vector<JudgedSetting>& settings,
                                                    const std::vector<FaultTrial>& trials,

@@ -1,3 +1,4 @@
+// Adapts how often importance sampling picks each way to force an episode.
 #include "rare/proposal_weights.hpp"
 
 #include <algorithm>
@@ -50,7 +51,7 @@ void ProposalWeights::add_variances(const ProposalWeights& copy) {
 
 // The total variance is least if each weight is proportional to the variance that its proposal
 // adds. The geometric mean of weight and variance moves halfway towards that.
-void ProposalWeights::learn() {
+void ProposalWeights::adapt() {
   std::vector<double> wanted(weights_.size());
   for (std::size_t proposal = 0; proposal < wanted.size(); ++proposal)
     wanted[proposal] = std::sqrt(weights_[proposal] * variances_[proposal]);
@@ -64,7 +65,7 @@ void ProposalWeights::learn() {
         kept_ * first_weights_[proposal] + (1 - kept_) * all * wanted[proposal] / sum;
 }
 
-// The first weights are guesses, which learn() corrects. Each fault adds a weight of 1 to the 1.5
+// The first weights are guesses, which adapt() corrects. Each fault adds a weight of 1 to the 1.5
 // of kNoFault, whose episodes find the false alarms of the links alone.
 Proposals::Proposals(const Needs& needs)
     : faults(kKept), shapes(kKeptOfSeldom), forcing(kKept), joint_failures(kKeptOfSeldom) {
@@ -78,7 +79,7 @@ Proposals::Proposals(const Needs& needs)
   joint_failures.add(1, 1);
 }
 
-Proposals Proposals::blank() const {
+Proposals Proposals::without_variances() const {
   Proposals out = *this;
   for (const auto weights : kAllWeights) (out.*weights).clear_variances();
   return out;
@@ -88,8 +89,8 @@ void Proposals::add_variances(const Proposals& copy) {
   for (const auto weights : kAllWeights) (this->*weights).add_variances(copy.*weights);
 }
 
-void Proposals::learn() {
-  for (const auto weights : kAllWeights) (this->*weights).learn();
+void Proposals::adapt() {
+  for (const auto weights : kAllWeights) (this->*weights).adapt();
 }
 
 }  // namespace flatline::rare

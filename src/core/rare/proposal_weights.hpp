@@ -37,7 +37,7 @@ class ProposalWeights {
   void clear_variances() { variances_.assign(variances_.size(), 0); }
   /// Shifts weight to the proposals that added most variance since the last call. Their false
   /// alarms then come more often and weigh less. No weight falls to 0.
-  void learn();
+  void adapt();
 
  private:
   double kept_;
@@ -83,10 +83,10 @@ struct Proposals {
   };
   explicit Proposals(const Needs& needs);
   /// A copy without variances, in which one run can record its own.
-  [[nodiscard]] Proposals blank() const;
+  [[nodiscard]] Proposals without_variances() const;
   void add_variances(const Proposals& copy);
 
-  void learn();
+  void adapt();
 
   static constexpr std::size_t kNoFault = 0, kNoJointFailure = kJointVariants;
   ProposalWeights faults;          ///< kNoFault, or one tail of the lengths of one fault.

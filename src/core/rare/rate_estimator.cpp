@@ -1,3 +1,4 @@
+// Turns the weighted false alarms of independent runs into a rate with a confidence interval.
 #include "rare/rate_estimator.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// The long-run rate, hazard and gaps of a recurring fault, from renewal theory.
 #include "rare/recurrence.hpp"
 
 #include <algorithm>
@@ -17,7 +18,7 @@ double mean_over(const random::Sampler& distribution, const Function& f) {
   double sum = 0;
   for (const Tails::Part& part : tails.parts()) {
     for (int i = 0; i < kQuantiles; ++i)
-      sum += part.weight * f(Duration{part.law(bits_below_share((i + 0.5) / kQuantiles))});
+      sum += part.weight * f(Duration{part.sampler(bits_below_share((i + 0.5) / kQuantiles))});
   }
   return sum / kQuantiles;
 }
@@ -37,7 +38,8 @@ Recurrence::Recurrence(world::Process of)
       size_biased_gap_(process.gap) {
   using Kind = random::Sampler::Table::Kind;
   has_fixed_gaps_ = std::any_of(gaps_.parts().begin(), gaps_.parts().end(), [](const auto& part) {
-    return part.law.table().kind == Kind::constant || part.law.table().kind == Kind::empirical;
+    return part.sampler.table().kind == Kind::constant ||
+           part.sampler.table().kind == Kind::empirical;
   });
   if (process.bursty) solve_bursty(*process.bursty);
   if (!process.at) return;

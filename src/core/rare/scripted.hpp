@@ -11,7 +11,7 @@
 
 namespace flatline::rare {
 
-/// Such faults of one kind.
+/// The one-off faults of one kind.
 struct ScriptedFaults {
   world::FaultKind kind = world::FaultKind::crash;
   std::string name;  ///< For the column "tripped_by": "stall at 10m", "3 one-off stalls".

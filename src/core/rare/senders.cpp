@@ -1,3 +1,4 @@
+// Sorts the watched nodes into classes with equal faults, links, clocks and monitors.
 #include "rare/senders.hpp"
 
 #include <algorithm>
@@ -16,9 +17,9 @@ namespace {
 
 using Marks = std::vector<std::int64_t>;
 
-// For each node, the numbers of the node lists (of faults, links and clocks) that contain it,
-// and its zone. `only_shared` leaves out the entries that act on each pair by itself. PairTraits
-// tells all about those by value.
+// A node's marks are its zone and the numbers of the node lists (of faults, links and clocks) that
+// contain it. `only_shared` leaves out the entries that act on each pair separately, because
+// PairTraits compares the values of those entries.
 std::vector<Marks> marks_of(const world::Model& model, bool only_shared = false) {
   std::vector<Marks> marks(model.cluster.size());
   std::int64_t list = 0;

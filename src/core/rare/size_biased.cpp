@@ -1,3 +1,4 @@
+// Draws the length of the interval around a random moment, which favours long intervals.
 #include "rare/size_biased.hpp"
 
 #include "rare/tails.hpp"
@@ -9,12 +10,12 @@ SizeBiased::SizeBiased(const random::Sampler& distribution) {
   for (const Tails::Part& part : tails.parts()) {
     double share = 1;
     for (int band = 0; band <= random::Sampler::Table::kOctaves; ++band, share /= 2) {
-      const auto longest_ns = static_cast<double>(part.law(bits_below_share(share / 2)));
+      const auto longest_ns = static_cast<double>(part.sampler(bits_below_share(share / 2)));
       bands_.push_back({parts_.size(), share, longest_ns});
       weights_.push_back(part.weight * share / 2 * longest_ns);
       all_weights_ += weights_.back();
     }
-    parts_.push_back(part.law);
+    parts_.push_back(part.sampler);
   }
 }
 

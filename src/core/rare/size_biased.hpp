@@ -1,7 +1,6 @@
 #pragma once
 // A random moment is more likely to fall into a long interval than into a short one. If lengths
-// have the density f(x), the interval around such a moment has x f(x) / E[X], with the mean E[X^2]
-// / E[X].
+// have the density f(x), the interval around such a moment has the density x f(x) / E[X].
 
 #include <vector>
 

@@ -1,3 +1,5 @@
+// Simulates one run of episodes with forced faults and losses. A false alarm weighs 1 / R, where R
+// is the likelihood ratio of all proposals together, up to the start of the alarm.
 #include "rare/steered_run.hpp"
 
 #include <algorithm>
@@ -52,7 +54,7 @@ class SteeredRun final : public world::Steering {
 
   // Replaces the likelihood ratios of each episode by their running products. Call it once, after
   // the run.
-  void settle() {
+  void accumulate_ratios() {
     std::vector<LinkStep>& steps = run_.steps;
     sort_stretches(std::span(steps), [](const auto& a, const auto& b) { return a.sent < b.sent; });
     auto step = steps.begin();
@@ -142,16 +144,16 @@ class SteeredRun final : public world::Steering {
     }
     for (std::size_t l = 0; l < links_.size(); ++l) {
       const FaultSources::Link& back = sources_->links[l];
-      if (back.acknowledges) links_[l].acknowledge(*proposal_of(back.to, back.from));
+      if (back.acknowledges) links_[l].carry_acks_of(*proposal_of(back.to, back.from));
     }
     for (std::size_t p = 0; p < sources_->pairs.size(); ++p) {
       const FaultSources::Pair& pair = sources_->pairs[p];
-      if (!pair.opens) continue;
+      if (!pair.request_link) continue;
       attempts_.emplace_back(p, sources_->pairs.size(), pair.lateness, sources_->is_connected,
                              streams.stream("steering/attempts/" + std::to_string(p)));
-      if (pair.check != nullptr) attempts_.back().follow(*pair.check);
-      links_[*pair.opens].take_part(attempts_.back(),
-                                    pair.closes ? &links_[*pair.closes] : nullptr);
+      if (pair.check != nullptr) attempts_.back().use_check_losses(*pair.check);
+      links_[*pair.request_link].attach_attempts(
+          attempts_.back(), pair.reply_link ? &links_[*pair.reply_link] : nullptr);
     }
   }
 
@@ -263,7 +265,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   with_guests.insert(with_guests.end(), group.guests.begin(), group.guests.end());
   const qos::Tally tally =
       sim::run_steered(world, with_guests, {replication, sources.sender, sources.sender + 1}, &run);
-  run.settle();
+  run.accumulate_ratios();
   const double months =
       episodes.slot.seconds() * static_cast<double>(episodes.count) / units::kSecondsPerMonth;
   std::vector<std::size_t> places(settings.size());
@@ -276,7 +278,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   for (const Subset::Row& row : rows) out.pair_rows += row.among_all < tally.pair_rows ? 1U : 0U;
   out.monthly.resize(rows.size());
   out.spared.resize(rows.size());
-  Proposals& variances = out.variances.emplace(sources.proposals.blank());
+  Proposals& variances = out.variances.emplace(sources.proposals.without_variances());
   out.heard.resize(rows.size());
   out.alarms.resize(settings.size());
   out.suspicions.resize(out.pair_rows);

@@ -1,3 +1,4 @@
+// Maps the rows of some settings to their numbers in a tally of all settings.
 #include "rare/subset.hpp"
 
 #include <algorithm>

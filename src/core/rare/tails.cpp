@@ -1,3 +1,4 @@
+// Draws from the upper tails of a distribution, by limiting the uniform draw behind each sample.
 #include "rare/tails.hpp"
 
 #include <algorithm>
@@ -34,7 +35,7 @@ void Tails::add_parts(const random::Sampler& distribution, double weight) {
 Tails::Tail Tails::above(Duration length) const {
   Tail tail{length, 0, {}, {}};
   for (const Part& part : parts_) {
-    tail.of_part.push_back(random::share_above(part.law, length));
+    tail.of_part.push_back(random::share_above(part.sampler, length));
     tail.chances.push_back(part.weight * tail.of_part.back());
     tail.share += tail.chances.back();
   }
@@ -59,7 +60,7 @@ world::Transmission::Delay Tails::draw(const Tail& tail, SequentialDraws& draws)
   const std::size_t part = draws.pick(tail.chances);
   const std::uint64_t bits = bits_below_share(draws.uniform() * tail.of_part[part]);
   // Rounding must not take the sample out of its tail.
-  return {std::max(Duration{parts_[part].law(bits)}, tail.above + nanoseconds(1)), bits};
+  return {std::max(Duration{parts_[part].sampler(bits)}, tail.above + nanoseconds(1)), bits};
 }
 
 world::Transmission::Delay Tails::draw(const Tail& outer, const Tail& inner,
@@ -71,8 +72,9 @@ world::Transmission::Delay Tails::draw(const Tail& outer, const Tail& inner,
   const std::size_t part = draws.pick(chances, outer.share - inner.share);
   const double width = outer.of_part[part] - inner.of_part[part];
   const std::uint64_t bits = bits_below_share(inner.of_part[part] + draws.uniform() * width);
-  return {std::clamp(Duration{parts_[part].law(bits)}, outer.above + nanoseconds(1), inner.above),
-          bits};
+  return {
+      std::clamp(Duration{parts_[part].sampler(bits)}, outer.above + nanoseconds(1), inner.above),
+      bits};
 }
 
 double Tails::likelihood_ratio(Duration length, std::span<const double> weights) const {

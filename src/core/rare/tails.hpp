@@ -55,7 +55,7 @@ class Tails {
   /// A component of a mixture, or the whole of any other distribution.
   struct Part {
     double weight = 0;
-    random::Sampler law;
+    random::Sampler sampler;
   };
   [[nodiscard]] const std::vector<Part>& parts() const { return parts_; }
 

@@ -1,3 +1,4 @@
+// Finds the settings that differ only in their timeout, and links each to the next longer one.
 #include "rare/timeout_order.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Importance sampling cannot force jitter. So this file counts the false alarms of settings that
+// wait hardly longer than a usual gap, in ever longer runs without loss and faults.
 #include "rare/unforced.hpp"
 
 #include <algorithm>

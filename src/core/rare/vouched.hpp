@@ -1,5 +1,5 @@
 #pragma once
-// The estimate, with the reason for each row that it cannot vouch for.
+// The estimate of rare false alarms, with a goal for each row and a reason for each doubtful rate.
 
 #include <cstdint>
 #include <optional>
@@ -19,8 +19,7 @@ struct VouchedRate {
 /// How well a caller has to know a rate.
 enum class Precision : std::uint8_t {
   tight,           ///< The interval is as tight as promised.
-  tight_if_cheap,  ///< Where that takes long, it is enough to know on which side of the limit it
-                   ///< is.
+  tight_if_cheap,  ///< As `tight`, but as `side` where that would take long.
   rough,           ///< One digit is enough.
   side,            ///< The side of the limit is enough.
   side_unseen      ///< The same, and nobody sees the figure. So its upper bound may be loose.

@@ -12,13 +12,13 @@ class AskingPair {
  public:
   virtual ~AskingPair() = default;
 
-  /// When the next thing happens.
+  /// The instant of the pair's next event.
   [[nodiscard]] virtual SimInstant next() const = 0;
   /// Does all that happens before `until`. REQUIRES: the account knows all faults before `until`,
   /// and none of them lies after next().
   virtual void run_until(SimInstant until) = 0;
-  /// The same with the same result, but exchanges that meet no fault take one step each, unless
-  /// there is a listener.
+  /// Gives the same result as run_until(), but faster: an exchange that meets no fault takes one
+  /// step, unless there is a listener.
   virtual void hurry_until(SimInstant until) = 0;
   virtual void report_to(Listener* listener) = 0;
   /// Adds the measured messages.

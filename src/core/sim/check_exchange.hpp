@@ -24,7 +24,7 @@ struct CheckRules {
         for_dead_node(asks.timeout),
         tcp(to_node.tcp) {}
 
-  /// A paused node gets this, because nobody knows whether its kernel still accepts connections.
+  /// The wait that applies to a paused node, whose kernel may or may not still accept connections.
   [[nodiscard]] Duration shortest_wait() const {
     return std::min(
         {for_dead_node, for_connection, for_answer.ns > 0 ? for_answer : for_dead_node});
@@ -38,7 +38,7 @@ struct CheckRules {
   world::Tcp tcp;
 };
 
-/// The checks of a dead node.
+/// The timing of the checks of a dead node.
 struct ChecksInVain {
   explicit ChecksInVain(const protocol::PushSettings& push)
       : each(push.asks->timeout * (push.asks->retries + 1)),

@@ -1,3 +1,4 @@
+// Records the suspicions, leaders and single heartbeats of a run, for `flatline timeline`.
 #include "sim/chronicle.hpp"
 
 #include <algorithm>

@@ -19,7 +19,7 @@ namespace flatline::sim {
 class Judge;
 struct Verdicts;
 
-/// How a suspicion stood to the truth when it began.
+/// Whether a suspicion was justified when it began.
 enum class Merit : std::uint8_t {
   mistaken,  ///< The run counts it as a false alarm.
   right,     ///< The node or its service was down.

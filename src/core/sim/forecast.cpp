@@ -1,3 +1,4 @@
+// A rough rate of false alarms from formulas alone: runs of losses, plus long faults.
 #include "flatline/sim/forecast.hpp"
 
 #include <cmath>

@@ -1,5 +1,5 @@
 #pragma once
-// What a simulation cannot do without.
+// The least memory that a simulation needs.
 
 #include "flatline/scenario/scenario.hpp"
 

@@ -1,3 +1,4 @@
+// Tells who leads and when a sender beats at the start of a run, so that a fault can be aimed.
 #include "flatline/sim/outset.hpp"
 
 #include "sim/event/event_engine.hpp"

@@ -1,3 +1,4 @@
+// Simulates one monitor that pings one node over a lasting TCP connection.
 #include "sim/ping_pair.hpp"
 
 #include <algorithm>
@@ -288,7 +289,7 @@ void PingPair::read_answers(SimInstant now) {
     take_in(*oldest, next_ping, now);
     pings_.drop_before(oldest + 1);
   }
-  // What keeps the next answer back may have happened before this one left.
+  // The fault that delays the next answer may have struck before this answer was sent.
   if (connection_.is_recovering() && !pings_.empty()) {
     const bool was_cut = connection_.first_cut() != SimInstant::never();
     account_->not_in_time(now, was_cut ? world::Fate::cut : world::Fate::lost);

@@ -1,3 +1,4 @@
+// Simulates one listed false alarm again, and collects the messages and faults around it.
 #include "sim/retrace.hpp"
 
 #include <algorithm>
@@ -172,7 +173,7 @@ std::optional<RetracedAlarm> retrace(const scenario::Scenario& scenario, Duratio
   if (sender == push.from.size()) return std::nullopt;
   const PreparedWorld world(scenario, warm_up, kMistakesListed, false);
   RetracedAlarm alarm;
-  // Few settings wait for so many heartbeats that a second run must look further back.
+  // A second run looks further back if the first has not recorded the last arrival.
   for (const std::int64_t beats_before : {1'000, 300'000}) {
     Stage stage(world, {setting}, wanted.replication);
     const SimInstant heard_from =

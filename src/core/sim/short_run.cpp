@@ -1,3 +1,4 @@
+// Lets a caller drive the event engine step by step, for the trials of a team.
 #include "sim/short_run.hpp"
 
 #include "sim/event/event_engine.hpp"

@@ -23,7 +23,7 @@ class ShortRun {
   /// Ends the run now. Call it once.
   qos::Tally finish();
 
-  // What the members of a team hold now. Where detectors judge, these say that nobody does.
+  // The current beliefs of a team. Without a team, nobody leads, is suspected or is detected here.
   [[nodiscard]] std::optional<NodeId> leader() const;
   [[nodiscard]] bool is_anybody_suspected() const;
   /// Whether the crashed node has reached this state, in the eyes of all who must agree for it.

@@ -69,7 +69,7 @@ std::optional<SimInstant> first_trouble(const PreparedWorld& world,
                                         const std::atomic<bool>* stop) {
   using Watched = protocol::TeamSettings::Watched;
   const auto& team = world.scenario().team;
-  // If only a leader is watched, the crash of another member is no trouble.
+  // If only a leader is watched, the crash of another member does not count.
   const bool one_leads =
       team && (team->whom() == Watched::leader || team->whom() == Watched::holder);
   TroubleFinder finder(!one_leads);

@@ -193,7 +193,7 @@ unsigned lost_beats(AttemptProposal& attempts, JointFailureProposal& joint, SimI
   for (int beat = 0; beat < 10; ++beat) {
     const SimInstant at = begin + milliseconds(500) + seconds(beat);
     const world::Transmission fate =
-        attempts.open(at, loss, 0).value_or(world::Transmission{draws.hits(loss)});
+        attempts.on_request(at, loss, 0).value_or(world::Transmission{draws.hits(loss)});
     attempts.weigh(at, fate, 0);
     joint.add(attempts.pair(), attempts.steps().back());
     lost = lost << 1 | (fate.is_lost ? 1U : 0U);

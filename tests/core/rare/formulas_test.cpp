@@ -202,7 +202,7 @@ TEST_CASE("proposals gain weight by the root of their variance, and keep a share
   weights.add(3, 3);
   weights.add_variance(0, 4);
   weights.add_variance(1, 1);
-  weights.learn();
+  weights.adapt();
   CHECK(weights.chance_of(0) == Approx(0.25 / 3 + 0.75 * 2 / 3));
   CHECK(weights.chance_of(2) == Approx(0.25 / 3));
 }

@@ -130,7 +130,7 @@ TEST_CASE("forced losses of messages and acknowledgements have the right weights
   world::LinkLaw link = link_with(0.02, test::exponential(milliseconds(50)));
   link.transport = world::Transport::tcp;
   SteeredPair pair(link, LinkForcing::one_link, kit::episodes_of(100'000));
-  pair.back.acknowledge(pair.out);
+  pair.back.carry_acks_of(pair.out);
   const Duration gap = milliseconds(250);  // So short a gap makes an attempt a retry.
   SECTION("four failed attempts") {
     pair.check(std::pow(1 - 0.98 * 0.98, 4), 0.15, [&](SimInstant begin) {
@@ -162,7 +162,7 @@ TEST_CASE("forced runs of lost or late checks have the right weights") {
   CHECK(lateness.share <= 1.1 * late);
   SteeredPair pair(link, LinkForcing::failed_checks, kit::episodes_of(60'000));
   AttemptProposal attempts(0, 1, &lateness, false, kit::kStreams.stream("attempts"));
-  pair.out.take_part(attempts, &pair.back);
+  pair.out.attach_attempts(attempts, &pair.back);
   pair.check(std::pow(1 - 0.998 * 0.998 * (1 - late), 4), 0.15, [&](SimInstant begin) {
     return ends_with_failures(4, begin, seconds(1), [&](SimInstant at) {
       const world::Transmission request = send_on(pair.out, at);
@@ -201,8 +201,8 @@ TEST_CASE("forced failures of checks that open a connection have the right weigh
 
   SteeredPair pair(link, LinkForcing::failed_checks, kit::episodes_of(60'000, seconds(2)));
   AttemptProposal attempts(0, 1, nullptr, false, kit::kStreams.stream("attempts"));
-  attempts.follow(losses);
-  pair.out.take_part(attempts, &pair.back);
+  attempts.use_check_losses(losses);
+  pair.out.attach_attempts(attempts, &pair.back);
   const sim::CheckRules rules(asks, link);
   SteeredPackets packets{&pair};
   pair.check(std::pow(failure, 3), 0.15, [&](SimInstant begin) {

@@ -1,3 +1,4 @@
+// Bounds the chance of a long silence: the product of P(lost or too late) over its heartbeats.
 #include "rare/occurrences/analytic_bound.hpp"
 
 #include <algorithm>

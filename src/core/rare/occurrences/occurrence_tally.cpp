@@ -1,3 +1,4 @@
+// Turns the false alarms of simulated occurrences of a fault into a monthly rate.
 #include "rare/occurrences/occurrence_tally.hpp"
 
 #include <algorithm>

@@ -1,3 +1,6 @@
+// Splits a scenario into one world with everything frequent, and short worlds with one occurrence
+// of a rare fault. The lengths of each fault are cut into bands, so that long ones get tried too:
+//   rate = frequent rate + sum over bands of occurrences a month * false alarms per occurrence
 #include "rare/occurrences/occurrences.hpp"
 
 #include <algorithm>
@@ -21,11 +24,11 @@ using random::Distribution;
 constexpr double kPlentyOfOccurrences = 4000;
 // Lengths are split into a few bands. Each band is at least this factor longer than the one before.
 constexpr double kStepOfBands = 1.5;
-constexpr double kOfLastBand = 2;
+constexpr double kOfLastBand = 2;       // The open last band spans at least this factor.
 constexpr std::size_t kLengths = 1000;  // samples of a band
-// samples of the lengths that stay in the frequent part
+// The number of samples that stand for the lengths which stay in the frequent part.
 constexpr std::size_t kShortLengths = 4096;
-constexpr double kFarRarer = 30;
+constexpr double kFarRarer = 30;  // Bands end this far below the negligible rate.
 constexpr Duration kBeyondAnyRun = kLongestTime / 4;
 constexpr Duration kLongestGap = kLongestTime / 64;  // a mean, so low that no sample overflows
 
@@ -126,15 +129,15 @@ class ScenarioSplitter {
         nodes_(static_cast<double>(scenario::watched_at_once(scenario))),
         parts_{scenario, {}} {}
 
-  SplitScenario take() {
+  SplitScenario split() {
     scenario::Scenario original = scenario_;
     const std::vector<RandomFault> faults = random_faults_of(original.world);
-    for (std::size_t t = faults.size(); t-- > 0;) take(faults[t], t);
+    for (std::size_t t = faults.size(); t-- > 0;) split(faults[t], t);
     return std::move(parts_);
   }
 
  private:
-  void take(const RandomFault& fault, std::size_t number) {
+  void split(const RandomFault& fault, std::size_t number) {
     const double cycle_s = fault.cycle_s();
     const std::vector<FaultVictims> struck = victims_of(fault, scenario_);
     double all = 0;
@@ -142,30 +145,31 @@ class ScenarioSplitter {
     // The number of occurrences that the frequent part would have.
     const double seen = all * scope_.node_seconds / nodes_ / cycle_s;
     const auto components = random::plain_parts(fault.length());
-    double plenty = 0;  // the share of the shortest occurrences, which the frequent part covers
+    double frequent_share = 0;  // of the shortest occurrences, which the frequent part covers
     if (!scenario_.team && components.size() == 1 && fault.comes_evenly() &&
         seen > kPlentyOfOccurrences) {
       const random::Sampler length = compiled(components.front().of);
       if (length.min_ns() == length.max_ns()) return;
-      plenty = 1 - kPlentyOfOccurrences / seen;
+      frequent_share = 1 - kPlentyOfOccurrences / seen;
     }
     Distribution kept;  // the lengths that stay in the frequent part
     double share_kept = 0;
     for (const auto& component : components) {
       const random::Sampler length = compiled(component.of);
-      const double longer = std::min(1 - plenty, random::share_above(length, scope_.shortest));
+      const double longer =
+          std::min(1 - frequent_share, random::share_above(length, scope_.shortest));
       if (!scenario_.team && longer < 1) {
         const double share = component.weight * (1 - longer);
         kept.mixture.push_back({share, random::longest_between(length, 1, longer, kShortLengths)});
         share_kept += share;
       }
-      const double often = units::kSecondsPerMonth / cycle_s * component.weight;
+      const double monthly = units::kSecondsPerMonth / cycle_s * component.weight;
       for (const FaultVictims& one : struck) {
-        const double each = often * one.times * static_cast<double>(one.at_once) / nodes_;
+        const double each = monthly * one.times * static_cast<double>(one.at_once) / nodes_;
         ++kind_;
         const double negligible = scope_.rarest / std::max(each, 1e-12) / kFarRarer;
         for (const BandOfLengths& band : bands_of(length, longer, negligible, scope_))
-          add(number, one, length, band, often * one.times * (band.most - band.least));
+          add(number, one, length, band, monthly * one.times * (band.most - band.least));
       }
     }
     const RandomFault calm = random_faults_of(parts_.calm.world)[number];
@@ -244,7 +248,7 @@ std::uint32_t worlds_at_least(const scenario::Scenario& scenario) {
 }
 
 SplitScenario parts_of(const scenario::Scenario& scenario, const SplitOptions& scope) {
-  return ScenarioSplitter(scenario, scope).take();
+  return ScenarioSplitter(scenario, scope).split();
 }
 
 }  // namespace flatline::rare

@@ -1,3 +1,4 @@
+// Reads and changes the frequency and length of random faults and bursts of loss in one way.
 #include "rare/occurrences/random_faults.hpp"
 
 #include <algorithm>
@@ -18,17 +19,17 @@ Duration divided_time(Duration time, double times) {
   return Duration{static_cast<std::int64_t>(std::clamp(ns, 1.0, static_cast<double>(kMost.ns)))};
 }
 
-void come_sooner(random::Distribution& between, double times) {
+void shorten_gaps(random::Distribution& between, double times) {
   between.value = divided_time(between.value, times);
   between.second = divided_time(between.second, times);
   between.plus = between.plus.ns == 0 ? between.plus : divided_time(between.plus, times);
   for (std::int64_t& value : between.values) value = divided_time({value}, times).ns;
-  for (random::Distribution::Component& part : between.mixture) come_sooner(part.of, times);
+  for (random::Distribution::Component& part : between.mixture) shorten_gaps(part.of, times);
 }
 
-void come_sooner(Duration& mean, world::Variation& variation, double times) {
+void shorten_gaps(Duration& mean, world::Variation& variation, double times) {
   mean = divided_time(mean, times);
-  if (variation.between) come_sooner(*variation.between, times);
+  if (variation.between) shorten_gaps(*variation.between, times);
 }
 
 void lose_more_often(world::Loss& loss, double times) {
@@ -70,9 +71,9 @@ void RandomFault::set(const random::Distribution& between,
 }
 
 void RandomFault::come_more_often(double times) const {
-  if (loss_ == nullptr) return come_sooner(*mean_, *variation_, times);
+  if (loss_ == nullptr) return shorten_gaps(*mean_, *variation_, times);
   loss_->bursts->good_mean = divided_time(loss_->bursts->good_mean, times);
-  if (loss_->bursts->laws) come_sooner(loss_->bursts->laws->good, times);
+  if (loss_->bursts->laws) shorten_gaps(loss_->bursts->laws->good, times);
 }
 
 std::vector<RandomFault> random_faults_of(world::Model& model) {
@@ -98,7 +99,7 @@ void come_more_often(world::Model& model, double times, const std::vector<bool>&
   if (!selected.empty()) return;
   for (auto& fault : model.faults.route_changes) {
     if (!fault.strikes.at)
-      come_sooner(fault.strikes.mean_time_between, fault.strikes.variation, times);
+      shorten_gaps(fault.strikes.mean_time_between, fault.strikes.variation, times);
   }
   for_each_rule(model, [&](world::LinkRule& rule) {
     if (rule.loss) lose_more_often(*rule.loss, times);

@@ -1,3 +1,4 @@
+// Adds up the false-alarm rates of the independent parts of a scenario, with their intervals.
 #include "rare/occurrences/rate_sum.hpp"
 
 #include <cmath>

@@ -21,8 +21,9 @@ using Victims = std::vector<NodeId>;
 
 // A team that has not elected a leader or noticed a crash after so many paces never will.
 constexpr std::int64_t kMostPaces = 5000;
-constexpr std::uint32_t kFirstTrials = 3, kFruitless = 30;
-// With few more than kCrashesForBound, the bound is the slowest crash. Cheap trials go on.
+constexpr std::uint32_t kFirstTrials = 3, kTrialsWithoutCrash = 30;
+// In crashes. With few more than kCrashesForBound, the upper bound is just the slowest crash. So
+// the trials continue beyond kEnough, up to kMost, while their work is below kCheapNs.
 constexpr std::uint32_t kEnough = 450, kMost = 2000;
 constexpr double kCheapNs = 6e7;
 
@@ -42,7 +43,7 @@ struct CrashPlan {
   }
 };
 
-// What the faults name, or else each watched member.
+// The crashes that the scenario's faults name. Without any, each watched member crashes alone.
 CrashPlan crash_plan(const TeamWorld& team, const world::Faults& faults) {
   CrashPlan plan;
   for (const world::RandomCrashes& fault : faults.random_crashes) {
@@ -73,7 +74,7 @@ class CrashTrials {
   // The first trials wait long, and so show which states a crash can reach at all.
   qos::Tally run(std::uint32_t number) {
     // The faults may name only members that never lead.
-    if (number == kFruitless && crashes_ == 0) plan_ = crash_plan(team_, {});
+    if (number == kTrialsWithoutCrash && crashes_ == 0) plan_ = crash_plan(team_, {});
     SequentialDraws draws = team_.draws_of(number);
     sim::ShortRun run(world_.prepared, team_.settings, number, nullptr);
     const SimInstant crash = team_.settled_at(draws);
@@ -110,7 +111,7 @@ class CrashTrials {
     }
   }
 
-  // Only a crash that takes the leader has a detection time, where there is one.
+  // If the team has a leader, only a crash that includes the leader has a detection time.
   Victims victims_in(const sim::ShortRun& run, SequentialDraws& draws) {
     leader_ = run.leader();
     std::vector<double> weights = plan_.weights;
@@ -149,7 +150,7 @@ class CrashTrials {
   std::uint32_t crashes_ = 0;
 };
 
-// Detectors book their verdicts late, so the run cannot be asked on the way.
+// Detectors report their verdicts only later, so ever longer runs are tried until all detect.
 std::optional<Duration> patience_of_detectors(const TeamWorld& team, const OpenEndedWorld& calm) {
   Duration longest{};
   for (std::int64_t paces = 64; paces < kMostPaces; paces *= 4) {
@@ -205,7 +206,7 @@ std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
   double work = 0;
   for (std::uint32_t number = 0; work < budget_ns && trials.crashes() < kMost; ++number) {
     if ((trials.crashes() >= kEnough && work > kCheapNs) || trials.awaited().empty()) break;
-    if (number == 2 * kFruitless && trials.crashes() == 0) break;
+    if (number == 2 * kTrialsWithoutCrash && trials.crashes() == 0) break;
     qos::Tally one = trials.run(number);
     work += team.work_of(one);
     one.first_batch = number % one.all_batches;

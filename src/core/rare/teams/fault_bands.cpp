@@ -1,3 +1,5 @@
+// Measures the false alarms that one occurrence of a fault adds to a team, for each band of its
+// lengths. A trial subtracts the false alarms of a twin run that lacks only this occurrence.
 #include "rare/teams/fault_bands.hpp"
 
 #include <algorithm>
@@ -197,7 +199,7 @@ TrialYields FaultBands::run(const LengthBand& band, std::uint32_t number, std::s
     start = trial.end + draws.within(team_.pace);
   }
   TrialYields out{std::vector<std::vector<WeightedAlarm>>(count)};
-  const auto book = [&](sim::ShortRun& run, double weight) {
+  const auto record_alarms = [&](sim::ShortRun& run, double weight) {
     const qos::Tally tally = run.finish();
     out.work += team_.work_of(tally);
     bool has_alarms = false;
@@ -218,16 +220,16 @@ TrialYields FaultBands::run(const LengthBand& band, std::uint32_t number, std::s
     return has_alarms;
   };
   sim::ShortRun run(world_.prepared, team_.settings, number, &with);
-  // Members that probe suspect before they bury. Once nobody is suspected, the fault is forgotten.
+  // SWIM suspects a member before declaring it dead, so the run can end once nobody is suspected.
   SimInstant end = trials.back().end;
   if (team_.family == Family::probes) end = std::min(end, trials.back().over + team_.pace * 2);
   if (team_.family == Family::push_gossip) end = std::min(end, trials.back().over + patience_);
   for (run.run_until(end); end < trials.back().end && run.is_anybody_suspected();)
     run.run_until(end += team_.pace);
-  if (book(run, 1) || has_noise) {
+  if (record_alarms(run, 1) || has_noise) {
     sim::ShortRun twin(world_.prepared, team_.settings, number, &without);
     twin.run_until(end);
-    book(twin, -1);
+    record_alarms(twin, -1);
   }
   return out;
 }

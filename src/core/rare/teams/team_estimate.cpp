@@ -1,3 +1,5 @@
+// Estimates a team's false alarms by stratified sampling. The strata are plain trials, trials with
+// forced loss, and bands of each fault's lengths. Further trials go where an interval gains most.
 #include "rare/teams/team_estimate.hpp"
 
 #include <algorithm>
@@ -22,8 +24,8 @@ namespace {
 
 using scenario::Scenario;
 
-// Nanoseconds of work. The first limit keeps the estimates of a grid of 15 worlds within about 20
-// s. A large team gets more, because an interval needs some hundred trials however dear each is.
+// Nanoseconds of work. The usual budget keeps a grid of 15 worlds within about 20 s. A large team
+// gets more, because an interval needs some hundred trials, whatever each one costs.
 constexpr double kUsualBudget = 1.4e9, kMostBudget = 2e10, kTrialsInBudget = 1500;
 
 Scenario without_faults(Scenario scenario) {
@@ -36,18 +38,18 @@ bool has_too_many_kinds(const Scenario& scenario) {
   return *std::ranges::max_element(kinds) >= TeamLinks::kMostKinds;
 }
 
-// Timers that stray, and wrong clocks, can make a false alarm on perfect links.
-bool has_own_chance(const Scenario& scenario) {
-  const auto strays = [](const auto& watch) {
+// Jitter and wrong clocks can cause a false alarm even on perfect links.
+bool has_timing_noise(const Scenario& scenario) {
+  const auto has_jitter = [](const auto& watch) {
     if constexpr (requires { watch.jitter.has_value(); }) return watch.jitter.has_value();
     if constexpr (requires { watch.jitter > 0; }) return watch.jitter > 0;
     return false;
   };
-  return std::visit(strays, scenario.watch) || !scenario.world.clocks.empty();
+  return std::visit(has_jitter, scenario.watch) || !scenario.world.clocks.empty();
 }
 
-// A leader stays until it fails. If faults spare some members, the lead settles with those.
-bool may_settle(const TeamWorld& team) {
+// A leader stays until it fails. If faults spare some members, one of those may lead for good.
+bool leader_may_settle(const TeamWorld& team) {
   const world::Model& model = team.scenario.world;
   const auto spares_some = [&](const auto& fault) {
     return fault.target == nullptr
@@ -83,7 +85,7 @@ class TeamEstimate {
         in_a_row_(is_forgetful(team) ? kInARow : 1),
         count_length_(std::max(patience * 4, team.pace * kCountedPaces)) {
     if (can_tilt(team, links_)) tilts_.emplace(team, links_, calm, patience);
-    strata_.is_quiet = links_.is_harmless() && !has_own_chance(team.scenario) &&
+    strata_.is_quiet = links_.is_harmless() && !has_timing_noise(team.scenario) &&
                        team.family != Family::push_gossip && team.family != Family::exchange_gossip;
     strata_.all = {{1 / count_length_.seconds()}, {}};
     for (const LengthBand& band : bands_) {
@@ -104,7 +106,7 @@ class TeamEstimate {
     }
     std::vector<VouchedRate> out(strata_.all.front().rows.size());
     const double lowest = kLowest * task_.down_to,
-                 kept = may_settle(team_) ? 0 : share_kept_by_etcd();
+                 kept = leader_may_settle(team_) ? 0 : share_kept_by_etcd();
     for (const sim::JudgedRow& row : team_.rows) {
       Rate& rate = out[row.tallied].rate = rate_of(row).rate;
       if (rate.monthly.lo) *rate.monthly.lo *= kept;
@@ -118,7 +120,7 @@ class TeamEstimate {
   static constexpr double kWorkOfStep = 1e7;  // about that of a run of episodes
   static constexpr std::int64_t kCountedPaces = 200;
 
-  // Each stratum gets a few trials. A quarter of the budget limits them where they are dear.
+  // Sets the budget, and gives each stratum its first trials, for about a quarter of it at most.
   bool begin() {
     constexpr double kCounts = 8, kForced = 150, kOfBand = 16, kPartIfUnseen = 0.5;
     if (!add_runs(TeamStrata::kCounted, 2)) return false;
@@ -188,7 +190,7 @@ class TeamEstimate {
     return goes_on;
   }
 
-  // For a node or pair, and a month.
+  // The row's false alarms per month and per node or pair.
   [[nodiscard]] TeamRate rate_of(const sim::JudgedRow& row) const {
     const auto first = std::ranges::find(team_.rows, row.setting, &sim::JudgedRow::setting);
     const double watched = team_.watched_by(row);
@@ -206,7 +208,8 @@ class TeamEstimate {
   }
 
   // The share of the budget up to which this interval asks for more trials.
-  [[nodiscard]] double claim_of(const sim::JudgedRow& row, const qos::Estimate& rate) const {
+  [[nodiscard]] double budget_share_for(const sim::JudgedRow& row,
+                                        const qos::Estimate& rate) const {
     constexpr double kSmoothRatio = 1.25, kRough = 3, kForSmooth = 0.2, kForLimit = 0.4,
                      kForTight = 0.9, kUsualLimit = 1;
     const RowGoal goal = goal_of(row);
@@ -230,7 +233,7 @@ class TeamEstimate {
     for (const sim::JudgedRow& row : team_.rows) {
       const auto [rate, stratum] = rate_of(row);
       const std::tuple own(
-          claim_of(row, rate.monthly), is_main(row),
+          budget_share_for(row, rate.monthly), is_main(row),
           (*rate.monthly.hi - rate.monthly.lo.value_or(0)) / (*rate.monthly.hi + task_.down_to));
       if (own <= most) continue;
       most = own;
@@ -290,7 +293,7 @@ bool only_counts_loss(const Scenario& scenario) {
   const std::vector<scenario::JudgedSetting> none;
   const TeamWorld team(scenario, none);
   const TeamLinks links(team);
-  if (links.is_harmless()) return team.family == Family::other && has_own_chance(scenario);
+  if (links.is_harmless()) return team.family == Family::other && has_timing_noise(scenario);
   return !can_tilt(team, links);
 }
 

@@ -2,8 +2,7 @@
 // Estimates the false alarms of members that influence each other: teams, and gossip that detectors
 // judge. One node cannot be simulated alone there, so each trial is a short run of all members.
 //
-//   rate = rate without faults + sum over the faults of (occurrences a second x alarms that one
-//   adds)
+//   rate = rate without faults + sum over faults of occurrences a second * alarms per occurrence
 //
 // fault_bands.hpp describes the sum. The rate without faults comes from loss and from the
 // protocol's own chance. It is counted in plain trials, and also forced where tilts.hpp knows how.
@@ -35,7 +34,7 @@ double expected_team_ns(const scenario::Scenario& scenario);
 Duration patience_of_team(const scenario::Scenario& steady,
                           const std::vector<scenario::JudgedSetting>& settings);
 
-/// A time of 99 % has an upper bound only from this many crashes on.
+/// A time of 99 % has an upper bound only from this many crashes on: 0.99^368 < 0.025.
 inline constexpr std::int64_t kCrashesForBound = 368;
 /// The tally of short runs with one lasting crash each. They stop early once their events would
 /// take about `budget_ns`, and the tally is empty if that allows for none. REQUIRES: a team.

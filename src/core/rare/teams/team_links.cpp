@@ -1,3 +1,4 @@
+// Tabulates the loss and delay of a team's links, and decides which of them can cause false alarms.
 #include "rare/teams/team_links.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Plays listed faults and bursts of loss into one short run of a team.
 #include "rare/teams/team_script.hpp"
 
 #include <algorithm>

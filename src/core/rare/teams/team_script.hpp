@@ -20,7 +20,7 @@ struct WeightedAlarm {
   qos::Cause cause{};
   double weight = 0;
 };
-/// What one run has shown. Where the warm-up is dear, a run holds several trials in a row.
+/// The false alarms of one run. Where the warm-up is costly, a run holds several trials in a row.
 struct TrialYields {
   std::vector<std::vector<WeightedAlarm>> trials;
   double work = 0;

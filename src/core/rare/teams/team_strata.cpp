@@ -1,3 +1,5 @@
+// Adds the strata of a team's estimate up to a rate. A stratum without a false alarm in n trials
+// still raises the upper bound, by at most 3 / n of what an alarm in every trial would add.
 #include "rare/teams/team_strata.hpp"
 
 #include <algorithm>
@@ -13,7 +15,7 @@ namespace {
 using Sums = TeamStratum::Sums;
 
 constexpr double kUnseen = 3;  // the upper 95 % bound of a Poisson count of 0
-// A mean of so many equal terms can be taken at its word. With fewer, a heavier one may be missing.
+// A mean of this many equal terms is trusted. With fewer terms, a heavier one may be missing.
 constexpr double kTrusted = 10;
 
 // One more term of the usual size keeps a few equal terms from looking exact.
@@ -55,7 +57,7 @@ class RowSum {
           noise * counted.work < (2 * variance + heavier * heavier) * forced.work;
       const bool is_more = count.hits > 0 && of_count * count.hits / (count.hits + kTrusted) >
                                                  mean + 2 * std::sqrt(variance) + heavier;
-      // The count gets no trials while it is not taken, so its promise has to be foreseen.
+      // Counting gets no trials while forcing is used, so its variance is predicted from the mean.
       const double foreseen = mean * at_once_ * counted.work * counted.scale / counted.trials;
       wants_count_ = count.hits < kTrusted && foreseen < 2 * variance * forced.work;
       if (!is_better && !is_more) {

@@ -1,3 +1,4 @@
+// Prepares a team's scenario for short runs: their warm-up, their cost, and the classes of members.
 #include "rare/teams/team_world.hpp"
 
 #include <algorithm>

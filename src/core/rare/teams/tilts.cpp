@@ -1,3 +1,6 @@
+// Importance sampling for teams. A tilt makes one member's messages fail more often for a while, or
+// makes gossip avoid the member. Script forces and records the messages. Filter then computes F,
+// the sum of the likelihood ratios of all possible trials, and a false alarm weighs 1 / (F * pace).
 #include "rare/teams/tilts.hpp"
 
 #include <algorithm>
@@ -29,6 +32,7 @@ namespace {
 // about a third of its trials. A weak one serves where only some of the messages have to fail.
 std::vector<Tilt> tilts_of(Family family, double patience, bool has_classes) {
   const double rest = std::min(0.1, 1 / patience), strong = 1 - rest;
+  // The fields are of_initiator, of_sender, of_receiver, failing, slots, crossing, has_companion.
   switch (family) {
     case Family::probes:
       // A probe fails if one message fails on each of its ways, which have two or four messages.
@@ -72,7 +76,7 @@ bool forces(const Tilt& tilt, std::size_t member, const TiltEvent& message) {
 }
 
 // The usual probability that the message fails. Empty if the tilt leaves it alone.
-std::optional<double> usual_failing(const Tilt& tilt, const TiltEvent& message) {
+std::optional<double> unforced_failure(const Tilt& tilt, const TiltEvent& message) {
   const Tails& delays = message.link->delays;
   const double late = tilt.late < delays.size() ? delays[tilt.late].share : 0;
   const double usual = message.loss + (1 - message.loss) * late;
@@ -147,7 +151,7 @@ class Tilts::Script final : public TeamScript {
     const Trial* const trial = forcing(at);
     const std::optional<double> usual =
         trial != nullptr && forces(*trial->tilt, trial->member, message)
-            ? usual_failing(*trial->tilt, message)
+            ? unforced_failure(*trial->tilt, message)
             : std::nullopt;
     const world::Transmission fate = usual ? forced(*trial->tilt, message, *usual) : drawn(message);
     note_fate(fate.is_lost);
@@ -221,7 +225,7 @@ class Tilts::Script final : public TeamScript {
   std::vector<double> weights_;
 };
 
-// The pass that gives F.
+// Computes F in one pass over the recorded events, with the recursion for T and A in the header.
 class Tilts::Filter {
  public:
   // What came before `first_slot` counts with its mean ratio, which is 1.
@@ -276,7 +280,7 @@ class Tilts::Filter {
   void take_message(const TiltEvent& message) {
     for (std::size_t t = 0; t < of_.tilts_.size(); ++t) {
       const Tilt& tilt = of_.tilts_[t];
-      const std::optional<double> usual = usual_failing(tilt, message);
+      const std::optional<double> usual = unforced_failure(tilt, message);
       if (!usual) continue;
       const double ratio =
           tilt.late < message.failed ? tilt.failing / *usual : (1 - tilt.failing) / (1 - *usual);
@@ -340,7 +344,7 @@ TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
   sim::ShortRun run(calm_.prepared, team_.settings, number, &script);
   const auto run_to = [&](std::int64_t slot) { run.run_until(SimInstant{} + team_.pace * slot); };
   Script::Trial& last = script.trials.back();
-  // Members that probe suspect before they bury. Once nobody is suspected, a trial is over.
+  // SWIM suspects a member before declaring it dead, so a trial is over once nobody is suspected.
   for (std::int64_t slot = script.first_slot; team_.family == Family::probes && slot < last.end;
        ++slot) {
     run_to(slot);
@@ -364,7 +368,7 @@ TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
   TrialYields out{std::vector<std::vector<WeightedAlarm>>(count), 2 * team_.work_of(tally)};
   auto alarm = alarms.begin();
   for (std::size_t t = 0; t < count; ++t) {
-    // The forced messages of the trial before are no past that chance has made.
+    // The filter leaves out the previous trial, whose messages were forced.
     Filter filter(*this, script, t == 0 ? script.first_slot : script.trials[t - 1].end);
     for (; alarm != alarms.end(); ++alarm) {
       const auto& [at, row, cause] = *alarm;

@@ -1,3 +1,4 @@
+// Records each silence once, and adds its false alarms to all timeouts at the end of the run.
 #include "sim/accounting/silence_tally.hpp"
 
 #include <algorithm>

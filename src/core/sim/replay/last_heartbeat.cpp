@@ -1,3 +1,4 @@
+// Measures the detection time of a node that crashes right after a heartbeat that arrives.
 #include "flatline/sim/last_heartbeat.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Finds the limits on delay and on losses in a row within which no detector can suspect. Time
+// within those limits is *calm*, and the stream engine skips it.
 #include "sim/stream/calm.hpp"
 
 #include <algorithm>
@@ -9,11 +11,11 @@ namespace flatline::sim {
 namespace {
 
 // Leaving calm time and entering it again costs as much as simulating this many heartbeats.
-constexpr double kCostOfTrouble = 24;
+constexpr double kCostOfExit = 24;
 constexpr std::int64_t kMostUnderWay = 256;
 
 // The probability that a heartbeat ends the calm.
-double trouble_share(const Calm& calm, double loss) {
+double exit_probability(const Calm& calm, double loss) {
   double in_a_row = 1;
   for (std::int64_t i = 0; i < calm.in_a_row; ++i) in_a_row *= loss;
   return in_a_row + calm.late.share();
@@ -68,16 +70,16 @@ std::optional<Calm> CalmFinder::calm_up_to(Duration latest) const {
 std::optional<Calm> CalmFinder::longest_calm(double loss) const {
   constexpr int kTries = 16;
   const auto window = static_cast<double>(panel_->recall().value_or(detect::Recall{}).gaps);
-  double least_trouble = 1 / (kCostOfTrouble + 2 * window);
+  double fewest_exits = 1 / (kCostOfExit + 2 * window);
   std::optional<Calm> best;
   Duration spread = delays_.most - delays_.least;
   for (int i = 0; i < kTries; ++i, spread = spread - spread / 4) {
     std::optional<Calm> calm = calm_up_to(delays_.least + spread);
     if (!calm) continue;
-    if (calm->late.share() >= least_trouble) break;
-    const double trouble = trouble_share(*calm, loss);
-    if (trouble >= least_trouble) continue;
-    least_trouble = trouble;
+    if (calm->late.share() >= fewest_exits) break;
+    const double exits = exit_probability(*calm, loss);
+    if (exits >= fewest_exits) continue;
+    fewest_exits = exits;
     best = std::move(calm);
   }
   return best;

@@ -1,3 +1,4 @@
+// Sorts a run of new heartbeats into lost ones and those in flight, for the stream engine.
 #include "sim/stream/run_buffer.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Chooses the random blocks of heartbeats from which a long run takes its detection times.
 #include "sim/stream/sample.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Runs one pair that pings over TCP in the stream engine, from one fault of its nodes to the next.
 #include "sim/stream/stream_pings.hpp"
 
 #include <algorithm>

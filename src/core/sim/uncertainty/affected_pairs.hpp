@@ -1,5 +1,5 @@
 #pragma once
-// How much of the monitoring a trouble affects.
+// Counts the watched pairs or nodes that a fault affects.
 
 #include <algorithm>
 #include <iterator>

@@ -1,3 +1,4 @@
+// The mean, quantiles and tails of a distribution of durations, from formulas.
 #include "sim/uncertainty/duration_statistics.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Widens the intervals of detection times that depend on the fixed phases of a node's monitors.
 #include "sim/uncertainty/ping_phases.hpp"
 
 #include <algorithm>

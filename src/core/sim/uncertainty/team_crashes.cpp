@@ -1,3 +1,4 @@
+// Computes how many crashes a team's run has, and how many a bound on its detection time needs.
 #include "sim/uncertainty/team_crashes.hpp"
 
 #include <algorithm>

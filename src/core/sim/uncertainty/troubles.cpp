@@ -1,3 +1,4 @@
+// Describes each random fault for the confidence intervals: its frequency, reach and likely harm.
 #include "sim/uncertainty/troubles.hpp"
 
 #include <algorithm>
@@ -15,13 +16,13 @@ namespace {
 using random::Distribution;
 using What = AffectedPairs::What;
 
-// How often a trouble comes.
+// How often a fault comes.
 struct Recurrence {
   Duration mean_time_between{};
   const world::Variation& variation;
 };
 
-// The number of places that a trouble strikes independently, and the pairs and nodes that it
+// The number of places that a fault strikes independently, and the pairs and nodes that it
 // affects there.
 struct AffectedCounts {
   double places = 0;
@@ -48,9 +49,9 @@ double season_of(const world::Diurnal& law, double duration_s) {
                  (turn * duration_s);
 }
 
-class TroubleCollector {
+class FaultCollector {
  public:
-  explicit TroubleCollector(const scenario::Scenario& scenario)
+  explicit FaultCollector(const scenario::Scenario& scenario)
       : scenario_(scenario), pairs_(scenario, What::pairs), nodes_(scenario, What::nodes) {}
 
   std::vector<NamedTrouble> take() {
@@ -61,12 +62,15 @@ class TroubleCollector {
 
  private:
   void add_faults() {
-    const world::Faults& faults = scenario_.world.faults;
+    // This binding fails to compile if Faults gets a new member, which may need a loop below.
+    const auto& [set_crashes, crashes, set_stalls, stalls, set_partitions, partitions,
+                 route_changes, hold_ups, overloads, gray_failures, clock_steps] =
+        scenario_.world.faults;
     const double interval_s = scenario_.push.interval.seconds();
     // A monitor's own stall causes false alarms only if its timers fire before it reads the waiting
     // heartbeats.
     const bool monitors_err = scenario_.push.timers_first;
-    for (const auto& each : faults.random_crashes) {
+    for (const auto& each : crashes) {
       // A node that restarts before its crash is detected causes a false alarm if the deadline
       // passes before its first new heartbeat arrives.
       const double silent_s =
@@ -83,18 +87,18 @@ class TroubleCollector {
       trouble->leaves_a_trace = false;
       all_.back().cycle_s = 0;
     }
-    for (const auto& each : faults.random_stalls)
+    for (const auto& each : stalls)
       add_silence("stalls", {each.mean_time_between, each.variation}, each.length,
                   affected(each.target, monitors_err));
-    for (const auto& each : faults.random_partitions)
+    for (const auto& each : partitions)
       add_silence("partitions", {each.mean_time_between, each.variation}, each.length,
                   each.each ? affected_one_by_one(each.sides) : affected(each.sides));
-    for (const auto& each : faults.hold_ups) {
+    for (const auto& each : hold_ups) {
       if (!each.strikes.at)
         add_silence("hold-ups of links", recurrence(each.strikes), each.strikes.length,
                     affected(each.sides));
     }
-    for (const auto& each : faults.route_changes) {
+    for (const auto& each : route_changes) {
       if (each.strikes.at) continue;
       qos::Trouble* const trouble = add(
           "changes of routes", recurrence(each.strikes), each.strikes.length, affected(each.sides),
@@ -103,7 +107,7 @@ class TroubleCollector {
           });
       if (trouble != nullptr) trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
     }
-    for (const auto& each : faults.overloads) {
+    for (const auto& each : overloads) {
       if (each.strikes.at) continue;
       qos::Trouble* const trouble =
           add("times of overload", recurrence(each.strikes), each.strikes.length,
@@ -135,7 +139,7 @@ class TroubleCollector {
     if (out.trouble.season < 1.0 / 2) out.out_of_reach_s = cycle_s;
   }
 
-  // Adds a trouble during which no heartbeat arrives.
+  // Adds a fault during which no heartbeat arrives.
   void add_silence(const char* what, const Recurrence& recurrence, const Distribution& length,
                    const AffectedCounts& affected) {
     add(what, recurrence, length, affected,
@@ -144,8 +148,8 @@ class TroubleCollector {
         });
   }
 
-  // Returns null if the trouble affects no watched pair. The pointer is valid until the next
-  // trouble is added.
+  // Returns null if the fault affects no watched pair. The pointer is valid until the next
+  // fault is added.
   qos::Trouble* add(const char* what, const Recurrence& recurrence, const Distribution& length,
                     const AffectedCounts& affected, std::function<double(double)> alarms) {
     if (affected.places <= 0) return nullptr;
@@ -266,7 +270,7 @@ class TroubleCollector {
 }  // namespace
 
 std::vector<NamedTrouble> troubles_of(const scenario::Scenario& scenario) {
-  return TroubleCollector(scenario).take();
+  return FaultCollector(scenario).take();
 }
 
 }  // namespace flatline::sim

@@ -1,5 +1,5 @@
 #pragma once
-// Describes the random troubles of a scenario for the confidence intervals of the measures
+// Describes the random faults of a scenario for the confidence intervals of the measures
 // (qos/troubles.hpp).
 
 #include <string>
@@ -10,11 +10,11 @@
 
 namespace flatline::sim {
 
-/// A trouble with its name for messages.
+/// A fault with its name for messages.
 struct NamedTrouble {
   qos::Trouble trouble;
   std::string what;  ///< "partitions"
-  /// The mean time between two occurrences anywhere in the cluster; 0 if the trouble hardly
+  /// The mean time between two occurrences anywhere in the cluster; 0 if the fault hardly
   /// matters.
   double cycle_s = 0;
   double period_s = 0;  ///< The period of a diurnal rate; else 0.
@@ -23,7 +23,7 @@ struct NamedTrouble {
   double out_of_reach_s = 0;
 };
 
-/// All random troubles of the scenario.
+/// All random faults of the scenario.
 std::vector<NamedTrouble> troubles_of(const scenario::Scenario& scenario);
 
 }  // namespace flatline::sim

@@ -1,3 +1,4 @@
+// Records the detectors' levels of suspicion over time, for plots.
 #include "flatline/sim/levels.hpp"
 
 #include <memory>
