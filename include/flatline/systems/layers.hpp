@@ -37,7 +37,7 @@ struct Layer {
 enum class Harm : std::uint8_t {
   remark,   ///< It depends on what the files do not say.
   unknown,  ///< It depends on a value that is not known, and may break a target.
-  broken    ///< Trials or the makers' documents show the harm.
+  broken    ///< Trials or the vendors' documents show the harm.
 };
 
 struct Conflict {

@@ -312,7 +312,7 @@ class System {
   [[nodiscard]] const std::vector<std::string>& sources() const;
 
  private:
-  friend class Meeting;
+  friend class RelationContext;
 
   explicit System(std::shared_ptr<const Product> product);
 

@@ -1,3 +1,5 @@
+// Finds the places where a client's code passes settings: arguments of calls, parameters of URIs.
+
 #include "config/calls.hpp"
 
 #include <algorithm>
@@ -147,6 +149,19 @@ std::string assigned_at(const Text& text, std::size_t word) {
     if (words[first].behind == '=') return words[first].text;
   }
   return "";
+}
+
+std::vector<UriParameter> parameters_named(const Text& text, const std::string& key) {
+  const std::vector<Word>& words = text.words();
+  std::vector<UriParameter> out;
+  std::optional<std::size_t> scheme;
+  for (std::size_t at = 1; at + 1 < words.size(); ++at) {
+    const Word &word = words[at], &before = words[at - 1];
+    if (word.row != before.row) scheme.reset();
+    if (word.text.starts_with("//") && before.behind == ':') scheme = at - 1;
+    if (!word.is_prose && word.behind == '=' && last_key(word) == key) out.push_back({at, scheme});
+  }
+  return out;
 }
 
 }  // namespace flatline::config

@@ -51,4 +51,14 @@ class CallIndex {
 /// The variable that the statement around this word assigns to; empty if there is none.
 std::string assigned_at(const Text& text, std::size_t word);
 
+/// A query parameter of a URI. The scanner splits "amqp://host?heartbeat=30" into the words "amqp",
+/// "//host?heartbeat" and "30".
+struct UriParameter {
+  std::size_t word = 0;               ///< The word of the key. Another word always follows.
+  std::optional<std::size_t> scheme;  ///< The last scheme before the key in the same row.
+};
+
+/// The places that set `key`, such as "?name", in file order.
+std::vector<UriParameter> parameters_named(const Text& text, const std::string& key);
+
 }  // namespace flatline::config

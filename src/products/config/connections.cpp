@@ -1,4 +1,5 @@
-#include "config/connections.hpp"
+// Finds the calls in a client's code that connect without a setting. It also follows each value
+// through variables, to see whether a later assignment replaces the value.
 
 #include <algorithm>
 #include <map>
@@ -6,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "config/hits.hpp"
 #include "flatline/base/words.hpp"
 
 namespace flatline::config {
@@ -102,7 +104,6 @@ class Connections {
     }
   }
 
-  // Whether the block `inner` is `outer`, or lies in it.
   [[nodiscard]] bool lies_in(std::size_t inner, std::size_t outer) const {
     while (inner > outer) inner = text_.scopes()[inner].parent;
     return inner == outer;

@@ -1,3 +1,7 @@
+// Finds a product's settings in configuration files. A Way describes one style of writing them. The
+// hits of each file are grouped by their enclosing block, and the groups are merged unless they
+// disagree. A value that cannot be known for sure is marked `is_variable`, with the reason.
+
 #include "flatline/config/finder.hpp"
 
 #include <algorithm>
@@ -11,6 +15,7 @@
 #include "config/syntaxes.hpp"
 #include "config/tree.hpp"
 #include "config/word_kinds.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 
@@ -138,7 +143,7 @@ std::vector<Block> merged(const std::vector<Block>& places, const Way& way) {
   std::vector<Block> out;
   for (Block place : places) {
     const auto is_disputed = [&](const Given& given) { return disputed.contains(given.name); };
-    if (std::none_of(place.settings.begin(), place.settings.end(), is_disputed)) continue;
+    if (std::ranges::none_of(place.settings, is_disputed)) continue;
     for (const Given& given : all.settings) {
       if (place.find(given.name) != nullptr || is_disputed(given) || given.file == place.file)
         continue;
@@ -188,7 +193,7 @@ class Search {
     });
     if (off > 0 && hits.empty() && !has_sign) return;
     const auto is_own = [](const Hit& hit) { return hit.is_own && !hit.is_vague; };
-    const bool has_own = std::any_of(hits.begin(), hits.end(), is_own);
+    const bool has_own = std::ranges::any_of(hits, is_own);
     found_.has_own = found_.has_own || has_own;
     if (places_.empty()) places_.push_back({"", text.file(), 1, {}});
     read_places(text, hits);
@@ -206,8 +211,7 @@ class Search {
   void add(const std::vector<Block>& blocks) {
     for (const Block& block : blocks) {
       for (const Given& given : block.settings)
-        found_.has_own =
-            found_.has_own || std::count(way_.common.begin(), way_.common.end(), given.name) == 0;
+        found_.has_own = found_.has_own || !holds(way_.common, given.name);
       found_.blocks.push_back(block);
     }
   }
@@ -327,8 +331,7 @@ class Search {
   void note(const std::string& sentence) {
     constexpr std::size_t kMost = 20;
     std::vector<std::string>& notes = found_.notes;
-    if (notes.size() < kMost && std::count(notes.begin(), notes.end(), sentence) == 0)
-      notes.push_back(sentence);
+    if (notes.size() < kMost && !holds(notes, sentence)) notes.push_back(sentence);
   }
 
   void read_places(const Text& text, const std::vector<Hit>& hits) {
@@ -353,7 +356,7 @@ class Search {
 
   [[nodiscard]] bool is_unset(const Given& given) const {
     if (way_.by_line && given.value.empty() && !given.is_variable) return true;
-    return std::count(way_.unset.begin(), way_.unset.end(), std::pair(given.name, given.value)) > 0;
+    return holds(way_.unset, std::pair(given.name, given.value));
   }
 
   // Reads the number of nodes and the release. They are no settings, but affect the verdict.
@@ -431,8 +434,7 @@ void Block::set(const Given& given) {
 }
 
 const Given* Block::find(const std::string& setting) const {
-  const auto found = std::find_if(settings.begin(), settings.end(),
-                                  [&](const Given& one) { return one.name == setting; });
+  const auto found = std::ranges::find(settings, setting, &Given::name);
   return found == settings.end() ? nullptr : &*found;
 }
 
@@ -441,7 +443,7 @@ bool is_marked(const Text& text, const Paths& words) {
   const auto is_in_name = [&](const std::string& word) {
     return name.find(word) != std::string::npos;
   };
-  return mentions_any(text, words) || std::any_of(words.begin(), words.end(), is_in_name);
+  return mentions_any(text, words) || std::ranges::any_of(words, is_in_name);
 }
 
 Found find_settings(const std::vector<Text>& files, const Way& way,

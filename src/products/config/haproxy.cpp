@@ -254,9 +254,8 @@ class HaproxyReader {
       set_to("asks", "");
       set_to("path", "");
     } else if (line == "tcp-check expect") {
-      const auto role = std::find_if(words.begin(), words.end(), [](const HaproxyWord& word) {
-        return word.text.starts_with("role:");
-      });
+      const auto role = std::ranges::find_if(
+          words, [](const HaproxyWord& word) { return word.text.starts_with("role:"); });
       set_to("expects", role != words.end() ? role->text : expected_);
     } else if (line == "http-check send") {
       const auto uri = std::find_if(words.begin(), words.end() - 1,
@@ -300,7 +299,7 @@ class HaproxyReader {
       return now_.find(std::string(name), head_branches_).has_value();
     };
     if (servers_.empty() && section_ != Section::other &&
-        std::any_of(kServerSettings.begin(), kServerSettings.end(), is_set))
+        std::ranges::any_of(kServerSettings, is_set))
       without_servers_.push_back(block_of({now_, head_branches_, head_.file, head_.line}));
     servers_.clear();
     expected_ = "anything";
@@ -404,8 +403,8 @@ std::vector<Block> haproxy_blocks(const std::vector<Text>& files,
   std::vector<const Text*> ordered;
   ordered.reserve(files.size());
   for (const Text& text : files) ordered.push_back(&text);
-  const auto head = std::find_if(ordered.begin(), ordered.end(),
-                                 [](const Text* text) { return text->mentions("defaults"); });
+  const auto head =
+      std::ranges::find_if(ordered, [](const Text* text) { return text->mentions("defaults"); });
   if (head != ordered.end()) std::rotate(ordered.begin(), head, head + 1);
   for (const Text* file : ordered) {
     const Text& text = *file;

@@ -1,3 +1,5 @@
+// Splits haproxy.cfg into words, and notes the branches of ".if" or of a template around each.
+
 #include "config/haproxy_lines.hpp"
 
 #include <algorithm>

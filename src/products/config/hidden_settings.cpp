@@ -1,3 +1,5 @@
+// Finds what may change a setting without naming it: includes, references and template insertions.
+
 #include "config/hidden_settings.hpp"
 
 #include <algorithm>

@@ -12,7 +12,6 @@
 
 namespace flatline::config {
 
-/// The Given that makes a whole block unknown.
 Given unknown_block(const Text& text, int line, const std::string& why);
 
 /// An unknown_block() for a line that chooses a mode that is not simulated.

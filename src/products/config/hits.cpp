@@ -1,3 +1,6 @@
+// Finds the hits in a configuration: the keys, flags, variables, arguments and URI parameters that
+// name a setting. The last hit wins, unless that depends on a branch ("arm") of a template.
+
 #include "config/hits.hpp"
 
 #include <algorithm>
@@ -7,11 +10,10 @@
 #include <utility>
 
 #include "config/calls.hpp"
-#include "config/connections.hpp"
 #include "config/tree.hpp"
-#include "config/uris.hpp"
 #include "config/value.hpp"
 #include "config/word_kinds.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 
@@ -19,13 +21,9 @@ namespace flatline::config {
 namespace {
 
 std::string as_variable(std::string name) {
-  std::replace_if(
-      name.begin(), name.end(), [](char c) { return c == '.' || c == '-'; }, '_');
+  std::ranges::replace_if(
+      name, [](char c) { return c == '.' || c == '-'; }, '_');
   return name;
-}
-
-bool lists(const Paths& paths, const std::string& path) {
-  return std::find(paths.begin(), paths.end(), path) != paths.end();
 }
 
 // The container or service that owns a word in its arguments or its environment.
@@ -51,8 +49,7 @@ class Finder {
         take(setting, prefix + as_variable(setting.name), false);
     }
     look_at_other_spellings(wanted);
-    std::stable_sort(hits_.begin(), hits_.end(),
-                     [](const Hit& a, const Hit& b) { return a.word < b.word; });
+    std::ranges::stable_sort(hits_, {}, &Hit::word);
     drop_cancelled();
     drop_arguments();
     drop_mentions();
@@ -76,7 +73,7 @@ class Finder {
       take(setting, way_.under[i] + "." + name, true);
     for (std::size_t i = first; i < hits_.size(); ++i) {
       Hit& hit = hits_[i];
-      if (lists(way_.common, "/" + name)) hit.is_own = false;
+      if (holds(way_.common, "/" + name)) hit.is_own = false;
       const Word& key = words_[hit.word];
       const bool is_line = key.begins && lower_case(key.text) == lower_case(setting.name) &&
                            key.holds == Holds::unparsed &&
@@ -122,7 +119,7 @@ class Finder {
     const std::string scheme = name.substr(0, mark);
     const bool is_data = !text_.is_code() || has_ending(text_.file(), {"config", "toml"});
     std::vector<std::size_t> in_whole_uris;  // indices into hits_
-    for (const Parameter& found : parameters_named(text_, name.substr(mark))) {
+    for (const UriParameter& found : parameters_named(text_, name.substr(mark))) {
       if (taken_.contains(found.word)) continue;
       const bool is_sure = is_written_in_call(found.word);
       if (found.scheme) {
@@ -205,7 +202,7 @@ class Finder {
     if (key.joined && !way_.not_behind.empty() && words_[match.word - 1].name == way_.not_behind)
       return;
     KeyValue value = value_behind(text_, match.word, setting, way_.same);
-    const bool is_common = lists(way_.common, setting.name);
+    const bool is_common = holds(way_.common, setting.name);
     // Everyday words such as "interval" and "quorum" are often only mentioned.
     const bool is_word = setting.name.find_first_of(".-_") == std::string::npos || is_common;
     if (!value.given || (value.is_vague && is_word && !key.assigns &&
@@ -226,7 +223,7 @@ class Finder {
     for (std::size_t at = 0; at < words_.size(); ++at) {
       const Word& word = words_[at];
       const auto begins_it = [&](const std::string& role) { return word.name.starts_with(role); };
-      const bool has_role = std::any_of(way_.roles.begin(), way_.roles.end(), begins_it);
+      const bool has_role = std::ranges::any_of(way_.roles, begins_it);
       const bool sets = word.assigns || word.text.starts_with('-') || is_name_of_entry(words_, at);
       const bool may_hide =
           word.text.find_first_of("</$") != std::string::npos && !word.is_directive;
@@ -248,13 +245,13 @@ class Finder {
     const std::string front = letters.substr(0, letters.size() - own.size());
     const auto is_front = [&](const std::string& role) { return letters_of(role) == front; };
     const std::size_t before = hits_.size();
-    if (has_role && std::any_of(way_.roles.begin(), way_.roles.end(), is_front)) {
+    if (has_role && std::ranges::any_of(way_.roles, is_front)) {
       take(setting, Text::Match{at, words_[at].scope}, false);
       if (hits_.size() > before) hits_.back().is_own = true;
       return;
     }
     const bool is_common =
-        lists(way_.common, setting.name) || lists(way_.common, "/" + setting.name);
+        holds(way_.common, setting.name) || holds(way_.common, "/" + setting.name);
     if (own.size() < kShortestDistinct || (is_common && !has_role && !front.empty()) ||
         !setting.words.empty() || is_unlike(front))
       return;
@@ -271,7 +268,7 @@ class Finder {
     const std::string own = letters_of(setting.name);
     const Word& word = words_[at];
     if (own.size() < kShortestDistinct || letters.find(own) == std::string::npos ||
-        taken_.contains(at) || lists(way_.common, setting.name) || is_unlike(letters))
+        taken_.contains(at) || holds(way_.common, setting.name) || is_unlike(letters))
       return;
     const Given given{
         setting.name, word.text, text_.file(), word.line,
@@ -280,7 +277,7 @@ class Finder {
   }
 
   [[nodiscard]] bool is_unlike(const std::string& letters) const {
-    return std::any_of(way_.unlike.begin(), way_.unlike.end(), [&](const std::string& word) {
+    return std::ranges::any_of(way_.unlike, [&](const std::string& word) {
       return letters.find(word) != std::string::npos;
     });
   }
@@ -345,7 +342,7 @@ class Finder {
     for (const Hit& hit : hits_) {
       const std::string& key = words_[hit.word].text;
       const auto begins_it = [&](const std::string& prefix) { return key.starts_with(prefix); };
-      if (!hit.given.is_variable && std::any_of(way_.env.begin(), way_.env.end(), begins_it))
+      if (!hit.given.is_variable && std::ranges::any_of(way_.env, begins_it))
         variables[{owner_of(text_, words_[hit.word]), hit.given.name}] = &hit;
     }
     for (Hit& hit : hits_) {
@@ -421,8 +418,8 @@ Given final_value(const Text& text, const std::vector<const Hit*>& hits, std::si
 }  // namespace
 
 bool mentions_any(const Text& text, const Paths& paths, std::size_t scope) {
-  return std::any_of(paths.begin(), paths.end(),
-                     [&](const std::string& path) { return text.mentions(path, scope); });
+  return std::ranges::any_of(paths,
+                             [&](const std::string& path) { return text.mentions(path, scope); });
 }
 
 std::size_t named_around(const Text& text, std::size_t scope) {
@@ -453,7 +450,7 @@ std::size_t common_arm(const Text& text, std::size_t a, std::size_t b) {
 
 std::size_t arm_of_product(const Text& text, const Paths& signs, const std::vector<Hit>& hits) {
   const auto is_in_arm = [](const Hit& hit) { return hit.arm != 0; };
-  const auto first = std::find_if(hits.begin(), hits.end(), is_in_arm);
+  const auto first = std::ranges::find_if(hits, is_in_arm);
   if (first == hits.end()) return 0;
   const std::vector<Word>& words = text.words();
   std::size_t of_hits = first->arm;

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "config/calls.hpp"
 #include "flatline/config/finder.hpp"
 
 namespace flatline::config {
@@ -40,5 +41,10 @@ std::size_t arm_of_product(const Text& text, const Paths& signs, const std::vect
 /// The final value of each setting, for a block that begins in `arm`. The last hit wins. A value is
 /// unknown if it depends on which branches a template takes.
 std::vector<Given> final_values(const Text& text, const std::vector<Hit>& hits, std::size_t arm);
+
+/// Adds a hit for each call that connects without the setting. Such a hit has an empty or unknown
+/// value. Then drops each value that a later line surely replaces, and marks a value as unknown if
+/// a later line may replace it. `hits` are in file order before and after.
+void follow_connections(const Text& text, const Way& way, CallIndex& calls, std::vector<Hit>& hits);
 
 }  // namespace flatline::config

@@ -1,3 +1,5 @@
+// Decides which configured values may apply to a connection whose host and route are not known.
+
 #include "config/reach.hpp"
 
 #include <algorithm>

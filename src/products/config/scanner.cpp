@@ -1,3 +1,7 @@
+// Splits a configuration of any syntax into words and nested blocks, without a grammar. Brackets,
+// indentation and XML properties open blocks. Comments are dropped, template tags stay whole, and
+// English sentences are marked as prose, so that a mere mention of a setting does not count.
+
 #include "config/scanner.hpp"
 
 #include <algorithm>

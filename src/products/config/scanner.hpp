@@ -1,7 +1,6 @@
 #pragma once
 // Splits a configuration into words and blocks.
 
-#include <cstddef>
 #include <cstdint>
 #include <string_view>
 #include <vector>

@@ -1,3 +1,5 @@
+// Reads the settings of each Redis master from sentinel.conf, SENTINEL SET or SENTINEL MASTERS.
+
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -64,7 +66,7 @@ class SentinelReader {
   // Whether the text is a complete sentinel.conf, and not a fragment.
   [[nodiscard]] bool is_whole() const {
     const auto is_monitored = [](const Master& one) { return one.monitor.has_value(); };
-    return std::any_of(masters_.begin(), masters_.end(), is_monitored) ||
+    return std::ranges::any_of(masters_, is_monitored) ||
            (!text_.is_yaml() && text_.file().ends_with(".conf")) || !text_.find("^.port").empty();
   }
 
@@ -111,8 +113,7 @@ class SentinelReader {
   }
 
   [[nodiscard]] const Wanted* setting_at(std::size_t at) const {
-    const auto found = std::find_if(wanted_.begin(), wanted_.end(),
-                                    [&](const Wanted& one) { return one.name == words_[at].name; });
+    const auto found = std::ranges::find(wanted_, words_[at].name, &Wanted::name);
     return found == wanted_.end() ? nullptr : &*found;
   }
 
@@ -197,7 +198,7 @@ class SentinelReader {
 std::vector<Block> sentinel_blocks(const HiddenSettings& hidden, const std::vector<Text>& files,
                                    const Text& text, const std::vector<Wanted>& wanted,
                                    const std::vector<Hit>& named) {
-  const bool is_alone = std::none_of(files.begin(), files.end(), [&](const Text& other) {
+  const bool is_alone = std::ranges::none_of(files, [&](const Text& other) {
     return &other != &text && other.mentions("sentinel & monitor");
   });
   return SentinelReader(text, wanted).blocks(hidden, named, is_alone && !text.mentions("include"));

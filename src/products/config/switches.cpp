@@ -1,3 +1,5 @@
+// Finds the blocks of a configuration that "enabled: false" switches off.
+
 #include "config/switches.hpp"
 
 #include <set>

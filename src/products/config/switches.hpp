@@ -1,5 +1,5 @@
 #pragma once
-// Helm charts and roles keep the settings of a feature that has "enabled: false".
+// Finds features with "enabled: false", whose settings Helm charts and roles still list.
 
 #include <cstddef>
 #include <map>

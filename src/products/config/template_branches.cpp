@@ -1,3 +1,5 @@
+// Assigns each word of a template or a shell script to the branch ("arm") of its `if` or loop.
+
 #include "config/template_branches.hpp"
 
 #include <algorithm>

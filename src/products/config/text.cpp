@@ -1,3 +1,5 @@
+// Reads a configuration into words in nested blocks, and looks up dotted paths such as "a.b.c".
+
 #include "flatline/config/text.hpp"
 
 #include <algorithm>
@@ -8,7 +10,6 @@
 #include "config/scanner.hpp"
 #include "config/template_branches.hpp"
 #include "config/tree.hpp"
-#include "config/tree_to_words.hpp"
 #include "config/word_kinds.hpp"
 #include "flatline/base/words.hpp"
 
@@ -30,9 +31,8 @@ std::vector<std::string> parts_of(std::string_view path) {
 
 bool is_template(std::string_view content) {
   constexpr std::array<std::string_view, 7> kSigns{"{{", "{%", "<%", "${", "%{", "$(", ": @"};
-  return std::any_of(kSigns.begin(), kSigns.end(), [&](std::string_view sign) {
-    return content.find(sign) != std::string_view::npos;
-  });
+  return std::ranges::any_of(
+      kSigns, [&](std::string_view sign) { return content.find(sign) != std::string_view::npos; });
 }
 
 Problem problem_in(const std::string& file, int line, const std::string& message,
@@ -140,9 +140,8 @@ std::string Text::paths_in(std::size_t scope) const {
 bool Text::mentions(std::string_view path, std::size_t scope) const {
   const std::vector<std::string> parts = parts_of(path);
   const auto has_all = [&](const std::string& paths) {
-    return std::all_of(parts.begin(), parts.end(), [&](const std::string& part) {
-      return paths.find(part) != std::string::npos;
-    });
+    return std::ranges::all_of(
+        parts, [&](const std::string& part) { return paths.find(part) != std::string::npos; });
   };
   return has_all(paths_) && (scope == 0 || has_all(paths_in(scope)));
 }
@@ -158,7 +157,7 @@ std::vector<std::size_t> Text::mentioning(std::string_view path) const {
       const std::size_t at = own.rfind(part);
       return at != std::string::npos && at + part.size() + words_[i].name.size() + 2 > own.size();
     };
-    if (std::any_of(parts.begin(), parts.end(), is_in)) out.push_back(i);
+    if (std::ranges::any_of(parts, is_in)) out.push_back(i);
   }
   return out;
 }

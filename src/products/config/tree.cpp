@@ -1,3 +1,5 @@
+// Chooses between the parsers for JSON and YAML by a configuration's file name and content.
+
 #include "config/tree.hpp"
 
 #include <algorithm>

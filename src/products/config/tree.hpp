@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "config/scanner.hpp"
+
 namespace flatline::config {
 
 struct Node {
@@ -47,5 +49,15 @@ Tree parse_json(std::string_view content);
 Tree parse_yaml(std::string_view content);
 /// Tries JSON and then YAML, unless the file's ending rules out both.
 Tree parse_tree(std::string_view content, std::string_view file);
+
+struct TreeWords {
+  Scanned scanned;
+  std::vector<Embedded> embedded;
+  int too_large_at = 0;  ///< The line at which aliases exceeded the size limit, or 0.
+};
+
+/// Expands aliases and merges. The last of two equal keys wins. A string that holds a configuration
+/// is read as one. `content` is the source of the tree.
+TreeWords tree_to_words(const Tree& tree, std::string_view content);
 
 }  // namespace flatline::config

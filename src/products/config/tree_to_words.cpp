@@ -1,10 +1,11 @@
-#include "config/tree_to_words.hpp"
+// Flattens parsed YAML or JSON into the words and blocks that the scanner makes of other syntaxes.
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "config/tree.hpp"
 #include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
 

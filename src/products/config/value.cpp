@@ -1,3 +1,5 @@
+// Reads the value of a key in a configuration or in code: "30s", 30_000, 5 * time.Second.
+
 #include "config/value.hpp"
 
 #include <algorithm>
@@ -31,8 +33,7 @@ bool is_type_word(const Word& word) {
   constexpr std::array<std::string_view, 11> kTypeWords{
       "value", "$numberint", "$numberlong", "$numberdouble", "numberlong", "numberint",
       "long",  "int32",      "duration",    "!!int",         "!!str"};
-  return word.name.starts_with('&') ||
-         std::find(kTypeWords.begin(), kTypeWords.end(), word.name) != kTypeWords.end();
+  return word.name.starts_with('&') || std::ranges::find(kTypeWords, word.name) != kTypeWords.end();
 }
 
 // The unit that code names: TimeSpan.FromSeconds, from_secs, time.Minute. Empty if none.
@@ -237,7 +238,7 @@ KeyValue word_value(const Text& text, std::size_t key, const Wanted& setting, co
   const std::string written = is_parsed ? word.scalar : words[key + 1].text;
   std::string value = lower_case(written);
   const auto is_known = [&](const std::string& one) {
-    return std::count(setting.words.begin(), setting.words.end(), one) > 0;
+    return std::ranges::count(setting.words, one) > 0;
   };
   if (is_known(written)) value = written;
   if (is_known("true") && (value == "on" || value == "yes")) value = "true";
@@ -266,8 +267,7 @@ Given value_at(const Text& text, std::size_t at, const std::string& name) {
     next = at + 1;
     const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };
     const bool is_name = first.name == "ref" || first.behind == '(' || first.behind == '[' ||
-                         stands_in_code(text, first) ||
-                         !std::all_of(first.text.begin(), first.text.end(), is_small);
+                         stands_in_code(text, first) || !std::ranges::all_of(first.text, is_small);
     out.is_variable = has_variable(first.text) || (!is_literal(first.text) && is_name);
     if (out.is_variable && first.behind == '(' && text.is_code()) out.value += "(...)";
   }

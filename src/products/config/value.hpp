@@ -9,7 +9,6 @@
 
 namespace flatline::config {
 
-/// The value of a key.
 struct KeyValue {
   std::optional<Given> given;  ///< Nothing if the key is set to nothing.
   std::size_t word = 0;        ///< Where the value stands.
@@ -20,7 +19,6 @@ struct KeyValue {
 KeyValue value_behind(const Text& text, std::size_t key, const Wanted& setting,
                       const Pairs& same = {});
 
-/// The value that begins with the word at `at`.
 Given value_at(const Text& text, std::size_t at, const std::string& name);
 
 }  // namespace flatline::config

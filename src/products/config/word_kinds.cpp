@@ -1,3 +1,5 @@
+// Classifies and normalises the words of a configuration by their spelling.
+
 #include "config/word_kinds.hpp"
 
 #include <algorithm>

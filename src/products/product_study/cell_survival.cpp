@@ -1,3 +1,5 @@
+// Adds the column survives_s to a product's results: the longest pause that each setting survives.
+
 #include "flatline/study/cell_survival.hpp"
 
 #include <fmt/format.h>

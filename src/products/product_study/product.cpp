@@ -296,7 +296,7 @@ systems::System prepared_for(const systems::System& system, const std::string& a
   const std::string name = axis.substr(0, axis.find('='));
   const bool is_of_pauses = system.machines() && (name == "pause_every" || name == "pause_length");
   const bool is_of_gaps =
-      !system.assumed_gaps().empty() && (name == "partition_every" || name == "partition_length");
+      system.has(name) && (name == "partition_every" || name == "partition_length");
   if (!is_of_pauses && !is_of_gaps) return system;
   const std::string source = "--axis " + axis;
   const std::vector<std::string> values = value_or_blame(scenario::parse_axis(axis), source).values;

@@ -1,4 +1,4 @@
-// Answers what the core asks of products (study/add_ons.hpp).
+// Gives the core, which does not link the products, access to them (see study/add_ons.hpp).
 
 #include <memory>
 #include <utility>

@@ -30,7 +30,7 @@ bool has_same_settings(const std::string& command, const std::string& product,
 
 // Overrides that restore the faults, duration, losses and transport of the folder's scenario, where
 // today's differ.
-std::vector<std::string> troubles_in(const std::string& folder, const scenario::Scenario& today) {
+std::vector<std::string> faults_in(const std::string& folder, const scenario::Scenario& today) {
   const auto tree = [](const scenario::Scenario& one) {
     return scenario::parse_node(scenario::resolved_json(one), "").value();
   };
@@ -81,9 +81,9 @@ Loaded load_as_begun(const std::string& given, const std::string& folder, Overri
     if (keeps_all) {
       then.system = today.system;
     } else {
-      const std::vector<std::string> troubles = troubles_in(folder, today.scenario);
-      if (troubles.empty()) return today;
-      overrides.set.insert(overrides.set.end(), troubles.begin(), troubles.end());
+      const std::vector<std::string> stored_faults = faults_in(folder, today.scenario);
+      if (stored_faults.empty()) return today;
+      overrides.set.insert(overrides.set.end(), stored_faults.begin(), stored_faults.end());
       then = load(input, overrides);
     }
     if (then.system)

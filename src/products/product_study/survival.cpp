@@ -1,3 +1,5 @@
+// Compares the pause that a setting survives with documented silences, and words the result.
+
 #include "flatline/study/survival.hpp"
 
 #include <fmt/format.h>
@@ -17,8 +19,7 @@ std::string with_length(const systems::Silence& silence) {
 Survival survival_of(const Tolerance& stops, const std::function<Tolerance()>& cuts,
                      bool lacks_jvm) {
   std::vector<systems::Silence> all = systems::silences();
-  std::stable_sort(all.begin(), all.end(),
-                   [](const auto& a, const auto& b) { return a.length < b.length; });
+  std::ranges::stable_sort(all, [](const auto& a, const auto& b) { return a.length < b.length; });
   const auto outlasts = [](const systems::Silence& silence, const Tolerance& tolerance) {
     const std::optional<double> survived = tolerance.survives_s();
     return survived && silence.length.seconds() > *survived;

@@ -122,8 +122,7 @@ struct Bisection {
 };
 
 void sort_jumps(Jumps& jumps) {
-  std::stable_sort(jumps.begin(), jumps.end(),
-                   [](const Point& a, const Point& b) { return a.length_s < b.length_s; });
+  std::ranges::stable_sort(jumps, {}, &Point::length_s);
 }
 
 // Accumulates the jumps. The curve passes through the top of each jump, so it is pessimistic.

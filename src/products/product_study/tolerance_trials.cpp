@@ -1,3 +1,6 @@
+// Tests whether one pause or network cut of a given length causes a false alarm. Each trial is a
+// short simulation of a few of the scenario's nodes, without loss and without other faults.
+
 #include "product_study/tolerance_trials.hpp"
 
 #include <algorithm>

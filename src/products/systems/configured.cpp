@@ -149,8 +149,10 @@ Result<std::string> System::value_in(const config::Way& way, const config::Given
   if (amount.ok()) return value;
   const Problem& cause = amount.problems().front();
   Problem problem = refusal(cause.expected);
-  if (is_beyond_simulation(cause))
+  if (is_beyond_simulation(cause)) {
     problem.message = beyond_simulation(given.name + " " + given.value, "").message;
+    problem.kind = Problem::Kind::not_simulated;
+  }
   return problem;
 }
 

@@ -1,3 +1,5 @@
+// Lists the data files on products, faults and layers that are built into the program.
+
 #include "systems/embedded.hpp"
 
 #include <vector>

@@ -1,3 +1,5 @@
+// Parses formulas such as "max(1s, ttl - 2 * retry_timeout)" into postfix order and evaluates them.
+
 #include "systems/formula.hpp"
 
 #include <algorithm>

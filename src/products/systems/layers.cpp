@@ -100,11 +100,11 @@ std::vector<RoleLayers> role_assignments(const Relation& relation, const Layer& 
 }
 
 // The conflict, or nothing if the layers satisfy the rule.
-std::optional<Conflict> conflict_of(const Meeting& meeting, const ConflictRule& rule,
+std::optional<Conflict> conflict_of(const RelationContext& context, const ConflictRule& rule,
                                     const Wording& wording, Doubts doubts) {
   Doubts of_needs;
-  const bool may_be_kept = !rule.needs.empty() && meeting.may_hold(rule.needs, of_needs);
-  if ((may_be_kept && of_needs.unknown.empty()) || !meeting.may_hold(rule.when, doubts))
+  const bool may_be_kept = !rule.needs.empty() && context.may_hold(rule.needs, of_needs);
+  if ((may_be_kept && of_needs.unknown.empty()) || !context.may_hold(rule.when, doubts))
     return std::nullopt;
   const bool is_guess = of_needs.is_guess || rule.harm == Harm::remark;
   // A remark on an unknown value would say nothing.
@@ -113,16 +113,16 @@ std::optional<Conflict> conflict_of(const Meeting& meeting, const ConflictRule& 
     doubts.unknown = fmt::format("the {} of this connection", of_needs.least);
   config::Given at;
   Conflict out{rule.name,
-               {meeting.product(0), meeting.product(1)},
+               {context.product(0), context.product(1)},
                is_guess ? Harm::remark : rule.harm,
-               meeting.render(wording, at),
+               context.render(wording, at),
                rule.source,
                at.file,
                at.line};
   if (may_be_kept) {
     out.harm = Harm::unknown;
     out.text = fmt::format("{} is not known, so {} may have the conflict \"{}\".", of_needs.unknown,
-                           meeting.relation().title, rule.name);
+                           context.relation().title, rule.name);
   } else if (!doubts.unknown.empty() && !is_guess) {
     out.harm = Harm::unknown;
     out.text = fmt::format("{} But {} is not known.", out.text, doubts.unknown);
@@ -130,22 +130,22 @@ std::optional<Conflict> conflict_of(const Meeting& meeting, const ConflictRule& 
   if (const Inequality* one = rule.needs.empty() ? nullptr : &rule.needs.back();
       one != nullptr && one->less && !may_be_kept)
     out.excess =
-        meeting.value(*one->less, doubts) / std::max(1.0, meeting.value(one->more, doubts));
+        context.value(*one->less, doubts) / std::max(1.0, context.value(one->more, doubts));
   return out;
 }
 
 // Adds the recovery and the conflicts of these layers. False if the relation does not apply.
 bool apply_relation(const Relation& relation, const RoleLayers& assigned, std::size_t first,
                     Relations& out) {
-  Meeting meeting(relation, assigned);
+  RelationContext context(relation, assigned);
   Doubts doubts;
-  const bool is_named = !relation.named_by.empty() && meeting.may_hold(relation.named_by, doubts);
-  if ((assigned[1] == nullptr && !is_named) || !meeting.may_hold(relation.when, doubts))
+  const bool is_named = !relation.named_by.empty() && context.may_hold(relation.named_by, doubts);
+  if ((assigned[1] == nullptr && !is_named) || !context.may_hold(relation.when, doubts))
     return false;
   if (!relation.same.empty() &&
       are_peers(*assigned[1], *assigned[0], relation.same) == Peers::maybe)
     doubts.unknown = "whether both blocks belong together";
-  if (std::optional<Recovery> recovery = recovery_of(meeting)) {
+  if (std::optional<Recovery> recovery = recovery_of(context)) {
     recovery->layer = first;
     out.recoveries.push_back(std::move(*recovery));
   }
@@ -153,7 +153,7 @@ bool apply_relation(const Relation& relation, const RoleLayers& assigned, std::s
   std::vector<std::string> named;
   for (const ConflictRule& rule : relation.conflicts) {
     if (holds(named, rule.name)) continue;
-    std::optional<Conflict> conflict = conflict_of(meeting, rule, rule.text, doubts);
+    std::optional<Conflict> conflict = conflict_of(context, rule, rule.text, doubts);
     if (!conflict) continue;
     named.push_back(rule.name);
     conflict->layer = first;
@@ -196,11 +196,11 @@ std::vector<Conflict> conflicts_with_usual_neighbours(const System& system) {
     const std::size_t role = holds(relation.roles[0].products, system.name()) ? 0 : 1;
     RoleLayers assigned(relation.roles.size(), nullptr);
     assigned[role] = &layer;
-    Meeting meeting(relation, assigned);
-    recovery_of(meeting);
+    RelationContext context(relation, assigned);
+    recovery_of(context);
     for (const ConflictRule& rule : relation.conflicts) {
       if (rule.warns[role].empty()) continue;
-      if (auto conflict = conflict_of(meeting, rule, rule.warns[role], {}))
+      if (auto conflict = conflict_of(context, rule, rule.warns[role], {}))
         out.push_back(std::move(*conflict));
     }
   }

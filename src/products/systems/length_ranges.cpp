@@ -1,15 +1,15 @@
+// Lets the length of a product's fault be a range, as in pause_length=10s..60s.
+
 #include "systems/length_ranges.hpp"
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
 #include "flatline/scenario/node.hpp"
 #include "scenario/time_range.hpp"
 
 namespace flatline::systems {
 namespace {
 
-// Whether the setting is the length of one fault, as it is.
 bool is_length_of_fault(const Fact& fact) {
   if (fact.unit != Unit::time || fact.sets.size() != 1) return false;
   const Target& target = fact.sets.front();

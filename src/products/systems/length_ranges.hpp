@@ -1,5 +1,5 @@
 #pragma once
-// A range as the length of a product's trouble: pause_length=10s..60s. The setting keeps the longer
+// A range as the length of a product's fault: pause_length=10s..60s. The setting keeps the longer
 // end as its amount. The range itself is one of the places that the system writes into its
 // scenario.
 

@@ -1,3 +1,5 @@
+// Merges a product's file with the product that it is "like", or with one of its "variants".
+
 #include "systems/like.hpp"
 
 #include <algorithm>
@@ -47,11 +49,11 @@ void drop_what_differs(scenario::Node& base, const scenario::Node& own) {
     keys.insert(keys.end(), {"shipped", "turns", "pace"});
   if (own.find("dial") != nullptr)
     keys.insert(keys.end(), {"stand_in", "off", "round_trips", "gives_up"});
-  const bool has_own_troubles = own.find("scenario") != nullptr &&
-                                base.find("machines") != nullptr && own.find("machines") == nullptr;
-  if (has_own_troubles) keys.insert(keys.end(), {"machines", "assumed"});
+  const bool has_own_faults = own.find("scenario") != nullptr && base.find("machines") != nullptr &&
+                              own.find("machines") == nullptr;
+  if (has_own_faults) keys.insert(keys.end(), {"machines", "assumed"});
   std::erase_if(base.members, [&](const auto& one) { return std::ranges::count(keys, one.name); });
-  if (!has_own_troubles) return;
+  if (!has_own_faults) return;
   scenario::Member& assumed = base.members.emplace_back();
   assumed.name = "assumed";
   assumed.value.kind = scenario::Kind::text;

@@ -1,7 +1,6 @@
 #pragma once
 // The keys "like" and "variants", which list only the differences from another product.
 
-#include <optional>
 #include <string>
 
 #include "flatline/scenario/document.hpp"
@@ -10,7 +9,6 @@
 
 namespace flatline::systems {
 
-/// The whole description of a product.
 struct Description {
   scenario::Node root;
   /// The file that holds the product's scenario.

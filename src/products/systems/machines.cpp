@@ -1,3 +1,5 @@
+// Adds the assumed pauses and network gaps to a product: as parameters, as faults and in words.
+
 #include "systems/machines.hpp"
 
 #include <fmt/format.h>
@@ -45,7 +47,7 @@ std::string stall_of(const Node& stop, const std::string& nodes, std::string len
   return fmt::format(R"({{"stall":{{"nodes":{},{}}}}})", nodes, times_of(stop, std::move(length)));
 }
 
-Fact trouble_fact(std::string name, const std::string& meaning, std::string pointer) {
+Fact fault_fact(std::string name, const std::string& meaning, std::string pointer) {
   Fact fact;
   fact.name = std::move(name);
   fact.meaning = "Not a setting: " + meaning;
@@ -89,17 +91,17 @@ void add_pauses(Product& product, std::size_t index, const Node* every, const No
       product.machines ? " Unused until you set pause_every or pause_length in place of machines."
                        : "";
   add_time(product,
-           trouble_fact("pause_every", "the average time between two pauses of one node." + when,
-                        at + "/mean_time_between"),
+           fault_fact("pause_every", "the average time between two pauses of one node." + when,
+                      at + "/mean_time_between"),
            every);
   add_time(product,
-           trouble_fact("pause_length",
-                        "the median length of these pauses. A few last many times as long. With a "
-                        "range such as 10s..60s they are evenly spread, and none is longer." +
-                            when,
-                        at + "/length/lognormal/median"),
+           fault_fact("pause_length",
+                      "the median length of these pauses. A few last many times as long. With a "
+                      "range such as 10s..60s they are evenly spread, and none is longer." +
+                          when,
+                      at + "/length/lognormal/median"),
            median);
-  add_count(product, trouble_fact("pause_nodes", "the number of nodes that pause.", at + "/nodes"),
+  add_count(product, fault_fact("pause_nodes", "the number of nodes that pause.", at + "/nodes"),
             std::move(groups));
 }
 
@@ -108,21 +110,21 @@ void add_gaps(Product& product, std::size_t index) {
   const std::string at = scenario::child("/faults", index) + "/partition";
   const Node* own = machines_file().find("own_gaps");
   add_time(product,
-           trouble_fact("partition_every",
-                        "the average time between two gaps in the coverage of one " +
-                            product.watched + ". Unused until you set it or partition_length.",
-                        at + "/mean_time_between"),
+           fault_fact("partition_every",
+                      "the average time between two gaps in the coverage of one " +
+                          product.watched + ". Unused until you set it or partition_length.",
+                      at + "/mean_time_between"),
            own->find("every"));
-  add_time(product,
-           trouble_fact("partition_length",
-                        "the median length of these gaps, or a range such as 10s..3m.",
-                        at + "/length/lognormal/median"),
-           own->find("median"));
+  add_time(
+      product,
+      fault_fact("partition_length", "the median length of these gaps, or a range such as 10s..3m.",
+                 at + "/length/lognormal/median"),
+      own->find("median"));
 }
 
 void add_kinds(Product& product) {
   if (product.place_of("machines")) return;
-  Fact fact = trouble_fact("machines", "how the nodes are assumed to stop.", "");
+  Fact fact = fault_fact("machines", "how the nodes are assumed to stop.", "");
   fact.unit = Unit::word;
   for (const Machines kind : kAllMachines) {
     fact.words.emplace_back(name_of(kind));
@@ -134,7 +136,7 @@ void add_kinds(Product& product) {
 }
 
 // "45 s", "60 days"
-std::string spoken_time(double ns) {
+std::string time_text(double ns) {
   constexpr std::array<std::pair<double, const char*>, 3> kUnits{
       {{86400e9, "days"}, {3600e9, "h"}, {1e9, "s"}}};
   for (const auto& [size, unit] : kUnits) {
@@ -145,12 +147,12 @@ std::string spoken_time(double ns) {
 }
 
 // "10 s to 60 s"
-std::string spoken_range(const Place& place) {
+std::string range_words(const Place& place) {
   const scenario::TimeRange range = scenario::parse_time_range(place.value).value();
-  const auto spoken = [](Duration end) {
-    return end.ns == 0 ? "0 s" : spoken_time(static_cast<double>(end.ns));
+  const auto end_text = [](Duration end) {
+    return end.ns == 0 ? "0 s" : time_text(static_cast<double>(end.ns));
   };
-  return spoken(range.shortest) + " to " + spoken(range.longest);
+  return end_text(range.shortest) + " to " + end_text(range.longest);
 }
 
 std::string how_often(double every_ns) {
@@ -159,12 +161,12 @@ std::string how_often(double every_ns) {
   for (const auto& [count, words] : kWords) {
     if (every_ns == static_cast<double>(hours(count).ns)) return fmt::format("once {}", words);
   }
-  return "every " + spoken_time(every_ns);
+  return "every " + time_text(every_ns);
 }
 
-std::string spoken_stop(const Node& stop, double length_ns = 0) {
+std::string stop_text(const Node& stop, double length_ns = 0) {
   return fmt::format("{} for {}", how_often(nanoseconds_of(stop.find("every"))),
-                     spoken_time(length_ns > 0 ? length_ns : nanoseconds_of(stop.find("median"))));
+                     time_text(length_ns > 0 ? length_ns : nanoseconds_of(stop.find("median"))));
 }
 
 // Describes the faults that the user has set with KIND_every and KIND_length.
@@ -176,9 +178,9 @@ std::string own_faults(const Product& product, const Settings& settings,
   const Place* const range = range_of(product.facts[length], world);
   std::string out = fmt::format(
       "{} {} for {}.", how_often(settings.granted(every)), happens,
-      range != nullptr ? spoken_range(*range) + ", evenly spread, and never longer"
+      range != nullptr ? range_words(*range) + ", evenly spread, and never longer"
                        : fmt::format("{} in the median, and a few {} last many times as long",
-                                     spoken_time(settings.granted(length)), faults));
+                                     time_text(settings.granted(length)), faults));
   for (const std::size_t place : {every, length}) {
     if (!settings.is_given(place))
       out += fmt::format(" You did not set {}.", product.facts[place].name);
@@ -197,15 +199,14 @@ std::string assumed_stops(const Product& product, const Settings& settings,
   } else {
     std::vector<std::string> stops;
     for (const auto& stop : below(&machines_file(), {"machines", kind, "stops"})->members)
-      stops.push_back(spoken_stop(stop.value));
+      stops.push_back(stop_text(stop.value));
     out = fmt::format("Assumed, not measured: {} machines ({}). A node stops {} in the median.",
                       kind, meaning_of(settings.machines()), joined(stops, " and "));
   }
   const Node* added = below(&machines_file(), {"additions", product.machines->adds});
   if (added == nullptr || (settings.has_own_pauses() && !own)) return out;
-  return fmt::format(
-      "{} {} {}.", out, added->find("happens")->text,
-      spoken_stop(*added->find(kind), own ? static_cast<double>(own->length.ns) : 0));
+  return fmt::format("{} {} {}.", out, added->find("happens")->text,
+                     stop_text(*added->find(kind), own ? static_cast<double>(own->length.ns) : 0));
 }
 
 }  // namespace
@@ -362,10 +363,10 @@ std::string System::assumed() const {
         product_->place_of(mentioned.emplace_back(is_frequency ? "pause_every" : word));
     if (!place) return {"{" + word + "}", false, false};
     const Fact& fact = product_->facts[*place];
-    if (const Place* range = range_of(fact, world_)) return {spoken_range(*range), true, true};
+    if (const Place* range = range_of(fact, world_)) return {range_words(*range), true, true};
     const double amount = settings.granted(*place);
     return {is_frequency              ? how_often(amount)
-            : fact.unit == Unit::time ? spoken_time(amount)
+            : fact.unit == Unit::time ? time_text(amount)
                                       : format_amount(fact, amount),
             true, true};
   };

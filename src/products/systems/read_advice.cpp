@@ -1,4 +1,4 @@
-#include "systems/read_advice.hpp"
+// Reads the keys of a product's file that guide `tune`, such as "shipped", "pace" and "turns".
 
 #include <algorithm>
 #include <array>

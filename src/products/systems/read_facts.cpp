@@ -1,3 +1,5 @@
+// Reads the "parameters" of a product's file. Each becomes a Fact, with unit, default and range.
+
 #include "systems/read_facts.hpp"
 
 #include <array>

@@ -1,5 +1,5 @@
 #pragma once
-// The "parameters" of a product's file.
+// The readers for the parts of a product's file: parameters, advice, configurations and metrics.
 
 #include <cstddef>
 
@@ -15,5 +15,11 @@ void read_facts(Reader& reader, const Spot& whole, Product& out);
 /// first `known` parameters.
 Quantity read_quantity(Reader& reader, const Spot& spot, std::size_t known, const Fact& fact,
                        const Product& product);
+
+/// Reads the keys that guide `tune`. REQUIRES: the parameters and the dial have been read.
+void read_advice(Reader& reader, const Spot& whole, Product& out);
+
+/// Reads "config" and "metrics" into `out`. REQUIRES: its parameters have been read.
+void read_ways_and_metrics(Reader& reader, const Spot& whole, Product& out);
 
 }  // namespace flatline::systems

@@ -7,9 +7,7 @@
 #include "systems/like.hpp"
 #include "systems/machines.hpp"
 #include "systems/product.hpp"
-#include "systems/read_advice.hpp"
 #include "systems/read_facts.hpp"
-#include "systems/read_ways.hpp"
 #include "systems/reader.hpp"
 
 namespace flatline::systems {

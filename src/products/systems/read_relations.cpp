@@ -109,7 +109,8 @@ class RelationReader {
         name({Term::Kind::fact, role, fact.name}, prefix + fact.name, fact.is_time());
     }
     if (products.size() > 1) return;
-    for (const Formula::Name& setting : Meeting::settings_of(System::find(products[0]).value()))
+    for (const Formula::Name& setting :
+         RelationContext::settings_of(System::find(products[0]).value()))
       name({Term::Kind::setting, role, setting.text}, prefix + setting.text, setting.is_time);
   }
 

@@ -1,7 +1,9 @@
-#include "systems/read_ways.hpp"
+// Reads "config" and "metrics" of a product's file: how settings are written and alarms exported.
 
 #include <array>
 #include <string_view>
+
+#include "systems/read_facts.hpp"
 
 namespace flatline::systems {
 namespace {

@@ -14,9 +14,9 @@ constexpr std::size_t kCrashes = 8192;
 // A Kronecker sequence: each dimension uses the multiples of a prime's square root, modulo 1.
 constexpr std::array kPrimes{2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53};
 
-std::vector<RecoveryStep> step_times(const Meeting& meeting, const std::vector<StepRule>& rules,
-                                     Doubts& doubts) {
-  const auto in_s = [&](const Formula& formula) { return meeting.value(formula, doubts) / 1e9; };
+std::vector<RecoveryStep> step_times(const RelationContext& context,
+                                     const std::vector<StepRule>& rules, Doubts& doubts) {
+  const auto in_s = [&](const Formula& formula) { return context.value(formula, doubts) / 1e9; };
   std::vector<std::vector<double>> ends;
   std::vector<RecoveryStep> out;
   std::size_t dimension = 0;
@@ -56,20 +56,20 @@ double Spread::quantile(double share) const {
   return ascending_[std::clamp<std::size_t>(rank, 1, ascending_.size()) - 1];
 }
 
-std::optional<Recovery> recovery_of(Meeting& meeting) {
-  const Relation& relation = meeting.relation();
+std::optional<Recovery> recovery_of(RelationContext& context) {
+  const Relation& relation = context.relation();
   if (relation.steps.empty()) return std::nullopt;
-  const System& front = meeting.layer(0) != nullptr ? meeting.layer(0)->system
-                                                    : System::find(meeting.product(0)).value();
+  const System& front = context.layer(0) != nullptr ? context.layer(0)->system
+                                                    : System::find(context.product(0)).value();
   Recovery out{relation.title, relation.crash, "", relation.source, {}, {}, "", 0};
   // The product's own system models its slowest kind of failure.
   Doubts doubts;
-  out.steps = step_times(meeting, relation.steps, doubts);
+  out.steps = step_times(context, relation.steps, doubts);
   const double slowest_s = out.steps.back().ends.mean();
   std::string own_case;
   for (const Case& one : front.cases()) {
-    meeting.set_first_system(one.system);
-    Spread ends = step_times(meeting, relation.steps, doubts).back().ends;
+    context.set_first_system(one.system);
+    Spread ends = step_times(context, relation.steps, doubts).back().ends;
     if (one.system.scenario() == front.scenario()) {
       own_case = one.title;
     } else if (constexpr double kClearly = 0.99; ends.mean() < kClearly * slowest_s) {
@@ -77,19 +77,19 @@ std::optional<Recovery> recovery_of(Meeting& meeting) {
     }
   }
   if (!out.variants.empty()) out.failure = own_case;
-  meeting.set_first_system(front);
+  context.set_first_system(front);
   for (const VariantRule& variant : relation.variants) {
     Doubts own;
-    if (meeting.layer(variant.needed_role) == nullptr || !meeting.may_hold(variant.when, own))
+    if (context.layer(variant.needed_role) == nullptr || !context.may_hold(variant.when, own))
       continue;
     std::vector<StepRule> steps = relation.steps;
     steps[variant.step].takes = variant.takes;
-    Spread ends = step_times(meeting, steps, own).back().ends;
+    Spread ends = step_times(context, steps, own).back().ends;
     if (own.unknown.empty()) out.variants.push_back({variant.title, std::move(ends)});
   }
   std::vector<double> ends_s;
   for (const RecoveryStep& step : out.steps) ends_s.push_back(step.ends.mean());
-  meeting.set_step_ends(std::move(ends_s), doubts);
+  context.set_step_ends(std::move(ends_s), doubts);
   out.unknown = doubts.unknown;
   if (!out.unknown.empty()) {
     out.steps.clear();

@@ -1,3 +1,6 @@
+// Evaluates a relation, which has rules on how the timeouts of dependent products must fit
+// together. Names in its formulas and texts get their values from the users' configurations.
+
 #include "systems/relation_evaluation.hpp"
 
 #include <fmt/format.h>
@@ -44,34 +47,35 @@ std::optional<config::Given> given_in(const Layer& layer, const LayerFact& fact)
 
 }  // namespace
 
-Meeting::Meeting(const Relation& relation, std::vector<const Layer*> layers)
+RelationContext::RelationContext(const Relation& relation, std::vector<const Layer*> layers)
     : relation_(relation), layers_(std::move(layers)) {
   for (std::size_t role = 0; role < layers_.size(); ++role)
     systems_.push_back(layers_[role] != nullptr ? layers_[role]->system
                                                 : System::find(product(role)).value());
 }
 
-std::vector<Formula::Name> Meeting::settings_of(const System& system) {
+std::vector<Formula::Name> RelationContext::settings_of(const System& system) {
   std::vector<Formula::Name> out;
   for (const Fact& fact : system.product_->facts) out.push_back({fact.name, is_time(fact.unit)});
   return out;
 }
 
-std::string Meeting::product(std::size_t role) const {
+std::string RelationContext::product(std::size_t role) const {
   return layers_[role] != nullptr ? layers_[role]->product : relation_.roles[role].products.front();
 }
 
-void Meeting::set_step_ends(std::vector<double> ends_s, Doubts doubts) {
+void RelationContext::set_step_ends(std::vector<double> ends_s, Doubts doubts) {
   ends_s_ = std::move(ends_s);
   of_steps_ = std::move(doubts);
 }
 
-const LayerFact& Meeting::fact_of(const Term& term) const {
+const LayerFact& RelationContext::fact_of(const Term& term) const {
   return *std::ranges::find(facts_of_layer(product(term.role)), term.name, &LayerFact::name);
 }
 
 // A proxy in another folder counts if there is none beside the layer, but it may serve others.
-Meeting::FactValue Meeting::read_on_routes(const Layer& layer, const LayerFact& fact) {
+RelationContext::FactValue RelationContext::read_on_routes(const Layer& layer,
+                                                           const LayerFact& fact) {
   constexpr double kNever = 1e18;
   const config::Way way = way_to(layer, fact);
   config::RoutedValues found;
@@ -92,7 +96,7 @@ Meeting::FactValue Meeting::read_on_routes(const Layer& layer, const LayerFact& 
   return out;
 }
 
-const Meeting::FactValue& Meeting::read(std::size_t place) const {
+const RelationContext::FactValue& RelationContext::read(std::size_t place) const {
   if (const auto known = facts_.find(place); known != facts_.end()) return known->second;
   const LayerFact& fact = fact_of(relation_.terms[place]);
   const Layer* const layer = layers_[relation_.terms[place].role];
@@ -118,7 +122,7 @@ const Meeting::FactValue& Meeting::read(std::size_t place) const {
   return out;
 }
 
-double Meeting::term(std::size_t place, bool as_asked, Doubts& doubts) const {
+double RelationContext::term(std::size_t place, bool as_asked, Doubts& doubts) const {
   const Term& one = relation_.terms[place];
   const auto known = [&](const std::optional<double>& amount, double otherwise) {
     if (!amount && doubts.unknown.empty()) doubts.unknown = one.name;
@@ -163,12 +167,12 @@ double Meeting::term(std::size_t place, bool as_asked, Doubts& doubts) const {
   return as_asked ? settings.asked(fact) : settings.granted(fact);
 }
 
-double Meeting::value(const Formula& formula, Doubts& doubts) const {
+double RelationContext::value(const Formula& formula, Doubts& doubts) const {
   return formula.value(
       [&](std::size_t place, bool as_asked) { return term(place, as_asked, doubts); });
 }
 
-bool Meeting::may_hold(const Conditions& conditions, Doubts& doubts) const {
+bool RelationContext::may_hold(const Conditions& conditions, Doubts& doubts) const {
   for (const Inequality& one : conditions) {
     Doubts own;
     const double less = one.less ? value(*one.less, own) : 0, more = value(one.more, own);
@@ -183,7 +187,7 @@ bool Meeting::may_hold(const Conditions& conditions, Doubts& doubts) const {
 }
 
 // "ttl 30 (patroni.yml:7)", "ttl 30 (the default)"
-std::string Meeting::value_with_origin(std::size_t place, config::Given& at) const {
+std::string RelationContext::value_with_origin(std::size_t place, config::Given& at) const {
   const Term& one = relation_.terms[place];
   const Layer* const layer = layers_[one.role];
   std::optional<config::Given> given;
@@ -205,7 +209,7 @@ std::string Meeting::value_with_origin(std::size_t place, config::Given& at) con
   return fmt::format("{} {} ({})", one.name, amount, from);
 }
 
-std::string Meeting::render(const Wording& wording, config::Given& at) const {
+std::string RelationContext::render(const Wording& wording, config::Given& at) const {
   std::string out;
   for (const Phrase& phrase : wording) {
     out += phrase.before;

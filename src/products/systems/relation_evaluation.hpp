@@ -13,17 +13,17 @@ namespace flatline::systems {
 
 /// What makes a result uncertain.
 struct Doubts {
-  std::string unknown;    ///< The first value that a template hides.
-  bool is_guess = false;  ///< A default was used for something whose files are missing.
+  std::string unknown;     ///< The first value that a template hides.
+  bool is_guess = false;   ///< A default was used for something whose files are missing.
   std::string least = {};  ///< A fact for which the least of several possible values was used.
 };
 
 /// One relation, with a layer in each of its roles.
-class Meeting {
+class RelationContext {
  public:
   /// A role without a layer gets its product's defaults. REQUIRES: the relation and the layers
   /// outlive this object.
-  Meeting(const Relation& relation, std::vector<const Layer*> layers);
+  RelationContext(const Relation& relation, std::vector<const Layer*> layers);
 
   /// The names by which formulas refer to a product's settings.
   static std::vector<Formula::Name> settings_of(const System& system);
@@ -63,7 +63,7 @@ class Meeting {
   mutable std::map<std::size_t, FactValue> facts_;  // by term
 };
 
-/// Nothing if the relation has no steps. Also calls set_step_ends() on `meeting`.
-std::optional<Recovery> recovery_of(Meeting& meeting);
+/// Nothing if the relation has no steps. Also calls set_step_ends() on `context`.
+std::optional<Recovery> recovery_of(RelationContext& context);
 
 }  // namespace flatline::systems

@@ -1,4 +1,4 @@
-// The dial of a product: where it stands, and copies in which it stands elsewhere.
+// Reads and changes a product's dial, which is the parameter that `tune` searches.
 
 #include "systems/product.hpp"
 
