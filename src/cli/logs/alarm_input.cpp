@@ -1,3 +1,5 @@
+// Defines and reads the options for logs of alarms: --kind, --down, --up, --in and --on.
+
 #include "cli/logs/alarm_input.hpp"
 
 #include "cli/core/command.hpp"

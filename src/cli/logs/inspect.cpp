@@ -1,4 +1,4 @@
-// flatline inspect.
+// The command `flatline inspect`, which shows what recorded files hold.
 
 #include "flatline/recordings/inspect.hpp"
 

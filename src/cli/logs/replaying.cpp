@@ -1,3 +1,5 @@
+// Reads the options of a replay, and runs the replay into a results folder.
+
 #include "cli/logs/replaying.hpp"
 
 #include <algorithm>

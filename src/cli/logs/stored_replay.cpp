@@ -1,3 +1,5 @@
+// Lets `run` and `sweep` repeat the replay that a scenario.json stores, by calling `replay`.
+
 #include "cli/logs/stored_replay.hpp"
 
 #include "cli/core/command.hpp"

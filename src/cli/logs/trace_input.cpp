@@ -8,6 +8,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/check/check.hpp"
 #include "flatline/study/input_file.hpp"
+#include "recordings/column_options.hpp"
 
 namespace flatline::cli {
 
@@ -56,12 +57,7 @@ void add_column_options(po::options_description& options) {
 
 trace::ArrivalOptions columns_of(const po::variables_map& values) {
   trace::ArrivalOptions columns;
-  columns.column = option_or(values, "column");
-  columns.unit = option_or(values, "unit");
-  columns.seq_column = option_or(values, "seq-column");
-  columns.send_column = option_or(values, "sent-column");
-  columns.round_trips = option_or(values, "rtt");
-  columns.target = option_or(values, "target");
+  for (const auto& [name, value] : study::kColumnOptions) columns.*value = option_or(values, name);
   return columns;
 }
 

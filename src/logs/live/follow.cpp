@@ -1,3 +1,5 @@
+// Reads a pipe or a growing file as `tail -F` does, also after a rotation or a truncation.
+
 #include "flatline/live/follow.hpp"
 
 #include <fcntl.h>
@@ -18,7 +20,7 @@ namespace {
 constexpr std::int64_t kMillisecondNs = 1'000'000;
 constexpr int kLongestWaitMs = 100;
 
-Problem trouble_with(const std::string& path, const std::string& what) {
+Problem errno_problem(const std::string& path, const std::string& what) {
   return file_problem(path, what + ": " + std::generic_category().message(errno));
 }
 
@@ -56,9 +58,9 @@ struct Follower::State {
 
   // Call this at the end of the file. It switches to a new file or rewinds a truncated one, and
   // returns whether it did.
-  Result<bool> turn_over() {
+  Result<bool> follow_rotation() {
     struct stat own {};
-    if (fstat(descriptor, &own) != 0) return trouble_with(path, "cannot read");
+    if (fstat(descriptor, &own) != 0) return errno_problem(path, "cannot read");
     const off_t at = lseek(descriptor, 0, SEEK_CUR);
     if (own.st_size < at) {
       first_bytes.clear();
@@ -67,7 +69,7 @@ struct Follower::State {
     if (!has_successor(own) || fstat(descriptor, &own) != 0 || own.st_size > at) return false;
     const int next = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
     if (next < 0 && errno == ENOENT) return false;
-    if (next < 0) return trouble_with(path, "cannot open");
+    if (next < 0) return errno_problem(path, "cannot open");
     close(std::exchange(descriptor, next));
     first_bytes.clear();
     return true;
@@ -89,7 +91,7 @@ Follower::~Follower() = default;
 Result<Follower> Follower::open(const std::string& path) {
   const int descriptor =
       path == "-" ? dup(STDIN_FILENO) : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (descriptor < 0) return trouble_with(path, "cannot open");
+  if (descriptor < 0) return errno_problem(path, "cannot open");
   auto state = std::make_unique<State>(path, descriptor);
   struct stat own {};
   state->is_file = path != "-" && fstat(descriptor, &own) == 0 && S_ISREG(own.st_mode);
@@ -102,11 +104,11 @@ Result<Follower::Taken> Follower::take(char* to, std::size_t room) {
     if (s.is_file && s.is_rewritten()) s.begins_file = lseek(s.descriptor, 0, SEEK_SET) == 0;
     const ssize_t size = read(s.descriptor, to, room);
     if (size < 0 && (errno == EINTR || errno == EAGAIN)) break;
-    if (size < 0) return trouble_with(s.path, "cannot read");
+    if (size < 0) return errno_problem(s.path, "cannot read");
     s.bytes_in_second += static_cast<std::size_t>(size);
     if (size > 0) return Taken{static_cast<std::size_t>(size), std::exchange(s.begins_file, false)};
     s.ended = !s.is_file;
-    const Result<bool> is_new = s.is_file ? s.turn_over() : false;
+    const Result<bool> is_new = s.is_file ? s.follow_rotation() : false;
     if (!is_new) return is_new.problems();
     if (!is_new.value()) break;
     s.begins_file = true;

@@ -1,3 +1,5 @@
+// A minimal HTTP server for Prometheus' GET /metrics. It has no thread and never blocks.
+
 #include "flatline/live/metrics_server.hpp"
 
 #include <array>

@@ -1,3 +1,6 @@
+// Suggests causes for the false alarms of a log. It groups the alarms by node, pause, log line,
+// hour and zone, and writes a sentence for each group that stands out.
+
 #include "flatline/recordings/alarm_causes.hpp"
 
 #include <algorithm>
@@ -13,7 +16,7 @@
 #include "flatline/recordings/alarm_log.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/trace/rotated.hpp"
-#include "recordings/silences.hpp"
+#include "recordings/likely_causes.hpp"
 
 namespace flatline::study {
 namespace {
@@ -25,8 +28,8 @@ std::string of_all(std::int64_t some, std::int64_t all) {
 
 template <typename Key>
 auto most_frequent(const std::map<Key, std::int64_t>& counts) {
-  return std::max_element(counts.begin(), counts.end(),
-                          [](const auto& a, const auto& b) { return a.second < b.second; });
+  return std::ranges::max_element(counts,
+                                  [](const auto& a, const auto& b) { return a.second < b.second; });
 }
 
 // Whether `some` are a large part of `all`, and surely more than the share that chance would give.
@@ -83,7 +86,7 @@ class LongPauses {
     const auto is_own = [&](const trace::OwnLog& own) {
       return own.node == node && own.path == path_;
     };
-    return std::any_of(log.own_logs.begin(), log.own_logs.end(), is_own) ||
+    return std::ranges::any_of(log.own_logs, is_own) ||
            path_names(path_, node.substr(0, node.find(':')));
   }
 
@@ -138,19 +141,17 @@ class CauseFinder {
       std::string text = of_all(one.alarms, one.of) + " alarms ";
       if (one.kind == Kind::at_once) {
         json_["at_once"] = {{"alarms", one.alarms}};
-        text.append("struck most nodes at once. ").append(kSharedCauses);
+        text.append("struck most nodes at once. ")
+            .append(likely_causes(AlarmSymptom::many_at_once));
       } else {
         json_[one.kind == Kind::age ? "age" : "period"] = {{"alarms", one.alarms},
                                                            {"shortest_s", one.shortest.seconds()},
                                                            {"longest_s", one.longest.seconds()}};
         text += one.kind == Kind::age
-                    ? "came about " + time +
-                          " after their node had connected or returned. Likely causes: a timer "
-                          "that nothing resets, because heartbeats are not sent or not counted, "
-                          "or a proxy's idle timeout."
-                    : "came at a fixed period of about " + time +
-                          ". Likely causes: a periodic job, a timer that nothing resets, or a "
-                          "proxy that closes connections.";
+                    ? "came about " + time + " after their node had connected or returned. " +
+                          likely_causes(AlarmSymptom::fixed_age)
+                    : "came at a fixed period of about " + time + ". " +
+                          likely_causes(AlarmSymptom::fixed_period);
       }
       // A node or an hour says more about a job than its period does.
       if (!timeout_cannot_help_ && (blames_a_node_ || !json_["hour"].is_null())) continue;
@@ -170,12 +171,12 @@ class CauseFinder {
     }
     if (counts.empty() || log_.names_sessions) return;
     const auto& [node, count] = *most_frequent(counts);
-    const bool is_telling =
+    const bool is_outlier =
         stands_out(count, all_, 1.0 / static_cast<double>(std::max<std::int64_t>(log_.nodes, 2)));
-    json_["node"] = {{"name", node}, {"alarms", count}, {"stands_out", is_telling}};
-    blames_a_node_ = is_telling && !log_.is_of_lease && !timeout_cannot_help_ &&
+    json_["node"] = {{"name", node}, {"alarms", count}, {"stands_out", is_outlier}};
+    blames_a_node_ = is_outlier && !log_.is_of_lease && !timeout_cannot_help_ &&
                      is_to_blame(static_cast<double>(count), static_cast<double>(all_), log_.nodes);
-    if (!is_telling) return;
+    if (!is_outlier) return;
     const char* const advice =
         log_.is_of_lease
             ? "Only the holder can lose a lease, so look at both its node and the API server."
@@ -254,9 +255,8 @@ class CauseFinder {
   }
 
   void by_event() {
-    const auto largest = std::max_element(
-        events_.begin(), events_.end(),
-        [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); });
+    const auto largest = std::ranges::max_element(
+        events_, [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); });
     // If alarms are frequent, several fall into one minute by chance.
     const double by_chance =
         60 * static_cast<double>(all_) / std::max(60.0, Duration{log_.span_ns}.seconds());
@@ -315,17 +315,15 @@ std::string node_text(const trace::AlarmLog& log, const std::string& node) {
   constexpr std::size_t kShortestId = 15, kLongestShown = 16, kShortened = 8;
   if (node.size() < kShortestId || node.find_first_not_of("0123456789abcdef-") != std::string::npos)
     return node;
-  const auto own = std::find_if(log.own_logs.begin(), log.own_logs.end(),
-                                [&](const trace::OwnLog& one) { return one.node == node; });
+  const auto own = std::ranges::find(log.own_logs, node, &trace::OwnLog::node);
   if (own == log.own_logs.end())
     return node.size() > kLongestShown ? node.substr(0, kShortened) : node;
   const std::filesystem::path path(own->path);
   // Logs of one name lie in a folder for each node.
-  const bool is_ambiguous =
-      std::any_of(log.own_logs.begin(), log.own_logs.end(), [&](const trace::OwnLog& other) {
-        return other.path != own->path &&
-               std::filesystem::path(other.path).filename() == path.filename();
-      });
+  const bool is_ambiguous = std::ranges::any_of(log.own_logs, [&](const trace::OwnLog& other) {
+    return other.path != own->path &&
+           std::filesystem::path(other.path).filename() == path.filename();
+  });
   const std::string name = (is_ambiguous ? path.parent_path().filename() : path.stem()).string();
   return node.substr(0, kShortened) + " (" + name + ")";
 }

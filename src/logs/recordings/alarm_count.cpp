@@ -1,3 +1,6 @@
+// Counts the false alarms of a log that would remain with a longer timeout. An alarm is spared if
+// its node came back within the extra wait. Uncertain alarms enter only the upper bound.
+
 #include "flatline/recordings/alarm_count.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Gathers the patterns that find alarms in logs, and words the remarks on a log that was read.
+
 #include "flatline/recordings/alarm_log.hpp"
 
 #include <algorithm>
@@ -106,11 +108,9 @@ std::string timeouts_text(const trace::AlarmLog& log) {
 
 std::vector<std::string> remarks_on(const trace::AlarmLog& log) {
   std::vector<std::string> out;
-  const auto by_absence = std::count_if(log.alarms.begin(), log.alarms.end(),
-                                        [](const trace::Alarm& alarm) { return alarm.by_absence; });
-  const auto gone =
-      std::count_if(log.alarms.begin(), log.alarms.end(),
-                    [](const trace::Alarm& alarm) { return alarm.by_absence && !alarm.is_back; });
+  const auto by_absence = std::ranges::count_if(log.alarms, &trace::Alarm::by_absence);
+  const auto gone = std::ranges::count_if(
+      log.alarms, [](const trace::Alarm& alarm) { return alarm.by_absence && !alarm.is_back; });
   if (by_absence > 0)
     out.push_back(std::to_string(by_absence) + (by_absence == 1 ? " node counts" : " nodes count") +
                   " as crashed without a sign of a restart: " +

@@ -1,3 +1,5 @@
+// Compares the timeout that a log's lines name with the setting that is assumed to have run.
+
 #include "recordings/alarm_setting.hpp"
 
 #include <fmt/format.h>

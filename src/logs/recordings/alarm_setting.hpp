@@ -11,7 +11,6 @@
 
 namespace flatline::study {
 
-/// The log's values of the product's dial.
 struct LoggedDial {
   std::vector<std::string> values;  ///< As the product takes them.
   /// If the lines add a time for each node: the number of nodes for which it was taken off.

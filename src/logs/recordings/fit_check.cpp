@@ -1,3 +1,6 @@
+// Validates a fit: the same detectors run on the recording and on the fitted scenario. A setting
+// agrees if its two counts of false alarms differ by at most kFactor, or only by chance.
+
 #include "recordings/fit_check.hpp"
 
 #include <fmt/format.h>
@@ -20,7 +23,7 @@
 namespace flatline::study {
 namespace {
 
-constexpr double kFactor = 2;  // by which counts may differ and still agree
+constexpr double kFactor = 2;    // by which counts may differ and still agree
 constexpr double kLater = 1.04;  // the same for detection times
 // The scenario runs a hundred times as long as the recording. A long recording gets less, down to
 // twice its length, so that about kUsualWork heartbeats are simulated.
@@ -108,7 +111,7 @@ std::string replay_curve(const TraceInput& input, ComparedCurve& curve) try {
   return "the replay fails (" + failure.message + ")";
 }
 
-// Chance is that of independent false alarms. Clusters would excuse more, and so claim more.
+// Assumes independent false alarms. Allowing for clusters would let larger differences agree.
 bool within_chance(std::int64_t recorded, std::int64_t simulated, double times) {
   const auto n = static_cast<double>(recorded);
   const qos::Bounds share = qos::clopper_pearson(n, n + static_cast<double>(simulated));

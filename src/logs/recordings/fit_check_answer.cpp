@@ -9,6 +9,7 @@
 #include "base/shell_path.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
+#include "recordings/column_options.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_check.hpp"
 #include "recordings/fit_parts.hpp"
@@ -31,12 +32,12 @@ std::string difference_text(const ComparedCurve& curve) {
   const bool fewer = has_fewer(points.front());
   std::string out = fmt::format("{} false alarms from a {} of {} on", fewer ? "fewer" : "more",
                                 curve.parameter, value_text(curve, points.front()));
-  const auto other = std::find_if(points.begin(), points.end(),
-                                  [&](const auto& one) { return has_fewer(one) != fewer; });
+  const auto other =
+      std::ranges::find_if(points, [&](const auto& one) { return has_fewer(one) != fewer; });
   if (other != points.end())
     out += fmt::format(" and {} from {} on", fewer ? "more" : "fewer", value_text(curve, *other));
-  const auto end = std::find_if(curve.points.begin(), curve.points.end(),
-                                [&](const auto& one) { return one.value > points.back().value; });
+  const auto end = std::ranges::find_if(
+      curve.points, [&](const auto& one) { return one.value > points.back().value; });
   if (end != curve.points.end()) out += " (up to " + value_text(curve, *end) + ")";
   return out;
 }
@@ -70,9 +71,8 @@ std::string details_of(const ComparedCurve& curve) {
     const double ratio = (static_cast<double>(point.recorded) + 1) / (point.expected + 1);
     return std::pair(has_fewer(point), std::max(ratio, 1 / ratio));
   };
-  const ComparedPoint& worst =
-      *std::max_element(points.begin(), points.end(),
-                        [&](const auto& a, const auto& b) { return weight(a) < weight(b); });
+  const ComparedPoint& worst = *std::ranges::max_element(
+      points, [&](const auto& a, const auto& b) { return weight(a) < weight(b); });
   std::string out = fmt::format(
       "{} {} of {}, the count is {} in the recording and {} in as much time of the scenario, which "
       "makes that setting look {} than it is.",
@@ -83,7 +83,7 @@ std::string details_of(const ComparedCurve& curve) {
     return point.recorded > 0 && point.hourly.lo * curve.hours <= point.expected &&
            point.expected <= point.hourly.hi * curve.hours;
   };
-  if (std::all_of(points.begin(), points.end(), may_be_chance))
+  if (std::ranges::all_of(points, may_be_chance))
     out += " The recorded false alarms come in clusters, so chance may explain this.";
   return out;
 }
@@ -101,13 +101,8 @@ std::string replay_command(const FitRequest& request, const ComparedCurve& curve
   const trace::ArrivalOptions& columns = input.columns;
   std::string out = "flatline replay " + path_for_shell(input.path);
   for (const std::string& path : request.rotated) out += " " + path_for_shell(path);
-  for (const auto& [option, value] : {std::pair("column", columns.column),
-                                      {"unit", columns.unit},
-                                      {"rtt", columns.round_trips},
-                                      {"seq-column", columns.seq_column},
-                                      {"sent-column", columns.send_column},
-                                      {"target", columns.target}}) {
-    if (!value.empty()) out += fmt::format(" --{} {}", option, for_shell(value));
+  for (const auto& [name, value] : kColumnOptions) {
+    if (!(columns.*value).empty()) out += fmt::format(" --{} {}", name, for_shell(columns.*value));
   }
   if (input.clocks != "auto") out += " --clocks " + input.clocks;
   out += " --detector " + curve.detector;

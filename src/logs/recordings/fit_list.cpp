@@ -13,17 +13,35 @@
 
 namespace flatline::study {
 
+std::string delay_scenario(const FitRequest& request, const char* measured,
+                           const std::string& network, const char* from, const char* to,
+                           Duration longest_delay) {
+  const Duration interval = request.interval.ns > 0 ? request.interval : kUsualInterval;
+  return fmt::format(R"({{
+  "name": {},
+  "why": "Which settings suit the {} that were measured.",
+  "duration": {},
+{}  "watch": {{"push": {{"from": "{}", "to": "{}", "interval": {}}}}},
+  "detectors": [
+    {{"fixed_timeout": {{"timeout": {}}}}}
+  ]
+}}
+)",
+                     quoted("fit of " + name_of_fit(request).slug), measured,
+                     quoted(std::max(hours(1), interval)), network, from, to, quoted(interval),
+                     quoted(interval * 3 + longest_delay));
+}
+
 Fitted fit_round_trip_list(const FitRequest& request) {
   const trace::RoundTripList list = value_or_fail(
       trace::read_round_trip_list(request.input.path, request.input.columns), kInvalid);
   const std::vector<std::int64_t>& delays = list.sorted_ns;
-  const fit::DrawnLaw law = fit::drawn_law(
+  const fit::DrawnLaw delay = fit::drawn_law(
       delays.size() >= fit::kLeastValues ? fit::fit_laws(delays) : std::vector<fit::LawFit>{},
       delays, request.options.laws);
   const std::int64_t sent = std::ssize(delays) + list.lost;
   const std::string loss =
       format_number(static_cast<double>(list.lost) / static_cast<double>(sent), 6);
-  const Duration interval = request.interval.ns > 0 ? request.interval : kUsualInterval;
   const Duration median{fit::recorded_quantile(delays, 0.5)}, longest{delays.back()};
   const FitName name = name_of_fit(request);
   FitParts parts;
@@ -32,21 +50,17 @@ Fitted fit_round_trip_list(const FitRequest& request) {
   parts.scenario.text = fmt::format(
       R"(// Fitted by flatline {} from {}: {}.
 // The list has no times. The interval is assumed, and the scenario has no pauses and no bursts.
-{{
-  "name": {},
-  "why": "Which settings suit the round trips that were measured.",
-  "duration": {},
-  "nodes": {{"sender": 1, "monitor": 1}},
-  "link": {{"delay": {}, "loss": {}}},
-  "watch": {{"push": {{"from": "sender", "to": "monitor", "interval": {}}}}},
-  "detectors": [{{"fixed_timeout": {{"timeout": {}}}}}]
-}}
 )",
-      FLATLINE_VERSION, name.file, parts.size, quoted("fit of " + name.slug),
-      quoted(std::max(hours(1), interval)),
-      law.recorded ? R"({"empirical": "delays.csv"})" : law_text(law.families.front().law), loss,
-      quoted(interval), quoted(interval * 3 + longest));
-  if (law.recorded) parts.scenario.files = {{"delays.csv", recorded_file("delay_ns", delays)}};
+      FLATLINE_VERSION, name.file, parts.size);
+  if (list.lost == 0) parts.scenario.text += "// It shows no failed probe: loss 0 is assumed.\n";
+  const std::string network = fmt::format(
+      "  \"nodes\": {{\"sender\": 1, \"monitor\": 1}},\n"
+      "  \"link\": {{\"delay\": {}, \"loss\": {}}},\n",
+      delay.recorded ? R"({"empirical": "delays.csv"})" : law_text(delay.families.front().law),
+      loss);
+  parts.scenario.text +=
+      delay_scenario(request, "round trips", network, "sender", "monitor", longest);
+  if (delay.recorded) parts.scenario.files = {{"delays.csv", recorded_file("delay_ns", delays)}};
   parts.page.kind = "flatline fit";
   parts.page.title = name.file;
   parts.page.summary = {
@@ -60,9 +74,10 @@ Fitted fit_round_trip_list(const FitRequest& request) {
   parts.page.charts = {
       tail_chart("delay_tail.svg", "How slow the slowest are",
                  "Share of round trips longer than a delay." + how_to_read_tails("slowest"),
-                 "delay", "share of round trips longer", delays, law)};
-  if (!law.families.empty()) {
-    parts.fitted = {{law.recorded ? "delay (not used)" : "delay", law.families.front().parameters}};
+                 "delay", "share of round trips longer", delays, delay)};
+  if (!delay.families.empty()) {
+    parts.fitted = {
+        {delay.recorded ? "delay (not used)" : "delay", delay.families.front().parameters}};
     parts.page.tables = {numbers_table(parts.fitted)};
   }
   parts.numbers = {
@@ -70,9 +85,9 @@ Fitted fit_round_trip_list(const FitRequest& request) {
       {"measured", delays.size()},
       {"lost", list.lost > 0 ? nlohmann::ordered_json(list.lost) : nullptr},
       {"delay",
-       {{"law", law.recorded ? "empirical" : random::name_of(law.families.front().law.family)},
+       {{"law", delay.recorded ? "empirical" : random::name_of(delay.families.front().law.family)},
         {"median_s", median.seconds()},
-        {"families", json_of(law.families)}}}};
+        {"families", json_of(delay.families)}}}};
   return put_together(request, std::move(parts));
 }
 

@@ -34,15 +34,9 @@ std::string links_of(const trace::RttMatrix& matrix) {
 
 FittedScenario scenario(const FitRequest& request, const trace::RttMatrix& matrix,
                         const fit::RoundTripFit& fit, const std::string& source) {
-  const Duration interval = request.interval.ns > 0 ? request.interval : kUsualInterval;
   const Duration longest{std::max<std::int64_t>(fit.one_way_ns.back(), 1)};
   FittedScenario out;
-  std::string& text = out.text;
-  text = "// " + source + "\n// One-way delays are halves of round trips.\n{\n";
-  text += "  \"name\": " + quoted("fit of " + name_of_fit(request).slug) + ",\n";
-  text += "  \"why\": \"Which settings suit the distances that were measured.\",\n";
-  text += "  \"duration\": " + quoted(std::max(hours(1), interval)) + ",\n";
-  text += "  \"nodes\": {\"node\": " + std::to_string(matrix.nodes) + "},\n";
+  std::string text = "  \"nodes\": {\"node\": " + std::to_string(matrix.nodes) + "},\n";
   text += "  \"link\": {\n";
   if (fit.law.recorded) {
     text += "    // The " + std::to_string(fit.one_way_ns.size()) +
@@ -56,10 +50,8 @@ FittedScenario scenario(const FitRequest& request, const trace::RttMatrix& matri
   }
   text += "  },\n";
   if (matrix.nodes <= kMostLinks) text += links_of(matrix);
-  text += "  \"watch\": {\"push\": {\"from\": \"node\", \"to\": \"node/0\", \"interval\": " +
-          quoted(interval) + "}},\n";
-  text += "  \"detectors\": [\n    {\"fixed_timeout\": {\"timeout\": " +
-          quoted(interval * 3 + longest) + "}}\n  ]\n}\n";
+  out.text = "// " + source + "\n// One-way delays are halves of round trips.\n" +
+             delay_scenario(request, "distances", text, "node", "node/0", longest);
   return out;
 }
 

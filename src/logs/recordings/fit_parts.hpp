@@ -43,6 +43,11 @@ struct FitParts {
 };
 Fitted put_together(const FitRequest& request, FitParts parts);
 
+/// The scenario for a file that holds only delays. `network` has the lines for nodes and links.
+std::string delay_scenario(const FitRequest& request, const char* measured,
+                           const std::string& network, const char* from, const char* to,
+                           Duration longest_delay);
+
 /// Fits of files that hold no heartbeats.
 Fitted fit_pause_log(const FitRequest& request);
 Fitted fit_matrix(const FitRequest& request);

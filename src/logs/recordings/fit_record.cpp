@@ -1,3 +1,5 @@
+// Converts the heartbeats of one sender, or of several joined end to end, into the input of a fit.
+
 #include "recordings/fit_record.hpp"
 
 #include <algorithm>
@@ -69,8 +71,7 @@ fit::Record record_of(const Scanned& one, Duration interval) {
 
 fit::Record joined_record(const std::vector<Scanned>& senders, Duration interval) {
   const auto all_have = [&](bool TraceScan::*what) {
-    return std::all_of(senders.begin(), senders.end(),
-                       [&](const Scanned& one) { return one.scan.*what; });
+    return std::ranges::all_of(senders, [&](const Scanned& one) { return one.scan.*what; });
   };
   const Scanned& first = senders.front();
   fit::Record record;
@@ -79,7 +80,7 @@ fit::Record joined_record(const std::vector<Scanned>& senders, Duration interval
   record.has_waited = all_have(&TraceScan::has_waited);
   record.round_trip = first.scan.facts.round_trip;
   record.interval = interval.ns > 0 ? interval : first.scan.facts.interval.value_or(Duration{});
-  if (std::any_of(senders.begin(), senders.end(), has_holes)) {
+  if (std::ranges::any_of(senders, has_holes)) {
     append_unchanged(senders, record);
     return record;
   }
@@ -101,8 +102,7 @@ fit::Record joined_record(const std::vector<Scanned>& senders, Duration interval
     skipped += one.scan.skipped;
   }
   // A delayed heartbeat at the end of one record may arrive after the first of the next.
-  std::stable_sort(record.beats.begin(), record.beats.end(),
-                   [](const fit::Beat& a, const fit::Beat& b) { return a.at < b.at; });
+  std::ranges::stable_sort(record.beats, {}, &fit::Beat::at);
   return record;
 }
 

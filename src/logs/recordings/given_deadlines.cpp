@@ -34,7 +34,7 @@ void require_later(const std::string& path, const trace::Deadlines& file) {
   const auto is_later = [](std::int64_t ns) { return ns > 0 && ns != trace::Deadlines::kNone; };
   for (std::size_t i = 0; i < file.names.size(); ++i) {
     const std::vector<std::int64_t>& waits = file.waits_ns[i];
-    const auto later = std::count_if(waits.begin(), waits.end(), is_later);
+    const auto later = std::ranges::count_if(waits, is_later);
     const auto none = std::count(waits.begin(), waits.end(), trace::Deadlines::kNone);
     if (2 * later <= std::ssize(waits) - none)
       fail(kInvalid,
@@ -111,8 +111,7 @@ void GivenDeadlines::add_sender(const std::string& sender, const sim::Arrivals& 
                            which() + " is " + format_number(since_first.seconds()) + " s after it");
     beats.push_back({arrival->seq, since_first, matched_++});
   }
-  std::stable_sort(beats.begin(), beats.end(),
-                   [](const Beat& a, const Beat& b) { return a.seq < b.seq; });
+  std::ranges::stable_sort(beats, {}, &Beat::seq);
 }
 
 void GivenDeadlines::finish() {

@@ -1,3 +1,5 @@
+// Builds the answer of `flatline inspect`: what the files hold, and how they were read.
+
 #include "flatline/recordings/inspect.hpp"
 
 #include <algorithm>

@@ -1,9 +1,7 @@
-// flatline inspect of heartbeats.
+// The answer of `flatline inspect` for heartbeats: each sender's interval, losses and silences.
 
 #include <algorithm>
-#include <filesystem>
 
-#include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/study/failure.hpp"
 #include "recordings/inspect_parts.hpp"

@@ -1,9 +1,8 @@
-// flatline inspect of logs that tell of pauses.
+// The answer of `flatline inspect` for logs of pauses, such as those of a garbage collector.
 
 #include <algorithm>
 #include <filesystem>
 
-#include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/trace/pauses.hpp"
 #include "recordings/inspect_parts.hpp"

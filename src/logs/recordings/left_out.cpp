@@ -1,3 +1,5 @@
+// Finds and words what an answer from a recording does not count: crashes, lines and whole files.
+
 #include "recordings/left_out.hpp"
 
 #include <fmt/format.h>
@@ -64,7 +66,7 @@ struct UncountedTime {
     }
   }
 
-  void tell(std::vector<std::string>& out) const {
+  void describe(std::vector<std::string>& out) const {
     if (crashes.count == 1) {
       out.push_back(fmt::format(
           "One silence of {} is taken for a crash, and is no false alarm ({}, line {}).",
@@ -85,7 +87,7 @@ struct UncountedTime {
   }
 };
 
-void tell_of_heartbeats(const Observed& observed, std::vector<std::string>& out) {
+void describe_heartbeats(const Observed& observed, std::vector<std::string>& out) {
   constexpr std::size_t kMostGuesses = 3;
   UncountedTime uncounted;
   std::set<std::string> guessed;
@@ -110,12 +112,12 @@ void tell_of_heartbeats(const Observed& observed, std::vector<std::string>& out)
   }
   if (guessed.size() > kMostGuesses)
     out.emplace_back("Other files have other lines; see inspect --lines.");
-  uncounted.tell(out);
+  uncounted.describe(out);
   if (lines > 0)
     out.push_back(fmt::format("{} {} left out.", lines, lines == 1 ? "line was" : "lines were"));
 }
 
-void tell_of_pauses(const Observed& observed, std::vector<std::string>& out) {
+void describe_pauses(const Observed& observed, std::vector<std::string>& out) {
   Duration sum{};
   for (const trace::HostPauses& host : observed.found().pauses) {
     for (const trace::Pause& gap : host.log.unwatched)
@@ -126,7 +128,7 @@ void tell_of_pauses(const Observed& observed, std::vector<std::string>& out) {
                   ") does not count as watched.");
 }
 
-void tell_of_files(const Observed& observed, trace::Kind used, std::vector<std::string>& out) {
+void describe_files(const Observed& observed, trace::Kind used, std::vector<std::string>& out) {
   constexpr std::size_t kMostNamed = 3;
   std::set<std::string> read;
   for (const trace::HeardFile& file : observed.found().heartbeats) {
@@ -226,8 +228,8 @@ TraceInput without_crashes(const TraceInput& sender) {
 std::vector<std::string> sentences_on_reading(const Observed& observed, trace::Kind used) {
   std::vector<std::string> out;
   if (used != trace::Kind::heartbeats && used != trace::Kind::pauses) return out;
-  (used == trace::Kind::pauses ? tell_of_pauses : tell_of_heartbeats)(observed, out);
-  tell_of_files(observed, used, out);
+  (used == trace::Kind::pauses ? describe_pauses : describe_heartbeats)(observed, out);
+  describe_files(observed, used, out);
   return out;
 }
 

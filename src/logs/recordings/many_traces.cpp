@@ -1,3 +1,5 @@
+// Builds the tables of a replay of several traces: their spread, and which detector beats which.
+
 #include "flatline/recordings/many_traces.hpp"
 
 #include <algorithm>
@@ -129,8 +131,7 @@ report::PageTable spread_of(const results::Table& traces) {
   const auto begins_again = [&](const report::Row& row) {
     return row.cell == rows.front().cell && row.state == rows.front().state;
   };
-  const auto count =
-      static_cast<std::size_t>(std::count_if(rows.begin(), rows.end(), begins_again));
+  const auto count = static_cast<std::size_t>(std::ranges::count_if(rows, begins_again));
   report::PageTable out;
   out.heading = "From trace to trace";
   out.lead = {"The median of " + std::to_string(count) +
@@ -163,8 +164,7 @@ report::PageTable wins_of(const results::Table& wins) {
   std::vector<std::string> labels;
   for (const char* column : {"label", "other_label"}) {
     for (std::size_t row = 0; row < wins.rows.size(); ++row) {
-      if (std::count(labels.begin(), labels.end(), text(row, column)) == 0)
-        labels.push_back(text(row, column));
+      if (std::ranges::count(labels, text(row, column)) == 0) labels.push_back(text(row, column));
     }
   }
   report::PageTable out;

@@ -1,3 +1,5 @@
+// Reads the user's files once, and hands out the alarms, pauses or heartbeats in them.
+
 #include "flatline/recordings/observed.hpp"
 
 #include <algorithm>
@@ -33,7 +35,7 @@ Observed::Observed(std::vector<TraceInput> files, const AlarmInput& input, bool 
   paths.reserve(files_.size());
   for (const TraceInput& file : files_) paths.push_back(file.path);
   const bool asks_for_alarms = input.kind ? input.kind == trace::Kind::alarms : input.may_be_quiet;
-  if (asks_for_alarms && std::all_of(paths.begin(), paths.end(), is_empty_file)) {
+  if (asks_for_alarms && std::ranges::all_of(paths, is_empty_file)) {
     found_.alarms.emplace().form = "an empty log";
     found_.kinds = {trace::Kind::alarms};
     return;
@@ -103,13 +105,11 @@ std::vector<std::string> sentences_on(const std::vector<trace::Doubt>& doubts) {
 }
 
 bool may_be_more(const std::vector<trace::Doubt>& doubts) {
-  return std::any_of(doubts.begin(), doubts.end(),
-                     [](const trace::Doubt& doubt) { return doubt.may_be_more; });
+  return std::ranges::any_of(doubts, &trace::Doubt::may_be_more);
 }
 
 bool may_be_fewer(const std::vector<trace::Doubt>& doubts) {
-  return std::any_of(doubts.begin(), doubts.end(),
-                     [](const trace::Doubt& doubt) { return doubt.may_be_fewer; });
+  return std::ranges::any_of(doubts, &trace::Doubt::may_be_fewer);
 }
 
 }  // namespace flatline::study

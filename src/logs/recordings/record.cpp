@@ -1,3 +1,7 @@
+// Counts the false alarms that a setting would have made in a user's recording. In a log of alarms,
+// a longer wait spares the short alarms. Heartbeats are replayed if the setting allows it.
+// Otherwise each silence or pause counts with the simulated chance that it raises an alarm.
+
 #include "flatline/recordings/record.hpp"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #pragma once
-// How alarms that are too regular for chance are counted at a longer wait. One that the wait would
-// outlast is never certain and always possible: it is in Count::most, and not in Count::least.
+// Counts alarms that are too regular for chance. A longer wait may only postpone such an alarm, so
+// an alarm that the wait would outlast stays in Count::most, but not in Count::least.
 
 #include <algorithm>
 

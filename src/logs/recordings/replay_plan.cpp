@@ -1,4 +1,4 @@
-// What a replay is asked to judge, as a plan of one world.
+// Turns the detectors, settings and axes of a replay into a plan with one world.
 
 #include <algorithm>
 #include <limits>
@@ -74,9 +74,9 @@ bool takes_duration(const std::string& place) {
   const auto* info = detect::find_detector(place.substr(before + 1, slash - before - 1));
   if (info == nullptr) {
     const Texts durations{"interval", "dead_after", "check_every", "pause", "hold"};
-    return std::find(durations.begin(), durations.end(), name) != durations.end();
+    return std::ranges::find(durations, name) != durations.end();
   }
-  return std::any_of(info->parameters.begin(), info->parameters.end(), [&](const auto& known) {
+  return std::ranges::any_of(info->parameters, [&](const auto& known) {
     return known.name == name && known.type == detect::ParameterType::duration;
   });
 }
@@ -87,10 +87,9 @@ std::string axis_in_unit(const std::string& text, const std::string& unit,
   const std::size_t equals = text.find('=');
   if (unit.empty() || equals == std::string::npos) return text;
   const auto places = document.places(text.substr(0, equals));
-  if (!places.ok() || !std::all_of(places.value().begin(), places.value().end(), takes_duration))
-    return text;
+  if (!places.ok() || !std::ranges::all_of(places.value(), takes_duration)) return text;
   // The last of four parts, log:from:to:points, is a number of points.
-  const bool has_points = std::count(text.begin(), text.end(), ':') == 3;
+  const bool has_points = std::ranges::count(text, ':') == 3;
   std::string out = text.substr(0, equals + 1);
   for (std::size_t at = equals + 1; at <= text.size();) {
     const std::size_t end = std::min(text.find_first_of(",:", at), text.size());
@@ -108,12 +107,11 @@ std::string axis_in_unit(const std::string& text, const std::string& unit,
 void write(Written& written, const std::string& key, const std::string& value,
            const std::string& unit, const std::string& source) {
   const auto places = written.document.places(key);
-  const bool is_known =
-      std::find(written.names.begin(), written.names.end(), key) != written.names.end();
+  const bool is_known = std::ranges::find(written.names, key) != written.names.end();
   if (!places.ok() && is_known) fail(kUsage, source + ": " + places.problems().front().text());
-  if (!places.ok() || !std::all_of(places.value().begin(), places.value().end(), can_be_set)) {
+  if (!places.ok() || !std::ranges::all_of(places.value(), can_be_set)) {
     std::string nearest = places.ok() ? "" : places.problems().front().suggestion;
-    if (std::find(written.names.begin(), written.names.end(), nearest) == written.names.end())
+    if (std::ranges::find(written.names, nearest) == written.names.end())
       nearest = nearest_name(key, written.names);
     fail(kUsage, source + ": no detector has a parameter \"" + key + "\"" +
                      (nearest.empty() ? "; expected one, or interval"
@@ -166,8 +164,8 @@ ReplayRequest with_named_programs(ReplayRequest request) {
 }
 
 bool needs(const std::vector<sim::JudgedSetting>& settings, bool detect::DetectorInfo::*what) {
-  return std::any_of(settings.begin(), settings.end(),
-                     [&](const sim::JudgedSetting& one) { return one.info->*what; });
+  return std::ranges::any_of(settings,
+                             [&](const sim::JudgedSetting& one) { return one.info->*what; });
 }
 
 }  // namespace

@@ -1,3 +1,5 @@
+// Measures detection times on recorded heartbeats. A long recording is sampled in stretches.
+
 #include "recordings/replayed_crashes.hpp"
 
 #include <algorithm>

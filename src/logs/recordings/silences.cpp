@@ -1,3 +1,5 @@
+// Extracts the silences from recorded heartbeats or pauses, and finds those that raise an alarm.
+
 #include "recordings/silences.hpp"
 
 #include <fmt/format.h>
@@ -10,6 +12,7 @@
 #include "flatline/sim/shadow.hpp"
 #include "flatline/study/failure.hpp"
 #include "recordings/left_out.hpp"
+#include "recordings/likely_causes.hpp"
 
 namespace flatline::study {
 namespace {
@@ -151,8 +154,7 @@ void Silences::find_shared() {
     const auto is_watched = [&](const auto& sender) {
       return sender.second.first - zero_ < first->to && sender.second.last - zero_ >= first->to;
     };
-    if (silent < 2 ||
-        5 * silent < 4 * std::count_if(senders_.begin(), senders_.end(), is_watched)) {
+    if (silent < 2 || 5 * silent < 4 * std::ranges::count_if(senders_, is_watched)) {
       longest_own = std::max(longest_own, longest);
       continue;
     }
@@ -170,7 +172,7 @@ AlarmCauses Silences::causes() const {
       {fmt::format("The senders fell silent together {}, for up to {}. {} A longer timeout only "
                    "hides that.",
                    so_many(std::ssize(shared_lengths_), "time"), report::exact_time(longest_s, 3),
-                   kSharedCauses)},
+                   likely_causes(AlarmSymptom::many_at_once))},
       fmt::format(R"({{"at_once":{{"times":{},"longest_s":{}}}}})", shared_lengths_.size(),
                   longest_s),
       false,

@@ -23,11 +23,6 @@ struct Silence {
   double chance = 1;  ///< The probability that it makes a false alarm.
 };
 
-/// Why many nodes fall silent at once.
-inline constexpr const char* kSharedCauses =
-    "Likely causes: the monitor or recorder was busy or off, or something that they share failed, "
-    "such as a switch or a proxy.";
-
 /// REQUIRES: they are in the order of their ends.
 AlarmTally tally_of(const std::vector<Silence>& silences);
 

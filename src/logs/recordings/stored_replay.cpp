@@ -10,6 +10,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
+#include "recordings/column_options.hpp"
 
 namespace flatline::study {
 namespace {
@@ -19,29 +20,26 @@ using Json = nlohmann::ordered_json;
 
 std::vector<std::string> replay_options(const ReplayRequest& request, const TraceInput& input) {
   std::vector<std::string> out;
-  const auto add = [&](const char* option, const std::vector<std::string>& texts) {
+  const auto add = [&](const std::string& option, const std::vector<std::string>& texts) {
     for (const std::string& text : texts) out.insert(out.end(), {option, text});
   };
   add("--detector", request.detectors);
   add("--set", request.settings);
   add("--axis", request.axes);
-  const trace::ArrivalOptions& columns = input.columns;
-  for (const auto& [option, text] :
-       {std::pair("--interval", request.interval), std::pair("--column", columns.column),
-        std::pair("--unit", columns.unit), std::pair("--seq-column", columns.seq_column),
-        std::pair("--sent-column", columns.send_column), std::pair("--target", columns.target),
-        std::pair("--rtt", columns.round_trips), std::pair("--clocks", input.clocks)}) {
-    if (!text.empty()) add(option, {text});
+  if (!request.interval.empty()) add("--interval", {request.interval});
+  for (const auto& [name, value] : kColumnOptions) {
+    if (!(input.columns.*value).empty()) add(std::string("--") + name, {input.columns.*value});
   }
+  if (!input.clocks.empty()) add("--clocks", {input.clocks});
   return out;
 }
 
 // A stored replay may come from anybody, so it must not load a plug-in or name a file to write.
 bool is_stored_option(const std::string& option) {
-  constexpr std::array<std::string_view, 11> kStored{
-      "--detector",   "--set",         "--axis",   "--interval", "--column", "--unit",
-      "--seq-column", "--sent-column", "--target", "--clocks",   "--rtt"};
-  return std::find(kStored.begin(), kStored.end(), option) != kStored.end();
+  constexpr std::array kOthers{"detector", "set", "axis", "interval", "clocks"};
+  const auto matches = [&](const char* name) { return option == std::string("--") + name; };
+  return std::ranges::any_of(kOthers, matches) ||
+         std::ranges::any_of(kColumnOptions, matches, &ColumnOption::name);
 }
 
 bool has_digest(const fs::path& path, const std::string& sha256) {

@@ -1,3 +1,9 @@
+// Estimates how often silences exceed lengths that a recording is too short to show. The excess x
+// over a threshold follows a generalised Pareto distribution:
+//   P(excess > x) = (1 + shape * x / scale)^(-1 / shape)
+// Each point of a grid of shapes and scales is weighted by prior times likelihood, and predicts a
+// count. Bisection finds the quantile kSure of that count.
+
 #include "recordings/tail.hpp"
 
 #include <algorithm>

@@ -30,7 +30,6 @@ class TailPosterior {
   [[nodiscard]] double cautious_count(const std::vector<SilenceThreshold>& thresholds) const;
 
  private:
-  // A share of 1 / (1 + shape x / scale)^(1 / shape) of the silences exceeds the threshold by x.
   struct Pareto {
     double shape = 0, scale = 0, weight = 0;
 

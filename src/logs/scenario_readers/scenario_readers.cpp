@@ -1,4 +1,4 @@
-// Answers what the core asks of recordings (study/add_ons.hpp).
+// Lets the core read the recordings that a scenario names (see study/add_ons.hpp).
 
 #include <algorithm>
 #include <array>

@@ -1,3 +1,5 @@
+// Lists the file formats that flatline reads, and recognises a file's format by its first lines.
+
 #include "trace/forms.hpp"
 
 #include <algorithm>
@@ -88,19 +90,16 @@ Format recognised(std::span<const std::string_view> lines) {
   }
   // One or two lines of a log may resemble any format. Such claims count only for pauses and
   // heartbeats, which do occur among other lines.
-  const auto stamped =
-      static_cast<std::size_t>(std::count_if(lines.begin(), lines.end(), [](std::string_view line) {
-        return is_log_line(trimmed(line));
-      }));
+  const auto stamped = static_cast<std::size_t>(std::ranges::count_if(
+      lines, [](std::string_view line) { return is_log_line(trimmed(line)); }));
   for (std::size_t i = 0; i < kForms.size(); ++i) {
     const bool is_whole_file = kForms[i].kind != Kind::pauses && !is_any_text(kForms[i].format);
     if (is_whole_file && claimed[i] <= 2 && stamped > 2 * claimed[i] + 2) claimed[i] = 0;
   }
   const auto most = std::max_element(claimed.begin(), claimed.end());
   if (*most > 0) return kForms[static_cast<std::size_t>(most - claimed.begin())].format;
-  const auto* const whole = std::find_if(kForms.begin(), kForms.end(), [&](const Form& form) {
-    return form.fits != nullptr && form.fits(lines);
-  });
+  const auto* const whole = std::ranges::find_if(
+      kForms, [&](const Form& form) { return form.fits != nullptr && form.fits(lines); });
   if (whole != kForms.end()) return whole->format;
   // Without other evidence, each line of a log is taken for a heartbeat.
   const auto mostly = [&](bool (*is_one)(std::string_view)) {
@@ -112,8 +111,8 @@ Format recognised(std::span<const std::string_view> lines) {
     return found > 0 && found * 2 >= texts;
   };
   // An object, or a list of them, printed over many lines.
-  const auto first = std::find_if(lines.begin(), lines.end(),
-                                  [](std::string_view line) { return !trimmed(line).empty(); });
+  const auto first =
+      std::ranges::find_if(lines, [](std::string_view line) { return !trimmed(line).empty(); });
   const bool is_document =
       first != lines.end() && (trimmed(*first) == "[" || trimmed(*first) == "{");
   return is_document || mostly(is_json_line)             ? Format::json_lines
@@ -128,8 +127,8 @@ bool is_table_of_times(std::span<const std::string_view> lines) {
   if (shape.columns.empty() && (shape.width != 2 || !goes_up_and_down(Columns(shape), 1)))
     return false;
   // No header has a time in it.
-  if (std::any_of(shape.columns.begin(), shape.columns.end(),
-                  [](const std::string& name) { return find_stamp(name).has_value(); }))
+  if (std::ranges::any_of(shape.columns,
+                          [](const std::string& name) { return find_stamp(name).has_value(); }))
     return false;
   std::vector<std::string_view> fields;
   for (std::size_t i = shape.first_row; i <= lines.size(); ++i) {
@@ -158,8 +157,7 @@ bool is_matrix(std::span<const std::string_view> lines) {
     const std::string_view text = trimmed(line);
     if (text.empty() || text.front() == '#') continue;
     if (rows == 0 && !is_matrix_row(line)) return false;
-    if (rows++ == 0)
-      columns = static_cast<std::size_t>(std::count(line.begin(), line.end(), '\t')) + 1;
+    if (rows++ == 0) columns = static_cast<std::size_t>(std::ranges::count(line, '\t')) + 1;
   }
   return rows > 0 && rows <= columns;
 }
@@ -167,8 +165,7 @@ bool is_matrix(std::span<const std::string_view> lines) {
 }  // namespace
 
 const Form& form_of(Format format) {
-  const auto* const found = std::find_if(kForms.begin(), kForms.end(),
-                                         [&](const Form& form) { return form.format == format; });
+  const auto* const found = std::ranges::find(kForms, format, &Form::format);
   FLATLINE_CHECK(found != kForms.end(), "each format stands in the list");
   return *found;
 }
@@ -205,10 +202,10 @@ Result<Opened> open_trace(LineReader lines, bool unwraps) {
   const std::vector<std::string_view> ahead = out.lines.ahead();
   // If the look-ahead is full of blank lines, text may still follow.
   constexpr std::size_t kMostBlankLines = 1000;
-  out.is_empty = ahead.size() < kMostBlankLines &&
-                 std::all_of(ahead.begin(), ahead.end(), [](std::string_view line) {
-                   return trimmed(line).empty() || is_note_of_journal(line);
-                 });
+  out.is_empty =
+      ahead.size() < kMostBlankLines && std::ranges::all_of(ahead, [](std::string_view line) {
+        return trimmed(line).empty() || is_note_of_journal(line);
+      });
   out.format = recognised(ahead);
   if (out.format == Format::log && is_table_of_times(ahead)) out.format = Format::table;
   if ((out.format == Format::ping || out.format == Format::ping_windows) &&

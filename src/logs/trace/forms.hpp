@@ -1,6 +1,7 @@
 #pragma once
 // The file formats that flatline reads, and how each is recognised.
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -46,5 +47,13 @@ Result<std::int64_t> skip_to_form(Opened& opened);
 
 /// A problem at the next line of a file that has just been opened.
 Problem problem_at_next(const LineReader& lines, std::string message, std::string expected);
+
+/// A format that flatline recognises but does not read.
+struct ForeignForm {
+  std::string_view name;     ///< "an SQL dump"
+  std::string_view instead;  ///< The command or option that gives a readable format.
+  bool is_sure = false;      ///< Refused even if its rows look like a readable table.
+};
+std::optional<ForeignForm> foreign_form(std::span<const std::string_view> lines);
 
 }  // namespace flatline::trace

@@ -23,7 +23,7 @@ std::optional<ProductMatch> likeliest(const std::vector<ProductMatch>& matches,
   const std::size_t asked = words.products.size(), known = asked + words.others.size();
   const auto first = [&](std::size_t from, std::size_t to, std::int64_t ProductMatch::*evidence,
                          bool of_libraries = false) {
-    return std::find_if(matches.begin(), matches.end(), [&](const ProductMatch& one) {
+    return std::ranges::find_if(matches, [&](const ProductMatch& one) {
       if (one.product < from || one.product >= to || one.*evidence == 0) return false;
       const bool is_wanted = names_product(words) && one.product < asked;
       return (!is_wanted && is_of_library(read.products[one.product])) == of_libraries;
@@ -60,12 +60,11 @@ bool may_be_quiet_log(const FilesRead& read, const std::vector<ProductMatch>& ma
                       const ObserveOptions& options) {
   const AlarmWords& words = options.words;
   if (!names_product(words) || words.products.empty()) return false;
-  const bool has_line = std::any_of(matches.begin(), matches.end(), [&](const ProductMatch& one) {
-    return one.product < words.products.size();
-  });
+  const bool has_line = std::ranges::any_of(
+      matches, [&](const ProductMatch& one) { return one.product < words.products.size(); });
   if (!words.may_be_quiet) return has_line && !words.are_given;
   return has_line || options.kind == Kind::alarms ||
-         std::all_of(read.files.begin(), read.files.end(), [](const FileRead& file) {
+         std::ranges::all_of(read.files, [](const FileRead& file) {
            const bool is_log = file.format == Format::log || file.format == Format::product_log ||
                                (file.format == Format::json_lines && !file.has_heartbeats());
            return file.is_empty || (is_log && !file.speaks_of_heartbeats);
@@ -157,9 +156,7 @@ void describe(const FilesRead& read, const std::vector<ProductMatch>& matches,
                                "\" until \"" + telling.back().text + "\"",
                            0, 0});
   }
-  if (std::all_of(read.files.begin(), read.files.end(),
-                  [](const FileRead& file) { return file.is_empty; }))
-    log.form = "an empty log";
+  if (std::ranges::all_of(read.files, &FileRead::is_empty)) log.form = "an empty log";
   for (const ProductMatch& other : matches) {
     if (other.product == match.product || other.marks == 0 || other.verdicts == 0 ||
         other.product >= options.words.products.size())
@@ -179,8 +176,7 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
   std::optional<ProductMatch> match = likeliest(matches, read, options.words);
   if (!match || match->verdicts == 0) {
     const bool has_heartbeats =
-        std::any_of(read.files.begin(), read.files.end(),
-                    [](const FileRead& file) { return file.has_heartbeats(); });
+        std::ranges::any_of(read.files, [](const FileRead& file) { return file.has_heartbeats(); });
     if (auto problem = verdict_without_time(read.logs); problem && !has_heartbeats)
       return *std::move(problem);
   }

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "flatline/base/check.hpp"
+#include "flatline/trace/alarms.hpp"
 #include "flatline/trace/rotated.hpp"
 #include "trace/heartbeats/source.hpp"
 #include "trace/reading.hpp"
@@ -15,8 +16,7 @@ namespace {
 
 bool has_verdict(const SignsRead& read) {
   const std::vector<NodeSign>& signs = read.signs.signs().all;
-  return std::any_of(signs.begin(), signs.end(),
-                     [](const NodeSign& sign) { return is_verdict(sign.sign); });
+  return std::ranges::any_of(signs, [](const NodeSign& sign) { return is_verdict(sign.sign); });
 }
 
 std::optional<Problem> take_alarms(FilesRead& read, const ObserveOptions& options,
@@ -26,9 +26,7 @@ std::optional<Problem> take_alarms(FilesRead& read, const ObserveOptions& option
   std::optional<SignsRead>& signs = read.of_form ? read.of_form : of_logs.value();
   if (read.of_form && of_logs.value() && has_verdict(*of_logs.value())) {
     const auto first = [&](bool FileRead::*is) {
-      return std::find_if(read.files.begin(), read.files.end(),
-                          [&](const FileRead& file) { return file.*is; })
-          ->path;
+      return std::ranges::find_if(read.files, [&](const FileRead& file) { return file.*is; })->path;
     };
     return file_problem(first(&FileRead::has_product),
                         "this is " + of_logs.value()->log.form + ", but " +
@@ -73,7 +71,7 @@ void take_pauses(std::vector<FileRead>& files, Observations& out) {
 void take_heartbeats(std::vector<FileRead>& files, const ObserveOptions& options,
                      Observations& out) {
   const bool is_asked = options.kind == Kind::heartbeats || names_columns(options.columns);
-  const bool has_sure_ones = std::any_of(files.begin(), files.end(), [](const FileRead& file) {
+  const bool has_sure_ones = std::ranges::any_of(files, [](const FileRead& file) {
     return file.has_heartbeats() && (file.speaks_of_heartbeats || !is_any_text(file.format));
   });
   for (FileRead& file : files) {
@@ -83,9 +81,9 @@ void take_heartbeats(std::vector<FileRead>& files, const ObserveOptions& options
     const bool is_better_read = out.alarms || !out.pauses.empty() || has_sure_ones ||
                                 (names_product(options.words) && file.format == Format::log);
     const auto& senders = file.senders->value();
-    const bool is_doubted =
-        file.has_product && std::any_of(senders.begin(), senders.end(),
-                                        [](const auto& one) { return !one->facts.doubts.empty(); });
+    const bool is_doubted = file.has_product && std::ranges::any_of(senders, [](const auto& one) {
+                              return !one->facts.doubts.empty();
+                            });
     if (!is_asked && is_log &&
         (file.is_marked || is_doubted || (!file.speaks_of_heartbeats && is_better_read))) {
       file.senders.reset();
@@ -97,9 +95,8 @@ void take_heartbeats(std::vector<FileRead>& files, const ObserveOptions& options
 
 // Ranks the kinds. A single alarm or pause does not outrank the heartbeats of the same files.
 std::vector<Kind> kinds_of(const Observations& seen, const std::vector<FileRead>& files) {
-  const bool all_are_heard = std::all_of(files.begin(), files.end(), [](const FileRead& file) {
-    return file.is_empty || file.has_heartbeats();
-  });
+  const bool all_are_heard = std::ranges::all_of(
+      files, [](const FileRead& file) { return file.is_empty || file.has_heartbeats(); });
   const std::size_t fewest = all_are_heard ? 2 : 1;
   std::size_t pauses = all_are_heard ? 0 : seen.pauses.size();
   for (const HostPauses& host : seen.pauses) pauses += host.log.pauses.size();
@@ -160,7 +157,7 @@ Problem no_alarms_in(const std::string& path, const AlarmWords& words) {
 Problem refusal_of(const std::vector<FileRead>& files, const ObserveOptions& options,
                    const Observations& seen) {
   const auto full =
-      std::find_if(files.begin(), files.end(), [](const FileRead& file) { return !file.is_empty; });
+      std::ranges::find_if(files, [](const FileRead& file) { return !file.is_empty; });
   const FileRead& first = full == files.end() ? files.front() : *full;
   if (full == files.end() && !options.words.others.empty())
     return file_problem(first.path, "the file is empty", "a log");
@@ -194,8 +191,7 @@ std::vector<Doubt> Observations::doubts_on(Kind of) const {
   std::vector<Doubt> out = doubts;
   const auto add = [&](const std::vector<Doubt>& more) {
     for (const Doubt& doubt : more) {
-      if (std::none_of(out.begin(), out.end(),
-                       [&](const Doubt& one) { return one.text == doubt.text; }))
+      if (std::ranges::none_of(out, [&](const Doubt& one) { return one.text == doubt.text; }))
         out.push_back(doubt);
     }
   };
@@ -232,6 +228,24 @@ Result<Observations> observe(const std::vector<std::string>& paths, const Observ
     out.doubts.push_back(*unread);
   if (options.lists_lines) complete_lines(files, out);
   return out;
+}
+
+Result<bool> tells_of_alarms(const std::string& path, const AlarmWords& words) {
+  if (words.are_given) return true;
+  const Result<Format> format = format_of(path);
+  if (!format) return format.problems();
+  if (held_by(format.value()) == Kind::alarms) return true;
+  // The reader of another kind says what is wrong with the file.
+  const Result<Observations> seen = observe({path}, {words, {}, {}, false});
+  return seen && seen.value().kind() == Kind::alarms;
+}
+
+Result<AlarmLog> read_alarms(const std::vector<std::string>& paths, const AlarmWords& words) {
+  Result<Observations> seen = observe(paths, {words, {}, Kind::alarms, false});
+  if (!seen) return seen.problems();
+  AlarmLog log = *std::move(seen.value().alarms);
+  log.doubts.insert(log.doubts.begin(), seen.value().doubts.begin(), seen.value().doubts.end());
+  return log;
 }
 
 }  // namespace flatline::trace

@@ -1,3 +1,5 @@
+// Reads each of the user's files once, for the readers of alarms, pauses and heartbeats together.
+
 #include "trace/reading.hpp"
 
 #include <algorithm>

@@ -45,7 +45,6 @@ struct FilesRead {
   std::optional<SignsRead> of_form;  ///< Alarms of documents or tables.
 };
 
-/// Whether the user has named the product.
 inline bool names_product(const AlarmWords& words) {
   return words.products.size() == 1 || !words.others.empty();
 }

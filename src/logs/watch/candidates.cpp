@@ -1,3 +1,5 @@
+// Expands the --detector, --set and --axis of `flatline watch` into the list of settings to try.
+
 #include "watch/candidates.hpp"
 
 #include <algorithm>
@@ -16,8 +18,7 @@ constexpr std::size_t kMostCandidates = 1000;
 
 bool has_parameter(const std::string& detector, const std::string& name) {
   const auto& parameters = detect::find_detector(detector)->parameters;
-  return std::any_of(parameters.begin(), parameters.end(),
-                     [&](const auto& one) { return one.name == name; });
+  return std::ranges::any_of(parameters, [&](const auto& one) { return one.name == name; });
 }
 
 // The key without the detector's prefix; empty if the key does not apply to this detector.
@@ -25,8 +26,8 @@ std::string own_name(const std::string& key, const std::string& detector,
                      const std::vector<std::string>& all) {
   if (const std::size_t dot = key.find('.'); dot != std::string::npos)
     return key.substr(0, dot) == detector ? key.substr(dot + 1) : "";
-  const bool is_parameter = std::any_of(
-      all.begin(), all.end(), [&](const std::string& one) { return has_parameter(one, key); });
+  const bool is_parameter =
+      std::ranges::any_of(all, [&](const std::string& one) { return has_parameter(one, key); });
   return key == "interval" || (is_parameter && !has_parameter(detector, key)) ? "" : key;
 }
 
@@ -58,7 +59,7 @@ std::vector<TypedSettings> combinations_of(const ReplayRequest& request,
     const std::string name = own_name(axis.name, detector, request.detectors);
     if (name.empty()) continue;
     const auto is_it = [&](const auto& one) { return one.first == name; };
-    if (std::any_of(out.front().begin(), out.front().end(), is_it))
+    if (std::ranges::any_of(out.front(), is_it))
       fail(kUsage, name + " is given twice; expected one --axis or one --set for it");
     std::vector<TypedSettings> longer;
     for (const TypedSettings& before : out) {

@@ -7,7 +7,6 @@
 #include "flatline/base/text.hpp"
 #include "flatline/scenario/node.hpp"
 #include "watch/reports.hpp"
-#include "watch/summary.hpp"
 
 namespace flatline::study {
 namespace {
@@ -47,9 +46,8 @@ void add_senders(std::string& out, const Scoreboard& board, const std::vector<st
 }
 
 std::string label_of(std::string name, const std::string& value) {
-  std::replace_if(
-      name.begin(), name.end(), [](char c) { return (c < 'a' || c > 'z') && (c < '0' || c > '9'); },
-      '_');
+  std::ranges::replace_if(
+      name, [](char c) { return (c < 'a' || c > 'z') && (c < '0' || c > '9'); }, '_');
   name += "=\"";
   // Prometheus takes only UTF-8. The round trip through JSON replaces invalid bytes.
   for (const char c : nlohmann::json::parse(in_quotes(value)).get<std::string>()) {

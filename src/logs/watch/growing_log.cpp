@@ -1,3 +1,5 @@
+// Feeds a growing log to `flatline watch`. Its beginning is kept until its format is known.
+
 #include "watch/growing_log.hpp"
 
 #include <algorithm>

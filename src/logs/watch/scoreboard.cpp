@@ -1,3 +1,6 @@
+// Counts the false alarms of each candidate setting for `flatline watch`. If all senders fall
+// silent together, the log counts as "off", and that time is hidden from the detectors.
+
 #include "watch/scoreboard.hpp"
 
 #include <algorithm>

@@ -1,10 +1,11 @@
-#include "watch/summary.hpp"
+// Sums the counts of `flatline watch` over all senders, and picks the fastest proven setting.
 
 #include <algorithm>
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "watch/reports.hpp"
 
 namespace flatline::study {
 namespace {

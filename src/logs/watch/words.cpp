@@ -1,4 +1,4 @@
-// The scoreboard for people.
+// Words the reports of `flatline watch` for the terminal.
 
 #include <algorithm>
 
@@ -9,7 +9,6 @@
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/trace/instants.hpp"
 #include "watch/reports.hpp"
-#include "watch/summary.hpp"
 
 namespace flatline::study {
 namespace {

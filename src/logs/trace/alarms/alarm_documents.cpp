@@ -1,3 +1,6 @@
+// Streams large JSON files of Kubernetes and Prometheus. Each object goes to a callback as soon as
+// it closes, and lists of samples are packed as plain numbers to save memory.
+
 #include "trace/alarms/alarm_documents.hpp"
 
 #include <algorithm>
@@ -56,22 +59,22 @@ class DocumentBytes {
   [[nodiscard]] std::int64_t line() const { return line_; }
   // The current line, or 0 if this place lies too far into the line for a person to find.
   [[nodiscard]] std::int64_t visible_line() const { return at_ - line_begin_ < 1000 ? line_ : 0; }
-  [[nodiscard]] const std::optional<Problem>& trouble() const { return trouble_; }
+  [[nodiscard]] const std::optional<Problem>& error() const { return error_; }
 
  private:
   static constexpr std::size_t kNowhere = std::string_view::npos;
 
   bool fill() {
     constexpr std::int64_t kLongestToken = std::int64_t{8} << 20;
-    if (!trouble_ && at_ - token_begin_ > kLongestToken)
-      trouble_ = document_problem(lines_.path(), line_, "a text is longer than 8 MiB",
-                                  "an answer of Kubernetes or Prometheus");
-    if (trouble_) return false;
+    if (!error_ && at_ - token_begin_ > kLongestToken)
+      error_ = document_problem(lines_.path(), line_, "a text is longer than 8 MiB",
+                                "an answer of Kubernetes or Prometheus");
+    if (error_) return false;
     const Result<std::string_view> piece = lines_.piece();
     if (piece) {
       piece_ = piece.value();
     } else {
-      trouble_ = document_problem(lines_.path(), line_, piece.problems().front().message, "");
+      error_ = document_problem(lines_.path(), line_, piece.problems().front().message, "");
     }
     return !piece_.empty();
   }
@@ -81,7 +84,7 @@ class DocumentBytes {
   std::int64_t line_;
   std::int64_t at_ = 0, line_begin_ = 0, token_begin_ = 0;
   bool owes_brace_ = false;
-  std::optional<Problem> trouble_;
+  std::optional<Problem> error_;
 };
 
 // The input iterator for the JSON parser.
@@ -249,14 +252,14 @@ Result<DocumentsRead> read_documents(LineReader lines, const TakeObject& take) {
       return document_problem(lines.path(), bytes.line(),
                               "this is no JSON, though the document begins like it",
                               "the answer as it came");
-    if (!has_taken && !bytes.trouble())
+    if (!has_taken && !bytes.error())
       return document_problem(
           lines.path(), bytes.line(),
           "the JSON that begins in line " + std::to_string(line) + " has no end",
           "the answer as it came");
     out.is_cut = true;
   }
-  if (bytes.trouble()) return *bytes.trouble();
+  if (bytes.error()) return *bytes.error();
   return out;
 }
 

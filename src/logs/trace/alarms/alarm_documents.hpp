@@ -1,5 +1,5 @@
 #pragma once
-// Reads JSON files of any size and line length, with one document or several in a row.
+// Reads JSON and YAML files of any size, with one document or several in a row.
 
 #include <cstddef>
 #include <cstdint>
@@ -19,7 +19,6 @@ struct NumberRows {
   bool is_even = true;   ///< All rows have the same length.
 };
 
-/// An object of a document.
 struct DocumentObject {
   const nlohmann::json& fields;
   /// The line of its message, else its first line. 0 if it stands far into a long line.
@@ -47,12 +46,16 @@ double sample_value(std::string_view text);
 /// The text of a field; empty if there is none.
 std::string_view text_in(const nlohmann::json& object, std::string_view name);
 
-/// A problem at a line of a file.
 Problem document_problem(const std::string& path, std::int64_t line, std::string message,
                          std::string expected);
 
 /// The error for a record that exceeds the memory limit of its reader.
 Problem too_large(const std::string& path, std::int64_t line = 0);
 inline constexpr std::size_t kMostDocumentBytes = std::size_t{200} << 20;
+
+/// Calls `take` with every mapping, the inner ones first, as read_documents() does for JSON.
+/// Fails, with file and line, on invalid YAML, on an alias, and on an object that is too large or
+/// too deeply nested. A file that is cut off is read as far as it goes.
+Result<DocumentsRead> read_yaml(LineReader lines, const TakeObject& take);
 
 }  // namespace flatline::trace

@@ -1,4 +1,4 @@
-// Plausibility checks on the alarms.
+// Warns where the alarms that were read from a log may be too many or too few.
 
 #include <algorithm>
 #include <map>
@@ -109,10 +109,9 @@ void doubt_alarms(const LogCapabilities& capabilities, std::int64_t repeated, Al
   if (capabilities.shows_restarts) return;
   std::set<std::string_view> with_log;
   for (const OwnLog& own : log.own_logs) with_log.insert(own.node);
-  const std::int64_t unseen =
-      std::count_if(log.alarms.begin(), log.alarms.end(), [&](const Alarm& alarm) {
-        return alarm.fate == Fate::alive && !with_log.contains(alarm.node);
-      });
+  const std::int64_t unseen = std::ranges::count_if(log.alarms, [&](const Alarm& alarm) {
+    return alarm.fate == Fate::alive && !with_log.contains(alarm.node);
+  });
   if (unseen > 0)
     log.doubts.push_back({"For " + alarms_text(unseen) +
                           ", the files cannot show whether the node was started again. A crash "

@@ -1,9 +1,7 @@
 // The table of `kubectl get events`, and the events of `kubectl describe node`.
 
 #include <algorithm>
-#include <array>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "trace/alarms/alarm_kubernetes.hpp"
@@ -64,7 +62,7 @@ std::optional<EventRow> event_row(std::string_view line) {
     words.push_back(rest.substr(0, rest.find_first_of(" \t")));
     rest.remove_prefix(words.back().size());
   }
-  const auto type = std::find_if(words.begin(), words.end(), is_type);
+  const auto type = std::ranges::find_if(words, is_type);
   if (type == words.end() || words.end() - type < 4 || type - words.begin() > 6)
     return std::nullopt;
   EventRow out;
@@ -98,7 +96,7 @@ std::optional<EventRow> event_row(std::string_view line) {
   }
   out.message = line;
   for (const std::string_view who : {"kubelet", "kube-proxy"}) {
-    if (std::any_of(words.begin(), words.end(), [&](std::string_view word) {
+    if (std::ranges::any_of(words, [&](std::string_view word) {
           if (word.starts_with('{')) word.remove_prefix(1);  // "{kubelet pool-4}"
           return word == who || (word.starts_with(who) && word.substr(who.size()).starts_with(','));
         }))

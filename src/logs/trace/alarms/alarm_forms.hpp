@@ -7,7 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "trace/alarms/alarm_table.hpp"
+#include "flatline/trace/line_reader.hpp"
+#include "trace/alarms/alarm_samples.hpp"
+#include "trace/alarms/alarm_signs.hpp"
 
 namespace flatline::trace {
 
@@ -46,5 +48,10 @@ bool is_alarm_table(std::span<const std::string_view> lines);
 
 /// The error for events in which no node is declared dead.
 Problem no_node_in(const std::string& path);
+
+/// Whether a line is a row of `kubectl get events`, or its header.
+bool is_event_row(std::string_view line);
+/// Whether the file has a JSON object for each outage or change, as alerting tools export them.
+bool are_alarm_objects(const LineReader& lines);
 
 }  // namespace flatline::trace

@@ -1,3 +1,7 @@
+// Guesses the lines in which an unknown program declares a node dead or alive. Each word near a
+// state word such as "down" is tried as the node's name, which gives candidate patterns. The pair
+// of a down and an up pattern wins whose lines alternate most often for the same nodes.
+
 #include "trace/alarms/alarm_guess.hpp"
 
 #include <algorithm>
@@ -6,11 +10,10 @@
 #include <tuple>
 #include <vector>
 
-#include "trace/alarms/alarm_pattern.hpp"
 #include "trace/heartbeats/phrase.hpp"
+#include "trace/text/predicates.hpp"
 #include "trace/text/vocabulary.hpp"
 #include "trace/text/wrappers.hpp"
-#include "trace/time/decimal.hpp"
 #include "trace/time/log_stamps.hpp"
 
 namespace flatline::trace {
@@ -41,8 +44,7 @@ std::vector<Token> tokens_of(std::string_view line, std::size_t from) {
     while (token.end > token.begin + 1 &&
            std::string_view(".:!").find(line[token.end - 1]) != std::string_view::npos)
       --token.end;
-    for (const char c : line.substr(token.begin, token.end - token.begin))
-      token.lower += small_letter(c);
+    token.lower = lower_case(line.substr(token.begin, token.end - token.begin));
     out.push_back(std::move(token));
   }
   return out;
@@ -78,10 +80,6 @@ std::optional<State> state_in(const std::vector<Token>& tokens) {
     if (becomes) break;
   }
   return out;
-}
-
-bool has_digit(std::string_view text) {
-  return std::any_of(text.begin(), text.end(), is_digit);
 }
 
 // Turns the text from `begin` to `end` into a pattern. A token with a digit becomes {*}.
@@ -137,8 +135,7 @@ std::vector<Sentences::const_iterator> frequent(const Sentences& all) {
   for (auto at = all.begin(); at != all.end(); ++at) {
     if (at->second.count >= 2 && !problem_of_pattern({Sign::down, at->first})) out.push_back(at);
   }
-  std::stable_sort(out.begin(), out.end(),
-                   [](auto a, auto b) { return a->second.count > b->second.count; });
+  std::ranges::stable_sort(out, [](auto a, auto b) { return a->second.count > b->second.count; });
   out.resize(std::min(out.size(), kKept));
   return out;
 }

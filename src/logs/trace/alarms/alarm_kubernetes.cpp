@@ -1,3 +1,5 @@
+// Reads Kubernetes' Event and Node objects into reports on when each node was not ready.
+
 #include "trace/alarms/alarm_kubernetes.hpp"
 
 #include <algorithm>
@@ -8,6 +10,7 @@
 #include <utility>
 
 #include "trace/alarms/alarm_documents.hpp"
+#include "trace/text/predicates.hpp"
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
@@ -97,10 +100,6 @@ bool is_leaving(const json& node) {
          });
 }
 
-bool mentions(std::string_view message, std::string_view word) {
-  return message.find(word) != std::string_view::npos;
-}
-
 }  // namespace
 
 void KubernetesReader::at(const std::string& path, std::int64_t line) {
@@ -182,7 +181,7 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
                                          [&](const auto& one) { return one.first == reason; });
   // kube-proxy also sends "Starting".
   const bool is_other =
-      reason == "Starting" && (component == "kube-proxy" || !mentions(message, "kubelet"));
+      reason == "Starting" && (component == "kube-proxy" || !contains(message, "kubelet"));
   if (found == kReasons.end() || node.empty() || is_other) {
     ++log_.left_out;
     return;
@@ -191,7 +190,7 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
                     static_cast<std::uint8_t>(found - kReasons.begin())};
   if (report.news == NodeEvent::given_up && component == "kubelet")
     report.news = NodeEvent::not_ready;
-  if (reason == "Shutdown" && mentions(message, "cancellation")) report.news = NodeEvent::stays;
+  if (reason == "Shutdown" && contains(message, "cancellation")) report.news = NodeEvent::stays;
   // Only the first time of an alarm extends the record. A kubelet keeps counting its other events
   // for as long as it runs.
   report.is_old = report.news != NodeEvent::given_up && first_ns < last_ns;
@@ -226,7 +225,7 @@ void KubernetesReader::take_node(const json& node) {
     report.boot_id = words(node, {{"status", "nodeInfo", "bootID"}});
     add(name, report);
     report.news = NodeEvent::leaves;
-    if (mentions(text_in(condition, "message"), "node is shutting down")) add(name, report);
+    if (contains(text_in(condition, "message"), "node is shutting down")) add(name, report);
   }
   if (is_full() || !reports_.contains(name)) return;
   signs_.in_zone(

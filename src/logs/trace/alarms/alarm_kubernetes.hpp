@@ -26,7 +26,6 @@ enum class NodeEvent : std::uint8_t {
   removed,
 };
 
-/// One report of Kubernetes about a node.
 struct NodeReport {
   std::int64_t at_ns = 0;
   /// Kubernetes counts repeated events, and keeps only the first and the last time. `first_ns` is
@@ -81,7 +80,7 @@ class KubernetesReader {
   bool has_pods_not_ready_ = false;
 };
 
-/// What tell_reports() noticed.
+/// What add_report_signs() noticed.
 struct ReportFindings {
   std::int64_t without_length = 0;  ///< Alarms.
   std::int64_t own_words = 0;       ///< Times that a node itself said that it is not ready.

@@ -1,4 +1,4 @@
-// A change of the leader is an alarm on the former leader.
+// Turns each change of the leader in a log into an alarm on the former leader.
 
 #include <algorithm>
 #include <map>
@@ -154,15 +154,14 @@ class LeaderTracker {
 
 void follow_leader(Signs& signs, const std::vector<bool>& is_named, AlarmLog& log) {
   std::vector<NodeSign>& all = signs.all;
-  log.is_of_leader = std::any_of(all.begin(), all.end(),
-                                 [](const NodeSign& sign) { return is_of_leader(sign.sign); });
+  log.is_of_leader =
+      std::ranges::any_of(all, [](const NodeSign& sign) { return is_of_leader(sign.sign); });
   if (!log.is_of_leader) return;
   LeaderTracker tracker(signs, is_named);
   for (const NodeSign& sign : all) tracker.take(sign);
   const std::vector<NodeSign> implied = tracker.finish(log);
   all.insert(all.end(), implied.begin(), implied.end());
-  std::stable_sort(all.begin(), all.end(),
-                   [](const NodeSign& a, const NodeSign& b) { return a.at_ns < b.at_ns; });
+  std::ranges::stable_sort(all, {}, &NodeSign::at_ns);
 }
 
 }  // namespace flatline::trace

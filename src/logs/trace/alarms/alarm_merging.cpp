@@ -76,14 +76,13 @@ void explain_by(const Downtime& downtime, const std::vector<SeenAlarm*>& by_end,
                 std::vector<SeenAlarm>& by_begin) {
   std::vector<SeenAlarm*> fitting;
   if (downtime.start) {
-    auto at = std::partition_point(by_end.begin(), by_end.end(), [&](const SeenAlarm* alarm) {
-      return alarm->end < *downtime.start - kTogetherNs;
-    });
+    auto at = std::ranges::partition_point(
+        by_end, [&](const SeenAlarm* alarm) { return alarm->end < *downtime.start - kTogetherNs; });
     for (; at != by_end.end() && (*at)->end <= *downtime.start + 2 * kOneEventNs; ++at) {
       if ((*at)->begin <= *downtime.start + kTogetherNs) fitting.push_back(*at);
     }
   } else {
-    auto at = std::partition_point(by_begin.begin(), by_begin.end(), [&](const SeenAlarm& alarm) {
+    auto at = std::ranges::partition_point(by_begin, [&](const SeenAlarm& alarm) {
       return alarm.begin < *downtime.stop - kTogetherNs;
     });
     for (; at != by_begin.end() && at->begin <= *downtime.stop + 2 * kOneEventNs; ++at) {
@@ -112,8 +111,8 @@ void explain_by_own_logs(const Signs& signs, const std::vector<bool>& is_named,
   for (SeenAlarm& alarm : alarms) {
     if (alarm.is_back && alarm.has_length) by_end.push_back(&alarm);
   }
-  std::stable_sort(by_end.begin(), by_end.end(),
-                   [](const SeenAlarm* a, const SeenAlarm* b) { return a->end < b->end; });
+  std::ranges::stable_sort(by_end,
+                           [](const SeenAlarm* a, const SeenAlarm* b) { return a->end < b->end; });
   for (const Downtime& downtime : downtimes) explain_by(downtime, by_end, alarms);
 }
 
@@ -138,8 +137,7 @@ void join(SeenAlarm& one, const SeenAlarm& other) {
 // Merges views that all overlap into one alarm. Two views of one observer are never merged, so
 // another observer cannot lower the count.
 void merge_views(std::vector<SeenAlarm>& alarms) {
-  std::stable_sort(alarms.begin(), alarms.end(),
-                   [](const SeenAlarm& a, const SeenAlarm& b) { return a.node < b.node; });
+  std::ranges::stable_sort(alarms, {}, &SeenAlarm::node);
   std::size_t kept = 0;
   std::int64_t until = 0;
   std::set<std::uint32_t> observers;
@@ -185,8 +183,7 @@ bool tells_ends(const Signs& signs, const std::vector<SeenAlarm>& alarms) {
   if (!signs.capabilities.shows_returns || (signs.capabilities.names_sessions && explained == 0))
     return false;
   // A log without any return may have been filtered for the down lines.
-  return alarms.size() == 1 ||
-         std::any_of(signs.all.begin(), signs.all.end(), [](const NodeSign& sign) {
+  return alarms.size() == 1 || std::ranges::any_of(signs.all, [](const NodeSign& sign) {
            return sign.sign == Sign::up || sign.sign == Sign::alive || sign.sign == Sign::restarted;
          });
 }
@@ -230,7 +227,7 @@ void note_symptoms(const Signs& signs, AlarmLog& log) {
              has_between(entry.second, alarm.at_ns - kNearStartNs, alarm.at_ns + length + kApartNs);
     };
     log.symptoms.push_back({entry.first, static_cast<std::int64_t>(entry.second.size()),
-                            std::count_if(log.alarms.begin(), log.alarms.end(), has_it)});
+                            std::ranges::count_if(log.alarms, has_it)});
   }
 }
 
@@ -273,8 +270,7 @@ void list_alarms(const Signs& signs, std::vector<SeenAlarm> alarms, AlarmLog& lo
 
 void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   name_from_above(signs, log);
-  std::stable_sort(signs.all.begin(), signs.all.end(),
-                   [](const NodeSign& a, const NodeSign& b) { return a.at_ns < b.at_ns; });
+  std::ranges::stable_sort(signs.all, {}, &NodeSign::at_ns);
   std::erase_if(signs.all, [](const NodeSign& sign) { return is_of_sight(sign.sign); });
   drop_ignored(signs);
   const std::vector<bool> is_named = name_nodes(signs, log);
@@ -286,15 +282,13 @@ void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   blame_cut_off(signs, alarms);
   std::vector<SeenAlarm> without_act = take_those_without_act(signs, alarms);
   merge_views(without_act);
-  log.without_act =
-      std::count_if(without_act.begin(), without_act.end(),
-                    [](const SeenAlarm& alarm) { return fate_of(alarm, true) == Fate::alive; });
+  log.without_act = std::ranges::count_if(
+      without_act, [](const SeenAlarm& alarm) { return fate_of(alarm, true) == Fate::alive; });
   merge_views(alarms);
   log.tells_ends = log.tells_ends && tells_ends(signs, alarms);
-  const std::int64_t repeated =
-      std::count_if(alarms.begin(), alarms.end(), [](const SeenAlarm& alarm) {
-        return alarm.is_repeated && !alarm.is_change && fate_of(alarm, true) == Fate::alive;
-      });
+  const std::int64_t repeated = std::ranges::count_if(alarms, [](const SeenAlarm& alarm) {
+    return alarm.is_repeated && !alarm.is_change && fate_of(alarm, true) == Fate::alive;
+  });
   // A log with alarms but without a change of the leader counts as an ordinary log of alarms.
   if (log.leader_changed_at_ns.empty() && !alarms.empty()) log.is_of_leader = false;
   if (log.is_of_leader && !log.tells_ends)
@@ -318,8 +312,7 @@ void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
 }
 
 std::int64_t AlarmLog::count(Fate fate) const {
-  return std::count_if(alarms.begin(), alarms.end(),
-                       [&](const Alarm& alarm) { return alarm.fate == fate; });
+  return std::ranges::count_if(alarms, [&](const Alarm& alarm) { return alarm.fate == fate; });
 }
 
 std::vector<std::int64_t> AlarmLog::false_alarm_lengths() const {
@@ -331,7 +324,7 @@ std::vector<std::int64_t> AlarmLog::false_alarm_lengths() const {
 }
 
 std::int64_t AlarmLog::remaining(Duration longer) const {
-  return std::count_if(alarms.begin(), alarms.end(), [&](const Alarm& alarm) {
+  return std::ranges::count_if(alarms, [&](const Alarm& alarm) {
     return alarm.fate == Fate::alive &&
            (alarm.length_ns > longer.ns || alarm.beyond_timeout || alarm.may_remain);
   });

@@ -1,3 +1,5 @@
+// Decides from a Prometheus series' labels which node it describes, and what its values mean.
+
 #include "trace/alarms/alarm_metrics.hpp"
 
 #include <algorithm>
@@ -31,7 +33,6 @@ const WordList kDeathAlerts("alert of death within"), kOtherAlerts("alert of oth
 const WordList kHealthMetrics("metric of health within"),
     kOtherMetrics("metric of other things within");
 
-// The first of these labels that the series has.
 std::string_view first_label(const SeriesLabels& labels, MetricWords names) {
   for (const std::string_view name : names) {
     if (!label_of(labels, name).empty()) return name;

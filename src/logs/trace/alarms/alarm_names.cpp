@@ -1,4 +1,4 @@
-// Resolves which node each sign is about.
+// Resolves which node each sign (a logged statement such as "down" or "up") is about.
 
 #include <cstdlib>
 #include <map>

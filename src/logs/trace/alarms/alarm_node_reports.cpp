@@ -58,7 +58,7 @@ class NodeSignBuilder {
                   ReportFindings& findings)
       : node_(node), reports_(std::move(reports)), files_(files), out_(out), findings_(findings) {}
 
-  void tell() {
+  void build() {
     const std::int64_t without_length = findings_.without_length;
     bool has_unseen_causes = false;
     for (std::size_t i = 0; i < reports_.size(); ++i) {
@@ -80,12 +80,12 @@ class NodeSignBuilder {
   }
 
  private:
-  void say(const NodeReport& report, Sign sign, std::optional<std::int64_t> at_ns = {}) {
+  void emit(const NodeReport& report, Sign sign, std::optional<std::int64_t> at_ns = {}) {
     if (!files_.empty()) {
       out_.in_file(files_[report.file]);
       out_.at_line(report.line);
     }
-    out_.knew(at_ns.value_or(report.at_ns), sign, node_, report.boot_id);
+    out_.add_outside_span(at_ns.value_or(report.at_ns), sign, node_, report.boot_id);
     if (sign == Sign::flapped) ++findings_.without_length;
   }
 
@@ -94,20 +94,20 @@ class NodeSignBuilder {
       case NodeEvent::cordoned:
       case NodeEvent::leaves:
         (report.news == NodeEvent::cordoned ? is_cordoned_ : is_leaving_) = true;
-        return say(report, Sign::leaves);
+        return emit(report, Sign::leaves);
       case NodeEvent::stays:
         is_cordoned_ = is_leaving_ = false;
-        return say(report, Sign::stays);
+        return emit(report, Sign::stays);
       case NodeEvent::removed:
-        say(report, Sign::leaves);
-        if (std::exchange(is_down_, false)) say(report, Sign::gone);
+        emit(report, Sign::leaves);
+        if (std::exchange(is_down_, false)) emit(report, Sign::gone);
         is_cordoned_ = false;
         return;
       case NodeEvent::restarted:
         is_leaving_ = false;
-        return say(report, Sign::restarted);
+        return emit(report, Sign::restarted);
       case NodeEvent::alive:
-        if (std::exchange(is_down_, false)) say(report, Sign::up);
+        if (std::exchange(is_down_, false)) emit(report, Sign::up);
         return;
       case NodeEvent::not_ready:
       case NodeEvent::ready:
@@ -115,7 +115,7 @@ class NodeSignBuilder {
         if (report.news == NodeEvent::ready) is_leaving_ = false;
         heard_ = is_down_ ? nullptr : &report;
         is_down_ = false;
-        return say(report, Sign::up);
+        return emit(report, Sign::up);
       case NodeEvent::given_up:
         return;
     }
@@ -139,15 +139,15 @@ class NodeSignBuilder {
     heard_ = nullptr;
     if (is_early) ++findings_.early_returns;
     if (!is_echo) {
-      if (is_cordoned_ || is_leaving_ || report.is_planned) say(report, Sign::leaves);
+      if (is_cordoned_ || is_leaving_ || report.is_planned) emit(report, Sign::leaves);
       is_down_ = has_end || (!is_followed && !is_early);
-      say(report, is_down_ ? Sign::down : Sign::flapped);
+      emit(report, is_down_ ? Sign::down : Sign::flapped);
     }
     // Repetitions without a timestamp are spread evenly over the time in which they happened.
     const std::int64_t from =
         has_end ? std::min(next->at_ns, report.unseen_until_ns) : report.at_ns;
     for (std::int64_t n = 1; n <= report.unseen && !out_.overflow(); ++n)
-      say(report, Sign::flapped, from + (report.unseen_until_ns - from) / (report.unseen + 1) * n);
+      emit(report, Sign::flapped, from + (report.unseen_until_ns - from) / (report.unseen + 1) * n);
   }
 
   const std::string& node_;
@@ -165,7 +165,7 @@ class NodeSignBuilder {
 void add_report_signs(const std::string& node, std::vector<NodeReport> reports,
                       const std::vector<std::string>& files, SignCollector& out,
                       ReportFindings& findings) {
-  NodeSignBuilder(node, counted_once(std::move(reports)), files, out, findings).tell();
+  NodeSignBuilder(node, counted_once(std::move(reports)), files, out, findings).build();
 }
 
 }  // namespace flatline::trace

@@ -1,3 +1,5 @@
+// Parses patterns such as "{node} is now DOWN" (see alarm_words.hpp), and matches log lines.
+
 #include "trace/alarms/alarm_pattern.hpp"
 
 #include <algorithm>
@@ -103,9 +105,8 @@ SignMatcher::Parsed SignMatcher::parse(std::string_view text) {
     if (runs->back().size() > 1 || !runs->back().back().text.empty()) runs->emplace_back(1);
   };
   while (!text.empty()) {
-    const auto placeholder =
-        std::find_if(kPlaceholders.begin(), kPlaceholders.end(),
-                     [&](const auto& one) { return text.starts_with(one.first); });
+    const auto placeholder = std::ranges::find_if(
+        kPlaceholders, [&](const auto& one) { return text.starts_with(one.first); });
     if (placeholder != kPlaceholders.end()) {
       Run& run = runs->back();
       if (run.size() > 1 && run.back().text.empty() && run.back().placeholder == Placeholder::none)

@@ -35,15 +35,20 @@ std::int64_t occasions_in(const Leads& leads, std::int64_t time) {
   return out;
 }
 
-// The leads with one time, if clearly more than half of all differ by at most 1 / `parts` of it.
-Leads alike(Leads leads, Time time, std::int64_t parts, Duration step) {
-  constexpr std::int64_t kFewest = 4;
-  const std::int64_t blur = std::max(kTogetherNs, 2 * step.ns);
+std::vector<std::int64_t> sorted_times(const Leads& leads, Time time) {
   std::vector<std::int64_t> times;
   for (const Lead& lead : leads) {
     if (lead.*time > 0) times.push_back(lead.*time);
   }
   std::sort(times.begin(), times.end());
+  return times;
+}
+
+// The leads with one time, if clearly more than half of all differ by at most 1 / `parts` of it.
+Leads alike(Leads leads, Time time, std::int64_t parts, Duration step) {
+  constexpr std::int64_t kFewest = 4;
+  const std::int64_t blur = std::max(kTogetherNs, 2 * step.ns);
+  const std::vector<std::int64_t> times = sorted_times(leads, time);
   std::ptrdiff_t most = 0;
   std::int64_t middle = 0;
   for (auto from = std::lower_bound(times.begin(), times.end(), 3 * blur); from != times.end();
@@ -61,11 +66,7 @@ Leads alike(Leads leads, Time time, std::int64_t parts, Duration step) {
 }
 
 std::int64_t median_of(const Leads& leads, Time time) {
-  std::vector<std::int64_t> times;
-  for (const Lead& lead : leads) {
-    if (lead.*time > 0) times.push_back(lead.*time);
-  }
-  std::sort(times.begin(), times.end());
+  const std::vector<std::int64_t> times = sorted_times(leads, time);
   return times.empty() ? 0 : times[times.size() / 2];
 }
 

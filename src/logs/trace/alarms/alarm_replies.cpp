@@ -1,3 +1,5 @@
+// Reads samples and errors from the replies of Prometheus, VictoriaMetrics, Grafana and promtool.
+
 #include "trace/alarms/alarm_replies.hpp"
 
 #include <algorithm>
@@ -201,9 +203,8 @@ bool is_series_of_promtool(std::string_view line) {
 Result<DocumentsRead> read_series(LineReader lines, SampleReader& samples, Replies& replies) {
   const std::string path = lines.path();
   const std::vector<std::string_view> ahead = lines.ahead();
-  const bool is_printed = std::any_of(ahead.begin(), ahead.end(), [](std::string_view line) {
-    return is_series_of_promtool(trimmed(line));
-  });
+  const bool is_printed = std::ranges::any_of(
+      ahead, [](std::string_view line) { return is_series_of_promtool(trimmed(line)); });
   ReplyReader reader(path, samples, replies);
   Result<DocumentsRead> read =
       is_printed ? read_promtool(std::move(lines), samples, replies)

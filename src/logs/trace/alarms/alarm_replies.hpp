@@ -16,7 +16,6 @@
 
 namespace flatline::trace {
 
-/// Whether promtool begins a series with such a line.
 bool is_series_of_promtool(std::string_view line);
 
 /// What replies say besides their samples.
@@ -32,7 +31,6 @@ struct Replies {
   [[nodiscard]] std::vector<Doubt> doubts() const;
 };
 
-/// Gives all series of the file to `samples`.
 Result<DocumentsRead> read_series(LineReader lines, SampleReader& samples, Replies& replies);
 
 }  // namespace flatline::trace

@@ -1,5 +1,5 @@
 #pragma once
-// What the readers of alarm_table.hpp share. Each reads one file into a SignsRead of its own.
+// What the readers of tables of alarms share. Each reads one file into a SignsRead of its own.
 
 #include <optional>
 #include <string_view>
@@ -11,7 +11,6 @@ namespace flatline::trace {
 
 /// The sign for a state in a cell: "DOWN", "0", "unreachable".
 std::optional<Sign> sign_of_state(std::string_view cell);
-/// What a cell means, given the name of its series.
 SampleMeaning meaning_of_cell(std::string_view series, std::string_view cell);
 /// Adds the signs of a table's samples to `out`. Call it after the last row.
 std::optional<Problem> add_table_samples(SampleReader& samples, const FieldRows& rows,
@@ -25,7 +24,7 @@ struct AlarmColumns {
   std::optional<LengthField> length;
   bool is_sampled = false;  ///< There is a row for each sample of the state, not for each change.
   bool leaves_values = false;  ///< Another column than `state` has the values of a metric.
-  bool has_ups = false;     ///< Some rows are periods in which a node was up.
+  bool has_ups = false;        ///< Some rows are periods in which a node was up.
 
   [[nodiscard]] bool has_outages() const { return end || length; }
 };

@@ -50,17 +50,17 @@ class SampleSignBuilder {
     }
   }
 
-  bool tell() {
+  bool build() {
     std::vector<const OneSeries*> node, leaders;
     for (const OneSeries& one : all_.series) {
       if (one.first.meaning == SampleMeaning::leaders) leaders.push_back(&one);
       if (!node.empty() && node.back()->first.node != one.first.node)
-        tell_node(std::exchange(node, {}));
+        add_node(std::exchange(node, {}));
       node.push_back(&one);
     }
-    tell_node(node);
-    if (!leaders.empty()) tell_leaders(leaders);
-    doubt();
+    add_node(node);
+    if (!leaders.empty()) add_leaders(leaders);
+    add_doubts();
     return sign_count_ <= kMostSigns;
   }
 
@@ -71,7 +71,7 @@ class SampleSignBuilder {
     std::set<SampleMeaning> show_recoveries;
   };
 
-  void say(const SeriesKey& key, const SampleRun& run, std::int64_t at_ms, Sign sign) {
+  void emit(const SeriesKey& key, const SampleRun& run, std::int64_t at_ms, Sign sign) {
     if (++sign_count_ > kMostSigns) return;
     if (run.place != 0) {
       out_.in_file(all_.files[all_.places[run.place].file]);
@@ -80,7 +80,7 @@ class SampleSignBuilder {
     out_.add(at_ms * 1'000'000, sign, sign == Sign::leads ? "" : key.node, {}, observer_);
   }
 
-  void tell_node(const std::vector<const OneSeries*>& series) {
+  void add_node(const std::vector<const OneSeries*>& series) {
     cordons_.clear();
     begins_.clear();
     for (const OneSeries* one : series) {
@@ -90,13 +90,13 @@ class SampleSignBuilder {
     }
     for (const OneSeries* one : series) {
       ++observer_;
-      if (is_state(one->first.meaning)) tell_state(one->first, one->second);
-      if (one->first.meaning == SampleMeaning::started) tell_starts(one->first, one->second);
+      if (is_state(one->first.meaning)) add_state(one->first, one->second);
+      if (one->first.meaning == SampleMeaning::started) add_starts(one->first, one->second);
     }
     std::sort(begins_.begin(), begins_.end());
     for (const OneSeries* one : series) {
       ++observer_;
-      if (one->first.meaning == SampleMeaning::flaps) tell_flaps(one->first, one->second);
+      if (one->first.meaning == SampleMeaning::flaps) add_flaps(one->first, one->second);
     }
   }
 
@@ -111,29 +111,29 @@ class SampleSignBuilder {
 
   void begin_alarm(const SeriesKey& key, const SampleRun& run, std::int64_t at_ms) {
     const bool is_planned = is_cordoned(at_ms);
-    if (is_planned) say(key, run, at_ms, Sign::leaves);
-    say(key, run, at_ms, Sign::down);
+    if (is_planned) emit(key, run, at_ms, Sign::leaves);
+    emit(key, run, at_ms, Sign::down);
     if (sign_count_ <= kMostSigns) begins_.push_back(at_ms);
     if (key.meaning == SampleMeaning::ready && !is_planned) broad_metric_ = key.metric;
     if (!is_planned) unplanned_since_ms_ = at_ms;
   }
 
   void end_alarm(const SeriesKey& key, const SampleRun& run, std::int64_t at_ms) {
-    say(key, run, at_ms, Sign::up);
+    emit(key, run, at_ms, Sign::up);
     const Duration away = milliseconds(at_ms - unplanned_since_ms_.value_or(at_ms));
     may_hide_reboots_ = may_hide_reboots_ || (away > minutes(2) && away <= kLongestAbsence);
     unplanned_since_ms_.reset();
   }
 
-  void tell_state(const SeriesKey& key, const SampleRuns& runs) {
+  void add_state(const SeriesKey& key, const SampleRuns& runs) {
     const Query& query = queries_[key.metric];
     unplanned_since_ms_.reset();
     // The query also has the exact series for "down", so this series only shows that the node
     // exists.
     if (key.meaning == SampleMeaning::ready && query.has_down)
-      return say(key, runs.front(), runs.front().first_ms, Sign::stays);
+      return emit(key, runs.front(), runs.front().first_ms, Sign::stays);
     if (!query.show_recoveries.contains(key.meaning) && (!is_marked_ || key.metric == kAlerts))
-      return tell_alarms_alone(key, runs);
+      return add_alarms_alone(key, runs);
     // A new node is not up at first, and that is no alarm.
     bool joins = query.is_continuous && key.meaning != SampleMeaning::down &&
                  all_.is_gap(runs.front().first_ms - all_.first_ms);
@@ -151,7 +151,7 @@ class SampleSignBuilder {
   }
 
   // For a series that exists only while its node is down.
-  void tell_alarms_alone(const SeriesKey& key, const SampleRuns& runs) {
+  void add_alarms_alone(const SeriesKey& key, const SampleRuns& runs) {
     lacks_recoveries_ = true;
     std::int64_t until = runs.front().first_ms;
     begin_alarm(key, runs.front(), until);
@@ -170,7 +170,7 @@ class SampleSignBuilder {
   }
 
   // The value is the start time, so one later sample is enough to date a restart.
-  void tell_starts(const SeriesKey& key, const SampleRuns& runs) {
+  void add_starts(const SeriesKey& key, const SampleRuns& runs) {
     has_starts_ = true;
     for (std::size_t i = 0; i < runs.size(); ++i) {
       const SampleRun& run = runs[i];
@@ -178,16 +178,16 @@ class SampleSignBuilder {
       const double at_ms = run.value * 1000;
       if (at_ms > static_cast<double>(i > 0 ? runs[i - 1].first_ms : all_.first_ms) &&
           at_ms <= static_cast<double>(run.first_ms)) {
-        say(key, run, std::llround(at_ms), Sign::restarted);
+        emit(key, run, std::llround(at_ms), Sign::restarted);
       } else if (i > 0) {
-        say(key, run, run.first_ms, Sign::restarted);
+        emit(key, run, run.first_ms, Sign::restarted);
       }
     }
   }
 
   // Adds the alarms that a counter shows and the samples of the state missed.
-  void tell_flaps(const SeriesKey& key, const SampleRuns& runs) {
-    say(key, runs.front(), runs.front().first_ms, Sign::stays);
+  void add_flaps(const SeriesKey& key, const SampleRuns& runs) {
+    emit(key, runs.front(), runs.front().first_ms, Sign::stays);
     auto begin = begins_.begin();
     for (std::size_t i = 1; i < runs.size(); ++i) {
       std::int64_t rise = rise_before(runs, i);
@@ -196,13 +196,13 @@ class SampleSignBuilder {
         --rise;
       has_flaps_ = has_flaps_ || rise > 0;
       for (; rise > 0 && sign_count_ <= kMostSigns; --rise)
-        say(key, runs[i], runs[i].first_ms, Sign::flapped);
+        emit(key, runs[i], runs[i].first_ms, Sign::flapped);
     }
   }
 
   // Each member has its own counter, which also rises when the member loses the leader and finds
   // the same one again. So this takes the median of the members that were seen longest.
-  void tell_leaders(const std::vector<const OneSeries*>& members) {
+  void add_leaders(const std::vector<const OneSeries*>& members) {
     std::int64_t longest = 0;
     std::set<std::string> clusters;
     for (const OneSeries* one : members) {
@@ -221,7 +221,7 @@ class SampleSignBuilder {
     const auto& [key, runs] = *members[middle];
     for (std::size_t i = 1; i < runs.size(); ++i) {
       for (std::int64_t rise = rise_before(runs, i); rise > 0 && sign_count_ <= kMostSigns; --rise)
-        say(key, runs[i], runs[i].first_ms, Sign::leads);
+        emit(key, runs[i], runs[i].first_ms, Sign::leads);
     }
     log_.is_of_leader = queries_.empty();
     if (log_.is_of_leader) log_.leader_changes = count;
@@ -246,7 +246,7 @@ class SampleSignBuilder {
            false});
   }
 
-  void doubt() {
+  void add_doubts() {
     if (joined_ > 0)
       log_.repairs.push_back({"new nodes that are not up at first, which is no alarm", joined_, 0});
     if (lacks_recoveries_)
@@ -292,7 +292,7 @@ class SampleSignBuilder {
 }  // namespace
 
 bool add_sample_signs(const Samples& samples, SignCollector& out, AlarmLog& log) {
-  return SampleSignBuilder(samples, out, log).tell();
+  return SampleSignBuilder(samples, out, log).build();
 }
 
 }  // namespace flatline::trace

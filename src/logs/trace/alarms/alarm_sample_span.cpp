@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
 #include "flatline/base/text.hpp"
 #include "trace/alarms/alarm_samples.hpp"
@@ -59,8 +58,8 @@ SampleRuns covered_by(const Samples& samples) {
 // vector(1) has a value even without the metric.
 bool comes_from_metric(const SeriesKey& key, const SampleRuns& runs) {
   return key.metric == kNodeCount ||
-         (!key.metric.empty() && std::any_of(runs.begin(), runs.end(),
-                                             [](const SampleRun& run) { return run.value > 1; }));
+         (!key.metric.empty() &&
+          std::ranges::any_of(runs, [](const SampleRun& run) { return run.value > 1; }));
 }
 
 std::int64_t mean_value(const SampleRuns& runs) {
@@ -79,7 +78,7 @@ bool has_only_gaps(const Samples& samples, std::int64_t common_gaps) {
   for (const auto& [key, runs] : samples.series) {
     if (key.meaning == SampleMeaning::down) return false;
     if (key.meaning != SampleMeaning::up && key.meaning != SampleMeaning::ready) continue;
-    if (std::any_of(runs.begin(), runs.end(), [](const SampleRun& run) { return run.value == 0; }))
+    if (std::ranges::any_of(runs, [](const SampleRun& run) { return run.value == 0; }))
       return false;
     has_gaps = has_gaps || holes_in(runs, samples).count > common_gaps;
   }
@@ -87,11 +86,9 @@ bool has_only_gaps(const Samples& samples, std::int64_t common_gaps) {
 }
 
 void doubt_step(const Samples& samples, AlarmLog& log) {
-  const bool has_counter =
-      std::any_of(samples.series.begin(), samples.series.end(), [](const auto& one) {
-        return one.first.meaning == SampleMeaning::flaps ||
-               one.first.meaning == SampleMeaning::leaders;
-      });
+  const bool has_counter = std::ranges::any_of(samples.series, [](const auto& one) {
+    return one.first.meaning == SampleMeaning::flaps || one.first.meaning == SampleMeaning::leaders;
+  });
   if (samples.step_ms == 0) {
     log.doubts.push_back(
         {"All samples are of one instant, so they show no history. Ask for a range of time.", true,

@@ -1,3 +1,5 @@
+// Collects sampled node states as runs of equal values, and infers the step and the healthy value.
+
 #include "trace/alarms/alarm_samples.hpp"
 
 #include <algorithm>
@@ -182,11 +184,9 @@ void SampleReader::settle_meanings() {
          key.node + where + "."});
   }
   for (auto at = all_.series.begin(); at != all_.series.end();) {
-    if (!is_open(*at)) {
-      ++at;
-      continue;
-    }
-    auto one = all_.series.extract(at++);
+    const auto current = at++;
+    if (!is_open(*current)) continue;
+    auto one = all_.series.extract(current);
     one.key().meaning = is_zero ? SampleMeaning::down : SampleMeaning::up;
     auto placed = all_.series.insert(std::move(one));
     if (placed.inserted) continue;

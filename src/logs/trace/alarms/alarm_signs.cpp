@@ -1,3 +1,5 @@
+// Collects signs, which are statements such as "node A is down", and the time that they cover.
+
 #include "trace/alarms/alarm_signs.hpp"
 
 #include <algorithm>
@@ -36,8 +38,8 @@ void SignCollector::add(std::int64_t at_ns, Sign sign, std::string_view node, st
   note({at_ns, 0, 0, observer, file_, line_, sign}, node, id);
 }
 
-void SignCollector::knew(std::int64_t at_ns, Sign sign, std::string_view node,
-                         std::string_view id) {
+void SignCollector::add_outside_span(std::int64_t at_ns, Sign sign, std::string_view node,
+                                     std::string_view id) {
   note({at_ns, 0, 0, 0, file_, line_, sign}, node, id);
 }
 

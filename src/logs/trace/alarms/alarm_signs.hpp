@@ -92,9 +92,9 @@ class SignCollector {
   void add(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id = {},
            std::uint32_t observer = 0);
   /// Like add(), but does not extend the span: the sign may date from before the record.
-  void knew(std::int64_t at_ns, Sign sign, std::string_view node, std::string_view id = {});
+  void add_outside_span(std::int64_t at_ns, Sign sign, std::string_view node,
+                        std::string_view id = {});
   void in_zone(std::string_view node, std::string_view zone);
-  /// Extends the span of the record to this time.
   void extend_span(std::int64_t at_ns);
   /// Takes `ns` of unobserved time out of the span.
   void missed(std::int64_t ns) { missed_ns_ += ns; }

@@ -3,14 +3,14 @@
 #include "trace/alarms/alarm_documents.hpp"
 #include "trace/alarms/alarm_rows.hpp"
 #include "trace/text/labels.hpp"
+#include "trace/text/predicates.hpp"
 
 namespace flatline::trace {
 namespace {
 
 // Whether 1 means that an alert fires: ALERTS{alertname="NodeDown"}.
 bool is_alert_series(std::string_view series) {
-  return series.find("ALERTS{") != std::string_view::npos ||
-         series.find("alertstate=") != std::string_view::npos;
+  return contains(series, "ALERTS{") || contains(series, "alertstate=");
 }
 
 // The node in the name of a column: up{instance="10.0.0.7:9100", job="node"}.
@@ -46,12 +46,10 @@ bool is_state_column(const Columns& all, std::size_t column) {
 }  // namespace
 
 SampleMeaning meaning_of_cell(std::string_view series, std::string_view cell) {
-  const auto has = [&](std::string_view text) {
-    return series.find(text) != std::string_view::npos;
-  };
   if (is_alert_series(series)) return SampleMeaning::down;
   const bool is_number = !cell.empty() && is_digit(cell.front());
-  const bool says_up = series == "up" || has("up{") || has("_success{") || has("\"true\"");
+  const bool says_up = series == "up" || contains(series, "up{") || contains(series, "_success{") ||
+                       contains(series, "\"true\"");
   return is_number && !says_up ? SampleMeaning::either : SampleMeaning::up;
 }
 

@@ -66,8 +66,7 @@ class AlarmRows {
 void AlarmRows::name_only_node() {
   only_node_ = std::filesystem::path(rows_.lines().path()).filename().string();
   const auto says_outage = [](std::string_view name) { return kOutageNames.is_within(name); };
-  if (says_outage(only_node_) ||
-      std::any_of(rows_.columns().begin(), rows_.columns().end(), says_outage) ||
+  if (says_outage(only_node_) || std::ranges::any_of(rows_.columns(), says_outage) ||
       rows_.columns().empty() || columns_.state)
     return;
   out_.log.doubts.push_back({"No column of " + only_node_ +
@@ -217,8 +216,7 @@ std::optional<Problem> AlarmRows::run() {
     const std::string node =
         as_utf8(columns_.node ? row[*columns_.node] : std::string_view(only_node_));
     // A last line may hold a sum or a remark.
-    const bool is_remark =
-        std::count(row.begin(), row.end(), "") + 1 == std::ssize(row) && columns_.node;
+    const bool is_remark = std::ranges::count(row, "") + 1 == std::ssize(row) && columns_.node;
     if (node.empty() || is_remark || !alerts_.passes_series(node) ||
         (columns_.alert && !alerts_.passes(row[*columns_.alert]))) {
       ++out_.log.left_out;

@@ -1,4 +1,5 @@
-// The alarms that each observer saw.
+// Pairs "down" and "up" statements (signs) into alarms, with a state machine for each node and
+// observer. Stops and restarts near an alarm mark that alarm as planned or as a real crash.
 
 #include <algorithm>
 #include <map>

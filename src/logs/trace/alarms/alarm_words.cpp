@@ -59,21 +59,21 @@ const std::vector<SignFinder::Found>& SignFinder::find(std::string_view line) {
   s.near.erase(std::unique(s.near.begin(), s.near.end()), s.near.end());
   const State::Known* last = nullptr;
   // Signs that the current telling has matched; all signs except additions share entry 0.
-  std::array<bool, kSigns> spoken{};
+  std::array<bool, kSigns> matched{};
   for (const std::size_t which : s.near) {
     const State::Known& known = s.patterns[which];
     const bool is_same =
         last != nullptr && last->product == known.product && last->telling == known.telling;
-    if (!is_same) spoken = {};
+    if (!is_same) matched = {};
     last = &known;
     const Sign sign = known.matcher.sign();
-    bool& has_spoken = spoken.at(is_addition(sign) ? static_cast<std::size_t>(sign) : 0);
+    bool& has_matched = matched.at(is_addition(sign) ? static_cast<std::size_t>(sign) : 0);
     Found found{known.product, known.telling, 0, {}};
-    if (has_spoken || !known.matcher.match(line, found.begin, found.seen)) continue;
-    has_spoken = true;
+    if (has_matched || !known.matcher.match(line, found.begin, found.seen)) continue;
+    has_matched = true;
     if (sign == Sign::nothing && found.seen.front().ago_ns == 0) {
-      spoken.fill(true);
-      spoken.at(static_cast<std::size_t>(Sign::mark)) = false;
+      matched.fill(true);
+      matched.at(static_cast<std::size_t>(Sign::mark)) = false;
     } else if (!s.found.empty() && s.found.back().product == known.product &&
                s.found.back().telling == known.telling) {
       s.found.back().seen.insert(s.found.back().seen.end(), found.seen.begin(), found.seen.end());

@@ -1,4 +1,4 @@
-#include "trace/alarms/alarm_yaml.hpp"
+// Streams the output of `kubectl -o yaml` through libyaml, and passes on each mapping as JSON.
 
 #include <yaml.h>
 
@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "trace/alarms/alarm_documents.hpp"
 #include "trace/text/encoding.hpp"
 
 namespace flatline::trace {

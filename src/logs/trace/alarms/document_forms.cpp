@@ -7,14 +7,10 @@
 #include "trace/alarms/alarm_forms.hpp"
 #include "trace/alarms/alarm_kubernetes.hpp"
 #include "trace/alarms/alarm_replies.hpp"
-#include "trace/alarms/alarm_yaml.hpp"
+#include "trace/text/predicates.hpp"
 
 namespace flatline::trace {
 namespace {
-
-bool contains(std::string_view line, std::string_view text) {
-  return line.find(text) != std::string_view::npos;
-}
 
 // Logs of other programs have the key "errorType" too.
 bool is_error_reply(std::string_view line) {

@@ -1,3 +1,6 @@
+// Matches each line of a log against the patterns of all products, and ranks the products. A
+// "telling" is one set of a product's patterns. A "guest" writes into another product's log.
+
 #include "trace/alarms/log_scan.hpp"
 
 #include <algorithm>
@@ -216,8 +219,7 @@ std::vector<ProductMatch> product_matches(const std::vector<ScannedLog>& logs) {
       match.marks += matches.marks;
       match.lines += matches.lines;
       match.gives_nodes_up =
-          match.gives_nodes_up ||
-          std::any_of(matches.signs.begin(), matches.signs.end(), [](const NodeSign& sign) {
+          match.gives_nodes_up || std::ranges::any_of(matches.signs, [](const NodeSign& sign) {
             return is_verdict(sign.sign) && !is_of_leader(sign.sign);
           });
     }
@@ -233,7 +235,7 @@ std::vector<ProductMatch> product_matches(const std::vector<ScannedLog>& logs) {
     if (out.back().verdicts == 0 && match.verdicts > 0) out.back() = match;
     out.back().marks = marks;
   }
-  std::stable_sort(out.begin(), out.end(), [](const ProductMatch& a, const ProductMatch& b) {
+  std::ranges::stable_sort(out, [](const ProductMatch& a, const ProductMatch& b) {
     const auto worth = [](const ProductMatch& one) {
       return std::tuple(one.gives_nodes_up, one.verdicts, one.marks > 0, one.lines, one.marks);
     };

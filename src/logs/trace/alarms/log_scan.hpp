@@ -52,7 +52,6 @@ struct ScannedLog {
 /// Adds a value that is new, unless there are kMostValues already.
 void add_value(std::vector<std::string>& values, std::string_view value);
 
-/// Scans logs line by line.
 class LogScanner {
  public:
   /// `names` collects the names of nodes and files, and must outlive the scanner. The verdicts of

@@ -187,9 +187,9 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const ProductMatch& match, cons
   out.span_ns = span.length;
   doubt_span(span, out);
   doubt_other_files(logs, match, of_logs, out);
-  SignCollector book(std::move(signs));
-  book.extend_span(span.first);
-  return {std::move(book), std::move(out)};
+  SignCollector collector(std::move(signs));
+  collector.extend_span(span.first);
+  return {std::move(collector), std::move(out)};
 }
 
 }  // namespace flatline::trace

@@ -16,9 +16,8 @@ using AlarmPlaces = std::vector<std::size_t>;
 AlarmPlaces raised_with(const NodeSign& sign, const AlarmPlaces& own,
                         const std::vector<SeenAlarm>& alarms) {
   AlarmPlaces out;
-  auto at = std::partition_point(own.begin(), own.end(), [&](std::size_t place) {
-    return alarms[place].begin < sign.at_ns - kNearStartNs;
-  });
+  auto at = std::ranges::partition_point(
+      own, [&](std::size_t place) { return alarms[place].begin < sign.at_ns - kNearStartNs; });
   for (; at != own.end() && alarms[*at].begin <= sign.at_ns + kTogetherNs; ++at) {
     const SeenAlarm& alarm = alarms[*at];
     if (alarm.node != 0 && alarm.is_back && alarm.end >= sign.at_ns && !alarm.restarted &&
@@ -33,9 +32,8 @@ AlarmPlaces raised_with(const NodeSign& sign, const AlarmPlaces& own,
 std::uint32_t name_among_others(const NodeSign& sign, const std::set<std::uint32_t>& lost,
                                 const std::vector<SeenAlarm>& alarms) {
   constexpr std::ptrdiff_t kMostLookedAt = 1000;
-  const auto end = std::partition_point(alarms.begin(), alarms.end(), [&](const SeenAlarm& alarm) {
-    return alarm.begin <= sign.at_ns + kNearStartNs;
-  });
+  const auto end = std::ranges::partition_point(
+      alarms, [&](const SeenAlarm& alarm) { return alarm.begin <= sign.at_ns + kNearStartNs; });
   for (auto at = end; at != alarms.begin() && end - at < kMostLookedAt;) {
     const SeenAlarm& alarm = *--at;
     if (alarm.node != 0 && alarm.observer != sign.observer && !lost.contains(alarm.node) &&
@@ -68,7 +66,7 @@ void drop_ignored(Signs& signs) {
 
 void blame_cut_off(const Signs& signs, std::vector<SeenAlarm>& alarms) {
   const auto is_cut_off = [](const NodeSign& sign) { return sign.sign == Sign::cut_off; };
-  if (std::none_of(signs.all.begin(), signs.all.end(), is_cut_off)) return;
+  if (std::ranges::none_of(signs.all, is_cut_off)) return;
   std::map<std::uint32_t, AlarmPlaces> by_observer;
   for (std::size_t i = 0; i < alarms.size(); ++i) by_observer[alarms[i].observer].push_back(i);
   std::map<std::uint32_t, std::int64_t> looked_at;  // by observer: the time of its last sign used

@@ -1,4 +1,4 @@
-// Alarms from tables.
+// Recognises tables of outages or node states, and hands each to its reader of alarms.
 
 #include <algorithm>
 #include <utility>
@@ -62,8 +62,7 @@ class TableForm : public AlarmForm {
     log.left_out += read.log.left_out;
     for (const Repair& remark : read.log.repairs) {
       const auto is_same = [&](const Repair& one) { return one.what == remark.what; };
-      if (std::none_of(log.repairs.begin(), log.repairs.end(), is_same))
-        log.repairs.push_back(remark);
+      if (std::ranges::none_of(log.repairs, is_same)) log.repairs.push_back(remark);
     }
     log.doubts.insert(log.doubts.end(), read.log.doubts.begin(), read.log.doubts.end());
     log.step = std::max(log.step, read.log.step);

@@ -4,7 +4,6 @@
 
 #include "flatline/base/check.hpp"
 #include "trace/forms.hpp"
-#include "trace/heartbeats/foreign_forms.hpp"
 #include "trace/heartbeats/heartbeat_rows.hpp"
 #include "trace/heartbeats/leases.hpp"
 #include "trace/heartbeats/packets.hpp"

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstring>
 #include <vector>
 
 #include "flatline/base/time.hpp"
@@ -182,8 +181,8 @@ class Capture : public PacketReader {
   }
   // At the end of the file, or where it was cut off.
   Result<std::optional<Packet>> stop(Got got) {
-    if (!file_.trouble().empty() && !file_.cut_short())
-      return problem(file_.trouble(), "a whole capture");
+    if (!file_.error().empty() && !file_.cut_short())
+      return problem(file_.error(), "a whole capture");
     if (got == Got::part || file_.cut_short()) cut_at_ = std::max<std::int64_t>(number_, 1);
     return std::optional<Packet>();
   }

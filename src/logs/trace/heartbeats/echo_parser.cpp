@@ -1,3 +1,5 @@
+// The base of the parsers for ping, fping and mtr: it strips timestamps and groups replies in runs.
+
 #include "trace/heartbeats/echo_parser.hpp"
 
 #include <algorithm>

@@ -1,17 +1,14 @@
-#include "trace/heartbeats/foreign_forms.hpp"
+// Recognises formats that flatline cannot read, so that the error can say what to export instead.
 
 #include <algorithm>
 #include <array>
 
+#include "trace/forms.hpp"
 #include "trace/heartbeats/source.hpp"
-#include "trace/time/decimal.hpp"
+#include "trace/text/predicates.hpp"
 
 namespace flatline::trace {
 namespace {
-
-bool says(std::string_view line, std::string_view text) {
-  return line.find(text) != std::string_view::npos;
-}
 
 // "heartbeat,host=worker-17 seq=8123i 1796169280004352000"
 bool is_line_protocol(std::string_view line) {
@@ -28,15 +25,15 @@ bool is_insert(std::string_view line) {
 }
 
 bool is_hping(std::string_view line) {
-  return line.starts_with("HPING ") || (line.starts_with("len=") && says(line, " rtt="));
+  return line.starts_with("HPING ") || (line.starts_with("len=") && contains(line, " rtt="));
 }
 
 bool is_description(std::string_view line) {
-  return says(line, "LastHeartbeatTime") && says(line, "LastTransitionTime");
+  return contains(line, "LastHeartbeatTime") && contains(line, "LastTransitionTime");
 }
 
 bool is_webhook(std::string_view line) {
-  return line.starts_with('{') && says(line, "\"alerts\"") && says(line, "\"receiver\"");
+  return line.starts_with('{') && contains(line, "\"alerts\"") && contains(line, "\"receiver\"");
 }
 
 struct KnownForm {
@@ -71,6 +68,22 @@ std::optional<ForeignForm> foreign_form(std::span<const std::string_view> lines)
     }
   }
   return std::nullopt;
+}
+
+// Programs like ping also print summaries, which hold no single arrivals.
+bool is_ping_summary(std::string_view line) {
+  const auto has = [&](std::string_view text) { return line.find(text) != std::string_view::npos; };
+  // In fping's output only the host precedes the verdict. A log has a time and more words there.
+  const std::string_view verdict = trimmed(line.substr(std::min(line.find(' '), line.size())));
+  // fping -q and without -l or -c; mtr --report, --csv, --json and --xml.
+  return has(" : xmt/rcv/%loss = ") || verdict == "is alive" || verdict == "is unreachable" ||
+         (has("Loss%") && has("Avg")) || has(".|-- ") || line.starts_with("MTR.") ||
+         line.starts_with("\"Loss%\":") || line.starts_with("<MTR ");
+}
+
+Result<std::unique_ptr<Source>> refuse_ping_summary(LineReader lines) {
+  return lines.problem("", "this tells of many pings together, not when each answer came",
+                       "ping -D HOST, fping -D -l HOST... or mtr --raw -c 3600 HOST");
 }
 
 }  // namespace flatline::trace

@@ -100,8 +100,7 @@ RowGuess guess_of(const Phrase& phrase, std::span<const std::string_view> texts)
     out.doubt = "The lines that are taken for heartbeats seem to tell of a failure.";
   } else if (!phrase.speaks()) {
     out.why = "no line speaks of heartbeats" + usual;
-    const auto alive =
-        static_cast<std::size_t>(std::count_if(texts.begin(), texts.end(), tells_of_life));
+    const auto alive = static_cast<std::size_t>(std::ranges::count_if(texts, tells_of_life));
     if (alive * 2 < phrase.count() && text.find_first_not_of("* -:|") != std::string::npos)
       out.doubt = "Nothing but their regular times says that these lines are heartbeats.";
   } else if (phrase.count() * 10 < texts.size()) {

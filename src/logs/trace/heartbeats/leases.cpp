@@ -1,3 +1,9 @@
+// Reconstructs heartbeats from Prometheus' samples of kube_lease_renew_time.
+// Each sample gives only the time of the last renewal. Renewals between two samples are assumed to
+// be regular, unless a sample shows an unusually old lease: then the node was silent from that
+// renewal at least until that sample. So a silence longer than the sampling step is always seen,
+// and its length is known to half a step. A shorter one is seen only by chance.
+
 #include "trace/heartbeats/leases.hpp"
 
 #include <algorithm>
@@ -37,7 +43,7 @@ class LeaseSource : public Source {
     return std::optional<Arrival>(arrival);
   }
   [[nodiscard]] std::int64_t line() const override { return 1; }
-  void filled(std::int64_t looks) {
+  void note_filled_gaps(std::int64_t looks) {
     for (std::int64_t i = 0; i < looks; ++i)
       repaired("no metrics for a while, taken for ordinary heartbeats", 1);
   }
@@ -47,7 +53,7 @@ class LeaseSource : public Source {
   std::size_t next_ = 0;
 };
 
-std::int64_t median_of(std::vector<std::int64_t> values, std::size_t part, std::size_t of) {
+std::int64_t quantile_of(std::vector<std::int64_t> values, std::size_t part, std::size_t of) {
   const std::size_t place = values.size() * part / of;
   std::nth_element(values.begin(), values.begin() + static_cast<std::ptrdiff_t>(place),
                    values.end());
@@ -64,7 +70,7 @@ std::int64_t interval_of(const Leases& leases) {
       if (ages.size() < kEnough) ages.push_back(one.seen_ms - one.renewed_ms);
     }
   }
-  const std::int64_t spread = 2 * (median_of(ages, 3, 4) - median_of(ages, 1, 4));
+  const std::int64_t spread = 2 * (quantile_of(ages, 3, 4) - quantile_of(ages, 1, 4));
   // The kubelet renews a lease of 40 s every 10 s unless it is told otherwise.
   constexpr std::int64_t kUsual = 10 * kSecondMs;
   if (ages.size() < 100 || (spread > kUsual * 3 / 4 && spread < kUsual * 4 / 3)) return kUsual;
@@ -77,10 +83,9 @@ std::int64_t step_of(const Leases& leases) {
     for (std::size_t i = 1; i < std::min<std::size_t>(renewals.size(), 1000); ++i)
       steps.push_back(renewals[i].seen_ms - renewals[i - 1].seen_ms);
   }
-  return std::max<std::int64_t>(1, median_of(std::move(steps), 1, 2));
+  return std::max<std::int64_t>(1, quantile_of(std::move(steps), 1, 2));
 }
 
-// The heartbeats of one node.
 class LeaseBeats {
  public:
   LeaseBeats(std::uint32_t node, std::int64_t interval_ms, std::int64_t step_ms,
@@ -141,7 +146,6 @@ bool is_leases(std::string_view line) {
 
 Result<std::unique_ptr<Source>> open_leases(LineReader lines, const std::string& target) {
   const std::string path = lines.path();
-  // More than a century of one node.
   constexpr std::int64_t kMostBeats = 20'000'000;
   SampleReader samples;
   Replies replies;
@@ -161,9 +165,8 @@ Result<std::unique_ptr<Source>> open_leases(LineReader lines, const std::string&
   const std::int64_t interval = interval_of(leases), step = step_of(leases);
   std::int64_t all_ms = 0;
   for (const auto& [node, renewals] : leases) {
-    const auto [first, last] = std::minmax_element(
-        renewals.begin(), renewals.end(),
-        [](const auto& a, const auto& b) { return a.renewed_ms < b.renewed_ms; });
+    const auto [first, last] =
+        std::ranges::minmax_element(renewals, {}, &SampleReader::Renewal::renewed_ms);
     all_ms += last->renewed_ms - first->renewed_ms;
   }
   if (all_ms / interval > kMostBeats)
@@ -192,7 +195,7 @@ Result<std::unique_ptr<Source>> open_leases(LineReader lines, const std::string&
          true});
   auto source = std::make_unique<LeaseSource>(std::move(beats), std::move(nodes),
                                               milliseconds(interval), std::move(doubts));
-  source->filled(unseen);
+  source->note_filled_gaps(unseen);
   return std::unique_ptr<Source>(std::move(source));
 }
 

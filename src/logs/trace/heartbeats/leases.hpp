@@ -1,11 +1,5 @@
 #pragma once
-// Renewals of Kubernetes' node leases, which kube-state-metrics exports as kube_lease_renew_time:
-// heartbeats of every node, for as long as Prometheus keeps them.
-//
-// Each sample gives only the time of the last renewal. Renewals between two samples are assumed to
-// be regular, unless a sample shows an unusually old lease: then the node was silent from that
-// renewal at least until that sample. So a silence longer than the sampling step is always seen,
-// and its length is known to half a step. A shorter one is seen only by chance.
+// Reads the renewals of Kubernetes' node leases, as kube-state-metrics exports them, as heartbeats.
 
 #include <memory>
 #include <string>

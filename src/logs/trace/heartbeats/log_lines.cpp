@@ -132,9 +132,8 @@ void LogLines::choose_stamp(const std::vector<std::string_view>& lines) {
   constexpr std::int64_t kFine = 1'000'000;
   std::array<std::size_t, kMostStamps> better{};
   const auto lines_with = [&](bool are_late) {
-    return std::count_if(lines.begin(), lines.end(), [&](std::string_view line) {
-      return stamps_of(line, are_late).count > 0;
-    });
+    return std::ranges::count_if(
+        lines, [&](std::string_view line) { return stamps_of(line, are_late).count > 0; });
   };
   const auto early = lines_with(false);
   are_late_ = early * 2 < std::ssize(lines) && early * 2 < lines_with(true);

@@ -1,3 +1,5 @@
+// Makes a sender's sequence numbers continuous across its restarts and overflows of its counter.
+
 #include "trace/heartbeats/numbering.hpp"
 
 #include <algorithm>

@@ -1,10 +1,11 @@
+// Finds the columns of a table that mark a heartbeat as failed: "success": false, status=503.
+
 #include "trace/heartbeats/outcomes.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <utility>
 
-#include "flatline/base/text.hpp"
 #include "trace/text/vocabulary.hpp"
 
 namespace flatline::trace {

@@ -1,5 +1,5 @@
 #pragma once
-// Monitors also write a row for a heartbeat that failed: "success": false, status=503.
+// Recognises the rows that a monitor writes for failed heartbeats: "success": false, status=503.
 
 #include <cstddef>
 #include <cstdint>

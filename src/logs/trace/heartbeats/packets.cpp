@@ -1,3 +1,6 @@
+// Picks the heartbeats out of captured packets. The receiver is the endpoint that gets the most
+// regularly spaced packets at the start of the capture. Replies are preferred to requests.
+
 #include "trace/heartbeats/packets.hpp"
 
 #include <algorithm>
@@ -287,8 +290,7 @@ std::optional<Problems> Packets::begin() {
       if (flow.is_doubled) doubled_.emplace(from, to.first);
     }
   }
-  if (std::none_of(ahead_.begin(), ahead_.end(),
-                   [&](const Packet& one) { return is_heartbeat(one); }))
+  if (std::ranges::none_of(ahead_, [&](const Packet& one) { return is_heartbeat(one); }))
     return Problems{packets_->problem("the file holds no packets between hosts",
                                       "heartbeats over IP, captured with tcpdump")};
   choose_names();

@@ -1,3 +1,6 @@
+// Learns the sentence in which an unknown log reports a heartbeat. Words with digits become
+// wildcards, and the most frequent sentence wins. Its wildcards and keys become columns.
+
 #include "trace/heartbeats/phrase.hpp"
 
 #include <algorithm>
@@ -5,8 +8,8 @@
 
 #include "trace/heartbeats/source.hpp"
 #include "trace/table/cells.hpp"
+#include "trace/text/predicates.hpp"
 #include "trace/text/vocabulary.hpp"
-#include "trace/time/decimal.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -35,19 +38,15 @@ std::string_view bare(std::string_view text) {
 
 bool is_key(std::string_view text) {
   return !text.empty() && text.size() <= 40 && !is_digit(text.front()) &&
-         std::all_of(text.begin(), text.end(), [](char c) {
+         std::ranges::all_of(text, [](char c) {
            return is_digit(c) || c == '_' || c == '-' || c == '.' || c == '@' ||
                   small_letter(c) != c || (c >= 'a' && c <= 'z');
          });
 }
 
-bool varies(std::string_view text) {
-  return std::any_of(text.begin(), text.end(), is_digit);
-}
-
 // Whether a word says nothing by itself: a number, a name with digits, a dash.
 bool is_filling(std::string_view word) {
-  return varies(word) || word.find_first_not_of("-|=*/") == std::string_view::npos;
+  return has_digit(word) || word.find_first_not_of("-|=*/") == std::string_view::npos;
 }
 
 // What texts of the same kind have in common.
@@ -60,7 +59,7 @@ struct Shape {
   void add(const Shape& other) {
     count += other.count;
     for (const std::string& key : other.keys) {
-      if (std::find(keys.begin(), keys.end(), key) == keys.end()) keys.push_back(key);
+      if (std::ranges::find(keys, key) == keys.end()) keys.push_back(key);
     }
   }
   // How many words a matching text must have: "- 12.3" behind "ping OK" is optional.
@@ -82,16 +81,11 @@ Shape shape_of_words(const std::vector<Word>& words) {
   Shape out;
   for (const Word& word : words) {
     if (!word.key.empty()) {
-      if (std::find(out.keys.begin(), out.keys.end(), word.key) == out.keys.end())
-        out.keys.emplace_back(word.key);
+      if (std::ranges::find(out.keys, word.key) == out.keys.end()) out.keys.emplace_back(word.key);
       continue;
     }
     if (kLevels.has(word.text)) continue;
-    std::string lower;
-    if (!varies(word.text)) {
-      for (const char c : word.text) lower += small_letter(c);
-    }
-    out.words.push_back(std::move(lower));
+    out.words.push_back(has_digit(word.text) ? "" : lower_case(word.text));
   }
   return out;
 }
@@ -137,9 +131,8 @@ Shape usual_shape(const Shapes& shapes) {
   const auto weight = [](const auto& one) {
     return one.second.count * (one.second.is_other ? 1 : kHeartbeatWeight);
   };
-  const auto most =
-      std::max_element(shapes.begin(), shapes.end(),
-                       [&](const auto& a, const auto& b) { return weight(a) < weight(b); });
+  const auto most = std::ranges::max_element(
+      shapes, [&](const auto& a, const auto& b) { return weight(a) < weight(b); });
   if (most == shapes.end()) return {};
   Shape chosen = most->second;
   std::optional<std::size_t> differs;
@@ -181,7 +174,7 @@ void split_words(std::string_view text, std::vector<Word>& out) {
     const std::size_t equal = word.find('=');
     const std::size_t colon = word.find(':');
     std::size_t mark = equal != std::string_view::npos ? equal : colon;
-    while (mark != std::string_view::npos && !is_key(bare(word.substr(0, mark))))
+    if (mark != std::string_view::npos && !is_key(bare(word.substr(0, mark))))
       mark = std::string_view::npos;
     if (mark != std::string_view::npos && mark + 1 < word.size() && word[mark + 1] == '"') {
       const std::size_t close = text.find('"', mark + 2);
@@ -199,7 +192,7 @@ void split_words(std::string_view text, std::vector<Word>& out) {
       const std::string_view rest = trimmed(text);
       end = std::min(rest.find_first_of(" \t"), rest.size());
       const std::string_view next = bare(rest.substr(0, end));
-      if (varies(next) && next.find_first_of("=:") == std::string_view::npos) {
+      if (has_digit(next) && next.find_first_of("=:") == std::string_view::npos) {
         out.push_back({bare(word.substr(0, mark)), next});
         text = rest.substr(end);
         continue;
@@ -300,8 +293,7 @@ bool Phrase::match(std::string_view text, std::vector<std::string_view>& fields)
     return false;
   }
   for (const std::string& key : keys_) {
-    const auto found = std::find_if(found_.begin(), found_.end(),
-                                    [&](const Word& word) { return word.key == key; });
+    const auto found = std::ranges::find(found_, key, &Word::key);
     fields.push_back(found == found_.end() ? std::string_view() : found->text);
   }
   return true;

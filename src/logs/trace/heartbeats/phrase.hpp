@@ -2,7 +2,6 @@
 // The sentence in which a log reports a heartbeat: its fixed words, and the positions of the sender
 // and the number.
 
-#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -21,7 +20,6 @@ void split_words(std::string_view text, std::vector<Word>& out);
 
 /// Whether a text reports a received heartbeat, not a missed or a sent one.
 bool tells_of_heartbeat(std::string_view text);
-/// Whether a text reports any failure.
 bool tells_of_failure(std::string_view text);
 /// Whether a text says that something works, as the line of a shell loop does.
 bool tells_of_life(std::string_view text);

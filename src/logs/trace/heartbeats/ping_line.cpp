@@ -1,10 +1,12 @@
+// Parses one line of the ping of Linux, macOS, the BSDs or BusyBox, in any language.
+
 #include "trace/heartbeats/ping_line.hpp"
 
 #include <algorithm>
-#include <array>
 #include <initializer_list>
 #include <vector>
 
+#include "trace/text/predicates.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/local_decimal.hpp"
 
@@ -12,8 +14,8 @@ namespace flatline::trace {
 namespace {
 
 bool begins_with_any(std::string_view text, std::initializer_list<std::string_view> beginnings) {
-  return std::any_of(beginnings.begin(), beginnings.end(),
-                     [&](std::string_view beginning) { return text.starts_with(beginning); });
+  return std::ranges::any_of(
+      beginnings, [&](std::string_view beginning) { return text.starts_with(beginning); });
 }
 
 std::optional<std::int64_t> take_whole(std::string_view& text) {
@@ -67,8 +69,8 @@ std::optional<Pair> time_pair(std::string_view text) {
 
 PingLine read_answer(std::string_view text, PingLine line) {
   // Two programs may have written into one line.
-  if (text.ends_with("(truncated)") || text.find("seq=") != std::string_view::npos ||
-      text.find("(BAD CHECKSUM!)") != std::string_view::npos) {
+  if (text.ends_with("(truncated)") || contains(text, "seq=") ||
+      contains(text, "(BAD CHECKSUM!)")) {
     line.kind = PingLine::Kind::damaged;
     return line;
   }
@@ -117,8 +119,7 @@ PingLine read_start(std::string_view text, PingLine line) {
 
 bool is_start_of_ping(std::string_view text) {
   // "PING 192.0.2.7 OK" comes from a shell loop. ping's own title has an address or a size.
-  const bool has_size = text.find('(') != std::string_view::npos ||
-                        text.find(" data bytes") != std::string_view::npos;
+  const bool has_size = text.find('(') != std::string_view::npos || contains(text, " data bytes");
   return (text.starts_with("PING ") || text.starts_with("PING6(")) && has_size &&
          text.find_first_of("0123456789") != std::string_view::npos;
 }
@@ -129,23 +130,21 @@ PingLine read_ping_line(std::string_view text) {
   PingLine line;
   // iputils wrote icmp_req for some years.
   const std::size_t equals =
-      std::min(text.find("seq="), text.find("icmp_req=") == std::string_view::npos
-                                      ? std::string_view::npos
-                                      : text.find("icmp_req=") + 5);
-  const bool english = text.find(" bytes from ") != std::string_view::npos;
-  const bool icmp = text.find("icmp_seq") != std::string_view::npos ||
-                    text.find("icmp_req=") != std::string_view::npos;
+      std::min(text.find("seq="),
+               !contains(text, "icmp_req=") ? std::string_view::npos : text.find("icmp_req=") + 5);
+  const bool english = contains(text, " bytes from ");
+  const bool icmp = contains(text, "icmp_seq") || contains(text, "icmp_req=");
   if (text.size() > 1 && text[0] == '[' && (is_digit(text[1]) || icmp) && (english || icmp)) {
     return wrong("stamp", "\"" + shown(text) + "\" does not begin with a time stamp",
                  "seconds in brackets, as ping -D prints them");
   }
   if (is_start_of_ping(text)) return read_start(text, line);
   // macOS: "Request timeout for icmp_seq 7".
-  const std::size_t spoken = text.find("icmp_seq ");
-  const std::size_t at = std::min(equals, spoken);
+  const std::size_t with_blank = text.find("icmp_seq ");
+  const std::size_t at = std::min(equals, with_blank);
   if (at == std::string_view::npos) {
     // Errors of the BSDs have no number: "92 bytes from 10.0.0.1: Destination Host Unreachable".
-    if (english && text.find(" time=") != std::string_view::npos)
+    if (english && contains(text, " time="))
       return wrong("icmp_seq", "the reply has no number", "icmp_seq=0 to 65535");
     const bool title = text.starts_with("--- ") && text.ends_with(" ---");
     if (title) line.target = shown(text.substr(4, text.find(' ', 4) - 4));
@@ -160,16 +159,14 @@ PingLine read_ping_line(std::string_view text) {
   std::string_view rest = text.substr(at + (at == equals ? 4 : 9));
   const std::optional<std::int64_t> number = take_whole(rest);
   const std::optional<Pair> time = time_pair(rest);
-  const bool answer = english || (time && rest.find(" ttl=") != std::string_view::npos) ||
-                      (icmp && rest.find(" ttl=") != std::string_view::npos) ||
-                      rest.find(" hlim=") != std::string_view::npos ||
-                      (icmp && time && !time->unit.empty());
+  const bool answer = english || ((time || icmp) && contains(rest, " ttl=")) ||
+                      contains(rest, " hlim=") || (icmp && time && !time->unit.empty());
   if (!answer && !icmp) return line;  // other programs also write "seq="
   if (!number || (answer && *number >= kPingNumbers))
     return wrong("icmp_seq", "the reply has no number", "icmp_seq=0 to 65535");
   line.number = *number % kPingNumbers;
   line.address = address_in(text.substr(0, text.rfind(' ', at)));
-  line.is_copy = text.find("(DUP!)") != std::string_view::npos;
+  line.is_copy = contains(text, "(DUP!)");
   if (answer) return read_answer(rest, std::move(line));
   line.kind = PingLine::Kind::unanswered;
   return line;

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "trace/heartbeats/echo_parser.hpp"
+#include "trace/text/predicates.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -35,10 +36,6 @@ std::vector<std::string_view> words_in(std::string_view line) {
   return out;
 }
 
-bool is_whole(std::string_view word) {
-  return !word.empty() && std::all_of(word.begin(), word.end(), is_digit);
-}
-
 bool is_state(std::string_view word) {
   return word == "Success" || word == "TimedOut" || word.ends_with("Unreachable") ||
          word.ends_with("Expired") || word.ends_with("Exceeded");
@@ -46,7 +43,7 @@ bool is_state(std::string_view word) {
 
 std::optional<std::int64_t> milliseconds_in(std::string_view word) {
   const Decimal time = read_decimal(word, kMilliseconds);
-  if (!is_whole(word) || time.status != DecimalStatus::good || time.ns > kLongestTime.ns)
+  if (!all_digits(word) || time.status != DecimalStatus::good || time.ns > kLongestTime.ns)
     return std::nullopt;
   return time.ns;
 }
@@ -57,15 +54,15 @@ struct PingRow {
 };
 
 std::optional<PingRow> row_of_7(const std::vector<std::string_view>& words) {
-  if (words.size() < 5 || !is_whole(words.front()) || !is_state(words.back())) return std::nullopt;
+  if (words.size() < 5 || !all_digits(words.front()) || !is_state(words.back()))
+    return std::nullopt;
   if (words.back() != "Success") return PingRow{};
   const auto time = milliseconds_in(words[words.size() - 3]);
   return time ? std::optional(PingRow{time}) : std::nullopt;
 }
 
 bool is_header_of_5(std::string_view line) {
-  return line.find("IPV4Address") != std::string_view::npos &&
-         line.find("Time(ms)") != std::string_view::npos;
+  return contains(line, "IPV4Address") && contains(line, "Time(ms)");
 }
 
 class TestConnection : public EchoParser {
@@ -124,12 +121,12 @@ std::optional<Problem> TestConnection::take(std::string_view line,
   }
   if (words.front() == "Destination:" && words.size() > 1) target_ = shown(words[1]);
   // "Test-Connection : Testing connection to computer 'db.example' failed: ..."
-  if (line.find("Testing connection to computer") != std::string_view::npos) {
+  if (contains(line, "Testing connection to computer")) {
     facts_.numbered_by_rows = false;
     lose();
     return std::nullopt;
   }
-  const bool is_row = is_of_5_ && words.size() >= 4 && is_whole(words[words.size() - 2]);
+  const bool is_row = is_of_5_ && words.size() >= 4 && all_digits(words[words.size() - 2]);
   const auto time = is_row ? milliseconds_in(words.back()) : std::nullopt;
   if (time) {
     if (target_.empty()) target_ = shown(words[1]);

@@ -1,3 +1,6 @@
+// Turns a monitor's rows, one for each probe, into arrivals. A slow reply can be overtaken by the
+// next one, so rows are held back until they can be released in the order of arrival.
+
 #include "trace/heartbeats/probes.hpp"
 
 #include <algorithm>
@@ -65,7 +68,7 @@ void Probes::count(const Arrival& row) {
   target.skipped = row.skipped;
 }
 
-void Probes::let_go(Target& target) {
+void Probes::release(Target& target) {
   Arrival& arrival = ready_.emplace_back(target.held.front()).arrival;
   target.held.erase(target.held.begin());
   arrival.at = target.given = std::max(target.given, arrival.at);
@@ -91,14 +94,13 @@ void Probes::add(ArrivalAt row, std::optional<std::int64_t> round_trip_ns) {
     longest_ns_ = std::max(longest_ns_, *round_trip_ns);
     as_long_ += *round_trip_ns == longest_ns_ ? 1 : 0;
   }
-  const auto later =
-      std::find_if(target.held.begin(), target.held.end(),
-                   [&](const ArrivalAt& one) { return one.arrival.at > arrival.at; });
+  const auto later = std::ranges::find_if(
+      target.held, [&](const ArrivalAt& one) { return one.arrival.at > arrival.at; });
   target.held.insert(later, row);
   const Duration to_next = target.least_step < kLongestTime ? target.least_step : Duration{};
   while (!target.held.empty() &&
          (target.held.front().arrival.at <= stamp + to_next || target.held.size() > kMostHeld))
-    let_go(target);
+    release(target);
 }
 
 std::optional<ArrivalAt> Probes::take() {
@@ -113,7 +115,7 @@ void Probes::finish(std::span<const std::string> senders, std::vector<Doubt>& do
   std::vector<std::string> mute;
   for (std::size_t i = 0; i < targets_.size(); ++i) {
     Target& target = targets_[i];
-    while (!target.held.empty()) let_go(target);
+    while (!target.held.empty()) release(target);
     const bool is_mute = !target.last || target.highest - *target.last->seq >= kSilence;
     if (is_mute && targets_.size() > 1 && mute.size() < 5) mute.push_back(shown(senders[i]));
   }
@@ -134,7 +136,7 @@ void Probes::finish(std::span<const std::string> senders, std::vector<Doubt>& do
          false, true});
 }
 
-void Probes::tell(std::size_t sender, TraceFacts& facts) const {
+void Probes::write_totals(std::size_t sender, TraceFacts& facts) const {
   if (sender >= targets_.size() || !facts.of_probes) return;
   const Target& target = targets_[sender];
   facts.numbers_from = target.lowest;

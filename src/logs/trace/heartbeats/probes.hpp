@@ -30,7 +30,7 @@ class Probes {
   /// Lets all arrivals go, and adds the doubts.
   void finish(std::span<const std::string> senders, std::vector<Doubt>& doubts);
   /// Adds how many probes went to this sender.
-  void tell(std::size_t sender, TraceFacts& facts) const;
+  void write_totals(std::size_t sender, TraceFacts& facts) const;
 
  private:
   struct Target {
@@ -40,7 +40,7 @@ class Probes {
     LocalInstant given = LocalInstant::before_all();
     std::vector<ArrivalAt> held;
   };
-  void let_go(Target& target);
+  void release(Target& target);
 
   bool stamps_replies_;
   std::vector<Target> targets_;

@@ -1,9 +1,11 @@
+// Turns the rows of a table or a log into heartbeat arrivals. Each row passes three steps:
+// read_row() parses its cells, next_without_strays() drops outlying times, and next() corrects
+// steps of the clock and assigns a sequence number. Repairs and warnings go into `facts_`.
+
 #include "trace/heartbeats/row_arrivals.hpp"
 
 #include <algorithm>
 #include <utility>
-
-#include "flatline/base/text.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -77,13 +79,13 @@ bool RowArrivals::looks_cut(Row row) const {
 
 // Counts the row if it says that its heartbeat failed.
 bool RowArrivals::note_failure(Row row) {
-  auto says = rows_->failure_text();
-  if (!says) says = failed_column(outcomes_, round_trip_, row);
-  if (!says) return false;
+  auto failed_at = rows_->failure_text();
+  if (!failed_at) failed_at = failed_column(outcomes_, round_trip_, row);
+  if (!failed_at) return false;
   if (!target_.empty() && names_.called(row[*layout_.sender]) != target_) return false;
   if (failed_++ == 0) {
-    first_failure_ = rows_->name_of(*says) + " is \"" + shown(row[*says]) + "\" in line " +
-                     std::to_string(rows_->line());
+    first_failure_ = rows_->name_of(*failed_at) + " is \"" + shown(row[*failed_at]) +
+                     "\" in line " + std::to_string(rows_->line());
   }
   return true;
 }
@@ -326,7 +328,7 @@ std::optional<Problem> RowArrivals::finish() {
   if (facts_.lost_rows > 0) facts_.sent_total = highest_ + 1;
   if (probes_) {
     facts_.of_probes = facts_.of_probes || failed_ > 0;
-    probes_->tell(0, facts_);
+    probes_->write_totals(0, facts_);
   }
   if (layout_.seq && layout_.seq->may_count_rows && counts_rows_) facts_.numbered_by_rows = true;
   if (layout_.at.is_stamp) facts_.since_1970 = clock_.since_1970();

@@ -31,7 +31,7 @@ class RowArrivals : public Source {
   [[nodiscard]] std::int64_t line() const override { return line_; }
   [[nodiscard]] TraceFacts facts_of(std::size_t sender) const override {
     TraceFacts out = facts_;
-    if (probes_) probes_->tell(sender, out);
+    if (probes_) probes_->write_totals(sender, out);
     return out;
   }
   [[nodiscard]] bool can_go_on() const override {
@@ -42,7 +42,6 @@ class RowArrivals : public Source {
  private:
   using Row = std::span<const std::string_view>;
 
-  /// The state of one sender.
   struct Sender {
     explicit Sender(bool numbers_may_leap) : numbers(numbers_may_leap) {}
 

@@ -1,3 +1,6 @@
+// Warns if the rows that were read as heartbeats look implausible. The checks use a histogram of
+// the gaps between arrivals, with four bins for each power of two.
+
 #include "trace/heartbeats/row_doubts.hpp"
 
 #include <algorithm>

@@ -1,10 +1,11 @@
+// Identifies the sender of each row of heartbeats, and applies --target.
+
 #include "trace/heartbeats/row_senders.hpp"
 
 #include <algorithm>
 
 #include "trace/text/encoding.hpp"
 #include "trace/text/labels.hpp"
-#include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {
 

@@ -1,3 +1,5 @@
+// Counts the damaged rows of a table and the losses in unused columns, to warn about both.
+
 #include "trace/heartbeats/unread_rows.hpp"
 
 #include "trace/text/vocabulary.hpp"

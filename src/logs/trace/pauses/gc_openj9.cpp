@@ -15,6 +15,7 @@
 
 #include "trace/heartbeats/source.hpp"
 #include "trace/pauses/pause_source.hpp"
+#include "trace/text/predicates.hpp"
 #include "trace/time/local_decimal.hpp"
 #include "trace/time/stamps.hpp"
 
@@ -119,11 +120,9 @@ class OpenJ9 : public PauseParser {
 }  // namespace
 
 bool is_openj9(std::string_view line) {
-  return line.find("<verbosegc") != std::string_view::npos ||
-         line.find("<exclusive-") != std::string_view::npos ||
-         line.find("\\u003cexclusive-") != std::string_view::npos ||
-         (line.find("<af ") != std::string_view::npos &&
-          line.find(" intervalms=") != std::string_view::npos);
+  return contains(line, "<verbosegc") || contains(line, "<exclusive-") ||
+         contains(line, "\\u003cexclusive-") ||
+         (contains(line, "<af ") && contains(line, " intervalms="));
 }
 
 std::unique_ptr<PauseParser> openj9_parser(const LineReader& lines, PauseCollector& out) {

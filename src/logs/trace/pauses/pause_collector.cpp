@@ -1,3 +1,7 @@
+// Collects the pauses that the parsers find, and joins one host's files into one log. Timestamps
+// may be uptimes, so restarts and rotated files are shifted onto one clock. Repeated pauses count
+// once. Safepoints ("stops") replace the garbage collections if they cover nearly all of these.
+
 #include <algorithm>
 #include <array>
 #include <set>
@@ -17,17 +21,14 @@ constexpr Duration kStampsApart = milliseconds(20);
 constexpr std::size_t kMostKinds = 40;
 
 std::string kind_of(std::string_view text) {
-  std::size_t length = 0;
-  while (length < text.size() && !is_digit(text[length])) ++length;
-  text = trimmed(text.substr(0, length));
+  text = trimmed(text.substr(0, text.find_first_of("0123456789")));
   while (!text.empty() && (text.back() == ',' || text.back() == '-' || text.back() == '('))
     text = trimmed(text.substr(0, text.size() - 1));
   return shown(text);
 }
 
 void sort_by_begin(std::vector<Pause>& pauses) {
-  std::stable_sort(pauses.begin(), pauses.end(),
-                   [](const Pause& a, const Pause& b) { return a.at_ns < b.at_ns; });
+  std::ranges::stable_sort(pauses, {}, &Pause::at_ns);
 }
 
 std::int64_t end_of(const Pause& pause) {
@@ -121,18 +122,16 @@ std::int64_t align(std::vector<ToldPauses>& files, std::vector<std::int64_t>& br
     for (std::int64_t& at : file.started_at) at += by;
     for (std::int64_t& at : file.ran_at) at += by;
   };
-  const bool dated = std::all_of(files.begin(), files.end(), [](const ToldPauses& file) {
-    return file.since_1970.has_value();
-  });
+  const bool dated = std::ranges::all_of(
+      files, [](const ToldPauses& file) { return file.since_1970.has_value(); });
   if (dated && files.size() > 1) {
     for (ToldPauses& file : files) {
       move(file, *file.since_1970);
       file.since_1970 = 0;
     }
   }
-  std::stable_sort(files.begin(), files.end(), [&](const ToldPauses& a, const ToldPauses& b) {
-    return first_of(a) < first_of(b);
-  });
+  std::ranges::stable_sort(
+      files, [&](const ToldPauses& a, const ToldPauses& b) { return first_of(a) < first_of(b); });
   std::int64_t starts = 0, last = INT64_MIN;
   std::optional<std::int64_t> calm;
   for (const ToldPauses& file : files) calm = std::max(calm, longest_calm_in(file));
@@ -254,8 +253,7 @@ void PauseCollector::extend_spans(std::int64_t at_ns) {
 
 std::size_t PauseCollector::count(std::string_view kind) {
   const std::string name = kind_of(kind);
-  const auto same = std::find_if(told_.kinds.begin(), told_.kinds.end(),
-                                 [&](const PauseKind& one) { return one.name == name; });
+  const auto same = std::ranges::find(told_.kinds, name, &PauseKind::name);
   if (same != told_.kinds.end()) {
     ++same->count;
     return static_cast<std::size_t>(same - told_.kinds.begin());
@@ -358,8 +356,7 @@ namespace {
 
 void add_kinds(const std::vector<PauseKind>& more, std::vector<PauseKind>& all) {
   for (const PauseKind& kind : more) {
-    const auto same = std::find_if(all.begin(), all.end(),
-                                   [&](const PauseKind& one) { return one.name == kind.name; });
+    const auto same = std::ranges::find(all, kind.name, &PauseKind::name);
     if (same != all.end()) {
       same->count += kind.count;
     } else {

@@ -6,7 +6,6 @@
 #include <map>
 #include <utility>
 
-#include "trace/heartbeats/source.hpp"
 #include "trace/pauses/pause_patterns.hpp"
 #include "trace/pauses/pause_source.hpp"
 #include "trace/text/wrappers.hpp"

@@ -1,3 +1,5 @@
+// Matches log lines against embedded/pause_lines.txt, and extracts the length of the logged pause.
+
 #include "trace/pauses/pause_patterns.hpp"
 
 #include <algorithm>
@@ -10,7 +12,6 @@
 #include "trace/text/vocabulary.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/local_decimal.hpp"
-#include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -92,9 +93,8 @@ std::optional<std::int64_t> take_pause_length(std::string_view& text, Unit defau
     const std::string_view number = take_local_decimal(text);
     if (number.empty()) return std::nullopt;
     const std::string_view behind = text.substr(text.starts_with(' ') ? 1 : 0);
-    const auto* const named =
-        std::find_if(kPauseUnits.begin(), kPauseUnits.end(),
-                     [&](const PauseUnit& one) { return behind.starts_with(one.name); });
+    const auto* const named = std::ranges::find_if(
+        kPauseUnits, [&](const PauseUnit& one) { return behind.starts_with(one.name); });
     const PauseUnit unit = named == kPauseUnits.end() ? PauseUnit{"", default_unit} : *named;
     const Decimal part = read_local_decimal(number, unit.unit);
     if (part.status != DecimalStatus::good || part.ns > (kLongestTime.ns - sum) / unit.times)

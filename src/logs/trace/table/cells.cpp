@@ -1,3 +1,5 @@
+// Interprets one cell of a table: as missing, as success or failure, as a count or as a duration.
+
 #include "trace/table/cells.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Ranks how well a column's name fits a meaning such as "sender". A lower rank is a better fit.
+
 #include "trace/table/column_words.hpp"
 
 #include <algorithm>

@@ -38,7 +38,6 @@ struct Contents {
   [[nodiscard]] bool is_time() const { return is_stamp() || half(numbers); }
 };
 
-/// A column of times.
 struct TimeField {
   TimeColumn column;  ///< The unit is that of bare numbers.
   NumberStyle style;
@@ -125,5 +124,13 @@ Result<RowInstant> read_instant(const FieldRows& rows, std::span<const std::stri
 /// Fails if the row has no length there.
 Result<std::int64_t> read_length(const FieldRows& rows, std::span<const std::string_view> row,
                                  const LengthField& field);
+
+/// Whether nearly all differ in their digits alone, as worker-17 and worker-18 do.
+bool are_numbered_names(const std::vector<std::string_view>& names);
+/// Whether the column holds two or more IPv4 addresses, and nothing else.
+bool holds_addresses(const Contents& column);
+/// Whether the values of the column repeat, and take turns. Numbers count only under a name such as
+/// "monitor_id".
+bool tells_senders_apart(const Columns& all, std::size_t column);
 
 }  // namespace flatline::trace

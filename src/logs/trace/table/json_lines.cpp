@@ -1,3 +1,5 @@
+// Reads JSON objects as the rows of a table. A nested key becomes a column such as "host.name".
+
 #include "trace/table/json_lines.hpp"
 
 #include <algorithm>

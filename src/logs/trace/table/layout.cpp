@@ -1,3 +1,6 @@
+// Chooses the columns that hold the time, round trip, sender and sequence number of heartbeats. The
+// user's options decide first, then the names of the columns, then a sample of their cells.
+
 #include "trace/table/layout.hpp"
 
 #include <algorithm>
@@ -6,7 +9,7 @@
 
 #include "flatline/base/text.hpp"
 #include "trace/table/cells.hpp"
-#include "trace/table/sender_columns.hpp"
+#include "trace/table/columns.hpp"
 #include "trace/table/table_shape.hpp"
 #include "trace/text/labels.hpp"
 
@@ -150,14 +153,11 @@ double LayoutChooser::share_of_ones(std::size_t column, NumberStyle style) const
     const auto number = read_whole(row[column], style);
     if (!number) continue;
     const std::string_view who = out_.sender ? std::string_view(row[*out_.sender]) : "";
-    const auto before = last.find(who);
-    if (before != last.end()) {
-      ++steps;
-      ones += *number == before->second + (out_.newest_first ? -1 : 1) ? 1U : 0U;
-      before->second = *number;
-    } else {
-      last.emplace(who, *number);
-    }
+    const auto [before, is_first] = last.try_emplace(who, *number);
+    if (is_first) continue;
+    ++steps;
+    ones += *number == before->second + (out_.newest_first ? -1 : 1) ? 1U : 0U;
+    before->second = *number;
   }
   return steps == 0 ? -1 : static_cast<double>(ones) / static_cast<double>(steps);
 }
@@ -174,10 +174,8 @@ void LayoutChooser::choose_number() {
     const std::vector<std::string_view>& fields = contents_[i].cells;
     if (!rank || fields.empty() || (best && *rank >= *best)) continue;
     const NumberStyle style = style_of(fields, true, rows_.by_commas());
-    const auto wholes =
-        static_cast<std::size_t>(std::count_if(fields.begin(), fields.end(), [&](auto field) {
-          return read_whole(field, style).has_value();
-        }));
+    const auto wholes = static_cast<std::size_t>(std::ranges::count_if(
+        fields, [&](auto field) { return read_whole(field, style).has_value(); }));
     const bool is_weak = *rank >= kWeakRank;
     const double ones = share_of_ones(i, style);
     // If there are no steps to judge by, a sure name decides.
@@ -399,7 +397,7 @@ Result<std::string> LayoutChooser::choose_round_trips(std::size_t times, bool is
                                 "a column for each; flatline fit also reads round trips alone");
   }
   out_.round_trips = std::move(chosen.value().fields);
-  out_.on_round_trips = std::move(chosen.value().said);
+  out_.on_round_trips = std::move(chosen.value().explanation);
   return chosen.value().takes_unit ? std::string() : options_.unit;
 }
 

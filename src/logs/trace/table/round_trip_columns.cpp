@@ -1,3 +1,6 @@
+// Finds the columns of a table that hold round-trip times. A column's name gives a hint, which a
+// sample of its values must confirm: counters, timestamps and HTTP codes are ruled out.
+
 #include "trace/table/round_trip_columns.hpp"
 
 #include <algorithm>
@@ -267,10 +270,10 @@ Result<RoundTripColumns> round_trip_columns(const FieldRows& rows, const Columns
     out.fields.push_back(sample.field);
   }
   if (out.fields.empty()) return out;
-  out.said = "Round trips are taken from " + names_of_columns(rows, columns.value()) +
-             (out.takes_unit ? ", in " + unit : "") +
-             (out.fields.size() > 1 ? "; each is a target." : ".") +
-             (assumed.empty() ? "" : assumed + option + ":s.") + ambiguous;
+  out.explanation = "Round trips are taken from " + names_of_columns(rows, columns.value()) +
+                    (out.takes_unit ? ", in " + unit : "") +
+                    (out.fields.size() > 1 ? "; each is a target." : ".") +
+                    (assumed.empty() ? "" : assumed + option + ":s.") + ambiguous;
   return out;
 }
 

@@ -27,7 +27,7 @@ struct RoundTripField {
 struct RoundTripColumns {
   std::vector<RoundTripField> fields;  ///< If there are several, each is a target.
   bool takes_unit = false;             ///< ArrivalOptions::unit is theirs.
-  std::string said;                    ///< Sentences on the choice, and on what was assumed.
+  std::string explanation;             ///< Sentences on the choice, and on what was assumed.
 };
 
 /// The columns that `wanted` names (ArrivalOptions::round_trips), or else those whose names say so.

@@ -1,3 +1,5 @@
+// Infers a table's delimiter, header and first row from its first lines, and splits its rows.
+
 #include "trace/table/table_shape.hpp"
 
 #include <algorithm>
@@ -103,7 +105,7 @@ char delimiter_of(std::span<const std::string_view> lines) {
   // Rows may lack their last fields, or have delimiters in a text. Then the header decides.
   for (std::size_t k = 0; k < kDelimiters.size() && best.delimiter == ' '; ++k) {
     const auto has = [&](std::string_view line) { return counts_in(line).of[k] > 0; };
-    const auto header = std::find_if(lines.begin(), lines.end(), has);
+    const auto header = std::ranges::find_if(lines, has);
     if (lines.end() - header > 1 && std::none_of(header->begin(), header->end(), is_digit) &&
         std::count_if(header, lines.end(), has) * 5 >= (lines.end() - header) * 4)
       return kDelimiters[k];
@@ -210,13 +212,12 @@ bool is_like_a_number(std::string_view field) {
       (unit_of(parts.unit) &&
        read_decimal(parts.number, Unit{}).status != DecimalStatus::not_a_number))
     return true;
-  if (!is_digit(field.front()) && field.front() != '-' && field.front() != '+') {
-    std::string_view rest = field;
-    return trace::take_stamp(rest) && trimmed(rest).empty();
-  }
+  const bool may_be_number =
+      is_digit(field.front()) || field.front() == '-' || field.front() == '+';
   NumberRoom room;
-  if (read_decimal(plain_number(field, style_of({&field, 1}, false, false), room), Unit{}).status ==
-      DecimalStatus::good)
+  if (may_be_number &&
+      read_decimal(plain_number(field, style_of({&field, 1}, false, false), room), Unit{}).status ==
+          DecimalStatus::good)
     return true;
   std::string_view rest = field;
   return trace::take_stamp(rest) && trimmed(rest).empty();
@@ -234,10 +235,9 @@ bool is_decoration(std::string_view line) {
 
 bool is_empty_row(std::string_view line, char delimiter) {
   if (line.size() > 1 && is_digit(line.front())) return false;
-  return is_decoration(line) ||
-         (delimiter != ' ' && std::all_of(line.begin(), line.end(), [&](char c) {
-            return c == delimiter || c == ' ' || c == '\t';
-          }));
+  return is_decoration(line) || (delimiter != ' ' && std::ranges::all_of(line, [&](char c) {
+                                   return c == delimiter || c == ' ' || c == '\t';
+                                 }));
 }
 
 std::vector<std::string_view> rows_ahead(LineReader& lines, std::size_t most) {
@@ -260,9 +260,7 @@ struct Candidates {
 // The row that begins at line `at`. Moves `at` to its last line.
 std::string_view whole_row(std::span<const std::string_view> lines, std::size_t& at,
                            FieldStore& store) {
-  const auto is_odd = [](std::string_view line) {
-    return std::count(line.begin(), line.end(), '"') % 2 == 1;
-  };
+  const auto is_odd = [](std::string_view line) { return std::ranges::count(line, '"') % 2 == 1; };
   const std::string_view line = lines[at];
   const std::size_t quote = line.rfind('"');
   if (!is_odd(line) ||
@@ -300,7 +298,7 @@ struct Grid {
       : rows(texts.size()), is_data(texts.size()), repeats_first(texts.size()) {
     for (std::size_t i = 0; i < texts.size(); ++i) {
       split_fields(texts[i], shape.delimiter, shape.comma_seconds, rows[i]);
-      is_data[i] = std::any_of(rows[i].begin(), rows[i].end(), is_like_a_number) ||
+      is_data[i] = std::ranges::any_of(rows[i], is_like_a_number) ||
                    (shape.delimiter == kNoDelimiter && is_digit(trimmed(texts[i]).front()));
       repeats_first[i] = texts[i] == texts[0];
     }
@@ -326,7 +324,7 @@ struct Grid {
       return i;
     }
     // In a short table one row may be damaged. The reader reports that later.
-    const auto any = std::find(is_data.begin(), is_data.end(), true);
+    const auto any = std::ranges::find(is_data, true);
     return any == is_data.end() ? std::min<std::size_t>(1, rows.size())
                                 : static_cast<std::size_t>(any - is_data.begin());
   }
@@ -373,7 +371,7 @@ void take_header(const Candidates& all, std::size_t first, TableShape& out) {
   while (at > 0 && trimmed(all.texts[at - 1]) == trimmed(all.texts[at])) --at;
   std::vector<std::string> names = names_in(all.texts[at], out);
   std::vector<std::string> units;
-  if (at > 0 && std::all_of(names.begin(), names.end(), is_unit_field) && names.size() > 1) {
+  if (at > 0 && std::ranges::all_of(names, is_unit_field) && names.size() > 1) {
     const std::vector<std::string> above = names_in(all.texts[at - 1], out);
     if (above.size() == names.size()) {
       units = names;
@@ -396,8 +394,7 @@ void take_comment(std::string_view line, std::size_t number, TableShape& out) {
   line = trimmed(line);
   line.remove_prefix(std::min(line.find_first_not_of("# "), line.size()));
   const std::vector<std::string> names = names_in(line, out);
-  if (names.size() != out.width || std::any_of(names.begin(), names.end(), is_like_a_number))
-    return;
+  if (names.size() != out.width || std::ranges::any_of(names, is_like_a_number)) return;
   out.columns.assign(names.begin(), names.end());
   out.header = number;
 }

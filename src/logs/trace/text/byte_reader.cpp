@@ -1,3 +1,5 @@
+// Reads the bytes of a file, and inflates them if they begin with the signature of gzip.
+
 #include "trace/text/byte_reader.hpp"
 
 #include <sys/stat.h>
@@ -49,7 +51,7 @@ struct ByteReader::State {
   std::size_t unpack(char* to, std::size_t room);
   void stop(std::string why) {
     part = Part::none;
-    if (trouble.empty()) trouble = std::move(why);
+    if (error.empty()) error = std::move(why);
   }
 
   int file;
@@ -61,13 +63,13 @@ struct ByteReader::State {
   Feed* feed = nullptr;  // in place of the file
   std::string path;
   double size = 0, taken = 0;  // of a regular file
-  std::string trouble;
+  std::string error;
   bool cut = false;
 };
 
 // The bytes that are not used yet; fewer than `wanted` only at the end of the file.
 std::string_view ByteReader::State::unread(std::size_t wanted) {
-  while (end - begin < wanted && trouble.empty()) {
+  while (end - begin < wanted && error.empty()) {
     std::memmove(raw.get(), raw.get() + begin, end - begin);
     end -= std::exchange(begin, 0);
     const ssize_t got = ::read(file, raw.get() + end, kRawBuffer - end);
@@ -117,7 +119,7 @@ std::size_t ByteReader::State::unpack(char* to, std::size_t room) {
   if (status == Z_STREAM_END) {
     part = Part::next;
   } else if (status != Z_OK) {
-    cut = status == Z_BUF_ERROR && trouble.empty();
+    cut = status == Z_BUF_ERROR && error.empty();
     stop(cut ? "the gzip stream is cut short" : "the gzip stream is damaged");
   }
   return room - stream.avail_out;
@@ -148,13 +150,12 @@ ByteReader ByteReader::of(Feed& feed) {
 }
 
 std::size_t ByteReader::read(char* to, std::size_t room) {
+  std::size_t count = 0;
   if (x_->feed != nullptr) {
-    std::size_t count = 0;
     for (std::size_t more = 1; more > 0 && count < room; count += more)
       more = x_->feed->read(to + count, room - count);
     return count;
   }
-  std::size_t count = 0;
   while (count < room && x_->part != State::Part::none) {
     if (x_->part == State::Part::next) {
       x_->choose_part();
@@ -166,11 +167,11 @@ std::size_t ByteReader::read(char* to, std::size_t room) {
   if (const ReadingObserver observer = reading_observer; observer != nullptr && x_->size > 0)
     observer(x_->path, (x_->taken - static_cast<double>(x_->end - x_->begin)) / x_->size);
   // What was inflated just before the damage may be wrong already.
-  return x_->trouble.empty() || x_->cut ? count : 0;
+  return x_->error.empty() || x_->cut ? count : 0;
 }
 
-const std::string& ByteReader::trouble() const {
-  return x_->trouble;
+const std::string& ByteReader::error() const {
+  return x_->error;
 }
 
 bool ByteReader::cut_short() const {

@@ -25,7 +25,7 @@ class ByteReader {
   /// Reads as many bytes as there is room for; fewer only at the end, or where it fails.
   std::size_t read(char* to, std::size_t room);
   /// What went wrong, once read() gave fewer bytes than asked for; empty at an ordinary end.
-  [[nodiscard]] const std::string& trouble() const;
+  [[nodiscard]] const std::string& error() const;
   /// Whether the error is a gzip stream that is cut off.
   [[nodiscard]] bool cut_short() const;
 

@@ -1,10 +1,11 @@
+// Converts UTF-16, Latin-1, lone carriage returns and replies of Loki into lines of UTF-8.
+
 #include "trace/text/encoding.hpp"
 
 #include <algorithm>
 #include <cstdint>
 #include <cstring>
 
-#include "trace/text/loki_reply.hpp"
 #include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {

@@ -2,6 +2,7 @@
 // The text of a file as UTF-8 with "\n" at the ends of its lines, whatever program saved it.
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -48,5 +49,13 @@ class TextReader {
   std::string lines_;      // the log lines from a reply of Loki
   std::size_t given_ = 0;  // bytes of `lines_` that read() has returned
 };
+
+/// Whether a file that begins like this is such an answer.
+bool is_answer_of_loki(std::string_view beginning);
+
+/// The log lines sorted by time, each behind its timestamp. If there are several streams, a name
+/// for the stream stands in front, as docker compose writes the names of containers. Nothing if the
+/// document is damaged.
+std::optional<std::string> lines_of_loki(std::string_view document);
 
 }  // namespace flatline::trace

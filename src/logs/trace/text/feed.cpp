@@ -1,10 +1,12 @@
+// Decides from the first bytes of a growing log whether and how `flatline watch` can follow it.
+
 #include "flatline/trace/feed.hpp"
 
 #include <algorithm>
 
 #include "trace/forms.hpp"
 #include "trace/heartbeats/packets.hpp"
-#include "trace/text/loki_reply.hpp"
+#include "trace/text/encoding.hpp"
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {

@@ -1,3 +1,5 @@
+// Parses the label sets of Prometheus, Loki and Grafana: {app="hb", host="worker-17"}.
+
 #include "trace/text/labels.hpp"
 
 #include <algorithm>

@@ -89,7 +89,7 @@ void LineReader::State::fill() {
   }
   end += text.read(buffer.get() + end, std::min(kRoom - end, kChunk));
   at_end = text.ended();
-  broken = at_end && !text.bytes().trouble().empty();
+  broken = at_end && !text.bytes().error().empty();
 }
 
 LineReader::LineReader(std::shared_ptr<State> state) : x_(std::move(state)) {}
@@ -163,7 +163,7 @@ Result<std::optional<std::string_view>> LineReader::next() {
     }
     if (!ended && s.broken) {
       s.failed = true;
-      return problem("", s.text.bytes().trouble());
+      return problem("", s.text.bytes().error());
     }
     if (ended || s.at_end) {
       if (!ended && text.empty()) {
@@ -192,7 +192,7 @@ Result<std::string_view> LineReader::piece() {
   FLATLINE_CHECK(!s.failed, "piece() after a failure");
   while (s.begin == s.end && !s.at_end) s.fill();
   s.failed = s.begin == s.end && s.broken;
-  if (s.failed) return problem("", s.text.bytes().trouble());
+  if (s.failed) return problem("", s.text.bytes().error());
   const std::string_view text(s.buffer.get() + s.begin, s.end - s.begin);
   s.begin = s.scanned = s.end;
   return text;

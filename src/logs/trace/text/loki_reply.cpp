@@ -1,4 +1,4 @@
-#include "trace/text/loki_reply.hpp"
+// Turns a JSON reply of Loki's API into timestamped log lines, the oldest first.
 
 #include <algorithm>
 #include <cstdint>
@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "flatline/trace/instants.hpp"
+#include "trace/text/encoding.hpp"
 #include "trace/text/labels.hpp"
 
 namespace flatline::trace {
@@ -97,8 +98,7 @@ std::optional<std::string> lines_of_loki(std::string_view document) {
   // Loki gives the newest line first, and one stream after the other.
   if (lines.size() > 1 && lines.front().at_ns > lines.back().at_ns)
     std::reverse(lines.begin(), lines.end());
-  std::stable_sort(lines.begin(), lines.end(),
-                   [](const StreamLine& a, const StreamLine& b) { return a.at_ns < b.at_ns; });
+  std::ranges::stable_sort(lines, {}, &StreamLine::at_ns);
   const std::vector<std::string> names = names_of(sets);
   std::string out;
   out.reserve(document.size());

@@ -1,3 +1,5 @@
+// Groups rotated logs by their names: "system.log.2.gz" belongs to "system.log".
+
 #include "flatline/trace/rotated.hpp"
 
 #include <map>

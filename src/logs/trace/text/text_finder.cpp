@@ -1,3 +1,6 @@
+// Finds many texts in a line in one pass (Aho and Corasick, 1975). `steps_` is the automaton: it
+// has a row for each prefix of a text, and a column for each byte that occurs in the texts.
+
 #include "trace/text/text_finder.hpp"
 
 namespace flatline::trace {

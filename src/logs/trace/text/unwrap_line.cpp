@@ -189,8 +189,7 @@ void remove_colours(std::string& text) {
       continue;
     }
     const auto is_letter = [](char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); };
-    at +=
-        static_cast<std::size_t>(std::find_if(rest.begin(), rest.end(), is_letter) - rest.begin());
+    at += static_cast<std::size_t>(std::ranges::find_if(rest, is_letter) - rest.begin());
   }
   text.resize(kept);
 }

@@ -1,3 +1,5 @@
+// Loads the word lists of embedded/words.txt, and looks words up in them regardless of case.
+
 #include "trace/text/vocabulary.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Finds the prefix that docker, kubectl, syslog or Grafana has put before a program's log line.
+
 #include "trace/text/wrappers.hpp"
 
 #include <algorithm>

@@ -1,3 +1,6 @@
+// Computes the span of time that a log covers. A wrong date must not stretch the span, so single
+// lines far out of order and small groups of lines far from the rest are left out as "strays".
+
 #include "trace/time/coverage.hpp"
 
 #include <algorithm>

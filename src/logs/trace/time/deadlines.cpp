@@ -1,3 +1,5 @@
+// Reads the table of --deadlines: for each arrival, the deadlines that a user's detector computed.
+
 #include "flatline/trace/deadlines.hpp"
 
 #include <algorithm>

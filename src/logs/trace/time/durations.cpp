@@ -150,7 +150,7 @@ Result<RoundTripList> read_round_trip_list(const std::string& path, const Arriva
   // A failed probe in the first line is taken for a header, and so are all lines like it.
   const bool begins_with_loss =
       rows.width() == 1 && (says_failure(rows.name_of(0)) || is_missing(rows.name_of(0)));
-  RoundTripList out{{}, begins_with_loss ? 1 : 0, columns.value().said};
+  RoundTripList out{{}, begins_with_loss ? 1 : 0, columns.value().explanation};
   if (begins_with_loss) out.said = "Round trips are taken from column 1.";
   if (const auto sender = all.named(Meaning::sender, [](std::size_t) { return true; }))
     out.said += " All rows count as one link, whatever their " + rows.name_of(*sender) + " is.";

@@ -1,3 +1,5 @@
+// Dates each log line. The program's own timestamp wins over that of a wrapper such as docker.
+
 #include "trace/time/line_times.hpp"
 
 #include <algorithm>

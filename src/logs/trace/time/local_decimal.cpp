@@ -1,3 +1,5 @@
+// Reads numbers with a decimal point or a decimal comma.
+
 #include "trace/time/local_decimal.hpp"
 
 #include <algorithm>
@@ -8,18 +10,7 @@
 namespace flatline::trace {
 
 std::string_view take_local_decimal(std::string_view& text) {
-  std::size_t length = 0;
-  while (length < text.size() && is_digit(text[length])) ++length;
-  if (length == 0) return {};
-  const bool fraction = length + 1 < text.size() && (text[length] == '.' || text[length] == ',') &&
-                        is_digit(text[length + 1]);
-  if (fraction) {
-    ++length;
-    while (length < text.size() && is_digit(text[length])) ++length;
-  }
-  const std::string_view out = text.substr(0, length);
-  text.remove_prefix(length);
-  return out;
+  return take_decimal(text, /*allows_comma=*/true);
 }
 
 Decimal read_local_decimal(std::string_view text, Unit unit) {

@@ -1,18 +1,16 @@
+// Finds a log line's timestamp, also in the special formats of glog, HAProxy, Erlang and Go.
+
 #include "trace/time/log_stamps.hpp"
 
 #include <algorithm>
 #include <string>
 
-#include "trace/time/decimal.hpp"
+#include "trace/text/predicates.hpp"
 
 namespace flatline::trace {
 namespace {
 
 constexpr std::int64_t kStampSecond = 1'000'000'000;
-
-bool all_digits(std::string_view text) {
-  return !text.empty() && std::all_of(text.begin(), text.end(), is_digit);
-}
 
 std::int64_t number_of(std::string_view digits) {
   std::int64_t out = 0;

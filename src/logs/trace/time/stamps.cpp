@@ -44,11 +44,12 @@ std::string in_utc(std::int64_t ns) {
          digits(ms / 1000 % 60, 2) + "." + digits(ms % 1000, 3) + "Z";
 }
 
-std::string_view take_decimal(std::string_view& text) {
+std::string_view take_decimal(std::string_view& text, bool allows_comma) {
   std::size_t length = 0;
   while (length < text.size() && is_digit(text[length])) ++length;
   if (length == 0) return {};
-  if (length + 1 < text.size() && text[length] == '.' && is_digit(text[length + 1])) {
+  if (length + 1 < text.size() && (text[length] == '.' || (allows_comma && text[length] == ',')) &&
+      is_digit(text[length + 1])) {
     ++length;
     while (length < text.size() && is_digit(text[length])) ++length;
   }

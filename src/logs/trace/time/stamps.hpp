@@ -81,7 +81,7 @@ class StampClock {
 
 /// Takes the digits, with a point and more digits or without, off the front of `text`; empty if
 /// there are none.
-std::string_view take_decimal(std::string_view& text);
+std::string_view take_decimal(std::string_view& text, bool allows_comma = false);
 
 /// Takes "2024-01-01T00:00:00.123+0100" off the front; nanoseconds from 1970 on (UTC). The part
 /// behind the point and the zone ("Z" or hours and minutes) may be missing.
