@@ -76,13 +76,14 @@ void explain_by(const Downtime& downtime, const std::vector<SeenAlarm*>& by_end,
                 std::vector<SeenAlarm>& by_begin) {
   std::vector<SeenAlarm*> fitting;
   if (downtime.start) {
-    auto at = std::ranges::partition_point(
-        by_end, [&](const SeenAlarm* alarm) { return alarm->end < *downtime.start - kTogetherNs; });
+    auto at = std::partition_point(by_end.begin(), by_end.end(), [&](const SeenAlarm* alarm) {
+      return alarm->end < *downtime.start - kTogetherNs;
+    });
     for (; at != by_end.end() && (*at)->end <= *downtime.start + 2 * kOneEventNs; ++at) {
       if ((*at)->begin <= *downtime.start + kTogetherNs) fitting.push_back(*at);
     }
   } else {
-    auto at = std::ranges::partition_point(by_begin, [&](const SeenAlarm& alarm) {
+    auto at = std::partition_point(by_begin.begin(), by_begin.end(), [&](const SeenAlarm& alarm) {
       return alarm.begin < *downtime.stop - kTogetherNs;
     });
     for (; at != by_begin.end() && at->begin <= *downtime.stop + 2 * kOneEventNs; ++at) {

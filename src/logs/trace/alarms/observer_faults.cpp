@@ -16,8 +16,9 @@ using AlarmPlaces = std::vector<std::size_t>;
 AlarmPlaces raised_with(const NodeSign& sign, const AlarmPlaces& own,
                         const std::vector<SeenAlarm>& alarms) {
   AlarmPlaces out;
-  auto at = std::ranges::partition_point(
-      own, [&](std::size_t place) { return alarms[place].begin < sign.at_ns - kNearStartNs; });
+  auto at = std::partition_point(own.begin(), own.end(), [&](std::size_t place) {
+    return alarms[place].begin < sign.at_ns - kNearStartNs;
+  });
   for (; at != own.end() && alarms[*at].begin <= sign.at_ns + kTogetherNs; ++at) {
     const SeenAlarm& alarm = alarms[*at];
     if (alarm.node != 0 && alarm.is_back && alarm.end >= sign.at_ns && !alarm.restarted &&
@@ -32,8 +33,9 @@ AlarmPlaces raised_with(const NodeSign& sign, const AlarmPlaces& own,
 std::uint32_t name_among_others(const NodeSign& sign, const std::set<std::uint32_t>& lost,
                                 const std::vector<SeenAlarm>& alarms) {
   constexpr std::ptrdiff_t kMostLookedAt = 1000;
-  const auto end = std::ranges::partition_point(
-      alarms, [&](const SeenAlarm& alarm) { return alarm.begin <= sign.at_ns + kNearStartNs; });
+  const auto end = std::partition_point(alarms.begin(), alarms.end(), [&](const SeenAlarm& alarm) {
+    return alarm.begin <= sign.at_ns + kNearStartNs;
+  });
   for (auto at = end; at != alarms.begin() && end - at < kMostLookedAt;) {
     const SeenAlarm& alarm = *--at;
     if (alarm.node != 0 && alarm.observer != sign.observer && !lost.contains(alarm.node) &&
