@@ -19,7 +19,7 @@
 
 namespace flatline::report {
 
-/// The measures of cells.csv, in their order there.
+/// The measures that reports use. cells.csv has more: qos/measure_table.cpp lists them all.
 enum class Measure : std::size_t {
   detection_mean,
   detection_p50,
@@ -118,6 +118,11 @@ struct Row {
   /// Why the estimate cannot vouch for this row, whose rates are thus counted; else empty.
   std::string counted_because = {};
   std::shared_ptr<const Recurring> recurring = {};  ///< Internal: the columns of one-off faults.
+
+  // read_rows() parses `estimated` and `tripped_by` into these members.
+  bool is_short_of_goal = false;  ///< The rate is less precise than --down-to asked for.
+  bool is_tripped_by_restarts = false;
+  std::vector<std::string> tripping_faults = {};  ///< "the partition at 1 h"
 
   [[nodiscard]] bool is_estimated() const { return !estimated.empty() && counted_because.empty(); }
 

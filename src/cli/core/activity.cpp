@@ -1,6 +1,6 @@
+// Shows a status line on stderr while a command has printed nothing for some time.
 #include "cli/core/activity.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <condition_variable>
 #include <csignal>

@@ -1,3 +1,4 @@
+// Writes an answer, its page and its data into the folder of --out, and protects the user's files.
 #include "cli/core/answer_folder.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
+// Implements --down-to, which estimates rare false alarms instead of only counting them.
 #include "cli/core/down_to.hpp"
 
 #include <map>
-#include <utility>
 
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
@@ -12,7 +12,6 @@
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/rows.hpp"
 #include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
@@ -74,7 +73,7 @@ std::string remark_on_estimates(const std::string& folder) {
     const Result<report::Rows> read = report::read_rows(batch);
     if (!read) return read.problems();
     for (const report::Row& row : read.value().rows) {
-      if (!row.estimated.starts_with(sweep::kNotTight)) continue;
+      if (!row.is_short_of_goal) continue;
       if (!row.is_estimated()) {
         ++counted[row.counted_because];
         continue;

@@ -1,3 +1,4 @@
+// Prints the simulations of a plan and their cost, for --dry-run.
 #include "cli/core/dry_run.hpp"
 
 #include <algorithm>
@@ -6,7 +7,6 @@
 
 #include "cli/core/estimate.hpp"
 #include "cli/core/large_job.hpp"
-#include "cli/core/output.hpp"
 #include "cli/core/terminal.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
@@ -40,7 +40,9 @@ void print_plan(const study::LoadedScenario& loaded, const sweep::Plan& plan, sw
               << report::readable_count(outline.heartbeats) << " heartbeats\n";
   }
   const double heartbeats = sweep::planned_heartbeats(plan);
-  const double seconds = estimated_seconds(plan, engine, {view.summary && view.has_margins});
+  const sweep::WorkSize size = size_of(plan);
+  const double seconds =
+      estimated_seconds(plan, engine, {view.summary && view.has_margins, /*is_brief=*/false, size});
   std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
             << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
             << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
@@ -50,7 +52,7 @@ void print_plan(const study::LoadedScenario& loaded, const sweep::Plan& plan, sw
               << " of " << report::readable_count(static_cast<double>(sample->watched))
               << " watched nodes\n";
   }
-  if (const std::string size = size_sentences(plan); !size.empty()) print_text(size);
+  if (const std::string text = size_sentences(plan, size); !text.empty()) print_text(text);
   if (const std::string hint = fleet_hint(loaded, plan, seconds); !hint.empty()) print_text(hint);
 }
 

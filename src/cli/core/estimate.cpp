@@ -126,13 +126,16 @@ double share_before_margins(const sweep::Plan& plan) {
          std::max(1.0, rows + study::planned_robustness_ns(plan) + study::planned_margins_ns(plan));
 }
 
+std::size_t busiest_world(const sweep::Plan& plan) {
+  const auto busiest = std::ranges::max_element(plan.worlds, {}, &sweep::WorldOutline::heartbeats);
+  return static_cast<std::size_t>(busiest - plan.worlds.begin());
+}
+
 sweep::WorkSize size_of(const sweep::Plan& plan) {
   constexpr std::size_t kWorlds = 3;
   const random::KeptLaws kept;
-  const auto has_fewer = [](const auto& a, const auto& b) { return a.heartbeats < b.heartbeats; };
-  const auto largest = std::ranges::max_element(plan.worlds, has_fewer);
   const auto own = [&](std::size_t w) { return sweep::size_of(plan.world(w), plan.worlds[w]); };
-  sweep::WorkSize out = own(static_cast<std::size_t>(largest - plan.worlds.begin()));
+  sweep::WorkSize out = own(busiest_world(plan));
   if (plan.worlds.size() == 1) return out;
   out.ns = 0;
   const std::vector<std::size_t> samples = samples_of(plan, kWorlds);
@@ -147,6 +150,12 @@ sweep::WorkSize size_of(const sweep::Plan& plan) {
   return out;
 }
 
+double guessed_ns(const sweep::Plan& plan, const sweep::WorkSize& size) {
+  double further_ns = sweep::planned_crashes_ns(plan);
+  for (const sweep::WorldOutline& world : plan.worlds) further_ns += world.estimate_ns;
+  return size.ns + further_ns;
+}
+
 bool allows_trial(const sweep::WorkSize& size) {
   constexpr double kMostNs = 1.5e8;  // A trial has at least three slices.
   return size.trial_ns <= kMostNs;
@@ -154,12 +163,9 @@ bool allows_trial(const sweep::WorkSize& size) {
 
 double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, Forecasting how) {
   constexpr double kLargeTrialNs = 1e7;
-  const sweep::WorkSize size = size_of(plan);
+  const sweep::WorkSize size = how.size ? *how.size : size_of(plan);
+  if (!allows_trial(size)) return guessed_ns(plan, size) * 1e-9;
   double further_ns = sweep::planned_crashes_ns(plan);
-  if (!allows_trial(size)) {
-    for (const sweep::WorldOutline& world : plan.worlds) further_ns += world.estimate_ns;
-    return (size.ns + further_ns) * 1e-9;
-  }
   const bool takes_one = how.is_brief || size.trial_ns > kLargeTrialNs;
   const std::vector<std::size_t> samples = samples_of(plan, takes_one ? 1 : kMostSamples);
   const double all = sweep::expected_ns(plan);

@@ -1,3 +1,4 @@
+// Checks the output files that options name, so that none replaces an input or another output.
 #include "cli/core/file_options.hpp"
 
 #include <unistd.h>

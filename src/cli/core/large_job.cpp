@@ -1,6 +1,5 @@
+// Warns before a job that takes minutes or gigabytes, and refuses one that cannot fit into memory.
 #include "cli/core/large_job.hpp"
-
-#include <algorithm>
 
 #include "base/platform.hpp"
 #include "cli/core/command.hpp"
@@ -19,14 +18,13 @@ constexpr std::size_t kWorthIt = 3;  // the least size of the fleet, in samples
 constexpr double kLongSeconds = 20;
 constexpr double kManyBytes = 1e9;
 
-// The hint, whatever the run takes.
-std::string sample_advice(const study::LoadedScenario& loaded, const sweep::Plan& plan) {
-  if (loaded.scenario.sample_nodes) return {};
+}  // namespace
+
+std::string fleet_hint(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+                       double seconds) {
+  if (seconds < kLongSeconds || loaded.scenario.sample_nodes) return {};
   // An axis may change the number of nodes.
-  const auto busiest =
-      std::max_element(plan.worlds.begin(), plan.worlds.end(),
-                       [](const auto& a, const auto& b) { return a.heartbeats < b.heartbeats; });
-  const sweep::World world = plan.world(static_cast<std::size_t>(busiest - plan.worlds.begin()));
+  const sweep::World world = plan.world(busiest_world(plan));
   const std::size_t watched = watched_at_once(world.scenario);
   if (watched < kWorthIt * kSample) return {};
   const auto document = scenario::Document::parse(resolved_json(world.scenario), "")
@@ -43,15 +41,7 @@ std::string sample_advice(const study::LoadedScenario& loaded, const sweep::Plan
          " are, and the figures of the cluster still hold for all.";
 }
 
-}  // namespace
-
-std::string fleet_hint(const study::LoadedScenario& loaded, const sweep::Plan& plan,
-                       double seconds) {
-  return seconds < kLongSeconds ? "" : sample_advice(loaded, plan);
-}
-
-std::string size_sentences(const sweep::Plan& plan) {
-  const sweep::WorkSize size = size_of(plan);
+std::string size_sentences(const sweep::Plan& plan, const sweep::WorkSize& size) {
   const double on_disk =
       plan.with_detection ? sweep::kRowBytes * static_cast<double>(plan.rows) : 0;
   std::string out;
@@ -76,8 +66,8 @@ void remark_on_large_grid(const scenario::Scenario& scenario) {
                report::format_bytes(kMillion * sweep::kRowBytes) + " on disk.");
 }
 
-void require_memory(const sweep::Plan& plan) {
-  const double least = size_of(plan).least_bytes, limit = platform::memory_limit();
+void require_memory(const sweep::WorkSize& size) {
+  const double least = size.least_bytes, limit = platform::memory_limit();
   if (least <= limit) return;
   fail(kFailed,
        "out of memory: the nodes of this scenario keep state about each other, which takes "
@@ -87,19 +77,17 @@ void require_memory(const sweep::Plan& plan) {
 }
 
 void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
-                         sweep::Engine engine, bool with_margins) {
+                         const sweep::WorkSize& size, sweep::Engine engine, bool with_margins) {
   constexpr double kMinute = 60;
-  const sweep::WorkSize size = size_of(plan);
-  const std::string sentences = size_sentences(plan);
-  double most_ns = size.ns + sweep::planned_crashes_ns(plan);
-  for (const sweep::WorldOutline& world : plan.worlds) most_ns += world.estimate_ns;
+  double most_ns = guessed_ns(plan, size);
   const auto is_small = [&] { return most_ns * 1e-9 < kLongSeconds && size.bytes < kManyBytes; };
   if (is_small() && with_margins && allows_trial(size))
     most_ns += study::planned_robustness_ns(plan) + study::planned_margins_ns(plan);
   if (is_small()) return;
-  const double seconds = estimated_seconds(plan, engine, {with_margins, /*is_brief=*/true});
+  const double seconds = estimated_seconds(plan, engine, {with_margins, /*is_brief=*/true, size});
   const std::string hint = fleet_hint(loaded, plan, seconds);
   if (seconds < kMinute && size.bytes < kManyBytes && hint.empty()) return;
+  const std::string sentences = size_sentences(plan, size);
   print_remark("The whole job takes " + time_on_one_core(seconds) + "." +
                (sentences.empty() ? "" : " ") + sentences + (hint.empty() ? "" : " ") + hint);
 }

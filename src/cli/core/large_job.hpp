@@ -5,6 +5,7 @@
 
 #include "flatline/sweep/execute.hpp"
 #include "study/loading.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::cli {
 
@@ -15,16 +16,16 @@ std::string fleet_hint(const study::LoadedScenario& loaded, const sweep::Plan& p
 
 /// Sentences on the memory and the disk that a plan needs, if that is much. They also say if its
 /// time could not be measured. Empty if there is nothing to say.
-std::string size_sentences(const sweep::Plan& plan);
+std::string size_sentences(const sweep::Plan& plan, const sweep::WorkSize& size);
 
 /// Says so if the axes have so many combinations that even their plan takes seconds.
 void remark_on_large_grid(const scenario::Scenario& scenario);
 
 /// Throws Failure if one simulation surely needs more memory than this process can get.
-void require_memory(const sweep::Plan& plan);
+void require_memory(const sweep::WorkSize& size);
 
 /// Prints the cost of a large job. That takes about a second at most, and no time for a small one.
 void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
-                         sweep::Engine engine, bool with_margins);
+                         const sweep::WorkSize& size, sweep::Engine engine, bool with_margins);
 
 }  // namespace flatline::cli

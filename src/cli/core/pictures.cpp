@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cerrno>
 #include <filesystem>
 
@@ -64,12 +65,15 @@ std::vector<std::string> write_pictures(const std::string& folder, const results
   std::erase_if(charts, [](const std::string& path) { return !path.ends_with(".svg"); });
   std::vector<results::OwnFile> pictures(charts.size());
   std::vector<std::string> problems(charts.size());
+  std::atomic<bool> lacks_converter = false;
   sweep::Cores(std::max(1U, jobs) - 1).for_each(charts.size(), [&](std::size_t i) {
+    if (lacks_converter) return;
     const std::string &svg = charts[i], scratch = folder + "/.flatline-png-" +
                                                   std::to_string(::getpid()) + "-" +
                                                   std::to_string(i);
     std::error_code error;
     problems[i] = convert(fs::absolute(svg, error).string(), scratch, kind);
+    if (problems[i] == kNoConverter) lacks_converter = true;
     auto png = results::read_file(scratch);
     fs::remove(scratch, error);
     if (problems[i].empty() && !png) problems[i] = "rsvg-convert made no picture of " + svg;

@@ -1,3 +1,4 @@
+// Runs a user's detector (--program) as a child process over pipes, and cleans up its processes.
 #include "cli/core/program_process.hpp"
 
 #include <fcntl.h>
@@ -33,7 +34,7 @@ namespace {
 }
 
 // No program may start while it would inherit the new pipe of another thread.
-std::mutex& starting() {
+std::mutex& spawn_mutex() {
   static std::mutex mutex;
   return mutex;
 }
@@ -44,7 +45,7 @@ class Pipe {
 
   /// flatline's own end never blocks.
   explicit Pipe(std::size_t own) {
-    const std::lock_guard lock(starting());
+    const std::lock_guard lock(spawn_mutex());
     if (pipe(ends_.data()) != 0) fail_to_start(errno);
     for (const int one : ends_) fcntl(one, F_SETFD, FD_CLOEXEC);
     fcntl(ends_[own], F_SETFL, O_NONBLOCK);
@@ -89,7 +90,7 @@ pid_t start_shell(std::string command, const std::array<int, 3>& streams, pid_t 
   std::string shell = "sh", option = "-c";
   const std::array<char*, 4> arguments{shell.data(), option.data(), command.data(), nullptr};
   pid_t child = 0;
-  const std::lock_guard lock(starting());
+  const std::lock_guard lock(spawn_mutex());
   const int error =
       posix_spawn(&child, "/bin/sh", &actions, &attributes, arguments.data(), environ);
   posix_spawnattr_destroy(&attributes);
@@ -188,7 +189,7 @@ class Process {
   }
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
-  // It may have left the group.
+  // The process is killed by its id, because it may have left the group.
   ~Process() {
     if (!status_ && kill(id_, SIGKILL) == 0) waitpid(id_, nullptr, 0);
   }
@@ -198,15 +199,15 @@ class Process {
       const std::int64_t answered = dialogue_.answered();
       const bool has_read = write_input();
       const Duration waited = wait();
-      const std::string_view bytes = out_.take(room_);
+      const std::string_view bytes = out_.take(buffer_);
       if (!on_answers(bytes)) return false;
       dialogue_.read(bytes);
       const bool is_over = status_ && bytes.empty();
-      read_words();
+      read_stderr();
       if (is_over) break;
       idle = has_read || dialogue_.answered() > answered ? Duration{} : idle + waited;
       if (idle > patience) refuse_hanging(patience);
-      look_for_end();
+      poll_exit();
     }
     if (WIFSIGNALED(*status_))
       throw sim::BadAnswer(std::string("it ended by a signal: ") + strsignal(WTERMSIG(*status_)));
@@ -217,9 +218,9 @@ class Process {
   }
 
   /// The end of what it wrote to stderr, on lines of their own.
-  [[nodiscard]] std::string last_words() {
-    read_words();
-    return last_lines(words_);
+  [[nodiscard]] std::string stderr_tail() {
+    read_stderr();
+    return last_lines(stderr_text_);
   }
 
  private:
@@ -244,13 +245,13 @@ class Process {
     return std::min(seconds(1), nanoseconds(std::chrono::nanoseconds(looked_ - before).count()));
   }
 
-  void read_words() {
+  void read_stderr() {
     constexpr std::size_t kKept = 4000;
-    words_ += err_.take(room_);
-    if (words_.size() > kKept) words_.erase(0, words_.size() - kKept);
+    stderr_text_ += err_.take(buffer_);
+    if (stderr_text_.size() > kKept) stderr_text_.erase(0, stderr_text_.size() - kKept);
   }
 
-  void look_for_end() {
+  void poll_exit() {
     int status = 0;
     const pid_t ended = status_ ? 0 : waitpid(id_, &status, WNOHANG);
     if (ended < 0 && errno != EINTR) throw sim::BadAnswer("its exit code could not be read");
@@ -271,8 +272,8 @@ class Process {
   pid_t id_;
   std::optional<int> status_;  // once it has ended
   std::chrono::steady_clock::time_point looked_ = std::chrono::steady_clock::now();
-  std::string input_, words_;
-  std::vector<char> room_ = std::vector<char>(std::size_t{1} << 16);
+  std::string input_, stderr_text_;
+  std::vector<char> buffer_ = std::vector<char>(std::size_t{1} << 16);
 };
 
 }  // namespace
@@ -283,7 +284,7 @@ bool run_dialogue(const std::string& command, sim::Dialogue& dialogue, Duration 
   try {
     return process.run(patience, on_answers);
   } catch (const sim::BadAnswer& bad) {
-    const std::string line = dialogue.open_line(), words = process.last_words();
+    const std::string line = dialogue.open_line(), words = process.stderr_tail();
     throw ProgramFailed(bad.what() +
                         (line.empty() ? "" : "\nNo answer was taken for " + line + ".") +
                         (words.empty() ? "" : "\nIts last words:" + words));

@@ -1,6 +1,6 @@
+// Identifies each --program by its answers to a sample, so that a folder never mixes two programs.
 #include "cli/core/program_runs.hpp"
 
-#include <algorithm>
 #include <filesystem>
 
 #include "cli/core/command.hpp"

@@ -1,6 +1,6 @@
+// Implements --program: registers the user's commands as detectors, and warns if one is slow.
 #include "cli/core/programs.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <cmath>
 #include <map>
@@ -58,19 +58,19 @@ class Pace {
   }
 
   /// Further answers are about to be read.
-  void look() {
+  void note_answers() {
     if (answered_at_first_ == 0) {
       first_s_ = last_s_;
       answered_at_first_ = dialogue_.answered();
     } else if (last_s_ - first_s_ >= 1 && dialogue_.answered() > answered_at_first_) {
       const auto since = static_cast<double>(dialogue_.answered() - answered_at_first_);
-      tell((last_s_ - first_s_) / since + (is_sample() ? 0 : first_s_ / beats()));
+      report_pace((last_s_ - first_s_) / since + (is_sample() ? 0 : first_s_ / beats()));
     }
     last_s_ = elapsed_s();
   }
 
   void finish() {
-    if (!is_sample() && program_state().heartbeats > 0) tell(elapsed_s() / beats());
+    if (!is_sample() && program_state().heartbeats > 0) report_pace(elapsed_s() / beats());
   }
 
  private:
@@ -79,7 +79,7 @@ class Pace {
   }
   [[nodiscard]] double beats() const { return static_cast<double>(dialogue_.beats()); }
 
-  void tell(double each_s) {
+  void report_pace(double each_s) {
     constexpr double kWorthTellingS = 10;
     ProgramState& state = program_state();
     const auto real = static_cast<double>(dialogue_.real_beats());
@@ -108,7 +108,7 @@ bool ask_process(NamedProgram& program, sim::Dialogue& dialogue) {
   Pace pace(program, dialogue);
   const auto on_answers = [&](std::string_view bytes) {
     if (state.is_recording) program.answers.update(bytes);
-    if (!bytes.empty()) pace.look();
+    if (!bytes.empty()) pace.note_answers();
     return !interrupted() && !has_program_failed();
   };
   bool is_done = false;

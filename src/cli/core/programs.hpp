@@ -30,7 +30,6 @@ void expect_heartbeats(double heartbeats);
 /// later answers may come from several threads.
 std::vector<study::ProgramRecord> recorded_answers();
 
-/// Whether a program has failed.
 bool has_program_failed();
 /// The time that all processes have taken so far.
 double seconds_in_programs();

@@ -298,7 +298,8 @@ std::optional<LoadedScenario> load_to_judge(const RunRequest& request) {
 }
 
 int simulate_into(const results::ResultsFolder& folder, const RunRequest& request,
-                  const LoadedScenario& loaded, const sweep::Plan& plan) {
+                  const LoadedScenario& loaded, const sweep::Plan& plan,
+                  const sweep::WorkSize& size) {
   const sweep::Engine engine = engine_of(request.simulation, plan);
   value_or_fail(
       results::note_begun(
@@ -315,7 +316,8 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
         "and its rows stay in " +
         earlier);
   if (!request.view.quiet && !request.shard)
-    remark_on_large_job(loaded, plan, engine, request.view.summary && request.view.has_margins);
+    remark_on_large_job(loaded, plan, size, engine,
+                        request.view.summary && request.view.has_margins);
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
@@ -382,7 +384,8 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     print_plan(loaded, plan, engine_of(request.simulation, plan), request.view);
     return kOk;
   }
-  if (!request.shard) require_memory(plan);  // A shard may get only the smaller worlds.
+  const sweep::WorkSize size = request.shard ? sweep::WorkSize{} : size_of(plan);
+  if (!request.shard) require_memory(size);  // A shard may get only the smaller worlds.
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.view.quiet);
   if (!request.levels.empty()) write_levels(request.levels, plan, request.view.quiet);
   request.programs =
@@ -412,7 +415,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   }
   const bool is_new = !request.shard && is_untouched(folder.path());
   try {
-    return simulate_into(folder, request, loaded, plan);
+    return simulate_into(folder, request, loaded, plan, size);
   } catch (const Failure&) {
     if (is_new && has_program_failed()) discard_run(folder.path(), plan);
     throw;

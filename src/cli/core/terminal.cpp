@@ -1,3 +1,4 @@
+// Prints text within the width of the terminal, with control characters made harmless.
 #include "cli/core/terminal.hpp"
 
 #include <sys/ioctl.h>

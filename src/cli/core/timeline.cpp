@@ -1,5 +1,4 @@
-// flatline timeline.
-
+// flatline timeline: simulates one run again, and shows its faults and who suspected whom.
 #include <filesystem>
 #include <iostream>
 #include <nlohmann/json.hpp>
@@ -31,7 +30,7 @@ constexpr std::size_t kMostEventsInFolder = 100'000;
 constexpr std::size_t kMostEventsPrinted = 20'000'000;
 constexpr const char* kEventsFile = "events.csv";
 
-// It also takes the times of the table: "10:00" and "3d 2:05:00".
+// Reads a duration, or a clock time as the table prints it: "10:00" and "3d 2:05:00".
 std::optional<Duration> time_option(const po::variables_map& values, const char* option) {
   if (!values.contains(option)) return std::nullopt;
   const std::string text = option_or(values, option);

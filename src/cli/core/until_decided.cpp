@@ -1,3 +1,4 @@
+// Implements --until-decided: adds replications until each target is decided, within a budget.
 #include "cli/core/until_decided.hpp"
 
 #include <algorithm>
@@ -28,7 +29,7 @@ constexpr double kProgramNs = 10'000;
 
 double programs_ns(const sweep::Plan& plan) {
   const auto is_program = [](const auto& entry) { return detect::is_program(*entry.info); };
-  const auto programs = std::count_if(plan.judges.begin(), plan.judges.end(), is_program);
+  const auto programs = std::ranges::count_if(plan.judges, is_program);
   return static_cast<double>(programs) * kProgramNs * sweep::planned_heartbeats(plan);
 }
 
@@ -37,9 +38,9 @@ double work_ns(const sweep::Plan& plan, const report::TableLots& rows) {
   if (sweep::suitable_engine(plan) != sweep::Engine::event)
     return sweep::expected_ns(plan) + programs_ns(plan);
   double per_second = 0;
-  value_or_fail(rows([&](const results::Table& lot) -> Result<std::monostate> {
-                  for (std::size_t r = 0; r < lot.rows.size(); ++r) {
-                    const auto sent = results::cell_number(lot.at(r, "messages_per_s"));
+  value_or_fail(rows([&](const results::Table& batch) -> Result<std::monostate> {
+                  for (std::size_t r = 0; r < batch.rows.size(); ++r) {
+                    const auto sent = results::cell_number(batch.at(r, "messages_per_s"));
                     per_second = std::max(per_second, sent.value_or(0));
                   }
                   return std::monostate{};
@@ -121,11 +122,11 @@ SimulatedPlan simulate_until_decided(const PlanOf& plan_of, const sweep::Plan& f
 }
 
 bool is_decided(const std::string& folder, const sweep::Plan& first, const sweep::Plan& plan) {
-  constexpr std::size_t kLot = 1000;
+  constexpr std::size_t kBatchRows = 1000;
   // Only --until-decided stores more replications than the scenario asks for.
   if (plan.base.replications > first.base.replications) return true;
   const report::TableLots rows = [&](const report::UseLot& use) {
-    return results::read_csv_lots(folder + "/cells.csv", kLot, use);
+    return results::read_csv_lots(folder + "/cells.csv", kBatchRows, use);
   };
   return !next_replications(plan, rows, work_ns(plan, rows));
 }

@@ -20,7 +20,7 @@ struct SimulatedPlan {
 /// The same scenario with so many replications.
 using PlanOf = std::function<sweep::Plan(std::uint32_t replications)>;
 
-/// A longer duration, if the plan's runs are too short for one of its troubles and the budget
+/// A longer duration, if the plan's runs are too short for one of its faults and the budget
 /// allows longer runs.
 std::optional<Duration> longer_runs(const sweep::Plan& plan);
 

@@ -1,3 +1,4 @@
+// Shows finished results as a conclusion with a page, and derives the exit code from the targets.
 #include "cli/core/view.hpp"
 
 #include <iostream>

@@ -20,7 +20,7 @@ struct View {
   std::optional<study::ScenarioOrigin> origin =
       {};  ///< For proposed commands. Empty: the results folder.
   bool has_margins = true;
-  ProgressMeter* meter = nullptr;  ///< Of the simulation that came before, if any.
+  ProgressMeter* meter = nullptr;                   ///< Of the simulation that came before, if any.
   std::optional<std::size_t> width_of_choice = {};  ///< Set once the choice has been printed.
   report::Story story = {};                         ///< whole_conclusion() sets it, for the page.
 
@@ -33,10 +33,8 @@ void add_view_options(boost::program_options::options_description& options);
 /// Throws Failure(kUsage).
 View view_of(const boost::program_options::variables_map& values);
 
-/// Adds --no-margins.
 void add_margins_option(boost::program_options::options_description& options);
 
-/// Adds --headroom.
 void add_headroom_option(boost::program_options::options_description& options);
 /// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
 void take_headroom(const std::string& given, std::optional<double>& headroom);
@@ -58,7 +56,7 @@ int finish_with(const report::Conclusion& conclusion, const View& view);
 /// Writes the page of a results folder, with the view's story. Throws Failure.
 report::WrittenPage write_page(const std::string& folder, const report::Conclusion& conclusion,
                                const View& view);
-/// The line that names it.
+/// The line that tells the user where the page is.
 std::string page_line(const report::WrittenPage& page, const View& view);
 
 /// Writes the page of a results folder, unless it is too large or would replace a user's file.

@@ -1,3 +1,4 @@
+// Names the editions of results. Stored digests contain these names, so "0.1.0" must never change.
 #include "flatline/results/edition.hpp"
 
 namespace flatline::results {

@@ -1,3 +1,4 @@
+// Reads, writes and locks the list of the files that flatline wrote into a folder.
 #include "file_list.hpp"
 
 #include <fcntl.h>

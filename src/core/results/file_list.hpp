@@ -1,11 +1,13 @@
 #pragma once
-// The list of the files that flatline wrote into a folder, with their digests.
+// How flatline recognises its own files: by a list of digests in their folder, or by a seal.
 
 #include <set>
 #include <string>
+#include <string_view>
 #include <variant>
 
 #include "flatline/base/result.hpp"
+#include "flatline/results/own_files.hpp"
 
 namespace flatline::results {
 
@@ -31,12 +33,17 @@ class ListLock {
   explicit ListLock(const std::string& folder);
   ListLock(const ListLock&) = delete;
   ListLock& operator=(const ListLock&) = delete;
-  ListLock(ListLock&&) = delete;
-  ListLock& operator=(ListLock&&) = delete;
   ~ListLock();
 
  private:
   int fd_;
 };
+
+/// The origin of the file `name` in a folder that has this list.
+Origin origin_in(const std::string& folder, const std::string& name, const FileList& list);
+
+bool has_seal(std::string_view text);
+/// `text` as it was before it was sealed.
+std::string without_seal(std::string_view text);
 
 }  // namespace flatline::results

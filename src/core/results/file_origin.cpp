@@ -1,10 +1,11 @@
-#include "file_origin.hpp"
-
+// Tells whether flatline wrote a file, and whether it was changed since. The evidence is a "seal"
+// (a comment with the file's own digest), or else the folder's list of digests.
 #include <algorithm>
 #include <array>
 #include <filesystem>
 #include <fstream>
 
+#include "file_list.hpp"
 #include "files.hpp"
 #include "flatline/results/sha256.hpp"
 #include "flatline/results/store.hpp"
@@ -39,7 +40,7 @@ std::string head_of_file(const std::string& path) {
 }
 
 bool has_earlier_form(const std::string& path, const std::string& head) {
-  return std::any_of(kEarlierForms.begin(), kEarlierForms.end(), [&](const EarlierForm& form) {
+  return std::ranges::any_of(kEarlierForms, [&](const EarlierForm& form) {
     if (!head.starts_with(form.begin) || head.find(form.mark) == std::string::npos) return false;
     const Result<std::string> text = read_file(path);
     return text.ok() && text.value().ends_with(form.end);

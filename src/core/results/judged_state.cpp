@@ -1,3 +1,4 @@
+// Picks the state, such as "dead" or "suspected", by which a setting is judged.
 #include "flatline/results/judged_state.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Writes output files, but never replaces or deletes a file that the user made or changed.
 #include "flatline/results/own_files.hpp"
 
 #include <algorithm>
@@ -5,7 +6,6 @@
 #include <utility>
 
 #include "file_list.hpp"
-#include "file_origin.hpp"
 #include "files.hpp"
 #include "flatline/results/sha256.hpp"
 #include "flatline/results/store.hpp"
@@ -121,9 +121,9 @@ Problem refusal(const std::string& path, Origin origin) {
 }
 
 bool is_refusal(const Problems& problems) {
-  return !problems.empty() &&
-         std::all_of(problems.begin(), problems.end(),
-                     [](const Problem& problem) { return problem.expected == kRemedy; });
+  return !problems.empty() && std::ranges::all_of(problems, [](const Problem& problem) {
+    return problem.expected == kRemedy;
+  });
 }
 
 OwnFiles::OwnFiles(std::string folder, std::string group)

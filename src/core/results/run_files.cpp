@@ -1,3 +1,4 @@
+// Protects a user's changes in a results folder, by the digests in its manifest or progress note.
 #include "run_files.hpp"
 
 #include <filesystem>

@@ -1,3 +1,4 @@
+// Simulates one crash and one partition ("episodes") for the beat-by-beat charts of a page.
 #include "flatline/study/episodes.hpp"
 
 #include <algorithm>
@@ -86,8 +87,7 @@ void simulate_episode(sweep::World world, Episode& episode) {
     scenario.world.faults.scheduled_partitions.push_back(
         {sides, at, duration_of_seconds(episode.length_s)});
   }
-  std::vector<sim::JudgedSetting> settings;
-  for (const sweep::Cell& cell : world.cells) settings.push_back(cell.judged);
+  const std::vector<sim::JudgedSetting> settings = settings_in(world.cells);
   for (const scenario::DetectorEntry& detector : scenario.detectors)
     episode.labels.push_back(detector.label);
   episode.hears_others = scenario.team != nullptr;

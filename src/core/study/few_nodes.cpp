@@ -1,3 +1,4 @@
+// Shrinks a scenario with many equal nodes to a few of them, so that trials are cheap.
 #include "flatline/study/few_nodes.hpp"
 
 #include <algorithm>
@@ -18,7 +19,7 @@ using Nodes = std::vector<NodeId>;
 
 // All lists of nodes in the world's faults, link rules and clock rules. Empty if the world has
 // zones, or a fault that names a place or a single node.
-std::optional<std::vector<Nodes*>> lists_of(world::Model& model) {
+std::optional<std::vector<Nodes*>> node_lists_of(world::Model& model) {
   std::vector<Nodes*> out;
   if (model.zones) return std::nullopt;
   for (const auto& fault : list_of(model.faults)) {
@@ -38,8 +39,8 @@ std::optional<std::vector<Nodes*>> lists_of(world::Model& model) {
 
 // Removes all but the first `most` of these nodes from the world's lists. Returns false, and
 // changes nothing, if the world does not treat all of them alike.
-bool kept_in(world::Model& model, const Nodes& all, std::size_t most) {
-  const auto lists = lists_of(model);
+bool keep_first_nodes(world::Model& model, const Nodes& all, std::size_t most) {
+  const auto lists = node_lists_of(model);
   if (!lists) return false;
   std::valarray<bool> is_marked(model.cluster.size());
   const auto marked = [&](NodeId node) -> bool { return is_marked[node.value]; };
@@ -66,7 +67,7 @@ void keep_sample(scenario::Scenario& scenario) {
   constexpr std::size_t kSample = 30;
   const auto* all = std::get_if<protocol::MemberlistSettings>(&scenario.watch);
   if (all == nullptr || all->members.size() <= 2 * kSample ||
-      !kept_in(scenario.world, all->members, kSample))
+      !keep_first_nodes(scenario.world, all->members, kSample))
     return;
   protocol::MemberlistSettings sample = *all;
   sample.out_of = static_cast<std::uint32_t>(sample.members.size());
@@ -77,7 +78,7 @@ void keep_sample(scenario::Scenario& scenario) {
 }  // namespace
 
 void drop_unused_nodes(scenario::Scenario& scenario) {
-  const auto of_world = lists_of(scenario.world);
+  const auto of_world = node_lists_of(scenario.world);
   if (!of_world || scenario.team || scenario.push.gossips || !scenario.push.hearers.empty() ||
       scenario.node_sample || !scenario.world.cluster.places().empty())
     return;
@@ -110,9 +111,8 @@ void keep_few_senders(scenario::Scenario& scenario, std::size_t most) {
   protocol::PushSettings& push = scenario.push;
   if (scenario.team || push.gossips || !push.hearers.empty() || push.from.size() <= most) return;
   const Nodes all = push.from;
-  if (std::any_of(all.begin(), all.end(), [&](NodeId node) { return holds(push.to, node); }))
-    return;
-  if (kept_in(scenario.world, all, most)) push.from.resize(most);
+  if (std::ranges::any_of(all, [&](NodeId node) { return holds(push.to, node); })) return;
+  if (keep_first_nodes(scenario.world, all, most)) push.from.resize(most);
 }
 
 void keep_few(scenario::Scenario& scenario, std::size_t most) {
@@ -125,7 +125,7 @@ void keep_few(scenario::Scenario& scenario, std::size_t most) {
 void keep_few_of_team(scenario::Scenario& scenario) {
   constexpr std::size_t kWatched = 6, kVoters = 15;
   const auto cut = [&](Nodes& nodes, std::size_t most) {
-    if (nodes.size() <= most || !kept_in(scenario.world, Nodes(nodes), most)) return false;
+    if (nodes.size() <= most || !keep_first_nodes(scenario.world, Nodes(nodes), most)) return false;
     nodes.resize(most);
     return true;
   };

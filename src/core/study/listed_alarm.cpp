@@ -1,6 +1,6 @@
+// Simulates one false alarm of mistakes.csv again, for `explain alarm` and for the page.
 #include "study/listed_alarm.hpp"
 
-#include <algorithm>
 #include <cmath>
 #include <map>
 #include <tuple>
@@ -16,14 +16,14 @@ namespace {
 
 // The fields of one row of mistakes.csv. A damaged one is empty or negative.
 struct AlarmRow {
-  results::Table lot;
+  results::Table batch;
 
   [[nodiscard]] std::string text(std::string_view column) const {
-    return lot.index_of(column) ? results::cell_text(lot.at(0, column)) : "";
+    return batch.index_of(column) ? results::cell_text(batch.at(0, column)) : "";
   }
   [[nodiscard]] double number(std::string_view column) const {
     const double value =
-        lot.index_of(column) ? results::cell_number(lot.at(0, column)).value_or(-1) : -1;
+        batch.index_of(column) ? results::cell_number(batch.at(0, column)).value_or(-1) : -1;
     return value >= 0 && value <= kLongestTime.seconds() ? value : -1;
   }
 };
@@ -32,8 +32,8 @@ struct AlarmRow {
 template <typename Use>
 std::int64_t read_alarms(const std::string& folder, std::int64_t only, const Use& use) {
   std::int64_t count = 0;
-  const auto take = [&](const results::Table& lot) -> Result<std::monostate> {
-    if (!lot.rows.empty() && (++count == only || only == 0)) use(count, AlarmRow{lot});
+  const auto take = [&](const results::Table& batch) -> Result<std::monostate> {
+    if (!batch.rows.empty() && (++count == only || only == 0)) use(count, AlarmRow{batch});
     return std::monostate{};
   };
   const auto skip = [&](std::string_view) {
@@ -96,7 +96,7 @@ bool is_soon_reached(const sweep::Plan& plan, std::size_t cell, const AlarmRow& 
          (world.coupled ? 3e6 : 4e7);
 }
 
-// In detection time and in messages, as factors.
+// The logarithmic distance of two settings in detection time and in messages.
 double distance_between(const report::GridPoint& a, const report::GridPoint& b) {
   const double sum =
       std::fabs(std::log(a.time.mean / b.time.mean)) + std::fabs(std::log(a.messages / b.messages));

@@ -1,3 +1,4 @@
+// Recognises a results folder of an earlier edition, and sets its unfinished work aside.
 #include "study/older_folder.hpp"
 
 #include <unistd.h>

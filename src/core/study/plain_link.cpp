@@ -1,3 +1,4 @@
+// Tells whether a scenario is simple enough for the closed formulas of the module `oracle`.
 #include "flatline/study/plain_link.hpp"
 
 #include <algorithm>
@@ -9,8 +10,7 @@ namespace {
 
 // Gray failures leave the heartbeats alone.
 bool has_faults(const world::Faults& faults) {
-  const auto all = list_of(faults);
-  return std::any_of(all.begin(), all.end(), [](const auto& fault) {
+  return std::ranges::any_of(list_of(faults), [](const auto& fault) {
     return fault.kind != world::FaultKind::gray_failure;
   });
 }

@@ -1,3 +1,4 @@
+// Builds the input of a report from a plan: what each column sets, and how nodes are watched.
 #include "study/plan_facts.hpp"
 
 #include <algorithm>
@@ -63,9 +64,8 @@ report::Facts facts_of(const sweep::Plan& plan) {
   }
   out.is_run = !all.is_swept;
   out.pull = pulling_of(plan, columns);
-  out.names_pull = std::any_of(plan.judges.begin(), plan.judges.end(), [](const auto& judge) {
-    return !judge.by_protocol && judge.label == "pull";
-  });
+  out.names_pull = std::ranges::any_of(
+      plan.judges, [](const auto& judge) { return !judge.by_protocol && judge.label == "pull"; });
   out.has_roles = all.has_roles;
   out.is_connected = all.has_only_connections;
   if (!all.has_udp && !all.has_roles) out.tcp_interval_s = plan.base.push.interval.seconds();
@@ -73,8 +73,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
     out.has_tcp = all.has_tcp;
     out.has_udp = all.has_udp;
   }
-  if (std::any_of(all.samples.begin(), all.samples.end(),
-                  [](const auto& one) { return one.first < one.second; }))
+  if (std::ranges::any_of(all.samples, [](const auto& one) { return one.first < one.second; }))
     out.sample_nodes = plan.base.sample_nodes;
   out.fewest_nodes = static_cast<double>(*all.nodes.begin());
   if (plan.base.down_to)

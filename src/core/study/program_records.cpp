@@ -1,3 +1,4 @@
+// Reads and writes programs.json, which identifies the --program detectors of a results folder.
 #include "study/program_records.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,3 +1,4 @@
+// Applies --set to the axes of a scenario, and detects an axis that would overwrite a --set.
 #include "study/set_in_axes.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Writes the scenario of `flatline init` for heartbeats or pings.
 #include "flatline/study/starter.hpp"
 
 #include <algorithm>

@@ -1,8 +1,10 @@
+// Provides the round times, axes and text frame that all scenarios of `flatline init` share.
 #include "study/starter_parts.hpp"
 
 #include <algorithm>
 #include <cmath>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
@@ -51,9 +53,8 @@ double ratio_between(Duration a, Duration b) {
 }  // namespace
 
 Duration round_near(Duration time) {
-  return *std::min_element(usual_times().begin(), usual_times().end(), [&](Duration a, Duration b) {
-    return ratio_between(a, time) < ratio_between(b, time);
-  });
+  const auto distance = [&](Duration usual) { return ratio_between(usual, time); };
+  return *std::ranges::min_element(usual_times(), {}, distance);
 }
 
 Duration round_above(Duration time) {
@@ -81,14 +82,12 @@ Times axis_between(Duration least, Duration most, const Times& kept, std::size_t
   Times out = kept;
   for (const Duration time : usual_times()) {
     const auto is_close = [&](Duration other) { return ratio_between(time, other) < kTooClose; };
-    if (time >= least && time <= most && std::none_of(kept.begin(), kept.end(), is_close))
-      out.push_back(time);
+    if (time >= least && time <= most && std::ranges::none_of(kept, is_close)) out.push_back(time);
   }
   std::sort(out.begin(), out.end());
   while (out.size() > most_values) {
     const auto gap_without = [&](std::size_t i) {
-      const bool is_kept = std::find(kept.begin(), kept.end(), out[i]) != kept.end();
-      return is_kept ? HUGE_VAL : ratio_between(out[i - 1], out[i + 1]);
+      return holds(kept, out[i]) ? HUGE_VAL : ratio_between(out[i - 1], out[i + 1]);
     };
     std::size_t closest = 1;
     for (std::size_t i = 2; i + 1 < out.size(); ++i) {

@@ -1,5 +1,5 @@
-// Each protocol gets two periods and five waits. One of the waits is long enough to meet the
-// targets with headroom, and the target for the detection time leaves room for that wait.
+// Writes the scenarios of `flatline init --watch`. Each protocol gets two periods and five waits.
+// One wait is long enough to meet the targets with headroom, and the time limit leaves room for it.
 
 #include "study/starter_watch.hpp"
 

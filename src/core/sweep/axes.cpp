@@ -1,3 +1,4 @@
+// Answers questions about a plan: what its axes set, and which world and values a cell has.
 #include "sweep/axes.hpp"
 
 #include <algorithm>
@@ -31,7 +32,7 @@ std::string PlacedAxis::key() const {
 }
 
 bool PlacedAxis::sets(std::size_t detector, std::string_view name) const {
-  return std::any_of(places.begin(), places.end(), [&](const std::string& place) {
+  return std::ranges::any_of(places, [&](const std::string& place) {
     return detector_of(place) == detector && leaf_of(place) == name;
   });
 }
@@ -95,6 +96,13 @@ World world_of_cells(const Plan& plan, const std::vector<std::size_t>& cells) {
   return world;
 }
 
+std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells) {
+  std::vector<sim::JudgedSetting> settings;
+  settings.reserve(cells.size());
+  for (const Cell& cell : cells) settings.push_back(cell.judged);
+  return settings;
+}
+
 bool accepts(const Plan& plan, const PlacedAxis& axis, const std::string& value) {
   return plan.planner->accepts(axis.axis.name + "=" + value);
 }
@@ -118,8 +126,8 @@ bool is_counter_idle(const Plan& plan) {
   const std::optional<protocol::PullSettings> pull = only_pull(plan);
   const protocol::PullSettings usual;
   return pull && pull->fall == usual.fall && pull->rise == usual.rise &&
-         std::any_of(plan.judges.begin(), plan.judges.end(),
-                     [](const scenario::DetectorEntry& judge) { return !judge.by_protocol; });
+         std::ranges::any_of(
+             plan.judges, [](const scenario::DetectorEntry& judge) { return !judge.by_protocol; });
 }
 
 }  // namespace flatline::sweep

@@ -15,8 +15,8 @@ namespace flatline::sweep {
 /// In a world whose protocol lacks its key, its value in World::values is empty.
 struct PlacedAxis : scenario::AxisPlaces {
   scenario::Axis axis;
-  bool of_detectors = false;        ///< Otherwise it is one of Plan::world_axes.
-  bool is_setting = false;          ///< An operator sets it. Otherwise it is a condition.
+  bool of_detectors = false;  ///< Otherwise it is one of Plan::world_axes.
+  bool is_setting = false;    ///< An operator sets it. Otherwise it is a condition.
 
   /// Whether it multiplies the worlds of this protocol. A condition multiplies all, so that each
   /// protocol has rows under each condition.
@@ -67,6 +67,8 @@ const WorldOutline& outline_of_cell(const Plan& plan, std::size_t cell);
 World world_of_cell(const Plan& plan, std::size_t cell);
 /// The same for several cells. REQUIRES: they have one world.
 World world_of_cells(const Plan& plan, const std::vector<std::size_t>& cells);
+
+std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells);
 
 /// Whether the plan stays valid with this one value in place of those of the axis.
 bool accepts(const Plan& plan, const PlacedAxis& axis, const std::string& value);

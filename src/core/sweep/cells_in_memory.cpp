@@ -1,3 +1,4 @@
+// Simulates a plan into the table of cells.csv, without a results folder.
 #include "sweep/cells_in_memory.hpp"
 
 #include <mutex>

@@ -1,3 +1,4 @@
+// Runs parallel loops, which may be nested, on a shared number of threads.
 #include "sweep/cores.hpp"
 
 #include <future>

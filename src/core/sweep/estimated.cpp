@@ -1,3 +1,5 @@
+// Replaces a world's counted rates of false alarms by the estimates of the module `rare`. A row
+// keeps its count if the estimate is unreliable, or if the count clearly contradicts the estimate.
 #include "sweep/estimated.hpp"
 
 #include <algorithm>
@@ -16,6 +18,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -32,25 +35,24 @@ std::string rate_text(double monthly) {
   return format_number(monthly * 365 / 30, kDigits) + "/year";
 }
 
-// Whether a run may be too short to show the steady rate, because a trouble starts it at a set time
+// Whether a run may be too short to show the steady rate, because a fault starts it at a set time
 // or with a whole gap.
 bool starts_calm(const world::Model& model) {
   const auto alternates = [](const world::LinkRule& rule) {
     return rule.loss && rule.loss->bursts && rule.loss->bursts->laws;
   };
   const auto faults = list_of(model.faults);
-  return alternates(model.default_link) ||
-         std::any_of(model.links.begin(), model.links.end(), alternates) ||
-         std::any_of(faults.begin(), faults.end(),
-                     [](const auto& fault) { return fault.at || fault.variation->between; });
+  return any_link_rule(model, alternates) || std::ranges::any_of(faults, [](const auto& fault) {
+           return fault.at || fault.variation->between;
+         });
 }
 
 // Whether a count depends on phases that a run keeps from start to end, so that it is only one case
 // of those that the estimate averages.
 bool keeps_phases(const World& world, bool is_of_nodes) {
   return (is_of_nodes && world.scenario.push.asks) ||
-         std::any_of(world.cells.begin(), world.cells.end(),
-                     [](const Cell& cell) { return cell.judged.check_every.has_value(); });
+         std::ranges::any_of(world.cells,
+                             [](const Cell& cell) { return cell.judged.check_every.has_value(); });
 }
 
 // Whether so many separate events are too unlikely if `expected` are expected (Chernoff's bound).
@@ -166,8 +168,8 @@ bool Estimated::disagrees(std::size_t row, const qos::Tally& tally, const qos::E
   if (*counted.hi * apart < estimate.lo.value_or(0)) return !starts_calm(world_->scenario.world);
   if (counted.lo.value_or(0) <= apart * *estimate.hi || !one_offs(row, tally).empty()) return false;
   const std::vector<qos::RowBatch>& batches = tally.rows[row].batches;
-  const auto struck = std::count_if(batches.begin(), batches.end(),
-                                    [](const qos::RowBatch& batch) { return batch.mistakes > 0; });
+  const auto struck =
+      std::ranges::count_if(batches, [](const qos::RowBatch& batch) { return batch.mistakes > 0; });
   return struck >= qos::BatchPlan::kBatches / 2 ||
          is_too_many(static_cast<double>(struck), *estimate.hi * months);
 }
@@ -220,6 +222,7 @@ std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& t
   const std::string why = why_counted(row, measures);
   const bool is_tight = why.empty() && rare::is_tight(rate.monthly, down_to_);
   std::vector<results::Cell> out;
+  static_assert(kNotTight == results::kShortOfGoal, "the reader of rows looks for this mark");
   out.emplace_back(std::string(is_tight ? kTight : kNotTight) + rate_text(down_to_) +
                    (why.empty() ? "" : std::string(results::kCountedBecause) + why));
   for (const double share : rate.shares)

@@ -1,3 +1,4 @@
+// Adapts a plan to estimated rates ("down_to"), where a shorter run gives the detection times.
 #include "sweep/estimated_plan.hpp"
 
 #include <algorithm>
@@ -26,7 +27,7 @@ std::optional<Duration> shorter_duration(const Plan& plan) {
   // A scenario that sets "detection_times" keeps its duration.
   if (!scenario.down_to || scenario.times_all) return std::nullopt;
   const auto is_length = [](const std::string& axis) { return axis.ends_with("duration"); };
-  if (std::any_of(plan.world_axes.begin(), plan.world_axes.end(), is_length)) return std::nullopt;
+  if (std::ranges::any_of(plan.world_axes, is_length)) return std::nullopt;
   double most = 0;
   for (const WorldOutline& world : plan.worlds) most = std::max(most, world.heartbeats);
   if (most <= kFarTooMany) return std::nullopt;

@@ -1,7 +1,8 @@
-#include "sweep/message_rate.hpp"
-
+// Approximates the messages per second of each cluster protocol, to forecast a plan's cost.
 #include <algorithm>
 #include <type_traits>
+
+#include "sweep/work_size.hpp"
 
 namespace flatline::sweep {
 namespace {

@@ -1,3 +1,4 @@
+// Fills the columns on one-off faults, by comparing a world's runs with and without those faults.
 #include "sweep/one_off_split.hpp"
 
 #include <algorithm>

@@ -15,7 +15,7 @@
 #include "flatline/scenario/stored.hpp"
 #include "flatline/sweep/strands.hpp"
 #include "sweep/counted_checks.hpp"
-#include "sweep/message_rate.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::sweep {
 namespace {

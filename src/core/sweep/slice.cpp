@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "flatline/sweep/strands.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/strata.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -23,12 +25,10 @@ bool has_independent_pairs(const scenario::Scenario& whole) {
 }  // namespace
 
 Slice run_slice(const Plan& plan, std::size_t w, double share, Engine engine) {
-  constexpr double kLeastIntervals = 8;
-  constexpr std::size_t kMostPairs = 2048;
   Slice slice{plan.world(w), {}, 0, 0, 0};
   World& world = slice.world;
   const protocol::PushSettings& push = world.scenario.push;
-  share = std::min(1.0, std::max(share, kLeastIntervals * push.interval.seconds() /
+  share = std::min(1.0, std::max(share, kSliceIntervals * push.interval.seconds() /
                                             world.scenario.duration.seconds()));
   const auto part_of = [&](Duration whole) {
     return Duration{std::max<std::int64_t>(
@@ -39,13 +39,12 @@ Slice run_slice(const Plan& plan, std::size_t w, double share, Engine engine) {
   world.scenario.duration = part_of(world.scenario.duration);
   world.warm_up = part_of(world.warm_up);
   const sim::PreparedWorld prepared(world.scenario, world.warm_up, 0, true, as_whole);
-  std::vector<sim::JudgedSetting> settings;
-  for (const Cell& cell : world.cells) settings.push_back(cell.judged);
+  const std::vector<sim::JudgedSetting> settings = settings_in(world.cells);
   sim::Block block = blocks_of(world.scenario, {0, 1}).front();
   // All senders of a small world: what it costs once must not be taken for a part of each.
   if (has_independent_pairs(world.scenario))
     block.last =
-        std::min(push.from.size(), std::max<std::size_t>(1, kMostPairs / push.most_monitors()));
+        std::min(push.from.size(), std::max<std::size_t>(1, kSlicePairs / push.most_monitors()));
   slice.tally.merge(run_block(engine, prepared, settings, block, nullptr));
   // The second run, without one-off faults, takes as long.
   if (recurring_world(plan, world)) run_block(engine, prepared, settings, block, nullptr);

@@ -1,3 +1,5 @@
+// A sample of a fleet has strata: groups of nodes with different weights. This file keeps their
+// sums apart in one tally, in which batch b of stratum s out of n has the index b * n + s.
 #include "sweep/strata.hpp"
 
 #include <algorithm>

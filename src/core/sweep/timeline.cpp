@@ -1,3 +1,4 @@
+// Records timeline.csv and the levels of --levels for a few senders and a short part of the run.
 #include "flatline/sweep/timeline.hpp"
 
 #include <algorithm>
@@ -38,13 +39,6 @@ SimInstant first_shown(const sim::PreparedWorld& prepared, const Timeline& timel
   return timeline.from(sim::first_trouble(prepared, timeline.settings, block, search, stop));
 }
 
-Problem no_levels(const std::string& found, const std::string& expected) {
-  Problem problem;
-  problem.message = found;
-  problem.expected = expected;
-  return problem;
-}
-
 }  // namespace
 
 Timeline timeline_of(const World& world) {
@@ -79,9 +73,8 @@ std::string timeline_csv(const World& world, const std::vector<sim::TimelineEntr
   for (const sim::TimelineEntry& entry : entries) {
     const bool verdict =
         std::string_view(entry.event) == "suspect" || std::string_view(entry.event) == "trust";
-    const auto row = std::find_if(rows.begin(), rows.end(), [&](const sim::JudgedRow& each) {
-      return each.tallied == entry.row;
-    });
+    const auto row = std::ranges::find_if(
+        rows, [&](const sim::JudgedRow& each) { return each.tallied == entry.row; });
     // Some states that members assign to each other have no row.
     if (verdict && row == rows.end()) continue;
     csv += format_number(static_cast<double>(entry.at.ns) * 1e-9, 12) + "," +
@@ -125,10 +118,10 @@ Result<std::string> simulated_levels(const Plan& plan) {
   const auto has_level = [](const sim::JudgedSetting& judged) {
     return detect::has_level(*judged.info, judged.setting);
   };
-  if (scenario.team || std::none_of(timeline.settings.begin(), timeline.settings.end(), has_level))
-    return no_levels("no detector has a level", "one such as phi_normal");
+  if (scenario.team || std::ranges::none_of(timeline.settings, has_level))
+    return Problem{{}, 0, {}, "no detector has a level", "one such as phi_normal", {}};
   if (!scenario.world.clocks.empty() || !scenario.world.faults.clock_steps.empty())
-    return no_levels("a clock is wrong", "a scenario without clocks and clock_step");
+    return Problem{{}, 0, {}, "a clock is wrong", "a scenario without clocks and clock_step", {}};
   const sim::PreparedWorld prepared(scenario, world.warm_up);
   const SimInstant from = first_shown(prepared, timeline);
   const SimInstant to = std::min(from + timeline.length, SimInstant{scenario.duration.ns});

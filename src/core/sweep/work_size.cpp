@@ -1,6 +1,6 @@
-// The constants were measured with clusters of 100 to 20,000 nodes. Their state does not fit into
-// the processor's caches, so a message takes longer there than in a small cluster.
-
+// Guesses the time and memory of a simulation from its numbers of nodes, messages and faults. The
+// constants were measured with clusters of 100 to 20,000 nodes. Their state does not fit into the
+// processor's caches, so a message takes longer there than in a small cluster.
 #include "sweep/work_size.hpp"
 
 #include <algorithm>
@@ -66,7 +66,6 @@ UnitCosts costs_of_pairs(const scenario::Scenario& scenario, const WorldOutline&
 
 WorkSize size_of(const World& world, const WorldOutline& outline) {
   constexpr double kFaultNs = 30;
-  constexpr double kSliceIntervals = 8, kSlicePairs = 2048;  // as run_slice() takes them
   const scenario::Scenario& scenario = world.scenario;
   const double runs = scenario.replications, heartbeats = outline.heartbeats / runs;
   const double run_s = (scenario.duration + world.warm_up).seconds();
@@ -80,7 +79,7 @@ WorkSize size_of(const World& world, const WorldOutline& outline) {
   const double time_share = std::min(
       1.0, kSliceIntervals * scenario.push.interval.seconds() / scenario.duration.seconds());
   const double senders_in_slice =
-      std::max(1.0, kSlicePairs / static_cast<double>(scenario.push.most_monitors()));
+      std::max(1.0, double{kSlicePairs} / static_cast<double>(scenario.push.most_monitors()));
   const bool runs_together =
       scenario.team || scenario.push.gossips || world::has_shared_queue(scenario.world);
   const double pair_share = runs_together ? 1 : std::min(1.0, senders_in_slice / senders);

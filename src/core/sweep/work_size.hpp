@@ -6,6 +6,10 @@
 
 namespace flatline::sweep {
 
+/// run_slice() simulates at least so many heartbeat intervals, of about so many pairs at most.
+inline constexpr double kSliceIntervals = 8;
+inline constexpr std::size_t kSlicePairs = 2048;
+
 struct WorkSize {
   double ns = 0;           ///< For its ordinary run and its tables, on one core.
   double trial_ns = 0;     ///< For the shortest slice of it (slice.hpp).
@@ -20,5 +24,9 @@ double planned_crashes_ns(const Plan& plan);
 
 /// What a row of the tables takes: the time to make it, and its room on disk with detection.csv.
 inline constexpr double kRowNs = 1.2e5, kRowBytes = 12e3;
+
+/// The messages per second, answers included, in one replication without faults. The simulated rate
+/// is within a third of this. REQUIRES: the scenario has a team.
+double sent_per_second(const scenario::Scenario& scenario);
 
 }  // namespace flatline::sweep

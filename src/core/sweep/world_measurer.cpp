@@ -1,3 +1,5 @@
+// Turns the tally of a world into measures. If the nodes are a sample, each stratum is weighted by
+// the nodes that it stands for, so that the measures describe the whole fleet.
 #include "sweep/world_measurer.hpp"
 
 #include <algorithm>
@@ -12,6 +14,7 @@
 #include "scenario/node_sample.hpp"
 #include "sim/uncertainty/ping_phases.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {
@@ -19,13 +22,6 @@ namespace {
 
 using qos::Estimate;
 using scenario::NodeSample;
-
-std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells) {
-  std::vector<sim::JudgedSetting> settings;
-  settings.reserve(cells.size());
-  for (const Cell& cell : cells) settings.push_back(cell.judged);
-  return settings;
-}
 
 qos::Knowledge knowledge_for(const scenario::Scenario& scenario, const std::vector<Cell>& cells) {
   return sim::knowledge_of(scenario, settings_in(cells));

@@ -1,3 +1,6 @@
+// Removes the false alarms of one-off faults from a row. Since edition 6 the table has columns for
+// that. In older tables, an alarm is subtracted if only such a fault has its cause, or if
+// mistakes.csv lists it during the fault.
 #include "report/adapter/one_offs.hpp"
 
 #include <algorithm>
@@ -7,27 +10,12 @@
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/input/recurring.hpp"
-#include "results/one_off_columns.hpp"
 
 namespace flatline::report {
 namespace {
 
 constexpr std::array kRateMeasures{Measure::mistake_rate, Measure::alarms_of_node,
                                    Measure::alarms_of_cluster, Measure::mistakes_per_heartbeat};
-
-// "partition at 1h; restart" as "the partition at 1 h" and "restarts".
-Tripped trips_in(const std::string& text) {
-  Tripped out;
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::min(text.find("; ", at), text.size());
-    const std::string entry = text.substr(at, end - at);
-    out.is_by_restarts = out.is_by_restarts || entry == results::kRestart;
-    if (entry != results::kRestart) out.by.push_back(format_triggering_fault(entry));
-    at = end + 2;
-  }
-  if (out.is_by_restarts) out.by.emplace_back(kRestarts);
-  return out;
-}
 
 void lower_rates(Row& row, double left_out) {
   const double all = row.mistakes();
@@ -61,7 +49,7 @@ bool are_brief(const OneOffs& faults, const Source& source) {
 }
 
 bool is_during(const OneOffs& faults, double start, double slack, bool is_brief) {
-  return std::any_of(faults.spans.begin(), faults.spans.end(), [&](const auto& span) {
+  return std::ranges::any_of(faults.spans, [&](const auto& span) {
     return start >= span.first && start <= (is_brief ? span.second : span.first) + slack;
   });
 }
@@ -113,8 +101,8 @@ double OneOffAlarms::bound_without(const Row& row) const {
 Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes) const {
   if (row.is_estimated() || row.recurring) {
     row = without_one_offs(std::move(row));
-    Tripped listed = trips_in(row.tripped_by);
-    listed.is_changed = row.recurring != nullptr;
+    Tripped listed{row.tripping_faults, row.is_tripped_by_restarts, row.recurring != nullptr};
+    if (listed.is_by_restarts) listed.by.emplace_back(kRestarts);
     return listed;
   }
   Tripped out;
@@ -135,7 +123,7 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
     };
     return !faults.spans.empty() && !listed.empty() &&
            (static_cast<double>(listed.size()) >= row.mistakes() ||
-            (runs <= 1 && std::all_of(faults.spans.begin(), faults.spans.end(), is_before_end)));
+            (runs <= 1 && std::ranges::all_of(faults.spans, is_before_end)));
   };
   constexpr double kNotable = 10;  // times the most false alarms that one fault can cause
   double left_out = 0;
@@ -147,7 +135,7 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
       if (!(row.causes[c] > 0) || (!is_own && causes[c] != "combination")) continue;
       double taken = row.causes[c];
       if (!is_own || !faults.is_only_source) {
-        const auto during = std::count_if(listed.begin(), listed.end(), [&](const Listed& one) {
+        const auto during = std::ranges::count_if(listed, [&](const Listed& one) {
           return one.cause == causes[c] && is_during(faults, one.start, slack, is_brief);
         });
         taken = std::min(taken, static_cast<double>(during));

@@ -1,3 +1,4 @@
+// Reads the facts that a report needs from the stored scenario.json, for results without a plan.
 #include "report/adapter/stored_facts.hpp"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ std::string key_of_axis(const Parameter& parameter) {
 }
 
 bool has_axis_of(const std::vector<Parameter>& parameters, const std::set<std::string>& keys) {
-  return std::any_of(parameters.begin(), parameters.end(), [&](const Parameter& parameter) {
+  return std::ranges::any_of(parameters, [&](const Parameter& parameter) {
     return parameter.label.empty() && keys.contains(key_of_axis(parameter));
   });
 }
@@ -68,7 +69,7 @@ bool loses_or_cuts(const Json& scenario, const std::vector<Parameter>& parameter
   }
   const Json& faults = member_of(scenario, "faults");
   const auto is_cut = [](const Json& fault) { return fault.contains("partition"); };
-  return std::any_of(faults.begin(), faults.end(), is_cut) || has_axis_of(parameters, {"loss"});
+  return std::ranges::any_of(faults, is_cut) || has_axis_of(parameters, {"loss"});
 }
 
 }  // namespace

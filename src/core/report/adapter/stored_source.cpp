@@ -10,21 +10,12 @@ namespace flatline::report {
 
 namespace {
 
-Problem not_json(const std::string& file) {
-  Problem problem;
-  problem.file = file;
-  problem.message = "is not a JSON object";
-  problem.expected = "a file that flatline wrote";
-  return problem;
-}
-
 // The short name pause_length stands for the key "length".
 bool sweeps_any(const Json& scenario, std::initializer_list<const char*> keys) {
   for (const auto& axis : member_of(scenario, "sweep").items()) {
     const std::string name = axis.key().substr(axis.key().find_last_of("./") + 1);
     for (const std::string prefix : {"", "pause_", "partition_", "crash_"}) {
-      if (std::any_of(keys.begin(), keys.end(),
-                      [&](const char* key) { return name == prefix + key; }))
+      if (std::ranges::any_of(keys, [&](const char* key) { return name == prefix + key; }))
         return true;
     }
   }
@@ -33,7 +24,7 @@ bool sweeps_any(const Json& scenario, std::initializer_list<const char*> keys) {
 
 bool has_recorded_stalls(const Json& scenario) {
   const auto rules = link_rules_in(scenario);
-  return std::any_of(rules.begin(), rules.end(), [](const Json* rule) {
+  return std::ranges::any_of(rules, [](const Json* rule) {
     const Json& stretches = member_of(*rule, "stretches");
     return stretches.contains("sender_stalls") || stretches.contains("monitor_stalls");
   });
@@ -75,7 +66,7 @@ void read_faults_of_kind(const Json& scenario, const qos::FaultFacts& kind, Sour
               : moves ? "the one-off " + one
                       : "the " + one + " at " + span_said(once.spans.front().first);
   const auto is_open = [](const auto& span) { return !(span.second >= span.first); };
-  if (moves || std::any_of(once.spans.begin(), once.spans.end(), is_open)) once.spans.clear();
+  if (moves || std::ranges::any_of(once.spans, is_open)) once.spans.clear();
   out.one_offs.push_back(std::move(once));
 }
 
@@ -102,7 +93,9 @@ Result<Source> read_source(const std::string& folder) {
 
 Result<Source> read_source(const results::Manifest& manifest, const std::string& scenario_text) {
   const Json scenario = Json::parse(scenario_text, nullptr, false, true);
-  if (!scenario.is_object()) return not_json("scenario.json");
+  if (!scenario.is_object())
+    return Problem{
+        "scenario.json", 0, {}, "is not a JSON object", "a file that flatline wrote", {}};
   Source out = source_of(manifest, scenario_text);
   out.why = text_of(scenario, "why");
   out.expect = text_of(scenario, "expect");

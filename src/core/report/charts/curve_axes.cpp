@@ -1,6 +1,7 @@
-#include "report/charts/curve_axes.hpp"
-
+// Chooses the ticks and labels for axes of detection times and of false-alarm rates.
+#include "flatline/base/holds.hpp"
 #include "flatline/report/rates.hpp"
+#include "report/charts/curves.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/scene.hpp"
 
@@ -19,8 +20,9 @@ std::vector<double> round_times() {
 
 // "once a day", but "10 a day" and "1 in 10 years".
 std::string short_rate(double per_second) {
-  const std::string said = limit_said(per_second);
-  return said.starts_with("once a") ? said : count_said({per_second});
+  const std::vector<double> once_a_unit{1,          1.0 / 60,    kOnceAnHour, kOnceADay,
+                                        kOnceAWeek, kOnceAMonth, kOnceAYear};
+  return holds(once_a_unit, per_second) ? limit_said(per_second) : count_said({per_second});
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Lays out one panel of the curves.
-
+// Lays out one panel of the chart of false alarms against detection time. Both axes are
+// logarithmic, so rates that are zero or too low to plot stand in a "strip" below the plot.
 #include <algorithm>
 #include <cmath>
 #include <tuple>
@@ -7,11 +7,9 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/report/rates.hpp"
-#include "report/charts/curve_axes.hpp"
 #include "report/charts/curves.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/label_placer.hpp"
-#include "report/drawing/point_labels.hpp"
 #include "report/drawing/thinning.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"

@@ -1,8 +1,8 @@
+// Chooses the panels, lines and ranges of the chart of false alarms against detection time.
 #include "report/charts/curves.hpp"
 
 #include <algorithm>
 #include <cmath>
-#include <iterator>
 #include <map>
 #include <utility>
 
@@ -26,9 +26,7 @@ std::vector<std::size_t> evenly_with(std::size_t count, std::size_t most,
   std::vector<std::size_t> out = evenly(count, most);
   if (!wanted || out.empty()) return out;
   const auto distance = [&](std::size_t i) { return i > *wanted ? i - *wanted : *wanted - i; };
-  *std::min_element(out.begin(), out.end(), [&](std::size_t a, std::size_t b) {
-    return distance(a) < distance(b);
-  }) = *wanted;
+  *std::ranges::min_element(out, {}, distance) = *wanted;
   return out;
 }
 
@@ -36,7 +34,7 @@ std::vector<std::size_t> evenly_with(std::size_t count, std::size_t most,
 const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
   const bool holds_for_all =
       c.choice.best && (c.choice.ground == Ground::met || c.asked.limits.empty() ||
-                        std::none_of(c.grid.points.begin(), c.grid.points.end(), is_met));
+                        std::ranges::none_of(c.grid.points, is_met));
   if (holds_for_all) return &*c.choice.best;
   for (const ConditionChoice& one : c.by_condition) {
     if (one.condition == condition && one.choice.best) return &*one.choice.best;
@@ -122,15 +120,6 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
   colour_lines(curves.panels);
 }
 
-std::vector<const GridPoint*> shown_points(const Curves& curves) {
-  std::vector<const GridPoint*> out;
-  for (const ShownPanel& panel : curves.panels) {
-    for (const ShownLine& line : panel.lines)
-      out.insert(out.end(), line.points.begin(), line.points.end());
-  }
-  return out;
-}
-
 // The longest time that the axis must show. A line ends at its first point in the strip, because
 // slower points would only stretch the axis.
 double slowest_of_interest(const Curves& curves) {
@@ -160,8 +149,7 @@ double slowest_of_interest(const Curves& curves) {
 
 void set_ranges(Curves& curves) {
   const std::vector<const GridPoint*> points = shown_points(curves);
-  curves.draws_always_suspecting = std::all_of(
-      points.begin(), points.end(), [](const GridPoint* p) { return p->always_suspects; });
+  curves.draws_always_suspecting = std::ranges::all_of(points, &GridPoint::always_suspects);
   double time_lo = curves.within, rate_lo = curves.most, rate_hi = curves.most, bound = kAbsent;
   for (const GridPoint* point : points) {
     if (!curves.is_drawn(*point)) {
@@ -197,6 +185,15 @@ void set_ranges(Curves& curves) {
 }
 
 }  // namespace
+
+std::vector<const GridPoint*> shown_points(const Curves& curves) {
+  std::vector<const GridPoint*> out;
+  for (const ShownPanel& panel : curves.panels) {
+    for (const ShownLine& line : panel.lines)
+      out.insert(out.end(), line.points.begin(), line.points.end());
+  }
+  return out;
+}
 
 bool Curves::is_drawn(const GridPoint& point) const {
   return point.time.mean > 0 && std::isfinite(point.time.mean) &&
@@ -288,8 +285,7 @@ std::string curves_caption(const Curves& curves) {
   }
   if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
   const bool has_fronts = std::ranges::any_of(curves.panels, &ShownPanel::has_fronts);
-  if (!has_fronts && std::any_of(curves.panels.begin(), curves.panels.end(),
-                                 [](const ShownPanel& p) { return p.choice != nullptr; }))
+  if (!has_fronts && std::ranges::any_of(curves.panels, &ShownPanel::choice))
     out += facts_about(grid).is_run ? " The ring marks the setting that the answer describes."
                                     : " The ring marks the choice.";
   if (curves.robustness != nullptr) {
@@ -300,8 +296,7 @@ std::string curves_caption(const Curves& curves) {
            (headroom.has_groups && !grid.is_of_cluster ? ", in the hardest group" : "") +
            (headroom.has_round_trips ? ", at the hardest round trip that was tried." : ".");
   }
-  if (std::any_of(curves.panels.begin(), curves.panels.end(),
-                  [](const ShownPanel& p) { return p.survivor != nullptr; }))
+  if (std::ranges::any_of(curves.panels, &ShownPanel::survivor))
     out +=
         " The rates leave out one-off faults. An upright line marks the fastest setting that "
         "outlasted them.";
@@ -310,8 +305,7 @@ std::string curves_caption(const Curves& curves) {
     out += grid.is_estimated
                ? " Settings in the strip below the axis make a " + alarm_word(grid) + " "
                : " Settings in the strip below the axis made no " + alarm_word(grid) +
-                     ", which "
-                     "shows only that they make one ";
+                     ", which shows only that they make one ";
     out += times_said(Estimate{kAbsent, kAbsent, curves.strip_bound}) + ".";
   }
   if (grid.state != "suspected" && !state_in_words(grid.state).empty())

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "report/choice/robustness.hpp"
+#include "report/drawing/scale.hpp"
 #include "report/drawing/scene.hpp"
 
 namespace flatline::report {
@@ -39,8 +40,8 @@ struct Curves {
   std::size_t hidden_panels = 0;
   /// The limits of the shaded corner, in seconds and in false alarms per second. NaN: no limit.
   double within = kAbsent, most = kAbsent;
-  std::string wanted;     ///< The label of the corner.
-  bool is_asked = false;  ///< The corner shows the user's targets.
+  std::string wanted;                      ///< The label of the corner.
+  bool is_asked = false;                   ///< The corner shows the user's targets.
   const Robustness* robustness = nullptr;  ///< Set if it has a line for a worse world.
   bool has_bands = true;
   double most_height = HUGE_VAL;  ///< Of a panel, in pixels. A panel with many lines may need more.
@@ -73,6 +74,7 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t mos
 /// `whole` with this panel in place of its own, and with axes that fit the panel.
 Curves with_only(const Curves& whole, ShownPanel panel);
 
+std::vector<const GridPoint*> shown_points(const Curves& curves);
 /// Thins out long lines, whose points could not be told apart. Keeps the choice.
 ShownPanel with_fewer_points(ShownPanel panel);
 
@@ -91,5 +93,11 @@ std::string curves_caption(const Curves& curves);
 
 /// One scene for each panel, `width` pixels wide. REQUIRES: curves.drawn > 0.
 std::vector<Scene> panel_scenes(const Curves& curves, double width);
+
+/// "500 ms", "1 s", "2 min". Their labels do not touch.
+std::vector<Tick> time_ticks(const Scale& seconds);
+
+/// "once a day", "once a month". They are at least `gap` apart.
+std::vector<Tick> rate_ticks(const Scale& per_second, double gap);
 
 }  // namespace flatline::report

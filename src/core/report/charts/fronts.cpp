@@ -1,3 +1,4 @@
+// Builds the charts that compare detectors or conditions by their Pareto fronts.
 #include "report/charts/fronts.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Builds two tables for each panel: a heat map of its settings, and the fastest setting by limit.
 #include "report/charts/grid_tables.hpp"
 
 #include <algorithm>
@@ -25,9 +26,7 @@ GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
                              const std::string& content) {
   GridTable table{panel.title, panel.condition, {{{corner, ""}}}};
   for (const ShownLine& line : panel.lines) {
-    const auto [least, most] = std::minmax_element(
-        line.points.begin(), line.points.end(),
-        [](const GridPoint* a, const GridPoint* b) { return a->messages < b->messages; });
+    const auto [least, most] = std::ranges::minmax_element(line.points, {}, &GridPoint::messages);
     constexpr double kAlike = 1.1;
     std::string cost;
     if ((*least)->messages > 0) {
@@ -46,12 +45,8 @@ GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
 std::vector<double> heat_steps(const Curves& curves) {
   constexpr std::size_t kShades = 7;
   std::vector<double> rates;
-  for (const ShownPanel& panel : curves.panels) {
-    for (const ShownLine& line : panel.lines) {
-      for (const GridPoint* point : line.points) {
-        if (point->rate.mean > 0 && !point->always_suspects) rates.push_back(point->rate.mean);
-      }
-    }
+  for (const GridPoint* point : shown_points(curves)) {
+    if (point->rate.mean > 0 && !point->always_suspects) rates.push_back(point->rate.mean);
   }
   std::vector<double> steps(kShades, 0.0);
   if (rates.empty()) return steps;
@@ -69,11 +64,11 @@ std::string heat_of(const GridPoint& point, const std::vector<double>& steps) {
   const auto is_above = [&](double step) {
     return point.always_suspects || point.rate.mean > step;
   };
-  return "heat" + std::to_string(std::count_if(steps.begin(), steps.end(), is_above));
+  return "heat" + std::to_string(std::ranges::count_if(steps, is_above));
 }
 
-GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, bool marks_trips,
-                      const std::vector<double>& steps, bool& is_thinned) {
+GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, bool marks_trips,
+                        const std::vector<double>& steps, bool& is_thinned) {
   const Grid& grid = conclusion.grid;
   const bool has_targets = !conclusion.asked.limits.empty();
   const std::size_t dial = dial_of(grid, panel);
@@ -87,14 +82,15 @@ GridTable settings_of(const Conclusion& conclusion, const ShownPanel& panel, boo
   }
   // Of many dial values, only a few beyond the last false alarm are worth a row.
   constexpr std::size_t kQuietRows = 3;
-  std::size_t telling = kMostDialRows, place = 0;
+  std::size_t useful_rows = kMostDialRows, place = 0;
   for (const auto& [value, points] : by_value) {
     ++place;
-    if (std::any_of(points.begin(), points.end(),
-                    [](const GridPoint* p) { return p != nullptr && p->rate.has_mean(); }))
-      telling = std::max(telling, place + kQuietRows);
+    if (std::ranges::any_of(points,
+                            [](const GridPoint* p) { return p != nullptr && p->rate.has_mean(); }))
+      useful_rows = std::max(useful_rows, place + kQuietRows);
   }
-  const std::vector<std::size_t> kept = evenly(std::min(telling, by_value.size()), kMostDialRows);
+  const std::vector<std::size_t> kept =
+      evenly(std::min(useful_rows, by_value.size()), kMostDialRows);
   is_thinned = is_thinned || kept.size() < by_value.size();
   std::size_t number = 0;
   for (const auto& [value, points] : by_value) {
@@ -122,7 +118,7 @@ bool is_time_bound(const GridPoint& point) {
 }
 
 // For each line, the fastest setting that meets the limit; null if the line has none.
-Candidates keeping(const ShownPanel& panel, double most, bool surely) {
+Candidates fastest_of_each_line(const ShownPanel& panel, double most, bool surely) {
   Candidates out;
   for (const ShownLine& line : panel.lines) {
     const GridPoint* best = nullptr;
@@ -139,7 +135,7 @@ Candidates keeping(const ShownPanel& panel, double most, bool surely) {
 
 // The panel's fastest setting that surely meets the limit; null if there is none.
 const GridPoint* fastest_keeping(const Grid& grid, const ShownPanel& panel, double most) {
-  Candidates all = keeping(panel, most, true);
+  Candidates all = fastest_of_each_line(panel, most, true);
   std::erase(all, nullptr);
   return all.empty() || !panel.detector ? nullptr : fastest_of(grid, all);
 }
@@ -150,11 +146,11 @@ std::vector<double> limits_to_show(const Curves& curves) {
   const auto is_asked = [&](double most) {
     return curves.is_asked && std::fabs(most / curves.most - 1) < 1e-3;
   };
-  if (curves.is_asked && curves.most > 0 && std::none_of(limits.begin(), limits.end(), is_asked))
+  if (curves.is_asked && curves.most > 0 && std::ranges::none_of(limits, is_asked))
     limits.push_back(curves.most);
   std::sort(limits.rbegin(), limits.rend());
   const auto is_kept = [&](double most) {
-    return std::any_of(curves.panels.begin(), curves.panels.end(), [&](const ShownPanel& panel) {
+    return std::ranges::any_of(curves.panels, [&](const ShownPanel& panel) {
       return fastest_keeping(*curves.grid, panel, most) != nullptr;
     });
   };
@@ -179,7 +175,7 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   bool is_thinned = false;
   for (const ShownPanel& panel : curves.panels) {
     if (panel.detector)
-      out.tables.push_back(settings_of(conclusion, panel, marks_trips, steps, is_thinned));
+      out.tables.push_back(setting_table(conclusion, panel, marks_trips, steps, is_thinned));
     is_thinned = is_thinned || panel.hidden_lines > 0;
   }
   out.caption = "Each cell has the " + alarm_word(grid) + "s of " + rate_unit(grid) +
@@ -211,7 +207,8 @@ GridTables limit_tables(const Curves& curves) {
     for (const double most : limits) {
       const GridPoint* fastest = fastest_keeping(*curves.grid, panel, most);
       has_best = has_best || fastest != nullptr;
-      const Candidates sure = keeping(panel, most, true), likely = keeping(panel, most, false);
+      const Candidates sure = fastest_of_each_line(panel, most, true),
+                       likely = fastest_of_each_line(panel, most, false);
       std::vector<GridCell>& row = table.rows.emplace_back(1, GridCell{limit_said(most), ""});
       for (std::size_t l = 0; l < sure.size(); ++l) {
         const GridPoint* point = sure[l] != nullptr ? sure[l] : likely[l];
@@ -243,8 +240,7 @@ GridTables limit_tables(const Curves& curves) {
     out.caption +=
         " A question mark means that the measured rate keeps the limit, but the true rate may not.";
   if (has_none) out.caption += " none: no value that was tried kept the limit.";
-  if (std::any_of(curves.panels.begin(), curves.panels.end(),
-                  [](const ShownPanel& p) { return p.hidden_lines > 0; }))
+  if (std::ranges::any_of(curves.panels, [](const ShownPanel& p) { return p.hidden_lines > 0; }))
     out.caption += " Only the lines of the curves are compared here.";
   return out;
 }

@@ -1,11 +1,9 @@
 // How much worse faults and loss may be, as bars on a logarithmic scale.
 
 #include <algorithm>
-#include <cmath>
 
 #include "flatline/base/text.hpp"
 #include "report/html/page.hpp"
-#include "report/text/conclusion_notes.hpp"
 #include "report/text/doubt_words.hpp"
 
 namespace flatline::report {

@@ -1,3 +1,6 @@
+// Chooses one setting of a grid. The shortlist has the settings with the best verdict on the
+// targets, or without targets those with at most one false alarm a month. The fastest of them wins,
+// or the quietest if only the time has a limit. Nearly equal figures count as a tie.
 #include "report/choice/choosing.hpp"
 
 #include <algorithm>
@@ -24,7 +27,7 @@ double time_or_never(const GridPoint& point) {
 }
 
 template <typename Wanted>
-Candidates those_of(const Candidates& all, Wanted wanted) {
+Candidates filtered(const Candidates& all, Wanted wanted) {
   Candidates out;
   std::copy_if(all.begin(), all.end(), std::back_inserter(out),
                [&](const GridPoint* point) { return wanted(*point); });
@@ -36,7 +39,7 @@ template <typename Cost>
 Candidates near_least(const Candidates& all, double factor, Cost cost) {
   double least = std::numeric_limits<double>::infinity();
   for (const GridPoint* point : all) least = std::fmin(least, cost(*point));
-  return those_of(all, [&](const GridPoint& point) { return !(cost(point) > factor * least); });
+  return filtered(all, [&](const GridPoint& point) { return !(cost(point) > factor * least); });
 }
 
 // All rates below the limit of --down-to count as equal.
@@ -53,11 +56,11 @@ struct Shortlist {
 };
 
 Shortlist shortlist_without_targets(const Grid& grid, const Candidates& all) {
-  Candidates quiet = those_of(all, [](const GridPoint& p) { return surely_keeps(p, kOnceAMonth); });
+  Candidates quiet = filtered(all, [](const GridPoint& p) { return surely_keeps(p, kOnceAMonth); });
   if (!quiet.empty()) return {Ground::surely_quiet, quiet};
-  quiet = those_of(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceAMonth); });
+  quiet = filtered(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceAMonth); });
   if (!quiet.empty()) return {Ground::seems_quiet, quiet};
-  quiet = those_of(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceADay); });
+  quiet = filtered(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceADay); });
   if (!quiet.empty()) return {Ground::quietest, quietest_among(grid, quiet)};
   return {Ground::too_noisy, quietest_among(grid, all)};
 }
@@ -66,12 +69,12 @@ Shortlist shortlist_with_targets(const Candidates& all) {
   Standing apart = Standing::missed;
   for (const GridPoint* point : all) apart = std::min(apart, point->apart.standing);
   const Candidates best =
-      those_of(all, [&](const GridPoint& p) { return p.apart.standing == apart; });
+      filtered(all, [&](const GridPoint& p) { return p.apart.standing == apart; });
   if (apart == Standing::met) return {Ground::met, best};
   const Ground ground = apart == Standing::undecided         ? Ground::open
                         : apart == Standing::beyond_evidence ? Ground::unproven
                                                              : Ground::nearest;
-  const Candidates likely = those_of(best, [&](const GridPoint& p) {
+  const Candidates likely = filtered(best, [&](const GridPoint& p) {
     return apart != Standing::missed && p.seems_quiet && (p.is_fast_enough || !p.time.has_mean());
   });
   if (!likely.empty()) return {ground, likely};
@@ -116,7 +119,7 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
   std::vector<GridPoint> out{best};
   for (std::size_t n = 0; n < kNeighbours && best.time.has_mean(); ++n) {
     const GridPoint& last = out.back();
-    const Candidates quieter = those_of(all, [&](const GridPoint& p) {
+    const Candidates quieter = filtered(all, [&](const GridPoint& p) {
       return measured_rate(p) * kSameRate < measured_rate(last) && p.time.mean > last.time.mean &&
              !(measured_rate(last) < grid.down_to);
     });
@@ -127,23 +130,21 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
   for (std::size_t n = 0; n < kNeighbours; ++n) {
     const double time = time_or_never(out.front());
     const Candidates faster =
-        those_of(all, [&](const GridPoint& p) { return p.time.mean * kClearlyFaster < time; });
+        filtered(all, [&](const GridPoint& p) { return p.time.mean * kClearlyFaster < time; });
     if (faster.empty()) break;
     out.insert(out.begin(), *fastest_of(grid, near_least(faster, 1, measured_rate)));
   }
   return out;
 }
 
-bool gains_on(const GridPoint& a, const GridPoint& b) {
+bool wins_any_figure(const GridPoint& a, const GridPoint& b) {
   return is_faster(a, b) || is_quieter(a, b) || is_cheaper(a, b);
 }
 
 // The fastest candidate, if its time differs visibly from the best setting's.
 std::optional<GridPoint> faster_than(const GridPoint& best, const Candidates& all) {
   constexpr double kNoticeable = 1.003;
-  const GridPoint& fastest =
-      **std::min_element(all.begin(), all.end(),
-                         [](const GridPoint* a, const GridPoint* b) { return is_sooner(*a, *b); });
+  const GridPoint& fastest = *near_least(all, 1, time_or_never).front();
   const bool differs =
       time_cell(fastest) != time_cell(best) || kNoticeable * fastest.time.mean < best.time.mean;
   return is_sooner(fastest, best) && differs ? std::optional(fastest) : std::nullopt;
@@ -151,17 +152,19 @@ std::optional<GridPoint> faster_than(const GridPoint& best, const Candidates& al
 
 std::optional<GridPoint> runner_up_of(const Grid& grid, const Asked& asked, const Candidates& all,
                                       const GridPoint& best) {
-  const Candidates others = those_of(all, [&](const GridPoint& p) { return gains_on(p, best); });
+  const Candidates others =
+      filtered(all, [&](const GridPoint& p) { return wins_any_figure(p, best); });
   if (others.empty()) return std::nullopt;
   return *fastest_of(grid, shortlist_of(grid, asked, others).settings);
 }
 
-void add_both_ends(const Grid& grid, const Asked& asked, const Candidates& all, Choice& choice) {
+void add_best_for_each_limit(const Grid& grid, const Asked& asked, const Candidates& all,
+                             Choice& choice) {
   if (std::isnan(rate_limit(grid, asked)) || std::isnan(time_limit(grid, asked))) return;
-  const Candidates fast = those_of(all, [](const GridPoint& p) { return p.is_fast_enough; });
+  const Candidates fast = filtered(all, [](const GridPoint& p) { return p.is_fast_enough; });
   if (!fast.empty()) choice.in_time = *fastest_of(grid, quietest_among(grid, fast));
-  Candidates quiet = those_of(all, [](const GridPoint& p) { return p.is_surely_quiet; });
-  if (quiet.empty()) quiet = those_of(all, [](const GridPoint& p) { return p.seems_quiet; });
+  Candidates quiet = filtered(all, [](const GridPoint& p) { return p.is_surely_quiet; });
+  if (quiet.empty()) quiet = filtered(all, [](const GridPoint& p) { return p.seems_quiet; });
   if (!quiet.empty()) choice.quiet_enough = *fastest_of(grid, quiet);
 }
 
@@ -170,7 +173,7 @@ std::vector<GridPoint> best_of_programs(const Grid& grid, const Asked& asked,
   std::vector<GridPoint> out;
   for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
     if (!results::is_outside_kind(grid.detectors[d].kind)) continue;
-    const Candidates own = those_of(all, [&](const GridPoint& p) { return p.detector == d; });
+    const Candidates own = filtered(all, [&](const GridPoint& p) { return p.detector == d; });
     if (!own.empty())
       out.push_back(
           *fastest_of(grid, finalists_of(grid, asked, shortlist_of(grid, asked, own).settings)));
@@ -250,15 +253,14 @@ double rate_limit(const Grid& grid, const Asked& asked) {
 Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   Choice out;
   out.settings = all.size();
-  if (!asked.limits.empty()) out.meeting = those_of(all, is_met).size();
-  Candidates usable = those_of(all, [](const GridPoint& p) { return !p.always_suspects; });
+  if (!asked.limits.empty()) out.meeting = filtered(all, is_met).size();
+  Candidates usable = filtered(all, [](const GridPoint& p) { return !p.always_suspects; });
   if (usable.empty() || limit_without_state(grid, asked) != nullptr) return out;
   const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
-  if (out.meeting == 0 && !std::all_of(usable.begin(), usable.end(), is_blind))
-    std::erase_if(usable, is_blind);
+  if (out.meeting == 0 && !std::ranges::all_of(usable, is_blind)) std::erase_if(usable, is_blind);
   const Shortlist shortlist = shortlist_of(grid, asked, usable);
   const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
-    const Candidates some = those_of(shortlist.settings, wanted);
+    const Candidates some = filtered(shortlist.settings, wanted);
     if (some.empty()) return std::nullopt;
     return *fastest_of(grid, finalists_of(grid, asked, some));
   };
@@ -282,7 +284,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   out.faster = faster_than(best, finalists);
   out.cheaper =
       best_of([&](const GridPoint& p) { return p.messages < kClearlyFewer * best.messages; });
-  out.second = best_of([&](const GridPoint& p) { return gains_on(p, best); });
+  out.second = best_of([&](const GridPoint& p) { return wins_any_figure(p, best); });
   if (!out.second) out.runner_up = runner_up_of(grid, asked, usable, best);
   if (!out.second && !out.runner_up)
     out.second = best_of([&](const GridPoint& p) { return p.index != best.index; });
@@ -291,10 +293,10 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
         best_of([&](const GridPoint& p) { return p.detector == d && d != best.detector; });
     if (rival) out.rivals.push_back(*rival);
   }
-  if (shortlist.ground == Ground::nearest) add_both_ends(grid, asked, usable, out);
+  if (shortlist.ground == Ground::nearest) add_best_for_each_limit(grid, asked, usable, out);
   out.trade_offs = trade_offs_around(grid, best, usable);
   out.programs = best_of_programs(grid, asked, usable);
-  const Candidates survivors = those_of(usable, [](const GridPoint& p) { return p.outlasts; });
+  const Candidates survivors = filtered(usable, [](const GridPoint& p) { return p.outlasts; });
   if (!best.outlasts && !survivors.empty())
     out.survivor = *fastest_of(
         grid, shortlist_of(grid, asked, near_least(survivors, kSameTime, time_or_never)).settings);

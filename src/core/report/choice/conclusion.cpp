@@ -1,3 +1,4 @@
+// Reads the grid and chooses a setting, by its worst figures under all conditions.
 #include "flatline/report/conclusion.hpp"
 
 #include <algorithm>
@@ -90,6 +91,20 @@ Choice choice_under(const Grid& grid, Asked asked, std::size_t condition) {
 }
 
 }  // namespace
+
+std::string_view name_of(Standing standing) {
+  switch (standing) {
+    case Standing::met:
+      return "met";
+    case Standing::undecided:
+      return "undecided";
+    case Standing::beyond_evidence:
+      return "beyond_evidence";
+    case Standing::missed:
+      break;
+  }
+  return "missed";
+}
 
 std::deque<GridPoint> settings_of(const Grid& grid) {
   return grid.conditions.size() == 1 ? grid.points : under_all_conditions(grid);

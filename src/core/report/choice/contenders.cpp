@@ -1,3 +1,4 @@
+// Finds the best setting of each detector or protocol (a "contender") in a grid.
 #include "report/choice/contenders.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Finds untried values next to the chosen setting, among which a better setting may lie.
 #include "report/choice/grid_gap.hpp"
 
 #include <algorithm>
@@ -89,7 +90,7 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
   if (wants_faster) {
     if (next != nullptr && !has_room_towards(*next, best, most)) return std::nullopt;
   } else {
-    // Only a limit on the time, or a rate that is still too high.
+    // A slower setting may be better: only the time has a limit, or the rate is still too high.
     const bool is_too_noisy = next == nullptr && best.rate.lo > most;
     const bool may_be_quieter = is_proved(c.choice) && best.rate.has_mean() &&
                                 (next == nullptr || next->time.mean > within);
@@ -130,8 +131,8 @@ bool has_shortest_interval(const Conclusion& c) {
     return false;
   const double chosen = grid.value_of(*c.choice.best, *grid.interval).number;
   const std::vector<GridValue>& all = grid.values[*grid.interval];
-  return std::any_of(all.begin(), all.end(), [&](const auto& v) { return v.number > chosen; }) &&
-         std::none_of(all.begin(), all.end(), [&](const auto& v) { return v.number < chosen; });
+  return std::ranges::any_of(all, [&](const auto& v) { return v.number > chosen; }) &&
+         std::ranges::none_of(all, [&](const auto& v) { return v.number < chosen; });
 }
 
 }  // namespace flatline::report

@@ -1,3 +1,4 @@
+// Keeps the labels of an axis apart, and wraps the entries of a legend into rows.
 #include "report/drawing/chart_layout.hpp"
 
 #include <algorithm>

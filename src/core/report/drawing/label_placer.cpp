@@ -1,3 +1,4 @@
+// Places a chart's labels greedily: each takes the best free spot in 16 directions from its mark.
 #include "report/drawing/label_placer.hpp"
 
 #include <algorithm>
@@ -89,16 +90,15 @@ bool LabelPlacer::is_free(const Frame& box) const {
   };
   const auto hides = [&](const Spot& mark) { return distance_to(box, mark.at) < mark.radius; };
   return box.left >= area_.left && box.right <= area_.right && box.top >= area_.top &&
-         box.bottom <= area_.bottom && std::none_of(boxes_.begin(), boxes_.end(), covers) &&
-         std::none_of(marks_.begin(), marks_.end(), hides);
+         box.bottom <= area_.bottom && std::ranges::none_of(boxes_, covers) &&
+         std::ranges::none_of(marks_, hides);
 }
 
 int LabelPlacer::lines_through(const Frame& box) const {
   // The letters are less high than their box.
   const Frame ink{box.left - 1, box.top + 1, box.right + 1, box.bottom - 1};
-  return static_cast<int>(std::count_if(
-      segments_.begin(), segments_.end(),
-      [&](const auto& segment) { return crosses(ink, segment.first, segment.second); }));
+  return static_cast<int>(std::ranges::count_if(
+      segments_, [&](const auto& segment) { return crosses(ink, segment.first, segment.second); }));
 }
 
 double LabelPlacer::clearance_of(const Frame& box, Pixel point) const {
@@ -116,10 +116,9 @@ bool LabelPlacer::is_clear_way(Pixel from, Pixel to) const {
     return mark.is_named && std::hypot(mark.at.x - from.x, mark.at.y - from.y) > r + kSameSpot &&
            crosses({mark.at.x - r, mark.at.y - r, mark.at.x + r, mark.at.y + r}, from, to);
   };
-  return std::none_of(boxes_.begin(), boxes_.end(),
-                      [&](const Frame& box) { return crosses(box, from, to); }) &&
-         std::none_of(marks_.begin(), marks_.end(), is_on_way) &&
-         std::none_of(leaders_.begin(), leaders_.end(), [&](const auto& other) {
+  return std::ranges::none_of(boxes_, [&](const Frame& box) { return crosses(box, from, to); }) &&
+         std::ranges::none_of(marks_, is_on_way) &&
+         std::ranges::none_of(leaders_, [&](const auto& other) {
            return intersect(from, to, other.first, other.second);
          });
 }

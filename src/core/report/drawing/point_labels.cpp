@@ -1,6 +1,8 @@
-#include "report/drawing/point_labels.hpp"
-
+// Adds the labels of a chart's points to a scene, with a leader line where there is no room nearby.
 #include <optional>
+
+#include "report/drawing/chart_layout.hpp"
+#include "report/drawing/label_placer.hpp"
 
 namespace flatline::report {
 namespace {
@@ -32,10 +34,8 @@ bool add_tag(Scene& scene, LabelPlacer& placer, const PointLabel& choice) {
     label = placed->label;
   }
   const Frame box = box_of(*label);
-  const double top = box.top - 0.5, bottom = box.bottom + 1;
   scene.shapes.push_back(
-      {ShapeRole::tag,
-       {{box.left, top}, {box.right, top}, {box.right, bottom}, {box.left, bottom}}});
+      {ShapeRole::tag, corners_of({box.left, box.top - 0.5, box.right, box.bottom + 1})});
   label->anchor = Anchor::middle;
   label->at.x = (box.left + box.right) / 2;
   scene.labels.push_back(*label);

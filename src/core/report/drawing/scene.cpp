@@ -1,3 +1,4 @@
+// Measures and wraps the labels of a scene (a chart as a list of shapes), and draws it as SVG.
 #include "report/drawing/scene.hpp"
 
 #include <algorithm>

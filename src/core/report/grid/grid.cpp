@@ -12,7 +12,7 @@
 namespace flatline::report {
 namespace {
 
-// without a dial in one panel, because there are 8 colours
+// A panel shows at most so many settings that lie on no line, because there are 8 colours.
 constexpr std::size_t kMostLoosePoints = 8;
 
 void add_part(std::string& list, const std::string& part) {
@@ -65,8 +65,7 @@ std::string name_with(const char* joint, const Grid& grid, const GridPoint& poin
   const GridDetector& detector = grid.detectors[point.detector];
   if (pulling_of(grid, point) != nullptr)
     return (grid.detectors.size() == 1 ? "" : detector.name + joint) + counter_name(grid, point);
-  const bool is_only_phi =
-      is_phi(detector) && std::count_if(grid.detectors.begin(), grid.detectors.end(), is_phi) == 1;
+  const bool is_only_phi = is_phi(detector) && std::ranges::count_if(grid.detectors, is_phi) == 1;
   std::string out;
   bool has_detector = false;
   for (const std::size_t p : detector.named) {
@@ -87,8 +86,8 @@ std::string name_with(const char* joint, const Grid& grid, const GridPoint& poin
 }  // namespace
 
 bool has_lines(const Grid& grid) {
-  return std::any_of(grid.detectors.begin(), grid.detectors.end(),
-                     [](const GridDetector& detector) { return detector.dial.has_value(); });
+  return std::ranges::any_of(
+      grid.detectors, [](const GridDetector& detector) { return detector.dial.has_value(); });
 }
 
 std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
@@ -120,7 +119,7 @@ std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
 
 bool is_same_setting(const Grid& grid, const GridPoint& a, const GridPoint& b) {
   const std::vector<std::size_t>& named = grid.detectors[a.detector].named;
-  return a.detector == b.detector && std::all_of(named.begin(), named.end(), [&](std::size_t p) {
+  return a.detector == b.detector && std::ranges::all_of(named, [&](std::size_t p) {
            return grid.id_of(a, p) == grid.id_of(b, p);
          });
 }

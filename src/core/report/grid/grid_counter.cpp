@@ -1,3 +1,4 @@
+// Names and filters the grid's settings for the counter of failed checks that `pull` brings along.
 #include "report/grid/grid_counter.hpp"
 
 #include <algorithm>
@@ -41,8 +42,8 @@ std::size_t meeting_among(const Grid& grid, std::uint32_t counter) {
     conditions.insert(condition);
     if (point.detector == counter && passes(point)) ++met[setting];
   }
-  return static_cast<std::size_t>(std::count_if(
-      met.begin(), met.end(), [&](const auto& one) { return one.second >= conditions.size(); }));
+  return static_cast<std::size_t>(
+      std::ranges::count_if(met, [&](const auto& one) { return one.second >= conditions.size(); }));
 }
 
 }  // namespace
@@ -64,7 +65,7 @@ const Pulling* pulling_of(const Grid& grid, const GridPoint& point) {
 void drop_meaningless(Grid& grid, std::uint32_t counter) {
   const std::optional<Pulling>& pull = facts_about(grid).pull;
   const auto is_other = [&](const GridPoint& point) { return point.detector != counter; };
-  if (!pull || std::none_of(grid.points.begin(), grid.points.end(), is_other)) return;
+  if (!pull || std::ranges::none_of(grid.points, is_other)) return;
   if (pull->is_counter_idle) grid.unasked_meeting = meeting_among(grid, counter);
   std::deque<GridPoint> points;
   std::deque<std::uint32_t> ids;

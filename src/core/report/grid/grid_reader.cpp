@@ -102,8 +102,7 @@ class GridReader {
       rate_state_ = limit->state;
       grid_.is_of_cluster = limit->measure == Measure::alarms_of_cluster;
     }
-    const auto on_rate = std::count_if(asked.limits.begin(), asked.limits.end(),
-                                       [](const Limit& limit) { return limit.is_rate(); });
+    const auto on_rate = std::ranges::count_if(asked.limits, &Limit::is_rate);
     if (on_rate == 0) rate_state_ = time_state_;
     if (on_rate == std::ssize(asked.limits)) time_state_ = rate_state_;
     if (!state.empty()) time_state_ = rate_state_ = state;
@@ -213,7 +212,7 @@ class GridReader {
     point.has_two_states = time_at && rate_at && *time_at != *rate_at;
     if (point.has_two_states) point.time_in_rate_state = row.of(grid_.time_measure).mean;
     point.is_of_pair = (row.state == "suspected" || row.state == "dead") &&
-                       std::count(states.begin(), states.end(), "first") > 0;
+                       std::ranges::count(states, "first") > 0;
     grid_.mixed += tripped.is_mixed ? 1U : 0U;
     for (std::size_t p = 0; p < row.parameters.size(); ++p)
       grid_.value_ids.push_back(number_in(value_numbers_[p], row.parameters[p]));

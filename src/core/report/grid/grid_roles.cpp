@@ -1,3 +1,5 @@
+// Decides how a chart shows each parameter of a grid. One parameter, the "dial", varies along a
+// line. A second one separates the lines, and the others separate the panels.
 #include "report/grid/grid_roles.hpp"
 
 #include <algorithm>
@@ -34,7 +36,7 @@ void round_values(const Parameter& parameter, std::vector<GridValue>& values) {
     if (parameter.column == "watch")
       value.said = value.text.substr(std::min(value.text.find(' '), value.text.size() - 1) + 1);
   }
-  const bool are_typed = std::all_of(values.begin(), values.end(), [](const GridValue& value) {
+  const bool are_typed = std::ranges::all_of(values, [](const GridValue& value) {
     const double number = value.number;
     return std::isnan(number) || number == std::floor(number) ||
            in_digits(number, kTyped) == number;
@@ -74,8 +76,8 @@ std::optional<std::size_t> interval_among(const std::vector<ColumnFacts>& column
 bool sounds_like_dial(const std::string& name) {
   constexpr std::array kDialWords{"timeout",    "threshold", "margin", "suspic",
                                   "dead_after", "duration",  "fail"};
-  return std::any_of(kDialWords.begin(), kDialWords.end(),
-                     [&](const char* word) { return name.find(word) != std::string::npos; });
+  return std::ranges::any_of(
+      kDialWords, [&](const char* word) { return name.find(word) != std::string::npos; });
 }
 
 // Whether each of `count` values of one parameter occurs with just one value of the other.
@@ -115,7 +117,7 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
   };
   for (const std::size_t p : varying) {
     const auto is_number = [&](std::uint32_t id) { return !std::isnan(grid.values[p][id].number); };
-    if (std::all_of(used[p].begin(), used[p].end(), is_number) &&
+    if (std::ranges::all_of(used[p], is_number) &&
         (!detector.dial || claim(p) > claim(*detector.dial)))
       detector.dial = p;
   }
@@ -169,7 +171,7 @@ bool share_line(const Grid& grid, const GridPoint& a, const GridPoint& b) {
   const auto is_same = [&](std::size_t p) { return grid.id_of(a, p) == grid.id_of(b, p); };
   return a.detector == b.detector && a.condition == b.condition &&
          (!detector.line || is_same(*detector.line)) &&
-         std::all_of(detector.panels.begin(), detector.panels.end(), is_same);
+         std::ranges::all_of(detector.panels, is_same);
 }
 
 std::string exact_value(const Grid& grid, std::size_t parameter, const GridValue& value) {

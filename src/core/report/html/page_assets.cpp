@@ -1,3 +1,4 @@
+// Provides the style sheets and the script that the build embeds for HTML pages.
 #include "report/html/page_assets.hpp"
 
 #include <span>

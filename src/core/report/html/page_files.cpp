@@ -1,3 +1,4 @@
+// Writes report.html and one SVG file for each of its charts.
 #include "report/html/page_files.hpp"
 
 #include <algorithm>
@@ -12,7 +13,7 @@ bool is_plain_svg_name(std::string_view file) {
   constexpr std::string_view kEnd = ".svg";
   if (file.size() <= kEnd.size() || !file.ends_with(kEnd)) return false;
   file.remove_suffix(kEnd.size());
-  return std::all_of(file.begin(), file.end(), [](char c) {
+  return std::ranges::all_of(file, [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
            c == '-';
   });

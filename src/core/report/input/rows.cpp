@@ -14,6 +14,7 @@
 #include "report/input/recurring.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
+#include "report/adapter/one_offs.hpp"
 
 namespace flatline::report {
 namespace {
@@ -22,13 +23,7 @@ constexpr std::array<std::string_view, 4> kLeading{{"cell", "kind", "label", "st
 constexpr std::string_view kCausePrefix = "mistakes_by_";
 
 Problem bad_cells(int line, std::string column, std::string message, std::string expected) {
-  Problem problem;
-  problem.file = "cells.csv";
-  problem.line = line;
-  problem.pointer = std::move(column);
-  problem.message = std::move(message);
-  problem.expected = std::move(expected);
-  return problem;
+  return {"cells.csv", line, std::move(column), std::move(message), std::move(expected), {}};
 }
 
 // "/zones/jitter/exponential/mean" is read as "jitter exponential mean".
@@ -217,6 +212,27 @@ std::string join_parameters(const Rows& rows, const Row& row, WriteValue write, 
   return out;
 }
 
+// Parses "short of 1/year; counted, because REASON".
+void read_estimated(const std::string& text, Row& row) {
+  const std::size_t mark = text.find(results::kCountedBecause);
+  row.estimated = text.substr(0, mark);
+  row.is_short_of_goal = text.starts_with(results::kShortOfGoal);
+  if (mark != std::string::npos)
+    row.counted_because = text.substr(mark + results::kCountedBecause.size());
+}
+
+// Parses "partition at 1h; restart".
+void read_tripped_by(const std::string& text, Row& row) {
+  row.tripped_by = text;
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t end = std::min(text.find("; ", at), text.size());
+    const std::string entry = text.substr(at, end - at);
+    row.is_tripped_by_restarts |= entry == results::kRestart;
+    if (entry != results::kRestart) row.tripping_faults.push_back(format_triggering_fault(entry));
+    at = end + 2;
+  }
+}
+
 Result<Row> read_row(const results::Table& table, std::size_t at, int line,
                      std::size_t first_measure,
                      const std::array<MeasurePlace, kMeasureColumns.size()>& places,
@@ -266,13 +282,8 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
   row.targets = text_at(more.targets);
   row.has_record = !text_at(more.evidence).empty();
   row.assumed = text_at(more.evidence) == "assumed";
-  row.estimated = text_at(more.estimated);
-  if (const std::size_t mark = row.estimated.find(results::kCountedBecause);
-      mark != std::string::npos) {
-    row.counted_because = row.estimated.substr(mark + results::kCountedBecause.size());
-    row.estimated.resize(mark);
-  }
-  row.tripped_by = text_at(more.tripped_by);
+  read_estimated(text_at(more.estimated), row);
+  read_tripped_by(text_at(more.tripped_by), row);
   return row;
 }
 

@@ -15,13 +15,7 @@ namespace {
 constexpr double kBeatsInWindow = 60;
 
 Problem bad_timeline(int line, std::string column, std::string message, std::string expected) {
-  Problem problem;
-  problem.file = "timeline.csv";
-  problem.line = line;
-  problem.pointer = std::move(column);
-  problem.message = std::move(message);
-  problem.expected = std::move(expected);
-  return problem;
+  return {"timeline.csv", line, std::move(column), std::move(message), std::move(expected), {}};
 }
 
 // Beside a time this much later than its own length a timeline would have ticks that nobody reads.

@@ -1,3 +1,4 @@
+// Computes the axes, legend and panel positions of a printed figure, for both SVG and pgfplots.
 #include "report/print/figure_layout.hpp"
 
 #include <algorithm>

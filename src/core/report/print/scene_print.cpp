@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <sstream>
 
-#include "flatline/base/text.hpp"
 #include "flatline/report/printed_curves.hpp"
 #include "report/charts/curves.hpp"
 #include "report/print/figure_layout.hpp"

@@ -1,3 +1,4 @@
+// Writes the HTML and the charts that show what happened in one run.
 #include "report/story/story_page.hpp"
 
 #include "report/html/page_files.hpp"
