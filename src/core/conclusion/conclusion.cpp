@@ -1,3 +1,6 @@
+// Makes the one decision on the rows of a sweep. report::conclude() chooses from the rows alone,
+// because it may not see a scenario. This file passes it the targets as callbacks, and then adds
+// what needs the plan: headroom, the faults, and the --set arguments of the choice.
 #include "flatline/tune/conclusion.hpp"
 
 #include <algorithm>
@@ -51,9 +54,10 @@ void describe_faults(const scenario::Scenario& world, report::Source& source) {
   }
 }
 
-// A product takes its own names and units. Its plan has an axis for each --axis, in their order.
-std::optional<std::vector<std::string>> set_of(const sweep::Plan& plan, std::size_t cell,
-                                               const results::Manifest& manifest) {
+// Returns the KEY=VALUE arguments that select a cell. A product has its own names and units, so
+// they come from its --axis options, which have the same order as the axes of the plan.
+std::optional<std::vector<std::string>> set_arguments_of(const sweep::Plan& plan, std::size_t cell,
+                                                         const results::Manifest& manifest) {
   const std::vector<sweep::PlacedAxis>& axes = sweep::axes_of(plan);
   const bool is_product = manifest.product && !manifest.product->empty();
   if (is_product && (!manifest.axes || manifest.axes->size() != axes.size())) return std::nullopt;
@@ -97,8 +101,7 @@ void restore_digits(const sweep::Plan& plan, std::size_t cell, report::Conclusio
 // Whether --down-to serves every world.
 bool may_estimate(const sweep::Plan& plan) {
   constexpr std::size_t kMostWorlds = 200;
-  const std::vector<std::size_t> worlds = evenly(plan.worlds.size(), kMostWorlds);
-  return std::all_of(worlds.begin(), worlds.end(), [&](std::size_t w) {
+  return std::ranges::all_of(evenly(plan.worlds.size(), kMostWorlds), [&](std::size_t w) {
     return rare::obstacle_in(plan.world(w).scenario).empty();
   });
 }
@@ -141,11 +144,12 @@ report::Conclusion decide(report::GridInput input, report::Asked asked, const sw
   c.asked.no_crashes = missing_crashes(world);
   if (!c.choice.best) return c;
   prepare_proposal(*plan, c);
-  c.choice.set = set_of(*plan, cell, manifest);
+  c.choice.set = set_arguments_of(*plan, cell, manifest);
   restore_digits(*plan, cell, c);
   report::Robustness found = robustness_of(c);
   for (const report::Contender& one : contenders_of(c))
-    found.sets[one.best.cell] = set_of(*plan, static_cast<std::size_t>(one.best.cell), manifest);
+    found.sets[one.best.cell] =
+        set_arguments_of(*plan, static_cast<std::size_t>(one.best.cell), manifest);
   c.robustness = std::make_shared<const report::Robustness>(std::move(found));
   return c;
 }

@@ -1,3 +1,5 @@
+// Derives from the scenario what a conclusion cannot read in the table: which nodes differ, how
+// long a run must be to bound a detection time, and a rate's bound without one-off faults.
 #include "conclusion/conclusion_world.hpp"
 
 #include <algorithm>
@@ -8,7 +10,6 @@
 
 #include "conclusion/node_groups.hpp"
 #include "flatline/qos/troubles.hpp"
-#include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "rare/scripted.hpp"
@@ -28,8 +29,7 @@ bool may_change_cluster(const scenario::Axis& axis) {
     return value.find_first_not_of("0123456789") == std::string::npos;
   };
   if (axis.name.ends_with("threshold") || axis.name.ends_with("window")) return false;
-  return !std::all_of(axis.values.begin(), axis.values.end(), is_number) ||
-         std::all_of(axis.values.begin(), axis.values.end(), is_count);
+  return !std::ranges::all_of(axis.values, is_number) || std::ranges::all_of(axis.values, is_count);
 }
 
 // The upper bound on a row's rate if the scenario had no one-off faults. When no false alarm was
@@ -78,10 +78,9 @@ class BoundWithoutOneOffs {
 
 std::string name_of_nodes(const world::Cluster& cluster, const std::vector<NodeId>& nodes) {
   const std::string node = cluster.name(nodes.front()), group = node.substr(0, node.find('/'));
-  const std::vector<NodeId> members = cluster.find(group);
   const std::set<NodeId> named(nodes.begin(), nodes.end());
   const auto is_among = [&](NodeId member) { return named.contains(member); };
-  return std::all_of(members.begin(), members.end(), is_among) ? group : node;
+  return std::ranges::all_of(cluster.find(group), is_among) ? group : node;
 }
 
 double times_to_bound(const scenario::Scenario* scenario, const scenario::Target& target) {
@@ -127,7 +126,7 @@ std::function<double(const report::Row&)> bound_without_one_offs(
     const scenario::Scenario& scenario) {
   const std::vector<scenario::Axis>& axes = scenario.sweep.axes;
   if (scenario.team || scenario.evidence || has_strata(scenario) ||
-      std::any_of(axes.begin(), axes.end(), may_change_cluster))
+      std::ranges::any_of(axes, may_change_cluster))
     return {};
   if (!rare::has_one_offs(scenario)) return {};
   const auto bound =

@@ -1,3 +1,6 @@
+// With constant delays, a heartbeat can arrive exactly on its deadline. The tables count it as in
+// time, but any real jitter would often make it late. So this file simulates such settings again
+// with a deadline that is 1 ns earlier, and chooses anew until no named setting gets worse.
 #include "conclusion/deadline_ties.hpp"
 
 #include <algorithm>
@@ -24,8 +27,8 @@ namespace {
 using report::GridPoint;
 
 bool has_constant_delay(const world::Model& model) {
-  const auto is_constant = [](const auto& law) {
-    return law && law->family == random::Family::constant;
+  const auto is_constant = [](const auto& distribution) {
+    return distribution && distribution->family == random::Family::constant;
   };
   return !model.default_link.delay ||
          (model.zones && (!model.zones->jitter || is_constant(model.zones->jitter))) ||
@@ -71,9 +74,9 @@ bool seems_tied(const report::Conclusion& c, const GridPoint& best) {
   }
   if (c.grid.detectors[best.detector].kind != "fixed_timeout") return false;
   bool is_tied = false;
-  const auto done = c.input.cells([&](const results::Table& lot) -> Result<std::monostate> {
-    results::Table own{lot.columns, {}};
-    std::ranges::copy_if(lot.rows, std::back_inserter(own.rows),
+  const auto done = c.input.cells([&](const results::Table& batch) -> Result<std::monostate> {
+    results::Table own{batch.columns, {}};
+    std::ranges::copy_if(batch.rows, std::back_inserter(own.rows),
                          [&](const auto& row) { return row.front() == results::Cell(best.cell); });
     if (own.rows.empty()) return std::monostate{};
     const report::Row row = value_or_fail(report::read_rows(own), kInputOutput).rows.front();
@@ -111,7 +114,6 @@ std::vector<const GridPoint*> named_points(const report::Conclusion& c, bool has
 // does not count as more. Returns false if the world cannot be simulated again.
 bool add_late_rows(sweep::World world, const report::Grid& grid, const Judging& judging,
                    const Effort& effort, report::Facts& facts) {
-  constexpr double kMostNs = 6e10;  // A report must not repeat the work of many machines.
   const std::vector<std::size_t> tied = tied_cells(world);
   if (tied.empty()) return true;
   const std::vector<sweep::Cell> all = std::exchange(world.cells, {});
@@ -123,19 +125,19 @@ bool add_late_rows(sweep::World world, const report::Grid& grid, const Judging& 
     if (target.is_rate()) wanted.push_back({target.state});
   }
   const auto found =
-      ordinary_ns(world) <= kMostNs ? rerun(world, wanted, budget_of(effort)) : std::nullopt;
+      ordinary_ns(world) <= kMostRerunNs ? rerun(world, wanted, budget_of(effort)) : std::nullopt;
   for (std::size_t i = 0; found && i < tied.size(); ++i) {
     const auto cell = static_cast<std::int64_t>(first_cell + tied[i]);
     const auto point = std::ranges::lower_bound(grid.points, cell, {}, &GridPoint::cell);
     if (point == grid.points.end() || point->cell != cell) continue;
     const double given =
         point->is_estimated ? point->cluster_rate.hi : std::fmax(point->cluster_rate.mean, 0);
-    const report::Row& late = row_in_state((*found)[i], grid.state);
+    const report::Row& late = row_in_state(found->cells[i], grid.state);
     if (!(late.of(report::Measure::alarms_of_cluster).mean * report::kOnceAWeek >
           given * report::kRoundingOfLimit))
       continue;
     for (const sweep::WantedRate& one : wanted)
-      facts.late_rows[cell].push_back(row_in_state((*found)[i], one.state));
+      facts.late_rows[cell].push_back(row_in_state(found->cells[i], one.state));
   }
   return found.has_value();
 }

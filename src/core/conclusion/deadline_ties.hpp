@@ -7,10 +7,10 @@
 
 namespace flatline::study {
 
-/// Whether a recurring trouble can bring a heartbeat exactly onto a deadline of some cell.
+/// Whether a recurring fault can bring a heartbeat exactly onto a deadline of some cell.
 bool has_ties(const sweep::World& world);
 
-/// Moves such deadlines a nanosecond forward. Every random draw stays as it is.
+/// Moves such deadlines a nanosecond earlier. Every random draw stays as it is.
 void move_tied_deadlines(sweep::World& world);
 
 /// Simulates the settings that the answer names again with late ties, and concludes anew.

@@ -1,3 +1,5 @@
+// Adds the caveats ("doubts") to a choice: which faults are still the examples of `init`, how much
+// worse each fault may get, and where the grid has a gap. Also forecasts the cost of that work.
 #include "conclusion/doubts.hpp"
 
 #include <algorithm>
@@ -6,16 +8,14 @@
 #include <functional>
 #include <utility>
 
-#include "conclusion/examples.hpp"
 #include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
-#include "conclusion/margins.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/prober.hpp"
-#include "conclusion/tune_command.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
 #include "sim/external/programs.hpp"
@@ -49,23 +49,20 @@ std::vector<sweep::World> worlds_of_choice(const report::Conclusion& c, const sw
   return worlds;
 }
 
-// A trouble that an axis varies is no longer an example.
+// A fault that an axis varies is no longer an example.
 void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubts) {
   doubts.examples = examples_in(worlds.front().scenario);
   for (std::size_t w = 1; w < worlds.size(); ++w) {
     const std::vector<std::string> own = examples_in(worlds[w].scenario);
-    std::erase_if(doubts.examples, [&](const std::string& name) {
-      return std::count(own.begin(), own.end(), name) == 0;
-    });
+    std::erase_if(doubts.examples, [&](const std::string& name) { return !holds(own, name); });
   }
   constexpr std::size_t kAllExamples = 3;
   const std::vector<Worsening> all = worsenings_of(worlds.front().scenario);
   const auto is_example = [&](const Worsening& one) {
-    return one.aspect != report::Margin::Aspect::rate ||
-           std::count(doubts.examples.begin(), doubts.examples.end(), one.trouble) > 0;
+    return one.aspect != report::Margin::Aspect::rate || holds(doubts.examples, one.name);
   };
   doubts.has_only_examples =
-      doubts.examples.size() == kAllExamples && std::all_of(all.begin(), all.end(), is_example);
+      doubts.examples.size() == kAllExamples && std::ranges::all_of(all, is_example);
 }
 
 // Without an estimate, a trial of a team costs as much as its whole row did. So does that of a
@@ -80,7 +77,7 @@ sweep::World middle_setting(const sweep::Plan& plan) {
   return sweep::world_of_cell(plan, middle.first_cell + middle.cells / 3);
 }
 
-// Of one setting under all conditions.
+// The expected cost of simulating one setting under all conditions.
 double planned_probe_ns(const sweep::Plan& plan, const sweep::World& world) {
   std::size_t conditions = 1;
   for (const sweep::PlacedAxis& axis : sweep::axes_of(plan))
@@ -94,7 +91,8 @@ double planned_probe_ns(const sweep::Plan& plan, const sweep::World& world) {
          Prober({world}, judging, 1, 1, nullptr, cores).planned_ns();
 }
 
-// A tight margin or a group that misses the targets shows it without a further simulation.
+// A choice is fragile if it lacks the usual headroom. A tight margin, or a group that misses the
+// targets, proves that without a further simulation.
 void mark_if_fragile(report::Conclusion& c, const std::vector<sweep::World>& worlds,
                      const Judging& judging, const Effort& effort) {
   using report::Margin;
@@ -102,7 +100,7 @@ void mark_if_fragile(report::Conclusion& c, const std::vector<sweep::World>& wor
   if (found.headroom || c.choice.settings == 1) return;
   const std::vector<Worsening> all = worsenings_of(worlds.front().scenario);
   const auto is_tight = [&](const Margin& margin) {
-    const auto own = std::ranges::find(all, margin.trouble, &Worsening::trouble);
+    const auto own = std::ranges::find(all, margin.trouble, &Worsening::name);
     return margin.end == Margin::End::found && margin.factor < report::kUsualHeadroom &&
            own != all.end() && own->recurs();
   };
@@ -111,8 +109,8 @@ void mark_if_fragile(report::Conclusion& c, const std::vector<sweep::World>& wor
       std::ranges::any_of(c.doubts.margins, is_tight) ||
       (!found.groups.empty() && found.groups.front().standing == report::Standing::missed) ||
       (std::ranges::any_of(c.doubts.margins, is_known) &&
-       found_once(effort, &Findings::is_fragile,
-                  [&] { return is_fragile(worlds, judging, effort); }));
+       find_once(effort, &Findings::is_fragile,
+                 [&] { return is_fragile(worlds, judging, effort); }));
   c.robustness = std::make_shared<const report::Robustness>(std::move(found));
 }
 
@@ -174,10 +172,9 @@ void add_doubts(const ScenarioOrigin& origin, report::Conclusion& c, const sweep
   const bool is_proved = c.choice.ground == report::Ground::met ||
                          (c.choice.ground == report::Ground::surely_quiet && c.choice.settings > 1);
   if (effort.has_margins && is_proved && source.complete && !source.earlier &&
-      c.grid.conditions.size() <= kMostConditions &&
-      std::none_of(worlds.begin(), worlds.end(), is_too_costly))
-    doubts.margins = found_once(effort, &Findings::margins,
-                                [&] { return margins_of(c, worlds, asked, effort); });
+      c.grid.conditions.size() <= kMostConditions && std::ranges::none_of(worlds, is_too_costly))
+    doubts.margins =
+        find_once(effort, &Findings::margins, [&] { return margins_of(c, worlds, asked, effort); });
   mark_if_fragile(c, worlds, asked, effort);
 }
 

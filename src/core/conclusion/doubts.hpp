@@ -4,11 +4,13 @@
 #include <atomic>
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "flatline/report/conclusion.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/tune/judging.hpp"
+#include "report/choice/grid_gap.hpp"
 
 namespace flatline::study {
 
@@ -20,8 +22,8 @@ struct Effort {
   /// Gets the share of the work that is done, from one thread at a time. May be empty.
   std::function<void(double)> on_progress = {};
   bool has_margins = true;
-  bool has_details = true;  ///< Otherwise the choice, its groups and incidents suffice.
-  Findings* findings = nullptr;  ///< Supplies what is known, and gets what is found. May be null.
+  bool has_details = true;       ///< Otherwise the choice, its groups and incidents suffice.
+  Findings* findings = nullptr;  ///< Caches the further simulations. May be null.
 };
 
 /// How another command can load the scenario of some results.
@@ -47,5 +49,19 @@ double planned_robustness_ns(const sweep::Plan& plan);
 /// simulations of the chosen setting, for some seconds at most.
 void add_doubts(const ScenarioOrigin& origin, report::Conclusion& conclusion,
                 const sweep::Plan& plan, const Judging& judging, const Effort& effort);
+
+/// How much worse each fault may be before the choice misses its targets, tightest first.
+/// `worlds`: one for each condition, with the choice as its only cell.
+/// REQUIRES: the choice meets the targets of `judging`, and there are some.
+std::vector<report::Margin> margins_of(const report::Conclusion& conclusion,
+                                       std::vector<sweep::World> worlds, const Judging& judging,
+                                       const Effort& effort);
+
+/// The `tune` command that searches a gap of the grid, with the same options and targets. `tune`
+/// searches only the dial of a detector or product, so the command lists the values of other keys.
+/// Empty if the scenario takes no value in the gap. REQUIRES: the conclusion has a choice.
+std::string tune_command(ScenarioOrigin origin, const sweep::Plan& plan,
+                         const report::Conclusion& conclusion, const report::GridGap& gap,
+                         const std::vector<scenario::Target>& targets);
 
 }  // namespace flatline::study

@@ -1,8 +1,8 @@
-#include "conclusion/examples.hpp"
-
+// Recognises the faults of a scenario that still have the example values of `flatline init`.
 #include <algorithm>
 #include <tuple>
 
+#include "conclusion/worsening.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/starter.hpp"
 
@@ -10,16 +10,18 @@ namespace flatline::study {
 namespace {
 
 // REQUIRES: `example` is neither empirical nor a mixture.
-bool is_same_law(const random::Distribution& law, const random::Distribution& example) {
-  return std::tie(law.family, law.value, law.second, law.shape, law.plus) ==
+bool is_same_distribution(const random::Distribution& distribution,
+                          const random::Distribution& example) {
+  return std::tie(distribution.family, distribution.value, distribution.second, distribution.shape,
+                  distribution.plus) ==
          std::tie(example.family, example.value, example.second, example.shape, example.plus);
 }
 
 template <typename Fault>
 bool has_fault(const std::vector<Fault>& faults, const Fault& example) {
-  return std::any_of(faults.begin(), faults.end(), [&](const Fault& fault) {
+  return std::ranges::any_of(faults, [&](const Fault& fault) {
     return !fault.variation.between && fault.mean_time_between == example.mean_time_between &&
-           is_same_law(fault.length, example.length);
+           is_same_distribution(fault.length, example.length);
   });
 }
 
@@ -38,14 +40,13 @@ std::vector<std::string> shared_with(const world::Model& model, const world::Mod
     out.emplace_back("pauses");
   if (has_fault(model.faults.random_partitions, example.faults.random_partitions.front()))
     out.emplace_back("partitions");
-  // One trouble alone may have the same round values by chance.
+  // One fault alone may have the same round values by chance.
   const auto& delay = model.default_link.delay;
   const auto is_example = [&](const world::RandomCrashes& crashes) {
     return crashes.mean_time_between == example.faults.random_crashes.front().mean_time_between;
   };
-  const bool has_more = (delay && is_same_law(*delay, *example.default_link.delay)) ||
-                        std::any_of(model.faults.random_crashes.begin(),
-                                    model.faults.random_crashes.end(), is_example);
+  const bool has_more = (delay && is_same_distribution(*delay, *example.default_link.delay)) ||
+                        std::ranges::any_of(model.faults.random_crashes, is_example);
   if (out.size() == 1 && !has_more) out.clear();
   return out;
 }

@@ -1,7 +1,6 @@
-// The file has a digest of the question in its first line, and then all values in the order of
-// their fields. Its own digest stands in the list of flatline's files, so a changed file is not
-// read.
-
+// Caches the further simulations of a conclusion in the results folder. The file begins with a
+// digest of all inputs, and then has the values in the order of their fields. Its own digest stands
+// in the list of flatline's files, so a changed file is not read.
 #include "conclusion/findings.hpp"
 
 #include <bit>
@@ -102,7 +101,7 @@ class Archive {
   bool reads_;
 };
 
-std::string question_of(const std::string& folder, const sweep::Plan& plan, Judging judging) {
+std::string input_digest(const std::string& folder, const sweep::Plan& plan, Judging judging) {
   std::stringstream text;
   // The findings name settings by their place among the rows, and somebody may have edited those.
   results::Sha256 tables;
@@ -122,22 +121,25 @@ std::string question_of(const std::string& folder, const sweep::Plan& plan, Judg
 }  // namespace
 
 KeptFindings::KeptFindings(std::string folder, const sweep::Plan& plan, const Judging& judging)
-    : folder_(std::move(folder)), question_(question_of(folder_, plan, judging)) {
+    : plan_(plan), judging_(judging), folder_(std::move(folder)) {
   const std::string path = folder_ + "/" + kFindingsFile;
   if (results::origin_of(path) != results::Origin::own) return;
+  input_digest_ = input_digest(folder_, plan, judging);
   const Result<std::string> stored = results::read_file(path);
-  if (!stored || !stored.value().starts_with(question_)) return;
+  if (!stored || !stored.value().starts_with(input_digest_)) return;
   stored_ = stored.value();
-  std::stringstream text(stored_.substr(question_.size()));
+  std::stringstream text(stored_.substr(input_digest_.size()));
   Archive(text, true).pass(findings_);
   if (!text) findings_ = {};
 }
 
 void KeptFindings::keep() {
+  if (!findings_.headroom && !findings_.margins) return;
+  if (input_digest_.empty()) input_digest_ = input_digest(folder_, plan_, judging_);
   std::stringstream text;
-  text << question_;
+  text << input_digest_;
   Archive(text, false).pass(findings_);
-  if (text.str() != stored_ && (findings_.headroom || findings_.margins))
+  if (text.str() != stored_)
     std::ignore = results::OwnFiles(folder_, "findings").replace({{kFindingsFile, text.str()}});
 }
 

@@ -26,7 +26,7 @@ struct Findings {
 
 /// Gives this part of the effort's findings. It calls `find` only if the part is not known yet.
 template <typename Part, typename Find>
-Part found_once(const Effort& effort, std::optional<Part> Findings::*part, const Find& find) {
+Part find_once(const Effort& effort, std::optional<Part> Findings::*part, const Find& find) {
   if (effort.findings == nullptr) return find();
   std::optional<Part>& known = effort.findings->*part;
   return known ? *known : known.emplace(find());
@@ -35,8 +35,8 @@ Part found_once(const Effort& effort, std::optional<Part> Findings::*part, const
 /// The findings of a results folder, for one question.
 class KeptFindings {
  public:
-  /// Reads them. They count only if this version found them for the same tables, plan, targets and
-  /// headroom.
+  /// Reads the stored findings if this version wrote them for the same tables, plan, targets and
+  /// headroom. REQUIRES: `plan` and `judging` outlive this object.
   KeptFindings(std::string folder, const sweep::Plan& plan, const Judging& judging);
 
   [[nodiscard]] Findings& findings() { return findings_; }
@@ -44,7 +44,10 @@ class KeptFindings {
   void keep();
 
  private:
-  std::string folder_, question_, stored_;
+  const sweep::Plan& plan_;
+  const Judging& judging_;
+  std::string folder_, stored_;
+  std::string input_digest_;  // Empty until it is needed, because it hashes whole tables.
   Findings findings_;
 };
 

@@ -1,3 +1,5 @@
+// Tests the choice of a grid with further simulations. It moves the choice to a setting with the
+// requested headroom, and then finds the rates of groups of nodes and the incidents.
 #include "conclusion/grid_robustness.hpp"
 
 #include <algorithm>
@@ -9,7 +11,6 @@
 #include "conclusion/findings.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/incidents.hpp"
-#include "conclusion/lost_heartbeats.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
 #include "conclusion/worsening.hpp"
@@ -26,7 +27,7 @@ namespace {
 
 using report::GridPoint;
 
-// One for each condition.
+// Returns the setting's cell under each condition.
 std::vector<std::size_t> cells_of_setting(const report::Grid& grid, const GridPoint& setting) {
   if (grid.conditions.size() == 1) return {static_cast<std::size_t>(setting.cell)};
   std::vector<std::size_t> cells(grid.conditions.size());
@@ -63,7 +64,7 @@ std::vector<std::pair<std::int64_t, double>> worse_rates(const report::Conclusio
     if (!apply_stress(world, stress, found.headroom.asked, {})) return {};
     const auto rows = rerun(world, {{grid.state, rare::Precision::rough}}, budget_of(effort));
     for (std::size_t i = 0; rows && i < points.size(); ++i) {
-      const report::Row& row = row_in_state((*rows)[i], grid.state);
+      const report::Row& row = row_in_state(rows->cells[i], grid.state);
       const double rate = grid.is_of_cluster
                               ? row.of(report::Measure::alarms_of_cluster).mean * report::kOnceAWeek
                               : row.of(report::Measure::alarms_of_node).mean * report::kOnceAMonth;
@@ -73,8 +74,8 @@ std::vector<std::pair<std::int64_t, double>> worse_rates(const report::Conclusio
   return rates;
 }
 
-void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
-                  const Effort& effort, report::Robustness& out) {
+void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
+                         const Effort& effort, report::Robustness& out) {
   const std::deque<GridPoint> settings = settings_of(c.grid);
   report::Candidates all, meeting;
   std::vector<std::vector<std::size_t>> cells;
@@ -114,7 +115,7 @@ void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging&
     }
     return best;
   };
-  const HeadroomChoice found = found_once(effort, &Findings::headroom, [&] {
+  const HeadroomChoice found = find_once(effort, &Findings::headroom, [&] {
     return choose_with_headroom(contest, *judging.headroom, with_usual_limit(judging), effort);
   });
   out.headroom = found.headroom;
@@ -126,16 +127,17 @@ void choose_again(report::Conclusion& c, const sweep::Plan& plan, const Judging&
   c.choice = choose(c.grid, c.asked, all);
   if (!effort.has_details || !found.headroom.has_faults || found.headroom.asked <= 1) return;
   const auto find_rates = [&] { return worse_rates(c, plan, found, effort); };
-  for (const auto& [cell, rate] : found_once(effort, &Findings::worse_rates, find_rates)) {
+  for (const auto& [cell, rate] : find_once(effort, &Findings::worse_rates, find_rates)) {
     const auto point = std::ranges::find(c.grid.points, cell, &GridPoint::cell);
     if (point != c.grid.points.end()) out.worse_line.emplace_back(*point).rate.mean = rate;
   }
   std::ranges::stable_sort(out.worse_line, report::is_sooner);
 }
 
-// Whether a heartbeat that is due at the deadline comes in time is decided by its delay.
-std::optional<report::TimeoutTie> tie_in(sweep::World world, const std::string& state,
-                                         const Effort& effort) {
+// If the timeout is a multiple of the interval, a heartbeat is due just at the deadline. This tries
+// slightly longer timeouts, and reports one that removes over two thirds of the false alarms.
+std::optional<report::TimeoutTie> find_timeout_tie(sweep::World world, const std::string& state,
+                                                   const Effort& effort) {
   const sweep::Cell own = world.cells.front();
   const protocol::PushSettings& push = world.scenario.push;
   if (own.judged.info->name != "fixed_timeout" || push.asks ||
@@ -151,10 +153,11 @@ std::optional<report::TimeoutTie> tie_in(sweep::World world, const std::string& 
   if (ordinary_ns(world) > kMostNs) return std::nullopt;
   const auto rows = rerun(world, {{state, rare::Precision::rough}}, budget_of(effort));
   std::optional<report::TimeoutTie> out;
+  const auto rate_of = [&](std::size_t cell) {
+    return row_in_state(rows->cells[cell], state).of(report::Measure::mistake_rate);
+  };
   for (std::size_t i = 0; rows && i < steps.size(); ++i) {
-    const report::Estimate &now = row_in_state((*rows)[0], state).of(report::Measure::mistake_rate),
-                           &then = row_in_state((*rows)[i + 1], state)
-                                       .of(report::Measure::mistake_rate);
+    const report::Estimate now = rate_of(0), then = rate_of(i + 1);
     const double spared = 1 - std::fmax(then.mean, 0) / now.mean;
     if (then.hi < now.lo && 3 * spared > 2 && (!out || out->spared < kNearlyAsGood * spared))
       out = {steps[i].seconds(), spared};
@@ -179,12 +182,12 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
   out.counts_loss = worst.scenario.down_to && rare::only_counts_loss(worst.scenario);
   out.lost_in_a_row = *std::ranges::min_element(lost);
   const auto add_groups = [&] {
-    out.groups = found_once(effort, &Findings::groups,
-                            [&] { return group_rates(worlds, judging, c.grid.state, effort); });
+    out.groups = find_once(effort, &Findings::groups,
+                           [&] { return group_rates(worlds, judging, c.grid.state, effort); });
   };
   const auto add_incident = [&] {
     if (!best.rate.has_mean()) return;
-    out.incident = found_once(effort, &Findings::incident, [&] {
+    out.incident = find_once(effort, &Findings::incident, [&] {
       return incident_in(worst, c.grid.state, best.time.mean,
                          best.cluster_rate.mean / best.watched / report::kOnceAMonth);
     });
@@ -194,8 +197,8 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
     job == 0 ? add_groups() : add_incident();
   });
   if (effort.has_details && best.rate.has_mean() && !is_proved(c.choice) && !c.asked.survives)
-    out.tie =
-        found_once(effort, &Findings::tie, [&] { return tie_in(worst, c.grid.state, effort); });
+    out.tie = find_once(effort, &Findings::tie,
+                        [&] { return find_timeout_tie(worst, c.grid.state, effort); });
 }
 
 }  // namespace
@@ -222,7 +225,7 @@ void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judgin
   } else if (judging.headroom && !is_proved(c.choice)) {
     out.headroom = {*judging.headroom, "it needs a setting that surely meets the targets"};
   } else if (judging.headroom && plan != nullptr) {
-    choose_again(c, *plan, judging, effort, out);
+    choose_for_headroom(c, *plan, judging, effort, out);
   }
   if (obstacle.empty() && plan != nullptr && c.choice.best)
     add_details(c, *plan, judging, effort, out);

@@ -1,7 +1,7 @@
 #pragma once
 // Headroom, groups and incidents for the choice in a grid.
 
-#include <vector>
+#include <optional>
 
 #include "conclusion/doubts.hpp"
 
@@ -14,5 +14,10 @@ Judging with_usual_limit(Judging judging);
 /// `plan` is null if the rows have none.
 void add_robustness(report::Conclusion& conclusion, const sweep::Plan* plan, const Judging& judging,
                     const Effort& effort);
+
+/// How many heartbeats in a row the world's only cell can miss without a false alarm in `state`.
+/// The next heartbeat may be as late as jitter and 99 % of the delays make it. Empty unless nodes
+/// push their heartbeats over UDP to a fixed timeout.
+std::optional<std::int64_t> lost_in_a_row(const sweep::World& world, const std::string& state);
 
 }  // namespace flatline::study

@@ -1,3 +1,8 @@
+// Chooses a setting with headroom. A setting has headroom F if it still meets the targets when all
+// recurring faults are F times as frequent and as long. That must hold in each "stress": under each
+// condition, for each group of nodes, and over TCP also with halved and doubled delays.
+// The search simulates the best setting that has not failed yet, until one holds. If none holds, it
+// lowers F in steps, and takes the setting with the fewest false alarms at the first F that holds.
 #include "conclusion/headroom.hpp"
 
 #include <algorithm>
@@ -84,7 +89,7 @@ class HeadroomSearch {
   std::optional<std::size_t> quietest_at(double factor) {
     tried_.assign(contest_.settings.size(), {});
     Numbers order = all_;
-    std::ranges::stable_sort(order, {}, [&](std::size_t s) { return place_in_tie(s); });
+    std::ranges::stable_sort(order, {}, [&](std::size_t s) { return tie_break_key(s); });
     std::optional<std::size_t> best;
     for (const std::size_t s : order) {
       const double to_beat = best ? tried_[*best].load / kNoise : HUGE_VAL;
@@ -106,7 +111,7 @@ class HeadroomSearch {
   static constexpr double kNoise = 1.2;  // Estimates that are closer than this tie.
 
   // Fewer messages win, and then the longer wait.
-  [[nodiscard]] std::pair<double, double> place_in_tie(std::size_t s) const {
+  [[nodiscard]] std::pair<double, double> tie_break_key(std::size_t s) const {
     return {report::in_digits(contest_.settings[s].messages, 2), -contest_.settings[s].time_s};
   }
 
@@ -141,7 +146,7 @@ class HeadroomSearch {
     if (!is_possible) return;
     std::vector<Stress> stresses = stresses_in(worlds, judging_);
     if (factor == 1 && stresses.size() == worlds.size()) {
-      // These are the scenario's own worlds, which have shown it already.
+      // These are the scenario's own worlds, in which these settings meet the targets.
       for (const std::size_t s : batch) tried_[s].load = contest_.settings[s].rate;
       return;
     }
@@ -160,18 +165,17 @@ class HeadroomSearch {
 
   void judge(sweep::World world, const Numbers& batch, const Stress& stress, double factor) {
     const Judging judging = stress.group ? for_each_node(judging_) : judging_;
-    std::optional<RowsOfCells> found;
-    constexpr double kMostNs = 6e10;  // A report must not repeat the work of many machines.
+    std::optional<RerunResult> found;
     // Faults that overlap leave no gap, so no setting holds.
     const bool has_gaps = apply_stress(world, stress, factor, judging);
-    if (has_gaps && ordinary_ns(world) <= kMostNs)
+    if (has_gaps && ordinary_ns(world) <= kMostRerunNs)
       found = rerun(world, wanted_for(judging, world.scenario), budget_of(effort_));
     for (std::size_t i = 0; i < batch.size(); ++i) {
       Tried& own = tried_[batch[i]];
       own.holds = found.has_value();
       own.is_known = found || !has_gaps;
       for (std::size_t t = 0; found && t < judging.targets.size(); ++t) {
-        const std::vector<report::Row>& rows = (*found)[i];
+        const std::vector<report::Row>& rows = found->cells[i];
         const TargetJudged judged = LotJudge(rows, judging).judge({0, rows.size()}, t);
         const scenario::Target& target = judging.targets[t];
         const double load = target.is_rate() ? judged.measured.mean.value_or(0) / target.most : 0;

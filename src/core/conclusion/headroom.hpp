@@ -17,8 +17,8 @@ struct Contest {
   struct Setting {
     std::size_t family = 0;  ///< The settings of one family can share their worlds.
     double time_s = 0, messages = 0;
-    double rate = 0;  ///< Of false alarms, in any unit.
-    std::size_t contender = 0;  ///< Each gets a best setting of its own.
+    double rate = 0;            ///< Of false alarms, in any unit.
+    std::size_t contender = 0;  ///< The detector. Each detector gets its own best setting.
   };
   using Numbers = std::vector<std::size_t>;
 
@@ -38,8 +38,7 @@ struct Stress {
   bool operator==(const Stress&) const = default;
 };
 
-/// Makes the faults `factor` times as frequent and as long. Returns false if no scenario can say
-/// that.
+/// Makes the faults `factor` times as frequent and as long. Returns false if that is impossible.
 bool apply_stress(sweep::World& world, const Stress& stress, double factor, const Judging& judging);
 
 struct HeadroomChoice {

@@ -1,22 +1,23 @@
-// Each fault that several nodes share is simulated alone, with its occurrences close together.
-
+// Measures incidents, in which one fault causes false alarms for many nodes at once. Each shared
+// fault is simulated alone on a sample of the nodes, with the gaps between its occurrences
+// shortened. The false alarms of one occurrence form a burst. The rate of incidents is
+//   places * (bursts of typical size / simulated occurrences) / real time between occurrences.
 #include "conclusion/incidents.hpp"
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 #include <map>
 #include <set>
 #include <utility>
 
 #include "conclusion/deadline_ties.hpp"
 #include "conclusion/node_groups.hpp"
+#include "conclusion/rerun.hpp"
 #include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/report/rates.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
@@ -24,86 +25,7 @@
 namespace flatline::study {
 namespace {
 
-constexpr std::size_t kFewestOfIncident = 3, kMostPlaces = 6;
-
-// The watched nodes with a pair that has one end in `a`, and the other one in `b` if that is given.
-std::vector<NodeId> watched_across(const protocol::PushSettings& push, const std::vector<NodeId>& a,
-                                   const std::vector<NodeId>& b = {}) {
-  const std::set<NodeId> in_a(a.begin(), a.end()), in_b(b.begin(), b.end());
-  const auto crosses = [&](NodeId one, NodeId other) {
-    return in_a.contains(one) && (b.empty() || in_b.contains(other));
-  };
-  std::vector<NodeId> out;
-  for (std::size_t s = 0; s < push.from.size(); ++s) {
-    const auto is_struck = [&](NodeId monitor) {
-      return crosses(push.from[s], monitor) || crosses(monitor, push.from[s]);
-    };
-    if (std::ranges::any_of(push.monitors_of(s), is_struck)) out.push_back(push.from[s]);
-  }
-  return out;
-}
-
-// A world whose only fault strikes one place.
-struct SharedFault {
-  sweep::World world;
-  std::vector<NodeId> struck;
-  double places = 1;  // that it stands for
-};
-
-// Some places of each size, so that a few large ones are not missed. `strike_only` confines the
-// fault of `world` to one of the `places`, and gives the nodes that it strikes there.
-std::vector<SharedFault> some_places(
-    const sweep::World& world, const std::vector<std::vector<NodeId>>& places,
-    const std::function<std::vector<NodeId>(std::size_t)>& strike_only) {
-  const std::set<NodeId> monitors(world.scenario.push.to.begin(), world.scenario.push.to.end());
-  std::map<std::pair<bool, int>, std::vector<std::size_t>> by_size;  // in half octaves
-  for (std::size_t p = 0; p < places.size(); ++p) {
-    const bool has_monitor =
-        std::ranges::any_of(places[p], [&](NodeId node) { return monitors.contains(node); });
-    const auto nodes = static_cast<double>(places[p].size());
-    if (has_monitor || nodes > 1) by_size[{has_monitor, std::ilogb(nodes * nodes)}].push_back(p);
-  }
-  std::vector<SharedFault> out;
-  for (const auto& [size, alike] : by_size) {
-    const auto some = evenly(alike.size(), (kMostPlaces - 1) / by_size.size() + 1);
-    for (const std::size_t i : some) {
-      std::vector<NodeId> struck = strike_only(alike[i]);
-      out.push_back({world, std::move(struck),
-                     static_cast<double>(alike.size()) / static_cast<double>(some.size())});
-    }
-  }
-  return out;
-}
-
-std::vector<SharedFault> places_of_fault(sweep::World world, std::size_t number) {
-  const auto all = list_of(world.scenario.world.faults);
-  for (std::size_t other = all.size(); other-- > 0;) {
-    if (other != number) all[other].remove();
-  }
-  const auto fault = list_of(world.scenario.world.faults).front();
-  const protocol::PushSettings& push = world.scenario.push;
-  auto& partitions = world.scenario.world.faults.random_partitions;
-  if (!fault.silences()) return {};
-  std::vector<std::vector<NodeId>> places;
-  if (!partitions.empty() && std::exchange(partitions.front().each, false)) {
-    for (const NodeId node : fault.sides->a) places.push_back({node});
-    return some_places(world, places, [&](std::size_t p) {
-      return watched_across(push, fault.sides->a = places[p], fault.sides->b);
-    });
-  }
-  if (fault.sides != nullptr)
-    return {{world, watched_across(push, fault.sides->a, fault.sides->b)}};
-  if (fault.together != nullptr) return {{world, watched_across(push, *fault.together)}};
-  const world::FaultTarget whole = *fault.target;
-  for (const world::Place& place : whole.places) places.push_back(place.nodes);
-  for (const NodeId node : whole.nodes) places.push_back({node});
-  return some_places(world, places, [&](std::size_t p) {
-    *fault.target = p < whole.places.size()
-                        ? world::FaultTarget{{}, whole.stream, {whole.places[p]}}
-                        : world::FaultTarget{places[p], whole.stream};
-    return watched_across(push, places[p]);
-  });
-}
+constexpr std::size_t kFewestOfIncident = 3;
 
 // For each node of a trial, the number of nodes that it stands for.
 using Weights = std::map<NodeId, double>;
@@ -162,14 +84,12 @@ std::vector<Burst> bursts_in(const sweep::World& world, const Weights& weights,
                              Duration near, Duration apart) {
   constexpr std::size_t kMostAlarms = 200'000;
   const std::vector<sim::JudgedRow> rows = sweep::judged_rows(world);
-  std::vector<std::string> states;
-  states.reserve(rows.size());
-  for (const sim::JudgedRow& row : rows) states.emplace_back(name_of(row.state));
+  const auto state_of = [](const sim::JudgedRow& row) { return name_of(row.state); };
   const sim::PreparedWorld prepared(world.scenario, world.warm_up, kMostAlarms, false);
   std::vector<qos::Mistake> alarms =
       sim::run_steered(prepared, {world.cells.front().judged},
                        {0, 0, world.scenario.push.from.size()}, nullptr)
-          .first_mistakes.of(rows[results::judged_state(states, state).value_or(0)].tallied);
+          .first_mistakes.of(row_in_state(rows, state, state_of).tallied);
   if (alarms.size() >= kMostAlarms) return {};
   keep_alarms_of(causes, near, alarms);
   std::vector<Burst> bursts;
@@ -188,42 +108,44 @@ std::vector<Burst> bursts_in(const sweep::World& world, const Weights& weights,
 }
 
 // The burst that the median false alarm belongs to. REQUIRES: there is one.
-Burst typical_of(const std::vector<Burst>& bursts) {
+Burst typical_burst(const std::vector<Burst>& bursts) {
   double left = 0;
   for (const Burst& burst : bursts) left += burst.nodes / 2;
   return *std::ranges::find_if(bursts, [&](const Burst& one) { return (left -= one.nodes) <= 0; });
 }
 
-Duration time_of(double seconds) {
+// Unlike rare::time_of(), this rounds to the nearest nanosecond and has no upper limit.
+Duration rounded_duration(double seconds) {
   return Duration{std::llround(seconds * 1e9)};
 }
 
 // Cuts off the lengths of a fault that mostly lasts longer. Returns their mean.
 double cap_length(const world::FaultIn<world::Faults>& fault, double mean_s, double most_s) {
   if (mean_s <= most_s) return mean_s;
-  if (fault.set_length != nullptr) return (*fault.set_length = time_of(most_s)).seconds();
+  if (fault.set_length != nullptr) return (*fault.set_length = rounded_duration(most_s)).seconds();
   constexpr std::uint64_t kValues = 4096, kStep = UINT64_MAX / kValues;
   const random::Sampler sample = random::compile(*fault.length).value();
   *fault.length = {};
   fault.length->family = random::Family::empirical;
   for (std::uint64_t i = 0; i < kValues; ++i)
-    fault.length->values.push_back(std::min(sample(i * kStep + kStep / 2), time_of(most_s).ns));
+    fault.length->values.push_back(
+        std::min(sample(i * kStep + kStep / 2), rounded_duration(most_s).ns));
   return sim::DurationStatistics(*fault.length).mean_s();
 }
 
 // The only fault of a world, after its occurrences were moved together.
-struct CrowdedFault {
+struct CompressedFault {
   Worsening kind;
-  double cycle_s = 0, crowded_cycle_s = 0;  // from one occurrence to the next
+  double cycle_s = 0, short_cycle_s = 0;  // from one occurrence to the next
   double rest_s = 0;
   Duration first{};
 };
 
 // Empty if the occurrences are too frequent to be told apart.
-std::optional<CrowdedFault> crowd_fault(sweep::World& world, double detection_s) {
+std::optional<CompressedFault> compress_gaps(sweep::World& world, double detection_s) {
   constexpr double kRestInWaits = 6, kLongestInWaits = 10;
   scenario::Scenario& scenario = world.scenario;
-  CrowdedFault out{worsenings_of(scenario).front()};
+  CompressedFault out{worsenings_of(scenario).front()};
   if (!out.kind.silence) return std::nullopt;
   const auto fault = list_of(scenario.world.faults).front();
   const double whole_s = sim::DurationStatistics(*out.kind.silence).mean_s();
@@ -235,18 +157,17 @@ std::optional<CrowdedFault> crowd_fault(sweep::World& world, double detection_s)
   const double apart_s = kRestInWaits * (detection_s + length_s);
   const Duration memory = interval * samples_wanted(*judged.info, judged.setting);
   out.rest_s = std::min(apart_s + memory.seconds(), out.cycle_s);
-  out.crowded_cycle_s = out.rest_s + length_s;
-  if (!(out.cycle_s >= apart_s && out.crowded_cycle_s < kLongestTime.seconds()))
-    return std::nullopt;
+  out.short_cycle_s = out.rest_s + length_s;
+  if (!(out.cycle_s >= apart_s && out.short_cycle_s < kLongestTime.seconds())) return std::nullopt;
   if (fault.at) {
     // Only whole intervals go, so each occurrence keeps its place between two heartbeats.
     Duration& every = fault.repeat->every;
-    every -= interval *
-             std::max<std::int64_t>(0, (every - time_of(out.crowded_cycle_s)).ns / interval.ns);
-    out.crowded_cycle_s = every.seconds();
+    every -= interval * std::max<std::int64_t>(
+                            0, (every - rounded_duration(out.short_cycle_s)).ns / interval.ns);
+    out.short_cycle_s = every.seconds();
     out.first = *fault.at;
   } else {
-    *fault.variation = {random::Distribution::constant(time_of(out.rest_s)), {}, {}};
+    *fault.variation = {random::Distribution::constant(rounded_duration(out.rest_s)), {}, {}};
   }
   scenario.replications = 1;
   return out;
@@ -257,34 +178,34 @@ std::optional<report::Incident> count_incidents(SharedFault shared, const std::s
   constexpr double kFirstOccurrences = 300, kMore = 4;
   constexpr std::size_t kFewest = 20, kEnough = 150, kFewNodes = 8, kManyNodes = 64;
   if (count_in_fleet(shared.world.scenario, shared.struck) < kFewestOfIncident) return std::nullopt;
-  const std::optional<CrowdedFault> fault = crowd_fault(shared.world, detection_s);
+  const std::optional<CompressedFault> fault = compress_gaps(shared.world, detection_s);
   if (!fault) return std::nullopt;
   std::optional<report::Incident> out;
   for (const std::size_t nodes : {kFewNodes, kManyNodes}) {
     SharedFault trial = shared;
     const Weights weights = watch_sample(trial, nodes);
     scenario::Scenario& scenario = trial.world.scenario;
-    const auto each = sim::heartbeats_of(scenario, time_of(fault->crowded_cycle_s));
+    const auto each = sim::heartbeats_of(scenario, rounded_duration(fault->short_cycle_s));
     const double most = std::min(most_heartbeats / static_cast<double>(each),
-                                 kLongestTime.seconds() / 2 / fault->crowded_cycle_s);
+                                 kLongestTime.seconds() / 2 / fault->short_cycle_s);
     if (most < kFewest) break;
     std::vector<Burst> bursts;
     double occurrences = kFirstOccurrences / kMore;
     do {
       occurrences = std::min(most, kMore * occurrences);
-      scenario.duration = fault->first + time_of(occurrences * fault->crowded_cycle_s);
-      bursts = bursts_in(trial.world, weights, state, fault->kind.causes, time_of(detection_s),
-                         time_of(fault->rest_s / 2));
+      scenario.duration = fault->first + rounded_duration(occurrences * fault->short_cycle_s);
+      bursts = bursts_in(trial.world, weights, state, fault->kind.causes,
+                         rounded_duration(detection_s), rounded_duration(fault->rest_s / 2));
     } while (bursts.size() < kEnough && occurrences < most);
     if (bursts.size() < kFewest) break;
-    const Burst typical = typical_of(bursts);
+    const Burst typical = typical_burst(bursts);
     if (!typical.is_measured() && weights.size() < shared.struck.size()) continue;
     const std::size_t smaller = std::erase_if(bursts, [&](const Burst& one) {
       return typical.has_all ? !one.has_all : 2 * one.nodes < typical.nodes;
     });
     if (!typical.is_measured() || bursts.size() < kFewest) break;
     out = report::Incident{
-        fault->kind.trouble,
+        fault->kind.name,
         shared.places * static_cast<double>(bursts.size()) / occurrences / fault->cycle_s,
         bursts[bursts.size() / 2].nodes};
     // Where sizes vary, a fault takes all of a few nodes more often than all of many.
@@ -296,8 +217,8 @@ std::optional<report::Incident> count_incidents(SharedFault shared, const std::s
 }
 
 // Adds the rates of the incidents that have the faults and the size of `own`.
-report::Incident with_alike(report::Incident own, const std::vector<report::Incident>& all,
-                            double watched) {
+report::Incident sum_of_similar(report::Incident own, const std::vector<report::Incident>& all,
+                                double watched) {
   constexpr double kSameSize = 1.2;
   const auto has_all = [&](const auto& one) { return std::round(one.nodes) == watched; };
   own.has_all_nodes = has_all(own);
@@ -341,7 +262,7 @@ std::optional<report::Incident> incident_in(const sweep::World& world, const std
   const auto watched = static_cast<double>(watched_in_all(world.scenario));
   report::Incident out;
   for (const report::Incident& one : all) {
-    if (report::Incident sum = with_alike(one, all, watched); alarms(sum) > alarms(out))
+    if (report::Incident sum = sum_of_similar(one, all, watched); alarms(sum) > alarms(out))
       out = std::move(sum);
   }
   const double share = alarms(out) / (watched * monthly * report::kOnceAMonth);

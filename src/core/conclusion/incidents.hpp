@@ -9,6 +9,15 @@
 
 namespace flatline::study {
 
+/// A world whose only fault strikes one place, such as a rack or a monitor.
+struct SharedFault {
+  sweep::World world;
+  std::vector<NodeId> struck;  ///< The watched nodes that the fault silences.
+  double places = 1;           ///< The number of similar places that this place stands for.
+};
+/// Samples the places of the fault with this index in world::list_of().
+std::vector<SharedFault> places_of_fault(sweep::World world, std::size_t number);
+
 /// For the only cell of the world, in `state`: the incidents that make the most false alarms.
 /// `monthly` is the setting's rate per node. Empty if incidents make only a small part of that, do
 /// not fit it, or cannot be measured.

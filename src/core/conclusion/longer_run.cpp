@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <tuple>
-#include <utility>
 
 #include "conclusion/conclusion_world.hpp"
 #include "conclusion/lot_judge.hpp"
@@ -17,7 +15,8 @@ using report::plain_number;
 
 constexpr double kMuchLonger = 1000;
 
-// How many times as long one would have to look for the bound to leave the interval.
+// How many times as long the run must be until the confidence interval excludes the limit. The
+// interval narrows with the square root of that factor.
 double times_as_long(const Judging& judging, std::size_t t, const qos::Estimate& e) {
   const scenario::Target& target = judging.targets[t];
   if (!target.is_rate() && e.mean && !e.hi) return times_to_bound(judging.scenario.get(), target);

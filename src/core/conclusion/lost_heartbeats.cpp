@@ -1,8 +1,8 @@
-#include "conclusion/lost_heartbeats.hpp"
-
+// Computes how many heartbeats in a row a fixed timeout can miss without a false alarm.
 #include <algorithm>
 #include <cmath>
 
+#include "conclusion/grid_robustness.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 #include "world/link_rules.hpp"
 

@@ -1,3 +1,8 @@
+// Finds a margin: the largest factor by which one fault may get worse while the choice still meets
+// its targets. The "load" is the rate of false alarms divided by its limit, so it must not exceed
+// 1. Each trial is a simulation, so the first trials follow a forecast,
+//   load(factor) = load of the other faults + c * shape(factor)^p,
+// where the last two known loads give c and p. Later trials interpolate or bisect.
 #include "conclusion/margin_search.hpp"
 
 #include <algorithm>
@@ -17,15 +22,15 @@ constexpr std::array kFactors{1.0, 1.05, 1.1, 1.2, 1.3, 1.4, 1.5,           1.6,
                               5.0, 5.5,  6.0, 7.0, 8.0, 9.0, kLargestFactor};
 using Loads = std::array<double, kFactors.size()>;  // by step; 0 where it is not known
 
-// The trouble's part of the load at one factor, and its shape there.
+// The fault's part of the load at one factor, and its shape there.
 struct Anchor {
   double shape = 0, own = 0;
 };
 
-// Expects the load from what is known so far.
+// Predicts the load from the trials so far.
 class Forecast {
  public:
-  explicit Forecast(const Growth& growth) : growth_(growth) {
+  explicit Forecast(const LoadGrowth& growth) : growth_(growth) {
     add(1, growth.of_others + growth.own);
   }
 
@@ -60,7 +65,7 @@ class Forecast {
     return last.own * portable::exp(power * portable::log(shape / last.shape));
   }
 
-  const Growth& growth_;
+  const LoadGrowth& growth_;
   std::vector<Anchor> anchors_;
 };
 
@@ -86,11 +91,11 @@ std::size_t step_between(std::size_t holds, std::size_t fails, const Loads& load
 
 }  // namespace
 
-double guessed_factor(const Growth& growth) {
+double guessed_factor(const LoadGrowth& growth) {
   return kFactors[Forecast(growth).last_step()];
 }
 
-void search_margin(const Growth& growth, const std::function<Probed(double)>& probe,
+void search_margin(const LoadGrowth& growth, const std::function<ProbeResult(double)>& probe,
                    report::Margin& margin) {
   using End = report::Margin::End;
   // A trial whose load is this near to the limit lets the forecast place the last step.
@@ -106,16 +111,16 @@ void search_margin(const Growth& growth, const std::function<Probed(double)>& pr
     const bool follows = is_guided && trial < kGuidedTrials && guess >= holds && guess < fails;
     const std::size_t step =
         follows ? std::max(guess, holds + 1) : step_between(holds, fails, loads);
-    const Probed found = probe(kFactors[step]);
-    // Such a trial has cost the most. Only the first is followed by a smaller factor.
-    if (found.outcome == Probed::Outcome::unknown && trial > 0) {
+    const ProbeResult found = probe(kFactors[step]);
+    // An undecided trial has used its whole budget. The search goes on only if it was the first.
+    if (found.outcome == ProbeResult::Outcome::unknown && trial > 0) {
       is_found = false;
       break;
     }
     loads[step] = std::fmax(found.load, 0);
-    const bool has_held = found.outcome == Probed::Outcome::holds;
+    const bool has_held = found.outcome == ProbeResult::Outcome::holds;
     (has_held ? holds : fails) = step;
-    if (!has_held) is_found = found.outcome == Probed::Outcome::fails;
+    if (!has_held) is_found = found.outcome == ProbeResult::Outcome::fails;
     // The answer can only be "at least" now, and trials near an unknown one cost as much as it.
     if (has_held && !is_found && kFactors[holds] >= kWideFactor) break;
     // Without a load, or where the detection time fails, only bisection helps.

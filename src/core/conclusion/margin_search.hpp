@@ -1,5 +1,5 @@
 #pragma once
-// Finds how much worse a trouble may be with few trials, because each takes a simulation.
+// Finds how much worse a fault may be with few trials, because each takes a simulation.
 
 #include <cstdint>
 #include <functional>
@@ -13,31 +13,31 @@ inline constexpr double kLargestFactor = 10;
 inline constexpr double kWideFactor = 4;
 
 /// What the chosen setting does in a worse world.
-struct Probed {
+struct ProbeResult {
   enum class Outcome : std::uint8_t {
     holds,
     fails,
-    impossible,  ///< No scenario can say so much of this trouble. Less may do.
+    impossible,  ///< This factor gives no valid scenario, but a smaller one may.
     unknown      ///< It takes too long to find out.
   };
   Outcome outcome = Outcome::unknown;
-  /// The upper bound of the false alarms over what is allowed. NaN if it does not tell.
+  /// The upper bound of the false alarms divided by their limit, or NaN if it is unknown.
   double load = report::kAbsent;
 };
 
 /// A guess at how the load grows. It only steers the search.
-struct Growth {
-  double of_others = 0;  ///< The load that does not come from this trouble.
-  double own = 0;        ///< The trouble's part of the load as it is now; 0 if too small to tell.
-  /// The trouble's part at a factor, or a multiple of that if `own` is above 0.
+struct LoadGrowth {
+  double of_others = 0;  ///< The load that does not come from this fault.
+  double own = 0;        ///< The fault's part of the load as it is now; 0 if too small to tell.
+  /// The fault's part at a factor, or a multiple of that if `own` is above 0.
   std::function<double(double factor)> shape;
 };
 
 /// The largest round factor at which `growth` expects the choice to hold.
-double guessed_factor(const Growth& growth);
+double guessed_factor(const LoadGrowth& growth);
 
 /// Fills in the factor and the end of a margin.
-void search_margin(const Growth& growth, const std::function<Probed(double factor)>& probe,
+void search_margin(const LoadGrowth& growth, const std::function<ProbeResult(double factor)>& probe,
                    report::Margin& margin);
 
 }  // namespace flatline::study

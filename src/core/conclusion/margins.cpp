@@ -1,12 +1,16 @@
-#include "conclusion/margins.hpp"
-
+// Finds how much more frequent or longer each fault may be before the choice misses its targets.
+// The "load" is the rate of false alarms divided by its limit. A fault's share of the false alarms
+// predicts how the load grows. Where that growth is proportional, the margin needs no trial. Faults
+// that hardly matter share one trial, and each other fault gets a search (margin_search.cpp).
 #include <algorithm>
 #include <cmath>
 #include <mutex>
 #include <tuple>
 #include <utility>
 
+#include "conclusion/doubts.hpp"
 #include "conclusion/prober.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/portable.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/rates.hpp"
@@ -42,8 +46,7 @@ std::vector<Worsening> worsenings_in(const std::vector<sweep::World>& worlds) {
   std::vector<Worsening> out;
   for (const sweep::World& world : worlds) {
     for (const Worsening& one : worsenings_of(world.scenario)) {
-      const auto is_it = [&](const Worsening& other) { return other.is(one); };
-      if (std::none_of(out.begin(), out.end(), is_it)) out.push_back(one);
+      if (!holds(out, one)) out.push_back(one);
     }
   }
   return out;
@@ -65,21 +68,21 @@ class MarginFinder {
 
   std::vector<Margin> find() {
     std::vector<std::function<void()>> jobs;
-    std::vector<std::size_t> slight;
+    std::vector<std::size_t> minor_faults;
     for (std::size_t i = 0; i < all_.size(); ++i) {
-      margins_.push_back({all_[i].trouble, all_[i].aspect});
+      margins_.push_back({all_[i].name, all_[i].aspect});
       const double guess = guessed_factor(growth_of(all_[i]));
       if (follows_from_share(all_[i])) {
         margins_[i].factor = guess;
         margins_[i].end = guess < kLargestFactor ? Margin::End::found : Margin::End::beyond;
       } else if (guess == kLargestFactor && !is_silence_length(all_[i]) &&
                  all_[i].aspect != Margin::Aspect::level) {
-        slight.push_back(i);
+        minor_faults.push_back(i);
       } else {
         jobs.emplace_back([this, i] { search(i); });
       }
     }
-    if (!slight.empty()) jobs.insert(jobs.begin(), [&] { try_together(slight); });
+    if (!minor_faults.empty()) jobs.insert(jobs.begin(), [&] { try_together(minor_faults); });
     cores_.for_each(jobs.size(), [&](std::size_t job) { jobs[job](); });
     const auto place = [](const Margin& margin) {
       return std::tuple(margin.end == Margin::End::unknown && margin.factor == 1, margin.factor);
@@ -102,29 +105,28 @@ class MarginFinder {
     double share = 0;
     for (std::size_t c = 0; c < std::min(grid_.table.causes.size(), qos::kCauses); ++c) {
       const auto is_it = [&](qos::Cause cause) { return name_of(cause) == grid_.table.causes[c]; };
-      if (std::any_of(causes.begin(), causes.end(), is_it))
-        share += best_.cause_percents[c] / 100.0;
+      if (std::ranges::any_of(causes, is_it)) share += best_.cause_percents[c] / 100.0;
     }
     return share;
   }
 
-  // The other troubles with which it shares a cause.
+  // Whether another fault that `wanted` accepts has the same causes.
   template <typename Wanted>
   [[nodiscard]] bool shares_cause(const Worsening& one, Wanted wanted) const {
-    return std::any_of(all_.begin(), all_.end(), [&](const Worsening& other) {
-      return other.trouble != one.trouble && other.causes == one.causes && wanted(other);
+    return std::ranges::any_of(all_, [&](const Worsening& other) {
+      return other.name != one.name && other.causes == one.causes && wanted(other);
     });
   }
 
   // The load of the occurrences that are long enough by themselves, if each is `factor` times as
   // long.
-  [[nodiscard]] double of_long_ones(const Worsening& one, double factor) const {
+  [[nodiscard]] double load_of_long_occurrences(const Worsening& one, double factor) const {
     const double monthly = best_.cluster_rate.hi / best_.watched / report::kOnceAMonth;
     return one.monthly * sim::DurationStatistics(*one.silence).longer(silence_s_ / factor) * load_ /
            prober_.ceiling() / monthly;
   }
 
-  [[nodiscard]] Growth growth_of(const Worsening& one) const {
+  [[nodiscard]] LoadGrowth growth_of(const Worsening& one) const {
     const auto nothing = [](double) { return 0.0; };
     if (!(load_ > 0)) return {0, 0, nothing};
     const double load = load_ / prober_.ceiling();
@@ -134,12 +136,12 @@ class MarginFinder {
     });
     double share = is_minor ? 0 : share_of(one.causes);
     if (follows_from_share(one)) share += share_of({qos::Cause::combination});
-    Growth growth{load * (1 - share), load * share, nothing};
+    LoadGrowth growth{load * (1 - share), load * share, nothing};
     // Where several monitors have to agree, occurrences have to meet.
     const auto meeting = [this](double factor) { return needs_one_monitor() ? 1 : factor; };
     if (is_silence_length(one)) {
       growth.shape = [=, this, &one](double factor) {
-        return of_long_ones(one, factor) * meeting(factor);
+        return load_of_long_occurrences(one, factor) * meeting(factor);
       };
     } else if (share > 0 && one.aspect == Margin::Aspect::rate) {
       growth.shape = [=](double factor) { return factor * meeting(factor); };
@@ -152,48 +154,49 @@ class MarginFinder {
   }
 
   // False alarms grow in proportion to a rate if each has one occurrence as its cause: no other
-  // trouble has that cause, and no two occurrences have to meet. To be safe, all combinations of
+  // fault has that cause, and no two occurrences have to meet. To be safe, all combinations of
   // causes count as its own. The shares of a count are too noisy for this.
   [[nodiscard]] bool follows_from_share(const Worsening& one) const {
     constexpr double kFewMeet = 0.05, kFewMeetRareOne = 0.3, kRare = 1e-3, kExplained = 0.3;
     const bool is_rare = one.monthly * report::kOnceAMonth * silence_s_ < kRare;
     const double share = share_of(one.causes);
-    return one.aspect == Margin::Aspect::rate && one.silence && prober_.is_plain() &&
+    return one.aspect == Margin::Aspect::rate && one.silence && prober_.is_memoryless() &&
            best_.is_estimated && needs_one_monitor() && grid_.conditions.size() == 1 &&
            share >= kSureShare &&
            share_of({qos::Cause::combination}) <= (is_rare ? kFewMeetRareOne : kFewMeet) * share &&
            !shares_cause(one, [](const Worsening&) { return true; }) &&
-           of_long_ones(one, 1) >= kExplained * share * load_;
+           load_of_long_occurrences(one, 1) >= kExplained * share * load_;
   }
 
   // The condition that is worst now mostly stays so, and the others only have to confirm its
   // margin.
   void search(std::size_t i) {
-    using Under = Prober::Under;
-    const auto search_under = [&](Under under) {
+    using Conditions = Prober::Conditions;
+    const auto search_under = [&](Conditions conditions) {
       search_margin(
           growth_of(all_[i]),
-          [&](double factor) { return prober_.probe({all_[i]}, factor, under); }, margins_[i]);
+          [&](double factor) { return prober_.probe({all_[i]}, factor, conditions); }, margins_[i]);
     };
-    search_under(Under::worst);
+    search_under(Conditions::worst);
     if (prober_.has_conditions() && margins_[i].factor > 1 &&
-        prober_.probe({all_[i]}, margins_[i].factor, Under::others).outcome !=
-            Probed::Outcome::holds)
-      search_under(Under::all);
+        prober_.probe({all_[i]}, margins_[i].factor, Conditions::others).outcome !=
+            ProbeResult::Outcome::holds)
+      search_under(Conditions::all);
     const std::lock_guard lock(reporting_);
     if (effort_.on_progress) effort_.on_progress(++found_ / static_cast<double>(all_.size()));
   }
 
-  // Troubles that hardly matter are tried all at once. If the choice holds then, it holds for each.
+  // Faults that hardly matter are tried all at once. If the choice holds then, it holds for each.
   // Steady loss is not among them, because ten times as much of it nearly always matters.
-  void try_together(const std::vector<std::size_t>& slight) {
+  void try_together(const std::vector<std::size_t>& minor_faults) {
     std::vector<Worsening> together;
-    together.reserve(slight.size());
-    for (const std::size_t i : slight) together.push_back(all_[i]);
-    const bool holds = slight.size() > 1 &&
-                       prober_.probe(together, kLargestFactor).outcome == Probed::Outcome::holds;
-    if (!holds) return cores_.for_each(slight.size(), [&](std::size_t i) { search(slight[i]); });
-    for (const std::size_t i : slight) {
+    together.reserve(minor_faults.size());
+    for (const std::size_t i : minor_faults) together.push_back(all_[i]);
+    const bool holds = minor_faults.size() > 1 && prober_.probe(together, kLargestFactor).outcome ==
+                                                      ProbeResult::Outcome::holds;
+    if (!holds)
+      return cores_.for_each(minor_faults.size(), [&](std::size_t i) { search(minor_faults[i]); });
+    for (const std::size_t i : minor_faults) {
       margins_[i].factor = kLargestFactor;
       margins_[i].end = Margin::End::beyond;
     }

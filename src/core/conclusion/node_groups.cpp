@@ -1,3 +1,4 @@
+// Groups the watched nodes by their links and faults, and simulates the choice for each group.
 #include "conclusion/node_groups.hpp"
 
 #include <algorithm>
@@ -100,9 +101,9 @@ std::vector<report::GroupRate> group_rates(const std::vector<sweep::World>& worl
       watch_only(world.scenario, group);
       prepare_rerun(world, judging);
       if (constexpr double kMostNs = 3e9; ordinary_ns(world) > kMostNs) return {};
-      const std::optional<RowsOfCells> found = rerun(world, {{state}}, budget_of(effort));
+      const std::optional<RerunResult> found = rerun(world, {{state}}, budget_of(effort));
       if (!found) return {};
-      const std::vector<report::Row>& rows = found->front();
+      const std::vector<report::Row>& rows = found->cells.front();
       report::GroupRate own{names_of_group(whole.scenario, group),
                             row_in_state(rows, state).of(report::Measure::alarms_of_node)};
       if (!own.monthly.has_mean() && !own.monthly.has_hi()) return {};

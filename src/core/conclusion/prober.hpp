@@ -22,31 +22,31 @@ class Prober {
   Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, double spread,
          const std::atomic<bool>* stop, sweep::Cores& cores);
 
-  /// Whether the detector remembers nothing, and no fault strikes a monitor. Rare troubles then
-  /// neither move its detection time nor change how it takes the next trouble.
-  [[nodiscard]] bool is_plain() const { return is_plain_; }
+  /// Whether the detector remembers nothing, and no fault strikes a monitor. Rare faults then
+  /// neither move its detection time nor change how it takes the next fault.
+  [[nodiscard]] bool is_memoryless() const { return is_memoryless_; }
   /// The share of a limit that a margin may use.
   [[nodiscard]] double ceiling() const { return ceiling_; }
 
   /// The conditions of a probe.
-  enum class Under : std::uint8_t { worst, others, all };
+  enum class Conditions : std::uint8_t { worst, others, all };
 
   /// About how many nanoseconds of a core with 2 GHz a probe takes.
   [[nodiscard]] double planned_ns() const;
   /// All of `worse` are `factor` times as bad. May be called from several threads.
-  [[nodiscard]] Probed probe(const std::vector<Worsening>& worse, double factor,
-                             Under under = Under::all) const;
+  [[nodiscard]] ProbeResult probe(const std::vector<Worsening>& worse, double factor,
+                                  Conditions conditions = Conditions::all) const;
   [[nodiscard]] bool has_conditions() const { return worlds_.size() > 1; }
 
  private:
-  [[nodiscard]] Probed judge(const sweep::World& world, int steps) const;
+  [[nodiscard]] ProbeResult judge(const sweep::World& world, int steps) const;
 
   std::vector<sweep::World> worlds_;
   const Judging& judging_;
   double ceiling_, spread_;
   const std::atomic<bool>* stop_;
   sweep::Cores* cores_;
-  bool is_plain_ = true, is_affordable_ = true;
+  bool is_memoryless_ = true, is_affordable_ = true;
 };
 
 }  // namespace flatline::study

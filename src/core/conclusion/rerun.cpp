@@ -1,3 +1,4 @@
+// Simulates a few settings again in a changed world, and measures them as a sweep would.
 #include "conclusion/rerun.hpp"
 
 #include <algorithm>
@@ -7,16 +8,17 @@
 
 #include "conclusion/deadline_ties.hpp"
 #include "conclusion/lot_judge.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/estimated.hpp"
 #include "sweep/world_measurer.hpp"
 
@@ -24,11 +26,11 @@ namespace flatline::study {
 namespace {
 
 constexpr double kPingNs = 300;  // of a ping, or of any heartbeat on the event engine
-// So many heartbeats give the detection time of a plain setting.
+// So many heartbeats give the detection time of a detector without memory.
 constexpr double kHeartbeatsForTimes = 1e5;
 
 // Where rates are estimated, the ordinary run only has to give the detection time.
-void shorten(sweep::World& world) {
+void shorten_run(sweep::World& world) {
   scenario::Scenario& scenario = world.scenario;
   if (!scenario.down_to || rare::last_set_time(scenario).ns > 0) return;
   constexpr std::int64_t kFewestIntervals = 1000;
@@ -64,8 +66,6 @@ RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
   return rows;
 }
 
-}  // namespace
-
 bool fails_a_time_limit(const std::vector<report::Row>& rows, const Judging& judging) {
   for (std::size_t t = 0; t < judging.targets.size(); ++t) {
     if (!judging.targets[t].is_rate() &&
@@ -75,27 +75,24 @@ bool fails_a_time_limit(const std::vector<report::Row>& rows, const Judging& jud
   return false;
 }
 
-bool is_plain_in(const sweep::World& world) {
+}  // namespace
+
+bool is_memoryless_in(const sweep::World& world) {
   if (world.scenario.team) return false;
-  std::vector<sim::JudgedSetting> settings;
-  settings.reserve(world.cells.size());
-  for (const sweep::Cell& cell : world.cells) settings.push_back(cell.judged);
-  const qos::Knowledge knowledge = sim::knowledge_of(world.scenario, settings);
+  const qos::Knowledge knowledge = sim::knowledge_of(world.scenario, settings_in(world.cells));
   if (std::ranges::any_of(knowledge.windows_s, [](double window) { return window > 0; }))
     return false;
   const std::vector<NodeId>& monitors = world.scenario.push.to;
   const auto has_monitor = [&](const std::vector<NodeId>& nodes) {
-    return std::find_first_of(nodes.begin(), nodes.end(), monitors.begin(), monitors.end()) !=
-           nodes.end();
+    return std::ranges::any_of(nodes, [&](NodeId node) { return holds(monitors, node); });
   };
   for (const auto& fault : list_of(world.scenario.world.faults)) {
     if (fault.kind == world::FaultKind::crash || fault.kind == world::FaultKind::gray_failure)
       continue;
     if (fault.together != nullptr && has_monitor(*fault.together)) return false;
     if (fault.target == nullptr) continue;
-    const auto is_hit = [&](const world::Place& place) { return has_monitor(place.nodes); };
     if (has_monitor(fault.target->nodes) ||
-        std::any_of(fault.target->places.begin(), fault.target->places.end(), is_hit))
+        std::ranges::any_of(fault.target->places, has_monitor, &world::Place::nodes))
       return false;
   }
   return true;
@@ -108,16 +105,14 @@ double ordinary_ns(const sweep::World& world) {
 }
 
 void prepare_rerun(sweep::World& world, const Judging& judging) {
-  // Nearly all crashes, or all, need the whole run.
-  const bool needs_tail =
-      std::any_of(judging.targets.begin(), judging.targets.end(), [](const auto& target) {
-        return target.measure == "detection_time_p999_s" ||
-               target.measure == "detection_time_max_s";
-      });
+  // A limit on the 99.9th percentile or on the maximum needs the whole run.
+  const bool needs_tail = std::ranges::any_of(judging.targets, [](const auto& target) {
+    return target.measure == "detection_time_p999_s" || target.measure == "detection_time_max_s";
+  });
   world.scenario = rare::without_one_offs(std::move(world.scenario));
   move_tied_deadlines(world);
   // A team gets its detection times from crash experiments.
-  if (!needs_tail && (world.scenario.team || is_plain_in(world))) shorten(world);
+  if (!needs_tail && (world.scenario.team || is_memoryless_in(world))) shorten_run(world);
 }
 
 std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
@@ -131,7 +126,7 @@ std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
   return wanted;
 }
 
-std::optional<RowsOfCells> rerun(const sweep::World& world,
+std::optional<RerunResult> rerun(const sweep::World& world,
                                  const std::vector<sweep::WantedRate>& wanted, RerunBudget budget,
                                  const Judging& judging) {
   const bool estimates = world.scenario.down_to && !wanted.empty();
@@ -147,13 +142,15 @@ std::optional<RowsOfCells> rerun(const sweep::World& world,
           sweep::Outcome::finished ||
       !tally)
     return std::nullopt;
-  const bool needs_times =
-      judging.targets.empty() || !std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
+  const bool has_time_limit = !std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
+  const bool needs_times = judging.targets.empty() || has_time_limit;
   const sweep::WorldMeasurer measurer(
       world, *tally, needs_times ? sweep::crash_experiments(world, *tally, 1) : std::nullopt);
-  RowsOfCells counted = measured_rows(world, *tally, measurer, std::nullopt);
-  const auto is_slow = [&](const auto& rows) { return fails_a_time_limit(rows, judging); };
-  if (!estimates || std::ranges::all_of(counted, is_slow)) return counted;
+  if (!estimates || has_time_limit) {
+    RerunResult counted{measured_rows(world, *tally, measurer, std::nullopt), estimates};
+    const auto is_slow = [&](const auto& rows) { return fails_a_time_limit(rows, judging); };
+    if (!estimates || std::ranges::all_of(counted.cells, is_slow)) return counted;
+  }
   const auto go_on = [&](double) {
     return --budget.steps > 0 && (budget.stop == nullptr || !*budget.stop);
   };
@@ -161,14 +158,7 @@ std::optional<RowsOfCells> rerun(const sweep::World& world,
   const std::optional<sweep::Estimated> estimated =
       sweep::Estimated::of(world, go_on, budget.cores != nullptr ? budget.cores : &own, wanted);
   if (!estimated) return std::nullopt;
-  return measured_rows(world, *tally, measurer, estimated);
-}
-
-const report::Row& row_in_state(const std::vector<report::Row>& rows, const std::string& state) {
-  std::vector<std::string> states;
-  states.reserve(rows.size());
-  for (const report::Row& row : rows) states.push_back(row.state);
-  return rows[results::judged_state(states, state).value_or(0)];
+  return RerunResult{measured_rows(world, *tally, measurer, estimated)};
 }
 
 }  // namespace flatline::study

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
+#include "flatline/results/judged_state.hpp"
 #include "sweep/estimated.hpp"
 
 namespace flatline::study {
@@ -29,7 +30,9 @@ inline RerunBudget budget_of(const Effort& effort) {
 using RowsOfCells = std::vector<std::vector<report::Row>>;
 
 /// Whether no detector remembers anything, and no fault strikes a monitor.
-bool is_plain_in(const sweep::World& world);
+bool is_memoryless_in(const sweep::World& world);
+/// No rerun may take longer than this, because a report must not repeat the work of many machines.
+inline constexpr double kMostRerunNs = 6e10;
 /// About how many nanoseconds of a core with 2 GHz the ordinary run takes.
 double ordinary_ns(const sweep::World& world);
 
@@ -40,15 +43,27 @@ void prepare_rerun(sweep::World& world, const Judging& judging);
 std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
                                           const scenario::Scenario& scenario, double share = 1);
 
-bool fails_a_time_limit(const std::vector<report::Row>& rows, const Judging& judging);
+struct RerunResult {
+  RowsOfCells cells;
+  bool is_estimate_skipped = false;  ///< All cells miss a time limit, so rates are only counted.
+};
 
-/// If the scenario has "down_to", the `wanted` rates are estimated. Empty if that is impossible, or
-/// if the budget ends. If all cells fail a time limit of `judging`, their rates are only counted.
-std::optional<RowsOfCells> rerun(const sweep::World& world,
+/// Estimates the `wanted` rates if the scenario has "down_to". Returns nothing if that is
+/// impossible, or if the budget ends. `judging` supplies the time limits.
+std::optional<RerunResult> rerun(const sweep::World& world,
                                  const std::vector<sweep::WantedRate>& wanted, RerunBudget budget,
                                  const Judging& judging = {});
 
-/// An empty `state` is the one that a cluster acts on.
-const report::Row& row_in_state(const std::vector<report::Row>& rows, const std::string& state);
+/// Picks among the rows of one setting. An empty `state` means the state that a cluster acts on.
+template <typename Row, typename StateOf>
+const Row& row_in_state(const std::vector<Row>& rows, const std::string& state, StateOf state_of) {
+  std::vector<std::string> states(rows.size());
+  std::transform(rows.begin(), rows.end(), states.begin(), state_of);
+  return rows[results::judged_state(states, state).value_or(0)];
+}
+inline const report::Row& row_in_state(const std::vector<report::Row>& rows,
+                                       const std::string& state) {
+  return row_in_state(rows, state, [](const report::Row& row) { return row.state; });
+}
 
 }  // namespace flatline::study

@@ -1,9 +1,9 @@
-#include "conclusion/tune_command.hpp"
-
+// Builds the `flatline tune` command that searches a gap in the grid of a sweep.
 #include <algorithm>
 #include <cmath>
 
 #include "base/shell_path.hpp"
+#include "conclusion/doubts.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
@@ -31,8 +31,8 @@ std::string option_for(const scenario::Target& target) {
   return "--within " + for_shell(part + format_duration({std::llround(target.most * 1e9)}) + state);
 }
 
-// From the choice to its neighbour. At an edge they reach a quarter, or eight times, of the choice.
-// Empty if the scenario takes none of them but the choice.
+// Lists values from the choice towards its neighbour. At an edge of the grid they go down towards a
+// quarter of the choice, or up to at most eight times. Empty if fewer than two are valid.
 std::string values_of_gap(const sweep::Plan& plan, const sweep::ParameterColumn& dial,
                           const report::GridGap& gap) {
   constexpr int kSteps = 6, kDigits = 2;
@@ -72,8 +72,7 @@ std::string options_of(const ScenarioOrigin& origin, const std::vector<scenario:
     const auto is_alike = [&](const scenario::Target& other) {
       return other.measure == target.measure;
     };
-    if (std::count_if(targets.begin(), targets.end(), is_alike) == 1)
-      out += " " + option_for(target);
+    if (std::ranges::count_if(targets, is_alike) == 1) out += " " + option_for(target);
   }
   return out;
 }
@@ -84,7 +83,7 @@ std::string tune_command(ScenarioOrigin origin, const sweep::Plan& plan,
                          const report::Conclusion& c, const report::GridGap& gap,
                          const std::vector<scenario::Target>& targets) {
   const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
-  const auto dial = std::find_if(columns.begin(), columns.end(), [&](const auto& column) {
+  const auto dial = std::ranges::find_if(columns, [&](const auto& column) {
     return column.heading() == c.grid.table.parameters[gap.parameter].column;
   });
   if (gap.is_tied || dial == columns.end() || dial->axis == nullptr) return "";

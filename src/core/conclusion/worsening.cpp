@@ -1,3 +1,4 @@
+// Scales a scenario's faults, loss and delays, to try a setting in a worse world.
 #include "conclusion/worsening.hpp"
 
 #include <algorithm>
@@ -25,10 +26,10 @@ using ListedFault = world::FaultIn<world::Faults>;
 constexpr double kSecondsOfMonth = 30 * 86400;
 constexpr std::size_t kMostOfOneKind = 3;  // More of them are taken together.
 
-// A worsening at one place of a scenario.
-struct Knob {
+// Scales one value of a scenario in place. `apply` returns false if the result is invalid.
+struct Scaler {
   Worsening what;
-  std::function<bool(double factor)> turn;
+  std::function<bool(double factor)> apply;
 };
 
 bool stretch(Duration& time, double factor) {
@@ -38,24 +39,25 @@ bool stretch(Duration& time, double factor) {
   return true;
 }
 
-bool stretch(Distribution& law, double factor) {
-  bool fits =
-      stretch(law.value, factor) && stretch(law.second, factor) && stretch(law.plus, factor);
-  for (std::int64_t& ns : law.values) {
+bool stretch(Distribution& distribution, double factor) {
+  bool fits = stretch(distribution.value, factor) && stretch(distribution.second, factor) &&
+              stretch(distribution.plus, factor);
+  for (std::int64_t& ns : distribution.values) {
     Duration time{ns};
     fits = fits && stretch(time, factor);
     ns = time.ns;
   }
-  for (Distribution::Component& part : law.mixture) fits = fits && stretch(part.of, factor);
-  return fits && random::compile(law).ok();
+  for (Distribution::Component& part : distribution.mixture)
+    fits = fits && stretch(part.of, factor);
+  return fits && random::compile(distribution).ok();
 }
 
-double mean_seconds(const Distribution& law) {
-  return sim::DurationStatistics(law).mean_s();
+double mean_seconds(const Distribution& distribution) {
+  return sim::DurationStatistics(distribution).mean_s();
 }
 
-// A name for all faults of a kind, and their causes. Failures have neither.
-Worsening of_kind(FaultKind kind) {
+// A name for all faults of a kind, and their causes. Crashes and gray failures get neither.
+Worsening worsening_of_kind(FaultKind kind) {
   const qos::FaultFacts& facts = scenario::facts_of_kind(kind);
   if (kind == FaultKind::crash || facts.cause_count == 0) return {};
   return {facts.noun.many, Aspect::rate, facts.causes(), std::nullopt, 0};
@@ -85,7 +87,7 @@ bool leaves_a_gap(const ListedFault& fault) {
   return fault.length == nullptr || mean_seconds(*fault.length) < fault.repeat->every.seconds();
 }
 
-void add_fault(const ListedFault& fault, Worsening what, std::vector<Knob>& out) {
+void add_fault(const ListedFault& fault, Worsening what, std::vector<Scaler>& out) {
   Distribution* const gaps =
       !fault.at && fault.variation->between ? &*fault.variation->between : nullptr;
   Duration* const gap = fault.at ? &fault.repeat->every : fault.mean_time_between;
@@ -108,23 +110,23 @@ void add_fault(const ListedFault& fault, Worsening what, std::vector<Knob>& out)
                  }});
 }
 
-void add_faults(scenario::Scenario& scenario, std::vector<Knob>& out) {
+void add_faults(scenario::Scenario& scenario, std::vector<Scaler>& out) {
   std::vector<ListedFault> faults = list_of(scenario.world.faults);
   std::erase_if(faults, [&](const ListedFault& fault) {
-    return of_kind(fault.kind).causes.empty() || !recurs(fault, scenario.duration);
+    return worsening_of_kind(fault.kind).causes.empty() || !recurs(fault, scenario.duration);
   });
   std::map<FaultKind, std::set<std::string>> struck;
   for (const ListedFault& fault : faults)
     struck[fault.kind].insert(struck_by(scenario.world.cluster, fault));
   for (const ListedFault& fault : faults) {
-    Worsening what = of_kind(fault.kind);
+    Worsening what = worsening_of_kind(fault.kind);
     if (const std::size_t count = struck[fault.kind].size(); count > 1 && count <= kMostOfOneKind)
-      what.trouble += " of " + struck_by(scenario.world.cluster, fault);
+      what.name += " of " + struck_by(scenario.world.cluster, fault);
     add_fault(fault, std::move(what), out);
   }
 }
 
-void add_bursts(world::GilbertElliott& bursts, std::vector<Knob>& out) {
+void add_bursts(world::GilbertElliott& bursts, std::vector<Scaler>& out) {
   const double good_s = bursts.laws ? mean_seconds(bursts.laws->good) : bursts.good_mean.seconds();
   Worsening what{"bursts of loss",
                  Aspect::rate,
@@ -143,13 +145,13 @@ void add_bursts(world::GilbertElliott& bursts, std::vector<Knob>& out) {
 }
 
 // A delay that never varies makes no false alarm.
-void add_delay(std::optional<Distribution>& delay, std::vector<Knob>& out) {
+void add_delay(std::optional<Distribution>& delay, std::vector<Scaler>& out) {
   if (!delay || delay->family == random::Family::constant) return;
   out.push_back({{"delays", Aspect::length, {Cause::delay}, std::nullopt, 0},
                  [&delay](double factor) { return stretch(*delay, factor); }});
 }
 
-void add_link(world::LinkRule& rule, std::vector<Knob>& out) {
+void add_link(world::LinkRule& rule, std::vector<Scaler>& out) {
   add_delay(rule.delay, out);
   if (!rule.loss) return;
   if (rule.loss->bursts) add_bursts(*rule.loss->bursts, out);
@@ -161,9 +163,9 @@ void add_link(world::LinkRule& rule, std::vector<Knob>& out) {
                  }});
 }
 
-// REQUIRES: the scenario outlives them.
-std::vector<Knob> knobs_of(scenario::Scenario& scenario) {
-  std::vector<Knob> out;
+// REQUIRES: the scenario outlives the result.
+std::vector<Scaler> scalers_of(scenario::Scenario& scenario) {
+  std::vector<Scaler> out;
   add_faults(scenario, out);
   add_link(scenario.world.default_link, out);
   for (world::LinkRule& rule : scenario.world.links) add_link(rule, out);
@@ -176,9 +178,8 @@ std::vector<Knob> knobs_of(scenario::Scenario& scenario) {
 std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario) {
   scenario::Scenario copy = scenario;
   std::vector<Worsening> out;
-  for (const Knob& knob : knobs_of(copy)) {
-    const auto is_it = [&](const Worsening& other) { return other.is(knob.what); };
-    if (std::none_of(out.begin(), out.end(), is_it)) out.push_back(knob.what);
+  for (const Scaler& scaler : scalers_of(copy)) {
+    if (!holds(out, scaler.what)) out.push_back(scaler.what);
   }
   return out;
 }
@@ -189,7 +190,7 @@ void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::strin
   };
   world::Model model = scenario.world;
   for (const ListedFault& fault : list_of(model.faults)) {
-    const std::string kind = of_kind(fault.kind).trouble;
+    const std::string kind = worsening_of_kind(fault.kind).name;
     if (!kind.empty() && !recurs(fault, scenario.duration) && fault.repeat->every.ns > 0 &&
         fault.repeat->times > 1)
       add(kind + " with \"times\"");
@@ -203,15 +204,14 @@ void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::strin
 }
 
 bool worsen(scenario::Scenario& scenario, const Worsening& worsening, double factor) {
-  const std::vector<Knob> knobs = knobs_of(scenario);
-  return std::all_of(knobs.begin(), knobs.end(), [&](const Knob& knob) {
-    return !knob.what.is(worsening) || knob.turn(factor);
+  return std::ranges::all_of(scalers_of(scenario), [&](const Scaler& scaler) {
+    return scaler.what != worsening || scaler.apply(factor);
   });
 }
 
 bool worsen_faults(scenario::Scenario& scenario, double factor) {
-  return std::ranges::all_of(knobs_of(scenario), [&](const Knob& knob) {
-    return !knob.what.recurs() || knob.turn(factor);
+  return std::ranges::all_of(scalers_of(scenario), [&](const Scaler& scaler) {
+    return !scaler.what.recurs() || scaler.apply(factor);
   });
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The ways in which the recurring troubles of a scenario can get worse.
+// The ways in which the recurring faults of a scenario can get worse.
 
 #include <optional>
 #include <string>
@@ -11,9 +11,9 @@
 
 namespace flatline::study {
 
-/// One aspect of one trouble. Faults that go by the same name get worse together.
+/// One aspect of one fault. Faults that go by the same name get worse together.
 struct Worsening {
-  std::string trouble;  ///< "pauses", "partitions of eu"
+  std::string name;  ///< "pauses", "partitions of eu"
   report::Margin::Aspect aspect = report::Margin::Aspect::rate;
   std::vector<qos::Cause> causes;  ///< Of the false alarms that it makes alone.
   /// For how long it keeps heartbeats away, if it does.
@@ -22,8 +22,8 @@ struct Worsening {
 
   /// Whether it is a fault or a burst, not steady loss or delay.
   [[nodiscard]] bool recurs() const { return monthly > 0; }
-  [[nodiscard]] bool is(const Worsening& other) const {
-    return trouble == other.trouble && aspect == other.aspect;
+  bool operator==(const Worsening& other) const {
+    return name == other.name && aspect == other.aspect;
   }
 };
 
@@ -33,11 +33,14 @@ std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario);
 /// Adds the recurring faults that have no worsening, unless `names` has them: "recorded pauses".
 void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::string>& names);
 
-/// Makes it `factor` times as bad. Returns false if no scenario can say that.
+/// Makes one aspect `factor` times as bad. Returns false if that gives no valid scenario.
 bool worsen(scenario::Scenario& scenario, const Worsening& worsening, double factor);
 /// The same for the rates and the lengths of all faults and bursts.
 bool worsen_faults(scenario::Scenario& scenario, double factor);
 /// The same for the delays of all links.
 bool scale_delays(world::Model& model, double factor);
+
+/// The faults that still have the example values of `init`, named as in worsenings_of().
+std::vector<std::string> examples_in(const scenario::Scenario& scenario);
 
 }  // namespace flatline::study

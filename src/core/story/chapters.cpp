@@ -1,10 +1,12 @@
+// Builds the table of `flatline timeline`. Each notable fault gets a "chapter": rows that say, for
+// each setting, who detected the fault and which false alarms followed. Other faults are summed up.
 #include "story/chapters.hpp"
 
 #include <algorithm>
 #include <set>
 
 #include "flatline/base/holds.hpp"
-#include "flatline/report/text.hpp"
+#include "flatline/report/units.hpp"
 #include "story/words.hpp"
 
 namespace flatline::story {
@@ -12,11 +14,11 @@ namespace {
 
 using world::FaultKind;
 
-bool kills(FaultKind kind) {
+bool is_real_failure(FaultKind kind) {
   return kind == FaultKind::crash || kind == FaultKind::gray_failure;
 }
 
-std::string count_of(std::int64_t count) {
+std::string count_text(std::int64_t count) {
   return count == 0 ? "none" : report::readable_count(static_cast<double>(count));
 }
 
@@ -30,7 +32,7 @@ std::array<std::int64_t, kStates.size()> harm_of(const Outcomes& outcomes) {
 
 Duration slowest_detection(const Incident& incident, const Outcomes& outcomes) {
   SimInstant last = incident.start;
-  for (const auto& [key, outcome] : outcomes) last = std::max(last, outcome.last_to_know);
+  for (const auto& [key, outcome] : outcomes) last = std::max(last, outcome.last_detection);
   return last - incident.start;
 }
 
@@ -67,9 +69,8 @@ class ChapterWriter {
         for (const NodeId monitor : retelling_.monitors_of(setting.world, *track->node))
           witnesses += retelling_.is_up(monitor, incident.start, incident.start) ? 1 : 0;
       }
-      const bool is_seen =
-          std::any_of(setting.states.begin(), setting.states.end(),
-                      [&](State one) { return outcome_in(outcomes, s, one).knowing > 0; });
+      const bool is_seen = std::ranges::any_of(
+          setting.states, [&](State one) { return outcome_in(outcomes, s, one).detections > 0; });
       if (witnesses == 0 && !is_seen) {
         if (!has_leaders(retelling_.scenario_of(setting))) set("watched by", s, "nobody then");
         continue;
@@ -89,7 +90,7 @@ class ChapterWriter {
     }
     until = std::min(until, retelling_.to);
     const std::vector<NodeId> before = leaders_at(setting, start);
-    set("leader at that time", s, before.empty() ? "none" : said(before));
+    set("leader at that time", s, before.empty() ? "none" : names_of(before));
     std::vector<sim::Leadership> later;
     std::optional<SimInstant> stopped;
     for (const sim::Leadership& one : setting.leaders) {
@@ -98,12 +99,12 @@ class ChapterWriter {
     }
     if (stopped > start) set("it stops leading", s, after(*stopped - start));
     set("next leader", s,
-        !later.empty()              ? said({later[0].node}) + " " + after(later[0].start - start)
+        !later.empty() ? names_of({later[0].node}) + " " + after(later[0].start - start)
         : stopped || before.empty() ? "none " + by_the_end()
                                     : "no change");
     if (later.size() > 1)
       set(later.size() == 2 ? "then" : "last of " + std::to_string(later.size()) + " new leaders",
-          s, said({later.back().node}) + " " + after(later.back().start - start));
+          s, names_of({later.back().node}) + " " + after(later.back().start - start));
     add_gaps(s, start, until, !later.empty());
   }
 
@@ -138,12 +139,12 @@ class ChapterWriter {
     return found == outcomes.end() ? Outcome{} : found->second;
   }
 
-  [[nodiscard]] std::string state_said(std::size_t s, State state) const {
+  [[nodiscard]] std::string format_state(std::size_t s, State state) const {
     const scenario::Scenario& scenario = retelling_.scenario_of(retelling_.settings[s]);
     return state == State::suspected ? "suspected"
            : state == State::dead    ? "called dead"
            : state < State::replaced ? "given up"
-                                     : action_said(scenario, state);
+                                     : format_action(scenario, state);
   }
 
  private:
@@ -151,10 +152,10 @@ class ChapterWriter {
     return time.ns == 0 ? "at once" : "after " + report::readable_time(time.seconds());
   }
   [[nodiscard]] std::string by_the_end() const {
-    return "by " + time_said(retelling_, retelling_.to);
+    return "by " + format_clock(retelling_, retelling_.to);
   }
-  [[nodiscard]] std::string said(const std::vector<NodeId>& nodes) const {
-    return nodes_said(retelling_.scenario(), nodes);
+  [[nodiscard]] std::string names_of(const std::vector<NodeId>& nodes) const {
+    return format_nodes(retelling_.scenario(), nodes);
   }
 
   static std::vector<NodeId> leaders_at(const Setting& setting, SimInstant at) {
@@ -171,14 +172,14 @@ class ChapterWriter {
     const std::string name =
         state != State::suspected
             ? std::string(has_leaders(scenario) ? "leader wrongly " : "wrongly ") +
-                  state_said(s, state)
+                  format_state(s, state)
         : disconnects(scenario) ? "needless disconnects"
                                 : "false suspicions";
-    set(name, s, count_of(outcome.alarms));
+    set(name, s, count_text(outcome.alarms));
     // A sum over many faults has no times.
     if (outcome.first_alarm == SimInstant::never()) return;
     const auto when = [&](SimInstant at) {
-      return start ? after(at - *start) : "at " + time_said(retelling_, at);
+      return start ? after(at - *start) : "at " + format_clock(retelling_, at);
     };
     set("the first begins", s, when(outcome.first_alarm), name);
     if (disconnects(scenario) || has_leaders(scenario)) return;
@@ -186,7 +187,7 @@ class ChapterWriter {
         outcome.last_end == outcome.first_alarm ? "at that instant"
         : outcome.open == 0                     ? when(outcome.last_end)
         : outcome.open == outcome.alarms        ? "not " + by_the_end()
-                                                : count_of(outcome.open) + " not " + by_the_end(),
+                                                : count_text(outcome.open) + " not " + by_the_end(),
         name);
   }
 
@@ -194,21 +195,22 @@ class ChapterWriter {
   void add_detection(std::size_t s, State state, const Outcome& outcome, const Incident& incident,
                      std::int64_t possible) {
     const SimInstant start = incident.start;
-    const std::string what = state_said(s, state);
+    const std::string what = format_state(s, state);
     const bool names_monitor = state < State::replaced;
     const std::string name = what + (possible > 1 ? " first" : "") + (names_monitor ? " by" : "");
-    if (outcome.knowing == 0)
+    if (outcome.detections == 0)
       return set(name, s,
                  (names_monitor ? "nobody " : "not ") +
                      (incident.end < retelling_.to ? "while it is down" : by_the_end()));
-    const auto& [first, monitor] = outcome.first_to_know;
+    const auto& [first, monitor] = outcome.first_detection;
     set(name, s,
-        (names_monitor ? said({monitor}) + " " : "") +
+        (names_monitor ? names_of({monitor}) + " " : "") +
             (first == start ? "already" : after(first - start)));
     if (possible <= 1) return;
-    const Duration last = outcome.last_to_know - start;
+    const Duration last = outcome.last_detection - start;
     set(what + (names_monitor ? " by" : ""), s,
-        count_of(outcome.knowing) + " of " + count_of(std::max(possible, outcome.knowing)) +
+        count_text(outcome.detections) + " of " +
+            count_text(std::max(possible, outcome.detections)) +
             (last.ns == 0 ? " already" : " within " + report::readable_time(last.seconds())));
   }
 
@@ -227,8 +229,8 @@ report::Chapter incident_chapter(const Retelling& retelling, const Incident& inc
                                  SimInstant next) {
   // An election that follows so many heartbeats after the fault's end still belongs to it.
   constexpr std::int64_t kBeatsAfterFault = 40;
-  ChapterWriter writer(retelling, time_said(retelling, incident.start),
-                       incident_said(retelling, incident, true));
+  ChapterWriter writer(retelling, format_clock(retelling, incident.start),
+                       format_incident(retelling, incident, true));
   const Outcomes& outcomes = outcomes_of(retelling, incident);
   bool has_only_leaders = true;
   for (std::size_t s = 0; s < retelling.settings.size(); ++s) {
@@ -240,8 +242,8 @@ report::Chapter incident_chapter(const Retelling& retelling, const Incident& inc
         std::min(scenario.push.interval, kLongestTime / kBeatsAfterFault) * kBeatsAfterFault;
     writer.add_leaders(s, incident.start, next > end ? std::min(next, end + grace) : end + grace);
   }
-  if (kills(incident.kind)) writer.add_detections(incident, outcomes);
-  writer.add_alarms(outcomes, incident.start, !kills(incident.kind) && !has_only_leaders);
+  if (is_real_failure(incident.kind)) writer.add_detections(incident, outcomes);
+  writer.add_alarms(outcomes, incident.start, !is_real_failure(incident.kind) && !has_only_leaders);
   return writer.take();
 }
 
@@ -250,7 +252,7 @@ report::Chapter other_incidents(const Retelling& retelling, const std::vector<In
                                 bool has_notable) {
   const qos::FaultFacts& words = facts_of_kind(others.front().kind);
   ChapterWriter writer(retelling, "",
-                       count_of(static_cast<std::int64_t>(others.size())) +
+                       count_text(static_cast<std::int64_t>(others.size())) +
                            (has_notable ? " other " : " ") +
                            (others.size() == 1 ? words.noun.one : words.noun.many));
   Outcomes sum;
@@ -258,20 +260,21 @@ report::Chapter other_incidents(const Retelling& retelling, const std::vector<In
   for (const Incident& incident : others) {
     for (const auto& [key, outcome] : outcomes_of(retelling, incident)) {
       sum[key].alarms += outcome.alarms;
-      if (outcome.knowing == 0) continue;
-      ++sum[key].knowing;
-      slowest[key] = std::max(slowest[key], outcome.last_to_know - incident.start);
+      if (outcome.detections == 0) continue;
+      ++sum[key].detections;
+      slowest[key] = std::max(slowest[key], outcome.last_detection - incident.start);
     }
   }
-  for (std::size_t s = 0; kills(others.front().kind) && s < retelling.settings.size(); ++s) {
+  for (std::size_t s = 0; is_real_failure(others.front().kind) && s < retelling.settings.size();
+       ++s) {
     for (const State state : retelling.settings[s].states) {
-      const std::int64_t noticed = ChapterWriter::outcome_in(sum, s, state).knowing;
+      const std::int64_t noticed = ChapterWriter::outcome_in(sum, s, state).detections;
       const double time = slowest[{s, state}].seconds();
-      writer.set(writer.state_said(s, state), s,
-                 count_of(noticed) + (time > 0 ? " within " + report::readable_time(time) : ""));
+      writer.set(writer.format_state(s, state), s,
+                 count_text(noticed) + (time > 0 ? " within " + report::readable_time(time) : ""));
     }
   }
-  writer.add_alarms(sum, std::nullopt, !kills(others.front().kind));
+  writer.add_alarms(sum, std::nullopt, !is_real_failure(others.front().kind));
   return writer.take();
 }
 
@@ -308,7 +311,7 @@ std::vector<Incident> notable_incidents(const Retelling& retelling) {
   for (const Incident& one : others) {
     const Outcomes& outcomes = outcomes_of(retelling, one);
     const Duration length =
-        kills(one.kind) ? slowest_detection(one, outcomes) : one.end - one.start;
+        is_real_failure(one.kind) ? slowest_detection(one, outcomes) : one.end - one.start;
     auto& known = longest.try_emplace(one.kind, length, one).first->second;
     if (length > known.first) known = {length, one};
     if (const auto harm = harm_of(outcomes); harm != decltype(harm){})
@@ -354,7 +357,7 @@ std::vector<report::Chapter> chapters_of(const Retelling& retelling,
     const Setting& setting = retelling.settings[s];
     if (!has_leaders(retelling.scenario_of(setting))) continue;
     whole.set("new leaders", s,
-              count_of(std::ranges::count_if(setting.leaders, [&](const sim::Leadership& one) {
+              count_text(std::ranges::count_if(setting.leaders, [&](const sim::Leadership& one) {
                 return one.start >= retelling.from && one.start < retelling.to;
               })));
     whole.add_gaps(s, retelling.from, retelling.to, true);

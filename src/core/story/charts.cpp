@@ -193,7 +193,7 @@ constexpr const char* kBarsCaption =
     "shaded.";
 
 std::string actions_in(const scenario::Scenario& scenario) {
-  return action_said(scenario, has_leaders(scenario) ? State::replaced : State::acted);
+  return format_action(scenario, has_leaders(scenario) ? State::replaced : State::acted);
 }
 
 report::LaneChart run_chart(const Retelling& retelling, const std::vector<Incident>& notable,
@@ -203,7 +203,7 @@ report::LaneChart run_chart(const Retelling& retelling, const std::vector<Incide
   for (const Incident& incident : notable) {
     if (incident.start >= retelling.from)
       chart.marks.emplace_back(seconds_at(incident.start),
-                               incident_said(retelling, incident, false));
+                               format_incident(retelling, incident, false));
   }
   LaneChooser chooser(retelling, notable, {retelling.from, retelling.to});
   for (std::size_t s = 0; s < std::min(names.size(), kMostPanels); ++s) {
@@ -229,7 +229,7 @@ Window window_of(const Retelling& retelling, const IncidentCloseUp& close_up) {
   // By setting and state: when the first suspicion of this fault began, and when the last did.
   std::map<std::pair<std::uint32_t, State>, SimInstant> reactions;
   SimInstant over = incident.end;
-  for (const ToldSuspicion& one : close_up.suspicions) {
+  for (const StorySuspicion& one : close_up.suspicions) {
     if (one.fault != incident.start) continue;
     SimInstant& known =
         reactions.try_emplace({one.setting, one.state}, one.suspicion.start).first->second;
@@ -316,7 +316,7 @@ report::PairCloseUp::Detector detector_in(const Retelling& retelling,
   report::PairCloseUp::Detector out{"", "no alarm in this time",
                                     gauge_of(retelling, close_up, retelling.settings[s], window)};
   bool has_outcome = false;
-  for (const ToldSuspicion& one : close_up.suspicions) {
+  for (const StorySuspicion& one : close_up.suspicions) {
     const sim::Suspicion& suspicion = one.suspicion;
     if (one.setting != s || !window.meets(suspicion.start, suspicion.end)) continue;
     out.suspicions.emplace_back(
@@ -398,26 +398,20 @@ report::PairCloseUp pair_close_up(const Retelling& retelling, const IncidentClos
 report::LaneChart team_close_up(const Retelling& retelling, const IncidentCloseUp& close_up,
                                 const std::vector<Incident>& notable,
                                 const std::vector<std::string>& names) {
-  const auto s = static_cast<std::size_t>(
-      std::ranges::find_if(retelling.settings,
-                           [&](const Setting& one) { return one.world == close_up.world; }) -
-      retelling.settings.begin());
+  const auto own = std::ranges::find(retelling.settings, close_up.world, &Setting::world);
+  const auto s = static_cast<std::size_t>(own - retelling.settings.begin());
   const Setting& setting = retelling.settings[s];
   const Window window = window_of(retelling, close_up);
   std::vector<Profile> profiles(setting.profiles.size());
-  for (std::span<const ToldSuspicion> rest = close_up.suspicions; !rest.empty();) {
+  for (std::span<const StorySuspicion> rest = close_up.suspicions; !rest.empty();) {
     const NodeId node = rest.front().suspicion.node;
     std::size_t count = 0;
     while (count < rest.size() && rest[count].suspicion.node == node) ++count;
     profiles[node.value] = retelling.profile_of(rest.first(count), window.begin, window.end);
     rest = rest.subspan(count);
   }
-  report::LaneChart chart{"",
-                          "",
-                          "",
-                          seconds_at(window.begin),
-                          seconds_at(window.end),
-                          seconds_at(close_up.incident.start)};
+  const double origin = seconds_at(close_up.incident.start);
+  report::LaneChart chart{"", "", "", seconds_at(window.begin), seconds_at(window.end), origin};
   LaneChooser chooser(retelling, notable, window);
   chart.panels = {chooser.panel(setting, profiles, names[s])};
   const std::string sender = retelling.scenario().world.cluster.name(close_up.beats.node);
@@ -450,8 +444,8 @@ void add_charts(const Retelling& retelling, const std::vector<Incident>& notable
     const int number = ++counts[incident.kind];
     const std::string file = facts_of_kind(incident.kind).key +
                              (number > 1 ? "_" + std::to_string(number) : "") + ".svg";
-    const std::string heading = "Close-up at " + time_said(retelling, incident.start) + ": " +
-                                incident_said(retelling, incident, false) +
+    const std::string heading = "Close-up at " + format_clock(retelling, incident.start) + ": " +
+                                format_incident(retelling, incident, false) +
                                 way_of(retelling, close_up);
     if (close_up.beats.monitor) {
       story.pairs.push_back(pair_close_up(retelling, close_up, story.settings));

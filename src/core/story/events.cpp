@@ -50,7 +50,7 @@ class EventWriter {
       cells_.push_back(std::to_string(world.first_cell + setting.cell));
     }
     for (std::size_t i = 0; i < order_.size(); ++i) order_[i] = &retelling.events[i];
-    std::sort(order_.begin(), order_.end(), [](const ToldSuspicion* a, const ToldSuspicion* b) {
+    std::sort(order_.begin(), order_.end(), [](const StorySuspicion* a, const StorySuspicion* b) {
       const sim::Suspicion &one = a->suspicion, &other = b->suspicion;
       return std::tie(one.start, a->setting, one.node, a->state, one.by, one.end) <
              std::tie(other.start, b->setting, other.node, b->state, other.by, other.end);
@@ -127,12 +127,12 @@ class EventWriter {
     if (track.sides == nullptr) return;
     const std::vector<NodeId>&b = track.sides->b, a = track.struck();
     if (a.size() == 1 || b.size() == 1) fields[2] = nodes_[(a.size() == 1 ? a : b).front().value];
-    fields[9] = field(nodes_said(retelling_.scenario(), a));
-    fields[10] = field(nodes_said(retelling_.scenario(), b));
+    fields[9] = field(format_nodes(retelling_.scenario(), a));
+    fields[10] = field(format_nodes(retelling_.scenario(), b));
   }
 
   void fill_suspicion(const Event& event, Fields& fields) const {
-    const ToldSuspicion& one = *order_[event.index];
+    const StorySuspicion& one = *order_[event.index];
     const sim::Suspicion& suspicion = one.suspicion;
     fields[1] = word(event.is_end                    ? "trust"
                      : one.state == State::suspected ? "suspect"
@@ -150,7 +150,7 @@ class EventWriter {
 
   const Retelling& retelling_;
   bool is_json_;
-  std::vector<const ToldSuspicion*> order_;
+  std::vector<const StorySuspicion*> order_;
   std::vector<std::string> nodes_, labels_, cells_;  // as fields
 };
 

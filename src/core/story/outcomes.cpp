@@ -1,4 +1,4 @@
-// Books each suspicion under the fault behind it, and into the profile of its node.
+// Attributes each suspicion of a timeline to a fault, and adds it to the chart of its node.
 //
 // The simulation gives a false alarm a cause, such as "partition", but not the single fault. That
 // is the latest fault of this kind that struck the pair.
@@ -7,6 +7,7 @@
 
 #include "flatline/base/holds.hpp"
 #include "story/retelling.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::story {
 namespace {
@@ -40,13 +41,17 @@ bool explains(FaultKind kind, bool strikes_node, Cause cause) {
 }
 
 bool has_recorded_stalls(const world::Model& model) {
-  const auto has = [](const world::LinkRule& rule) {
+  return any_link_rule(model, [](const world::LinkRule& rule) {
     return rule.stretches && (rule.stretches->sender_stalls || rule.stretches->monitor_stalls);
-  };
-  return has(model.default_link) || std::any_of(model.links.begin(), model.links.end(), has);
+  });
 }
 
-// The most that are suspecting at once in each column. A change is a time, and +1 or -1.
+auto first_ending_after(const world::FaultTrack& track, SimInstant at) {
+  return std::partition_point(track.occurrences.begin(), track.occurrences.end(),
+                              [&](const world::Occurrence& one) { return one.end <= at; });
+}
+
+// Finds the peak number of suspecting monitors in each column. A change is a time, and +1 or -1.
 std::vector<Profile::Stretch> stretches_of(std::vector<std::pair<SimInstant, int>> changes,
                                            SimInstant begin, SimInstant end) {
   if (changes.empty()) return {};
@@ -81,7 +86,7 @@ bool Retelling::is_failure(const world::FaultTrack& track, std::size_t setting) 
          (track.kind == FaultKind::gray_failure && !scenario_of(settings[setting]).team);
 }
 
-std::optional<Incident> Retelling::culprit_of(const ToldSuspicion& one, SimInstant at) const {
+std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInstant at) const {
   const sim::Suspicion& alarm = one.suspicion;
   const scenario::Scenario& world = scenario_of(settings[one.setting]);
   if (alarm.cause == Cause::loss && !world.team) return std::nullopt;
@@ -120,32 +125,31 @@ std::optional<Incident> Retelling::culprit_of(const ToldSuspicion& one, SimInsta
 }
 
 // As in the tables, a crash is detected by the suspicion that still stands when the node is back.
-void Retelling::add_detections(ToldSuspicion& one) {
+void Retelling::add_detections(StorySuspicion& one) {
   const sim::Suspicion& suspicion = one.suspicion;
   for (const std::uint32_t number : faults_->tracks_of(suspicion.node)) {
     const world::FaultTrack& track = faults_->tracks()[number];
     if (!is_failure(track, one.setting)) continue;
-    auto failure = std::partition_point(
-        track.occurrences.begin(), track.occurrences.end(),
-        [&](const world::Occurrence& each) { return each.end <= suspicion.start; });
+    auto failure = first_ending_after(track, suspicion.start);
     for (; failure != track.occurrences.end() && failure->start < suspicion.end; ++failure) {
       if (failure->start <= suspicion.start) one.fault = failure->start;
-      const SimInstant knows = std::max(suspicion.start, failure->start);
-      const bool is_witness = one.state > State::dead || is_up(suspicion.by, failure->start, knows);
+      const SimInstant detected_at = std::max(suspicion.start, failure->start);
+      const bool is_witness =
+          one.state > State::dead || is_up(suspicion.by, failure->start, detected_at);
       if (!is_witness || failure->end <= from ||
           (suspicion.is_taken_back && suspicion.end < failure->end))
         continue;
       Outcome& outcome =
           outcomes[{failure->start, track.kind, failure->end}][{one.setting, one.state}];
-      ++outcome.knowing;
-      outcome.first_to_know = std::min(outcome.first_to_know, {knows, suspicion.by});
-      outcome.last_to_know = std::max(outcome.last_to_know, knows);
+      ++outcome.detections;
+      outcome.first_detection = std::min(outcome.first_detection, {detected_at, suspicion.by});
+      outcome.last_detection = std::max(outcome.last_detection, detected_at);
     }
   }
 }
 
 // `suspected` is the latest suspicion before this one in the state `suspected`; it may be null.
-void Retelling::add_alarm(ToldSuspicion& one, const sim::Suspicion* suspected) {
+void Retelling::add_alarm(StorySuspicion& one, const sim::Suspicion* suspected) {
   const sim::Suspicion& alarm = one.suspicion;
   // A node is called dead for the fault that made it a suspect, whatever came since.
   const bool follows = one.state == State::dead && suspected != nullptr &&
@@ -161,9 +165,9 @@ void Retelling::add_alarm(ToldSuspicion& one, const sim::Suspicion* suspected) {
   outcome.last_end = std::max(outcome.last_end, alarm.end);
 }
 
-void Retelling::add(std::size_t world, std::vector<ToldSuspicion> suspicions) {
+void Retelling::add(std::size_t world, std::vector<StorySuspicion> suspicions) {
   const sim::Suspicion* suspected = nullptr;
-  for (ToldSuspicion& one : suspicions) {
+  for (StorySuspicion& one : suspicions) {
     const sim::Suspicion& suspicion = one.suspicion;
     if (one.state == State::suspected) suspected = &suspicion;
     const bool is_event = holds(settings[one.setting].states, one.state);
@@ -185,7 +189,7 @@ void Retelling::add(std::size_t world, std::vector<ToldSuspicion> suspicions) {
   }
 }
 
-Profile Retelling::profile_of(std::span<const ToldSuspicion> suspicions, SimInstant begin,
+Profile Retelling::profile_of(std::span<const StorySuspicion> suspicions, SimInstant begin,
                               SimInstant end) const {
   Profile profile;
   std::array<std::vector<std::pair<SimInstant, int>>, 4> changes;
@@ -194,7 +198,7 @@ Profile Retelling::profile_of(std::span<const ToldSuspicion> suspicions, SimInst
     changes[bar].emplace_back(std::max(first, begin), 1);
     changes[bar].emplace_back(std::min(last, end), -1);
   };
-  for (const ToldSuspicion& one : suspicions) {
+  for (const StorySuspicion& one : suspicions) {
     const sim::Suspicion& suspicion = one.suspicion;
     const bool is_right = suspicion.merit == sim::Merit::right;
     if (one.state >= State::replaced && suspicion.start >= begin && suspicion.start < end)
@@ -205,9 +209,7 @@ Profile Retelling::profile_of(std::span<const ToldSuspicion> suspicions, SimInst
     for (const std::uint32_t number : faults_->tracks_of(suspicion.node)) {
       const world::FaultTrack& track = faults_->tracks()[number];
       if (!is_failure(track, one.setting)) continue;
-      const auto next = std::partition_point(
-          track.occurrences.begin(), track.occurrences.end(),
-          [&](const world::Occurrence& each) { return each.end <= suspicion.start; });
+      const auto next = first_ending_after(track, suspicion.start);
       if (next != track.occurrences.end())
         right_from = std::min(right_from, std::max(next->start, suspicion.start));
     }
@@ -223,9 +225,9 @@ Profile Retelling::profile_of(std::span<const ToldSuspicion> suspicions, SimInst
 }
 
 // Threads may call this at once, because each has nodes of its own.
-void Retelling::add_profiles(std::span<const ToldSuspicion> suspicions) {
+void Retelling::add_profiles(std::span<const StorySuspicion> suspicions) {
   while (!suspicions.empty()) {
-    const ToldSuspicion& first = suspicions.front();
+    const StorySuspicion& first = suspicions.front();
     std::size_t count = 1;
     while (count < suspicions.size() && suspicions[count].setting == first.setting &&
            suspicions[count].suspicion.node == first.suspicion.node)

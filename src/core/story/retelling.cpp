@@ -1,3 +1,5 @@
+// Simulates the first replication of a run again for `flatline timeline`, and records who suspected
+// whom. It takes a few nodes at a time to save memory. outcomes.cpp sums up their suspicions.
 #include "story/retelling.hpp"
 
 #include <algorithm>
@@ -5,6 +7,7 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/study/failure.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/cores.hpp"
 
 namespace flatline::story {
@@ -13,7 +16,7 @@ namespace {
 using world::FaultKind;
 using Watched = protocol::TeamSettings::Watched;
 
-// Faults, and suspicions that are in memory at once. Either many take about a gigabyte.
+// The most faults, and the most suspicions, in memory at once. So many take about a gigabyte.
 constexpr std::size_t kMostHeld = 20'000'000;
 constexpr std::size_t kMostCloseUps = 6;
 // A close-up records so many intervals around the start of its fault. The chart shows a part.
@@ -119,7 +122,7 @@ std::vector<NodeId> Retelling::monitors_of(std::size_t world, NodeId node) const
 
 bool Retelling::shows(const world::FaultTrack& track) const {
   const auto has_shown = [&](const std::vector<NodeId>& nodes) {
-    return std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) { return shows(node); });
+    return std::ranges::any_of(nodes, [&](NodeId node) { return shows(node); });
   };
   return (track.node ? shows(*track.node) : has_shown(track.sides->a)) ||
          (track.sides != nullptr && has_shown(track.sides->b));
@@ -164,8 +167,8 @@ bool Retelling::is_up(NodeId node, SimInstant from_time, SimInstant to_time) con
 }
 
 // The pair or the member that shows best what the incident does.
-std::optional<sim::CloseUp> Retelling::subject_of(std::size_t world,
-                                                  const Incident& incident) const {
+std::optional<sim::CloseUp> Retelling::close_up_subject(std::size_t world,
+                                                        const Incident& incident) const {
   const bool is_team = worlds[world].scenario.team != nullptr;
   for (const world::FaultTrack* track : tracks_of(incident)) {
     const auto number = static_cast<std::uint32_t>(track - faults_->tracks().data());
@@ -205,7 +208,7 @@ void Retelling::plan_close_ups() {
   for (const auto& [incident, is_scripted] : incidents()) {
     for (std::size_t w = 0; is_scripted && incident.start >= from && w < worlds.size(); ++w) {
       if (close_ups.size() == kMostCloseUps) return;
-      std::optional<sim::CloseUp> beats = subject_of(w, incident);
+      std::optional<sim::CloseUp> beats = close_up_subject(w, incident);
       if (!beats) continue;
       const Duration interval =
           std::min(worlds[w].scenario.push.interval, kLongestTime / kBeatsAfter);
@@ -236,8 +239,7 @@ std::vector<sim::Block> Retelling::blocks_of(std::size_t world) const {
 void Retelling::simulate(std::size_t world) {
   const scenario::Scenario& one = worlds[world].scenario;
   const sim::PreparedWorld prepared(one, worlds[world].warm_up, 0, false);
-  std::vector<sim::JudgedSetting> judged;
-  for (const sweep::Cell& cell : worlds[world].cells) judged.push_back(cell.judged);
+  const std::vector<sim::JudgedSetting> judged = settings_in(worlds[world].cells);
   // A leader that resigns counts as replaced only once it has a successor, which may come later.
   const SimInstant end = has_leaders(one) ? SimInstant{one.duration.ns} : to;
   const std::vector<sim::Block> blocks = blocks_of(world);
@@ -256,7 +258,7 @@ void Retelling::simulate(std::size_t world) {
     chronicle.record(prepared, judged, blocks[b], end, request.stop);
     if (request.stop != nullptr && *request.stop) study::fail(study::kInterrupted, "interrupted");
     if (!chronicle.is_complete()) refuse_size("suspicions");
-    std::vector<ToldSuspicion> suspicions = told(world, chronicle);
+    std::vector<StorySuspicion> suspicions = requested_suspicions(world, chronicle);
     if (request.wants_charts) add_profiles(suspicions);
     const std::scoped_lock lock(mutex);
     for (std::size_t i = 0; i < own.size(); ++i) {
@@ -275,9 +277,9 @@ void Retelling::simulate(std::size_t world) {
   });
 }
 
-// Those that the request asks for, by node, setting, monitor and time.
-std::vector<ToldSuspicion> Retelling::told(std::size_t world,
-                                           const sim::Chronicle& chronicle) const {
+// Returns the requested suspicions, sorted by node, setting, monitor and time.
+std::vector<StorySuspicion> Retelling::requested_suspicions(std::size_t world,
+                                                            const sim::Chronicle& chronicle) const {
   std::map<std::uint32_t, std::pair<std::uint32_t, State>> rows;
   for (std::uint32_t s = 0; s < settings.size(); ++s) {
     if (settings[s].world != world) continue;
@@ -288,7 +290,7 @@ std::vector<ToldSuspicion> Retelling::told(std::size_t world,
     for (const State state : states)
       rows[settings[s].first_row + static_cast<std::uint32_t>(state)] = {s, state};
   }
-  std::vector<ToldSuspicion> out;
+  std::vector<StorySuspicion> out;
   out.reserve(chronicle.suspicions.size());
   for (sim::Suspicion one : chronicle.suspicions) {
     const auto row = rows.find(one.row);
@@ -300,7 +302,7 @@ std::vector<ToldSuspicion> Retelling::told(std::size_t world,
     if (one.end >= to) std::tie(one.end, one.is_taken_back) = std::pair(SimInstant::never(), false);
     out.push_back({one, row->second.first, row->second.second});
   }
-  std::stable_sort(out.begin(), out.end(), [](const ToldSuspicion& a, const ToldSuspicion& b) {
+  std::stable_sort(out.begin(), out.end(), [](const StorySuspicion& a, const StorySuspicion& b) {
     return std::tie(a.suspicion.node, a.setting, a.suspicion.by, a.suspicion.start, a.state) <
            std::tie(b.suspicion.node, b.setting, b.suspicion.by, b.suspicion.start, b.state);
   });

@@ -45,9 +45,9 @@ struct Outcome {
   std::int64_t open = 0;    ///< Those that last beyond the part that is shown.
   SimInstant first_alarm = SimInstant::never(), last_end = SimInstant::before_all();
   /// Of a crash: the monitors that were up, and that still suspected the node at its end.
-  std::int64_t knowing = 0;
-  std::pair<SimInstant, NodeId> first_to_know{SimInstant::never(), {}};
-  SimInstant last_to_know = SimInstant::before_all();
+  std::int64_t detections = 0;
+  std::pair<SimInstant, NodeId> first_detection{SimInstant::never(), {}};
+  SimInstant last_detection = SimInstant::before_all();
 };
 /// By the number of the setting, and by state.
 using Outcomes = std::map<std::pair<std::size_t, State>, Outcome>;
@@ -77,7 +77,7 @@ struct Setting {
   std::vector<Profile> profiles = {};  ///< By NodeId; empty without charts.
 };
 
-struct ToldSuspicion {
+struct StorySuspicion {
   sim::Suspicion suspicion;
   std::uint32_t setting = 0;
   State state = State::suspected;
@@ -88,7 +88,7 @@ struct IncidentCloseUp {
   Incident incident;
   std::size_t world = 0;
   sim::CloseUp beats;
-  std::vector<ToldSuspicion> suspicions = {};  ///< Of its pair, or of a whole team.
+  std::vector<StorySuspicion> suspicions = {};  ///< Of its pair, or of a whole team.
 };
 
 class Retelling {
@@ -106,7 +106,7 @@ class Retelling {
   std::map<Incident, Outcomes> outcomes;
   Outcomes without_fault;
   std::vector<IncidentCloseUp> close_ups;
-  std::vector<ToldSuspicion> events;  ///< In no order.
+  std::vector<StorySuspicion> events;  ///< In no order.
   bool has_all_events = true;
 
   [[nodiscard]] const scenario::Scenario& scenario() const { return worlds.front().scenario; }
@@ -124,23 +124,23 @@ class Retelling {
   [[nodiscard]] std::vector<NodeId> monitors_of(std::size_t world, NodeId node) const;
   [[nodiscard]] bool is_up(NodeId node, SimInstant from_time, SimInstant to_time) const;
   /// REQUIRES: the suspicions are those of one node and one setting.
-  [[nodiscard]] Profile profile_of(std::span<const ToldSuspicion> suspicions, SimInstant begin,
+  [[nodiscard]] Profile profile_of(std::span<const StorySuspicion> suspicions, SimInstant begin,
                                    SimInstant end) const;
 
  private:
   void select_nodes();
   void plan_close_ups();
-  [[nodiscard]] std::optional<sim::CloseUp> subject_of(std::size_t world,
-                                                       const Incident& incident) const;
+  [[nodiscard]] std::optional<sim::CloseUp> close_up_subject(std::size_t world,
+                                                             const Incident& incident) const;
   [[nodiscard]] std::vector<sim::Block> blocks_of(std::size_t world) const;
   void simulate(std::size_t world);
-  [[nodiscard]] std::vector<ToldSuspicion> told(std::size_t world,
-                                                const sim::Chronicle& chronicle) const;
-  void add_profiles(std::span<const ToldSuspicion> suspicions);
-  void add(std::size_t world, std::vector<ToldSuspicion> suspicions);
-  void add_detections(ToldSuspicion& one);
-  void add_alarm(ToldSuspicion& one, const sim::Suspicion* suspected);
-  [[nodiscard]] std::optional<Incident> culprit_of(const ToldSuspicion& one, SimInstant at) const;
+  [[nodiscard]] std::vector<StorySuspicion> requested_suspicions(
+      std::size_t world, const sim::Chronicle& chronicle) const;
+  void add_profiles(std::span<const StorySuspicion> suspicions);
+  void add(std::size_t world, std::vector<StorySuspicion> suspicions);
+  void add_detections(StorySuspicion& one);
+  void add_alarm(StorySuspicion& one, const sim::Suspicion* suspected);
+  [[nodiscard]] std::optional<Incident> culprit_of(const StorySuspicion& one, SimInstant at) const;
   [[nodiscard]] bool is_failure(const world::FaultTrack& track, std::size_t setting) const;
 
   std::unique_ptr<world::FaultHistory> faults_;

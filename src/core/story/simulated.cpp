@@ -4,7 +4,6 @@
 // give sentences that differ only in some pieces, and those become lists: "lose 1 % or 5 %".
 
 #include <algorithm>
-#include <cmath>
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
@@ -31,11 +30,11 @@ std::string exactly(Duration time) {
   return report::exact_time(time.seconds(), 4);
 }
 
-std::string percent_said(double share) {
+std::string format_percent(double share) {
   return share == 0 ? "nothing" : format_number(100 * share, 3) + " %";
 }
 
-std::string length_said(const random::Distribution& length) {
+std::string format_length(const random::Distribution& length) {
   using random::Family;
   const Duration least = length.value + length.plus;
   if (length.family == Family::constant) return exactly(least);
@@ -55,7 +54,7 @@ struct WatchWords {
   const scenario::Scenario& scenario;
 
   [[nodiscard]] std::string who(const std::vector<NodeId>& nodes) const {
-    return nodes_said(scenario, nodes);
+    return format_nodes(scenario, nodes);
   }
   [[nodiscard]] static std::string verb(const std::vector<NodeId>& nodes, const std::string& verb) {
     return " " + verb + (nodes.size() == 1 ? "s " : " ");
@@ -196,19 +195,19 @@ Pieces link_pieces(const scenario::Scenario& scenario) {
   const world::LinkRule link = first_link(scenario);
   const world::Loss loss = link.loss.value_or(world::Loss{});
   Pieces out{model.links.empty() ? "Links use "
-                                 : "Links like that from " + nodes_said(scenario, link.from) +
-                                       " to " + nodes_said(scenario, link.to) + " use ",
+                                 : "Links like that from " + format_nodes(scenario, link.from) +
+                                       " to " + format_nodes(scenario, link.to) + " use ",
              link.transport == world::Transport::tcp ? "TCP" : "UDP", ", lose ",
-             percent_said(loss.bursts ? loss.bursts->loss_good : loss.probability)};
+             format_percent(loss.bursts ? loss.bursts->loss_good : loss.probability)};
   if (const auto& bursts = loss.bursts) {
     append(out,
-           {" (", percent_said(bursts->loss_bad), " in bursts of ",
-            bursts->laws ? length_said(bursts->laws->bad) : exactly(bursts->bad_mean), ", with ",
-            bursts->laws ? length_said(bursts->laws->good) : exactly(bursts->good_mean),
+           {" (", format_percent(bursts->loss_bad), " in bursts of ",
+            bursts->laws ? format_length(bursts->laws->bad) : exactly(bursts->bad_mean), ", with ",
+            bursts->laws ? format_length(bursts->laws->good) : exactly(bursts->good_mean),
             " between them)"});
   }
   const auto delay = link.delay.value_or(random::Distribution::constant(world::kDefaultDelay));
-  append(out, {" and take ", model.zones ? "as long as their zones need" : length_said(delay)});
+  append(out, {" and take ", model.zones ? "as long as their zones need" : format_length(delay)});
   if (link.queue && link.queue->bytes_per_second > 0) append(out, {", behind a queue"});
   if (!model.links.empty()) append(out, {"; other links may differ"});
   append(out, {model.clocks.empty() ? "." : ". Clocks are not exact."});
@@ -229,27 +228,27 @@ const world::ScheduledCrash& crash_of(const world::Faults& faults,
   });
 }
 
-std::string targets_said(const scenario::Scenario& scenario,
-                         const world::FaultIn<const world::Faults>& fault) {
+std::string format_targets(const scenario::Scenario& scenario,
+                           const world::FaultIn<const world::Faults>& fault) {
   if (fault.node != nullptr) {
     const world::ScheduledCrash& own = crash_of(scenario.world.faults, fault);
     std::vector<NodeId> nodes;
     for (const world::ScheduledCrash& crash : scenario.world.faults.scheduled_crashes) {
       if (is_same_crash(crash, own)) nodes.push_back(crash.node);
     }
-    return " of " + nodes_said(scenario, nodes);
+    return " of " + format_nodes(scenario, nodes);
   }
-  if (fault.together != nullptr) return " of " + nodes_said(scenario, *fault.together);
+  if (fault.together != nullptr) return " of " + format_nodes(scenario, *fault.together);
   if (fault.sides != nullptr) {
     const bool is_each = world::cuts_each(scenario.world.faults, fault.sides);
-    return " " + sides_said(scenario, fault.sides->a, *fault.sides) +
+    return " " + format_sides(scenario, fault.sides->a, *fault.sides) +
            (is_each ? ", each node by itself," : "");
   }
   const world::FaultTarget& target = *fault.target;
   std::vector<std::string> parts;
   if (!target.nodes.empty())
     parts.push_back((target.nodes.size() > 1 ? "each of " : "") +
-                    nodes_said(scenario, target.nodes));
+                    format_nodes(scenario, target.nodes));
   constexpr std::size_t kMostPlaces = 3;
   std::vector<std::string> places;
   for (const world::Place& place : target.places) places.push_back(place.name);
@@ -261,14 +260,14 @@ std::string targets_said(const scenario::Scenario& scenario,
 }
 
 // How long the node stays down, for a crash from which it returns.
-std::string down_time_said(const world::Faults& faults,
-                           const world::FaultIn<const world::Faults>& fault) {
+std::string format_down_time(const world::Faults& faults,
+                             const world::FaultIn<const world::Faults>& fault) {
   if (fault.node != nullptr) {
     const std::optional<Duration> down = crash_of(faults, fault).recover_after;
     return down ? exactly(*down) : "";
   }
   for (const world::RandomCrashes& crashes : faults.random_crashes) {
-    if (&crashes.target == fault.target) return length_said(crashes.down);
+    if (&crashes.target == fault.target) return format_length(crashes.down);
   }
   return "";
 }
@@ -281,7 +280,7 @@ Pieces size_pieces(const world::Faults& faults, const world::FaultIn<const world
               exactly(std::max(step.by, -step.by))};
   }
   for (const world::RouteChange& change : faults.route_changes) {
-    if (&change.sides == fault.sides) return {", which adds ", length_said(change.extra)};
+    if (&change.sides == fault.sides) return {", which adds ", format_length(change.extra)};
   }
   for (const world::Overload& overload : faults.overloads) {
     if (&overload.target == fault.target)
@@ -310,21 +309,21 @@ Pieces fault_pieces(const scenario::Scenario& scenario) {
     const auto& fault = faults[f];
     const std::string kind = facts_of_kind(fault.kind).noun.one;
     append(out, {(f > 0 ? "; a" : "a") + std::string(kind.starts_with('o') ? "n " : " ") + kind,
-                 targets_said(scenario, fault)});
+                 format_targets(scenario, fault)});
     if (fault.at) {
       append(out, {" at ", report::clock_time(fault.at->seconds(), scenario.duration.seconds())});
       if (fault.repeat->every.ns > 0) append(out, {" and every ", exactly(fault.repeat->every)});
       if (fault.repeat->every.ns > 0 && fault.repeat->times > 0)
         append(out, {" (", std::to_string(fault.repeat->times), " times)"});
     } else if (fault.variation->between) {
-      append(out, {" after gaps of ", length_said(*fault.variation->between)});
+      append(out, {" after gaps of ", format_length(*fault.variation->between)});
     } else {
       append(out, {" about every ", exactly(*fault.mean_time_between)});
     }
     const std::string length = fault.set_length != nullptr ? exactly(*fault.set_length)
                                : fault.length != nullptr
-                                   ? length_said(*fault.length)
-                                   : down_time_said(scenario.world.faults, fault);
+                                   ? format_length(*fault.length)
+                                   : format_down_time(scenario.world.faults, fault);
     if (!length.empty()) append(out, {", for ", length});
     append(out, size_pieces(scenario.world.faults, fault));
   }
@@ -334,7 +333,7 @@ Pieces fault_pieces(const scenario::Scenario& scenario) {
   return out;
 }
 
-std::string alternatives_said(std::vector<std::string> values) {
+std::string format_alternatives(std::vector<std::string> values) {
   constexpr std::size_t kMostListed = 5;
   if (values.size() <= kMostListed) return joined(values, " or ");
   return values[0] + ", " + values[1] + " ... " + values.back();
@@ -361,7 +360,7 @@ std::string merged_sentences(const std::vector<sweep::World>& worlds,
   std::string out;
   for (std::size_t s = 0; s < std::min(sentences.size(), kMostSentences); ++s) {
     if (s > 0) out += sentences[s].empty() ? " Or: no faults." : out.empty() ? "" : " Or: ";
-    for (const std::vector<std::string>& values : sentences[s]) out += alternatives_said(values);
+    for (const std::vector<std::string>& values : sentences[s]) out += format_alternatives(values);
   }
   return sentences.size() > kMostSentences ? out + " There are further variants." : out;
 }

@@ -1,3 +1,5 @@
+// Assembles the "story" of a run, which is the table, notes and charts of `flatline timeline`. A
+// results page gets the story too if simulating the run again is cheap.
 #include "story/story.hpp"
 
 #include <algorithm>
@@ -22,10 +24,10 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
   if (!has_leaders(scenario) && scenario.push.most_monitors() > 1)
     notes.emplace_back("Each monitor's suspicion counts by itself.");
   if (retelling.from.ns > 0 || retelling.to.ns < scenario.duration.ns)
-    notes.push_back("This is the part from " + time_said(retelling, retelling.from) + " to " +
-                    time_said(retelling, retelling.to) + ".");
+    notes.push_back("This is the part from " + format_clock(retelling, retelling.from) + " to " +
+                    format_clock(retelling, retelling.to) + ".");
   if (!retelling.request.nodes.empty())
-    notes.push_back("Only what concerns " + nodes_said(scenario, retelling.request.nodes) +
+    notes.push_back("Only what concerns " + format_nodes(scenario, retelling.request.nodes) +
                     " is shown.");
   if (scenario.replications > 1)
     notes.push_back("This is the first of " + report::plural(scenario.replications, "run") + ".");
@@ -49,14 +51,14 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
 }
 
 bool has_set_times(const scenario::Scenario& scenario) {
-  const auto faults = world::list_of(scenario.world.faults);
-  return std::ranges::any_of(
-      faults, [&](const auto& fault) { return fault.at && *fault.at < scenario.duration; });
+  return std::ranges::any_of(list_of(scenario.world.faults), [&](const auto& fault) {
+    return fault.at && *fault.at < scenario.duration;
+  });
 }
 
 // About how long one core takes for the first replication of a world with so many settings.
-double seconds_to_tell(const sweep::Plan& plan, const sweep::WorldOutline& world,
-                       std::size_t settings) {
+double seconds_to_simulate(const sweep::Plan& plan, const sweep::WorldOutline& world,
+                           std::size_t settings) {
   constexpr double kEventNs = 100, kStreamNs = 4;
   return 1e-9 * world.heartbeats / plan.base.replications *
          (world.coupled ? kEventNs : kStreamNs * static_cast<double>(1 + settings));
@@ -68,9 +70,9 @@ bool is_cheap(const sweep::Plan& plan, std::optional<std::size_t> cell) {
   constexpr double kRunSeconds = 30, kSweepSeconds = 0.2, kShareOfSweep = 0.05;
   double all = 0;
   for (const sweep::WorldOutline& world : plan.worlds)
-    all += seconds_to_tell(plan, world, world.cells);
+    all += seconds_to_simulate(plan, world, world.cells);
   if (!cell) return all <= kRunSeconds;
-  return seconds_to_tell(plan, sweep::outline_of_cell(plan, *cell), 1) <=
+  return seconds_to_simulate(plan, sweep::outline_of_cell(plan, *cell), 1) <=
          std::clamp(kShareOfSweep * all * plan.base.replications, kSweepSeconds, kRunSeconds);
 }
 
@@ -98,7 +100,7 @@ report::Story story_of(const Retelling& retelling, const std::string& name) {
   const std::string& scenario = retelling.scenario().name;
   story.title = "What happened in one run" + (scenario.empty() ? "" : " of \"" + scenario + "\"");
   for (const Setting& setting : retelling.settings)
-    story.settings.push_back(name.empty() ? setting_said(retelling, setting) : name);
+    story.settings.push_back(name.empty() ? format_setting(retelling, setting) : name);
   const std::vector<Incident> notable = notable_incidents(retelling);
   story.chapters = chapters_of(retelling, notable);
   story.notes = notes_on(retelling, notable.size());

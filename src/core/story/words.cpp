@@ -1,7 +1,7 @@
+// Formats the names of nodes, faults and settings for `flatline timeline`.
 #include "story/words.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
@@ -13,8 +13,8 @@ namespace flatline::story {
 namespace {
 
 // The members of one group, by their numbers in it.
-std::vector<std::string> members_said(const world::NodeGroup& group, std::uint32_t in_fleet,
-                                      const std::vector<std::uint32_t>& numbers) {
+std::vector<std::string> format_members(const world::NodeGroup& group, std::uint32_t in_fleet,
+                                        const std::vector<std::uint32_t>& numbers) {
   constexpr std::size_t kMostRanges = 3;
   // "workers", but "db nodes" and "proxy nodes".
   const bool takes_s = group.name.size() > 2 &&
@@ -37,16 +37,15 @@ std::vector<std::string> members_said(const world::NodeGroup& group, std::uint32
   return {report::readable_count(static_cast<double>(numbers.size())) + " of the " + plural};
 }
 
-std::string value_said(const detect::Value& value) {
+std::string format_parameter(const detect::Value& value) {
   if (const auto* time = std::get_if<Duration>(&value)) return report::exact_time(time->seconds());
   if (const auto* number = std::get_if<double>(&value)) return format_number(*number);
   if (const auto* count = std::get_if<std::int64_t>(&value)) return std::to_string(*count);
   return std::get<std::string>(value);
 }
 
-}  // namespace
-
-std::string nodes_said(const scenario::Scenario& scenario, std::vector<NodeId> nodes) {
+// Returns a name for each group or range of the nodes, or only their number if there are many.
+std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vector<NodeId> nodes) {
   constexpr std::size_t kMostParts = 4;
   std::sort(nodes.begin(), nodes.end());
   nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
@@ -60,28 +59,33 @@ std::string nodes_said(const scenario::Scenario& scenario, std::vector<NodeId> n
     if (numbers.empty()) continue;
     const std::uint32_t in_fleet =
         scenario.node_sample ? scenario.node_sample->groups[g].count : groups[g].count;
-    for (std::string& part : members_said(groups[g], in_fleet, numbers))
+    for (std::string& part : format_members(groups[g], in_fleet, numbers))
       parts.push_back(std::move(part));
   }
-  if (parts.size() <= kMostParts) return joined(parts, " and ");
-  return report::readable_count(static_cast<double>(nodes.size())) + " nodes";
+  if (parts.size() <= kMostParts) return parts;
+  return {report::readable_count(static_cast<double>(nodes.size())) + " nodes"};
 }
 
-std::string sides_said(const scenario::Scenario& scenario, const std::vector<NodeId>& a,
-                       const world::PartitionSides& sides) {
-  std::string one = nodes_said(scenario, a), other = nodes_said(scenario, sides.b);
-  std::string& larger = a.size() > sides.b.size() ? one : other;
-  if (a.size() + sides.b.size() == scenario.world.cluster.size() &&
-      larger.find(" and ") != std::string::npos)
-    larger = "all other nodes";
+}  // namespace
+
+std::string format_nodes(const scenario::Scenario& scenario, std::vector<NodeId> nodes) {
+  return joined(node_names(scenario, std::move(nodes)), " and ");
+}
+
+std::string format_sides(const scenario::Scenario& scenario, const std::vector<NodeId>& a,
+                         const world::PartitionSides& sides) {
+  auto names_a = node_names(scenario, a), names_b = node_names(scenario, sides.b);
+  std::vector<std::string>& larger = a.size() > sides.b.size() ? names_a : names_b;
+  if (a.size() + sides.b.size() == scenario.world.cluster.size() && larger.size() > 1)
+    larger = {"all other nodes"};
+  const std::string one = joined(names_a, " and "), other = joined(names_b, " and ");
   if (sides.direction == world::Direction::a_to_b) return "from " + one + " to " + other;
   if (sides.direction == world::Direction::b_to_a) return "from " + other + " to " + one;
-  const bool is_plain = (one + other).find(" and ") == std::string::npos;
-  return is_plain ? "between " + one + " and " + other
-                  : "between (" + one + ") and (" + other + ")";
+  if (names_a.size() > 1 || names_b.size() > 1) return "between (" + one + ") and (" + other + ")";
+  return "between " + one + " and " + other;
 }
 
-std::string incident_said(const Retelling& retelling, const Incident& incident, bool in_full) {
+std::string format_incident(const Retelling& retelling, const Incident& incident, bool in_full) {
   constexpr std::size_t kMostCuts = 3;
   const qos::FaultFacts& words = facts_of_kind(incident.kind);
   std::vector<NodeId> nodes;
@@ -92,12 +96,12 @@ std::string incident_said(const Retelling& retelling, const Incident& incident, 
     } else if (cuts.size() <= kMostCuts) {
       cuts.push_back(cuts.size() == kMostCuts
                          ? "others"
-                         : sides_said(retelling.scenario(), track->struck(), *track->sides));
+                         : format_sides(retelling.scenario(), track->struck(), *track->sides));
     }
   }
   std::string out = words.verb.one == nullptr
                         ? words.noun.one
-                        : nodes_said(retelling.scenario(), nodes) + " " +
+                        : format_nodes(retelling.scenario(), nodes) + " " +
                               (nodes.size() == 1 ? words.verb.one : words.verb.many);
   if (!in_full) return out;
   if (incident.end > incident.start && (incident.kind != world::FaultKind::crash ||
@@ -114,7 +118,7 @@ const std::string& label_of(const Retelling& retelling, const Setting& setting) 
   return world.scenario.detectors[world.cells[setting.cell].detector].label;
 }
 
-std::string setting_said(const Retelling& retelling, const Setting& setting) {
+std::string format_setting(const Retelling& retelling, const Setting& setting) {
   const sweep::World& world = retelling.worlds[setting.world];
   const scenario::DetectorEntry& entry =
       world.scenario.detectors[world.cells[setting.cell].detector];
@@ -131,7 +135,7 @@ std::string setting_said(const Retelling& retelling, const Setting& setting) {
       if (!parameter.dial || !judged.setting[p]) continue;
       if (entry.label == "fixed_timeout") name.clear();
       if (!name.empty()) name.append(", ");
-      name.append(parameter.name).append(" ").append(value_said(*judged.setting[p]));
+      name.append(parameter.name).append(" ").append(format_parameter(*judged.setting[p]));
     }
   }
   if (judged.dead_after)
@@ -141,7 +145,7 @@ std::string setting_said(const Retelling& retelling, const Setting& setting) {
   return way.starts_with(name) ? way : way + ": " + name;
 }
 
-std::string action_said(const scenario::Scenario& scenario, State state) {
+std::string format_action(const scenario::Scenario& scenario, State state) {
   if (state == State::replaced) return "replaced";
   if (const auto* controller = std::get_if<protocol::ControllerSettings>(&scenario.watch))
     return controller->copy ? "copied anew" : "evicted";
@@ -156,7 +160,7 @@ bool disconnects(const scenario::Scenario& scenario) {
   return pull != nullptr && scenario.push.asks->connected && pull->fall == 1;
 }
 
-std::string time_said(const Retelling& retelling, SimInstant at) {
+std::string format_clock(const Retelling& retelling, SimInstant at) {
   return report::clock_time(seconds_at(at), retelling.scenario().duration.seconds());
 }
 
