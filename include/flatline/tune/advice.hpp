@@ -187,12 +187,13 @@ struct Advice {
 
   /// What the chosen setting would do to usual neighbours that have their defaults.
   std::vector<systems::Conflict> conflicts;
-  std::optional<Traffic> traffic;    ///< Of the chosen setting, if its product says what it sends.
-  std::vector<std::string> reasons;  ///< What is wrong with a setting, and what held the search.
-  bool calls_base_broken = false;    ///< One of the reasons says that `base` is broken.
-  std::optional<Losses> losses = {};                          ///< As in TuneRequest.
+  std::optional<Traffic> traffic;     ///< Of the chosen setting, if its product says what it sends.
+  std::vector<std::string> reasons;   ///< What is wrong with a setting, and what held the search.
+  bool calls_base_broken = false;     ///< One of the reasons says that `base` is broken.
+  std::optional<Losses> losses = {};  ///< As in TuneRequest.
   std::shared_ptr<const report::Robustness> robustness = {};  ///< Of a scenario's choice, or null.
   std::optional<UnexplainedCount> unexplained = {};
+  std::string sweep_headline = {};  ///< How `sweep` words the choice. Empty off the grid.
 
   /// REQUIRES: chosen.
   [[nodiscard]] const Candidate& choice() const { return candidates[*chosen]; }

@@ -27,9 +27,12 @@ class RateWords {
   [[nodiscard]] std::string interval(const qos::Estimate& monthly) const;
   /// "a month", "in 90 days"
   [[nodiscard]] std::string period() const;
+  /// " per node", " on all 300 nodes"; empty for a single node.
+  [[nodiscard]] const std::string& scope() const { return whose_; }
   /// "a month", "a month per node", "a week on all 300 nodes"
   [[nodiscard]] std::string unit() const;
-  /// "0.37 a month per node (0.3 to 0.74)", "at most 2 a week", "about 0.5 a month"
+  /// "0.37 a month per node (0.3 to 0.74)", "at most 2 a week", "about 0.5 a month". A scenario
+  /// has the words of `sweep`: "about 6 times a year (4 to 9) per node".
   [[nodiscard]] std::string phrase(const qos::Estimate& monthly) const;
   /// The limit in that unit: "1". Empty without a limit.
   [[nodiscard]] std::string limit() const;
@@ -41,6 +44,7 @@ class RateWords {
 
   std::string alarms_ = "false alarms", period_ = "a month", whose_;
   double times_ = 1, limit_ = 0, rarest_ = 0;
+  double sweep_factor_ = 0;  // from monthly rates to those of `sweep`; 0 without its words
   bool is_assumed_ = false;
 };
 
@@ -59,7 +63,7 @@ std::string name_of(const Candidate& candidate, const Candidate* other = nullptr
 /// A target of --survives in the JSON: "survives >= 10s", "survives >= vmotion".
 std::string target_text(const systems::Silence& silence);
 
-/// "1.8 s", "2 min 17 s". A time is never rounded across a limit of the advice.
+/// "1.8 s", "2.3 min". A detection time is rounded up, but never across a limit of the advice.
 std::string time_text(const Advice& advice, const std::optional<double>& seconds);
 
 /// "detects 99 % of crashes within 1.8 s and survives a pause of 0.8 s"

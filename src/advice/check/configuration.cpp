@@ -1,3 +1,5 @@
+// Applies the settings that `check` found in the files, and those of --set, to their products.
+
 #include "check/configuration.hpp"
 
 #include <fmt/format.h>

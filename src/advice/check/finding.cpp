@@ -1,3 +1,6 @@
+// Judges each block of a configuration by its weakest target. With --against, a miss is excused if
+// the earlier version did not meet the target either, and the change made the figure no worse.
+
 #include "check/finding.hpp"
 
 #include <algorithm>
@@ -29,7 +32,7 @@ Change change_of(const qos::Estimate& before, const qos::Estimate& now, double s
 }
 
 // Compares the longest silences that are survived. A missing value stands for "any length".
-Change change_of_patience(const std::optional<double>& before, const std::optional<double>& now) {
+Change change_of_survival(const std::optional<double>& before, const std::optional<double>& now) {
   constexpr double kClearly = 1.04;
   if (!now || (before && *now * kSameTime >= *before)) return Change::no_worse;
   return before && *now * kClearly >= *before ? Change::unsure : Change::worse;
@@ -67,7 +70,7 @@ Reason objection_to(const Advice& advice) {
 }
 
 // A shorter wait must keep the rate on all machines on which the old one kept it.
-void hold_margin(const scenario::Target& target, Finding& finding) {
+void check_margin(const scenario::Target& target, Finding& finding) {
   const auto &was = finding.before->figures().on_machines, &is = finding.now.figures().on_machines;
   const bool is_of_verdict =
       target.state.empty() || target.state == finding.now.setup->system.dial().state;
@@ -114,7 +117,7 @@ class Judge {
       return for_any && (old == nullptr || for_any->promise == Promise::held) ? *for_any : out;
     }
     std::vector<Finding> by_target;
-    for (std::size_t t = 0; t < out.now.each.size(); ++t) by_target.push_back(judged_by(t, out));
+    for (std::size_t t = 0; t < out.now.each.size(); ++t) by_target.push_back(judge_target(t, out));
     return weakest_of(by_target);
   }
 
@@ -205,15 +208,15 @@ class Judge {
     const Candidate &was = finding.before->figures(), &is = finding.now.figures();
     const qos::Estimate &before = was.targets[t].found, &now = is.targets[t].found;
     if (!finding.is_changed) return Change::no_worse;
-    if (t >= request_.targets.size()) return change_of_patience(before.mean, now.mean);
+    if (t >= request_.targets.size()) return change_of_survival(before.mean, now.mean);
     const Change change = change_of(before, now, is_rate(t) ? kSameRate : kSameTime);
     // A record or a mild assumption may have no silence between the old wait and the new one. The
     // rate then cannot show a difference.
     const bool is_blind = is_rate(t) && (records_.written_by || finding.reason != Reason::figure);
-    return is_blind ? std::max(change, change_of_patience(was.survives_s, is.survives_s)) : change;
+    return is_blind ? std::max(change, change_of_survival(was.survives_s, is.survives_s)) : change;
   }
 
-  [[nodiscard]] Finding judged_by(std::size_t t, Finding finding) const {
+  [[nodiscard]] Finding judge_target(std::size_t t, Finding finding) const {
     const JudgedFigure& judged = finding.now.figures().targets[t];
     const std::size_t targets = request_.targets.size();
     const Standing now = finding.now.each[t];
@@ -235,7 +238,7 @@ class Judge {
       if (change == Change::unsure && before == Standing::missed)
         finding.promise = Promise::cannot_tell;
     }
-    if (is_rate(t)) hold_margin(request_.targets[t], finding);
+    if (is_rate(t)) check_margin(request_.targets[t], finding);
     return finding;
   }
 
@@ -249,7 +252,8 @@ class Judge {
 
 // Finds the earlier version of a block: an unchanged block, else one of the same name, else a
 // renamed one.
-const Setup* former_of(const Setup& setup, const Configuration& now, const Configuration& before) {
+const Setup* earlier_version_of(const Setup& setup, const Configuration& now,
+                                const Configuration& before) {
   const auto has_name = [&](const Setup& old) {
     return std::ranges::any_of(now.setups, [&](const Setup& one) {
       return one.block.name == old.block.name && may_become(old.place, one.place, before, now);
@@ -336,7 +340,8 @@ std::vector<Finding> findings_of(const CheckRequest& request, const Configuratio
   std::vector<Finding> out;
   out.reserve(now.setups.size());
   for (const Setup& setup : now.setups)
-    out.push_back(judge.finding_of(setup, before ? former_of(setup, now, *before) : nullptr));
+    out.push_back(
+        judge.finding_of(setup, before ? earlier_version_of(setup, now, *before) : nullptr));
   return out;
 }
 

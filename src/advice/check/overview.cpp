@@ -11,15 +11,12 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "report/text/grid_words.hpp"
 
 namespace flatline::study {
 namespace {
-
-std::string stack_time(double seconds) {
-  constexpr double kWhole = 100;
-  return fmt::format("{:.{}f} s", seconds, seconds < kWhole ? 1 : 0);
-}
 
 // After a colon "An election" loses its capital, but "HAProxy" and "Patroni" keep theirs.
 std::string after_colon(std::string text) {
@@ -38,7 +35,8 @@ std::string stack_reason(const JudgedStack& stack) {
         recovery.title, recovery.unknown);
   const std::string share = share_of_crashes(*stack.target);
   return fmt::format("with {}, all writes work {}{} after a crash of {}{}; the limit is {}.{}",
-                     recovery.title, share.empty() ? "" : "within ", stack_time(stack.seconds),
+                     recovery.title, share.empty() ? "" : "within ",
+                     report::format_detection_time(stack.seconds, stack.target->most),
                      recovery.crash, share.empty() ? " on average" : " in " + share + " of cases",
                      limit_text(*stack.target),
                      stack.promise == Promise::cannot_tell ? " That is too close to tell." : "");
@@ -113,8 +111,8 @@ report::PageTable table_of_steps(const systems::Recovery& recovery, bool has_all
   table.is_early = true;
   table.columns = {crash_heading(recovery), "mean", "99 %"};
   const auto add = [&](const std::string& title, const systems::Spread& ends) {
-    table.rows.push_back(
-        {title, stack_time(ends.mean()), stack_time(ends.quantile(kShownQuantile))});
+    table.rows.push_back({title, report::readable_time(ends.mean()),
+                          report::time_rounded_up(ends.quantile(kShownQuantile))});
   };
   for (const systems::RecoveryStep& step : recovery.steps) {
     if (has_all || &step == &recovery.steps.back()) add(step.title, step.ends);
@@ -136,8 +134,8 @@ report::Waterfall picture_of(const systems::Recovery& recovery) {
       {},
       recovery.steps.back().ends.mean()};
   for (const systems::RecoveryStep& step : recovery.steps)
-    out.steps.push_back({step.label, stack_time(step.ends.mean()), step.begins_s, step.ends.mean(),
-                         step.ends.quantile(kShownQuantile)});
+    out.steps.push_back({step.label, report::readable_time(step.ends.mean()), step.begins_s,
+                         step.ends.mean(), step.ends.quantile(kShownQuantile)});
   return out;
 }
 

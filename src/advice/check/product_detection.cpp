@@ -1,9 +1,10 @@
+// Finds out which products the files of `check` configure, and which files belong together.
+
 #include "check/product_detection.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include "check/inherited_defaults.hpp"

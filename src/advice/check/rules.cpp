@@ -1,3 +1,5 @@
+// Writes Prometheus rules that fire when false alarms exceed their limit by more than chance.
+
 #include "flatline/check/rules.hpp"
 
 #include <algorithm>

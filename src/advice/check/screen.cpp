@@ -127,12 +127,12 @@ class Screen {
   void close_on_files(const Configuration& configuration) {
     std::vector<std::string> read;
     for (const ShownSetting& one : settings_of(request_, setup_)) {
-      if (one.from == "assumed") {
+      if (one.source == ShownSetting::Source::assumed) {
         say(
             fmt::format("The file does not say how many {0} there are, so {1} are assumed; "
                         "--set {0}=N gives the number.",
                         one.name, one.value));
-      } else if (one.from != "default" && one.is_known &&
+      } else if (one.source == ShownSetting::Source::given && one.is_known &&
                  !holds(named_settings(finding_), one.name)) {
         read.push_back(fmt::format("{} {} ({})", one.name, one.value, one.from));
       }
@@ -174,8 +174,8 @@ class Screen {
                                   : ""),
           Need::much);
       for (const std::string& caution : advice->cautions) say(caution, Need::much);
-      for (std::size_t c = 0; advice->causes && is_blamed() && c < advice->causes->sentences.size();
-           ++c)
+      for (std::size_t c = 0;
+           advice->causes && misses_rate() && c < advice->causes->sentences.size(); ++c)
         say(advice->causes->sentences[c],
             c < advice->causes->leading && !advice->causes->blames_a_node ? Need::always
             : c == 0                                                      ? Need::some
@@ -199,9 +199,9 @@ class Screen {
       say(advice->choice().machines() ? "The rates are assumed, not measured." + rough
                                       : advice->assumed);
       // Evidence cannot repair a missed time limit.
-      if (finding_.promise != Promise::broken || is_blamed())
+      if (finding_.promise != Promise::broken || misses_rate())
         say(own_evidence(), finding_.promise == Promise::cannot_tell ? Need::much : Need::some);
-    } else if (is_blamed() && !look.empty()) {
+    } else if (misses_rate() && !look.empty()) {
       say("To find the cause, " + look, Need::little);
     }
     if (finding_.promise == Promise::broken) {
@@ -224,8 +224,7 @@ class Screen {
     spare_.add(sentence, need);
   }
 
-  // Whether false alarms break the promise.
-  [[nodiscard]] bool is_blamed() const {
+  [[nodiscard]] bool misses_rate() const {
     return finding_.promise == Promise::broken && finding_.target < request_.targets.size() &&
            request_.targets[finding_.target].is_rate();
   }

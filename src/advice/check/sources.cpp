@@ -1,3 +1,5 @@
+// Reads the files and walks the folders that `check` was given.
+
 #include "check/sources.hpp"
 
 #include <fmt/format.h>

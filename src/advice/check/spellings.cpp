@@ -1,3 +1,5 @@
+// Finds names of settings that differ only in case, separators or a prefix from the known ones.
+
 #include "check/spellings.hpp"
 
 #include <algorithm>

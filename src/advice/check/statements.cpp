@@ -1,3 +1,5 @@
+// Extracts the statement around a word, so that `check` can compare two versions of a file.
+
 #include "check/statements.hpp"
 
 #include <algorithm>

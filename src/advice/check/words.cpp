@@ -1,3 +1,5 @@
+// Words the verdict of `check` on one block, and picks the settings and the line that it cites.
+
 #include "check/words.hpp"
 
 #include <fmt/format.h>
@@ -168,17 +170,18 @@ const char* name_of(Promise promise) {
 }
 
 std::vector<ShownSetting> settings_of(const CheckRequest& request, const Setup& setup) {
+  using Source = ShownSetting::Source;
   std::vector<ShownSetting> out;
   for (const systems::Parameter& one : setup.system.parameters()) {
     if (const config::Given* given = setup.block.find(one.name)) {
       out.push_back(
           {one.name, setup.unknown.empty() && !given->is_variable ? one.asked : given->value,
            given->is_assumed ? "assumed" : given->file + ":" + std::to_string(given->line),
-           !given->is_variable});
+           given->is_assumed ? Source::assumed : Source::given, !given->is_variable});
     } else if (is_set(request, one.name)) {
       out.push_back({one.name, one.asked, "--set"});
     } else if (one.is_setting || one.name == setup.system.dial().name) {
-      out.push_back({one.name, one.value, "default"});
+      out.push_back({one.name, one.value, "default", Source::by_default});
     }
   }
   return out;
@@ -187,7 +190,7 @@ std::vector<ShownSetting> settings_of(const CheckRequest& request, const Setup& 
 std::vector<std::string> defaults_of(const CheckRequest& request, const Setup& setup) {
   std::vector<std::string> out;
   for (const ShownSetting& one : settings_of(request, setup)) {
-    if (one.from == "default") out.push_back(one.name);
+    if (one.source == ShownSetting::Source::by_default) out.push_back(one.name);
   }
   return out;
 }

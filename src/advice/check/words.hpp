@@ -24,7 +24,9 @@ bool is_set(const CheckRequest& request, const std::string& name);
 
 /// A setting, its value, and the source of that value.
 struct ShownSetting {
+  enum class Source { given, assumed, by_default };
   std::string name, value, from;
+  Source source = Source::given;
   bool is_known = true;
 };
 std::vector<ShownSetting> settings_of(const CheckRequest& request, const Setup& setup);

@@ -1,15 +1,17 @@
-// From a request to an advice: which settings are tried, and how one is chosen.
+// Answers a request of `tune` or `check`. For a product, a recording or --survives, the Adviser
+// orders round settings by their wait (a ladder), and picks one of them. For a scenario with
+// targets it runs the search of tuner.cpp, and without targets it only offers some settings.
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/tune/judging.hpp"
+#include "report/text/robustness_words.hpp"
 #include "scenario/node_sample.hpp"
 #include "tune/output/details.hpp"
 #include "tune/output/reasons.hpp"
@@ -44,9 +46,9 @@ class Adviser {
     const bool is_decision = has_wish || (!request_.now.empty() && !request_.seen);
     advice_.form = is_decision || has_alarms() ? Advice::Form::verdict : Advice::Form::offer;
     if (request_.system) {
-      of_product(has_wish);
+      advise_on_product(has_wish);
     } else {
-      of_scenario(has_wish);
+      advise_on_scenario(has_wish);
     }
     if (is_off()) advice_.reasons.push_back(request_.system->dial().off);
     std::vector<const Step*> steps = finish();
@@ -68,7 +70,6 @@ class Adviser {
       const std::vector<std::string> turned = request_.system->turned();
       chosen_ = evaluator_.add(
           step_of(*request_.system, site_of_product(request_), turned, *request_.system));
-      evaluator_.set_today(*chosen_);
       rows_ = {{*chosen_, 0}};
       for (const Choice& choice : request_.choices)
         rows_.emplace_back(add_choice(choice, turned, *request_.system), 0);
@@ -110,7 +111,6 @@ class Adviser {
   SettingEvaluator::Id add_today(Step step) {
     step.candidate.is_now = true;
     base_ = evaluator_.add(std::move(step));
-    evaluator_.set_today(*base_);
     return *base_;
   }
 
@@ -141,13 +141,13 @@ class Adviser {
     rows_ = rows_around(request_, ladder, pick, evaluator_);
   }
 
-  void of_product(bool has_wish) {
+  void advise_on_product(bool has_wish) {
     const systems::System today = with_now(*request_.system, now_of(request_));
     const bool knows_today = !now_of(request_).empty() || has_alarms();
     // A refusal comes before any sign of progress.
     const auto site = request_.choices.empty() ? site_of_product(request_) : nullptr;
     if (request_.on_look) request_.on_look("trying settings");
-    if (!request_.choices.empty()) return of_choices(today, knows_today, has_wish);
+    if (!request_.choices.empty()) return compare_axis_values(today, knows_today, has_wish);
     auto paced = with_chosen_interval(request_, question_, site, today, evaluator_);
     Ladder ladder;
     const auto climb = [&] {
@@ -175,7 +175,7 @@ class Adviser {
     }
   }
 
-  void of_choices(const systems::System& today, bool knows_today, bool has_wish) {
+  void compare_axis_values(const systems::System& today, bool knows_today, bool has_wish) {
     advice_.axis = request_.choices.front().name;
     const std::vector<std::string> turned{advice_.axis};
     if (knows_today) add_today(step_of(today, site_of_product(request_), turned, today));
@@ -197,7 +197,7 @@ class Adviser {
     if (advice_.form == Advice::Form::choices && !is_setting(today, advice_.axis)) return;
     evaluator_.simulate(ladder.steps);
     std::ranges::stable_sort(ladder.steps, {},
-                             [&](SettingEvaluator::Id id) { return detection_s(id); });
+                             [&](SettingEvaluator::Id id) { return evaluator_.detection_s(id); });
     if (base_ && holds(ladder.steps, *base_))
       ladder.start =
           static_cast<std::size_t>(std::ranges::find(ladder.steps, *base_) - ladder.steps.begin());
@@ -219,14 +219,14 @@ class Adviser {
       if (!evaluator_.figures(id).detection_mean.mean) continue;
       const double monthly = evaluator_.monthly(id).mean.value_or(0);
       if (!chosen_ || monthly < evaluator_.monthly(*chosen_).mean) chosen_ = id;
-      // An assumption must not undercut what makers ship.
+      // An assumption must not undercut what vendors ship.
       const bool is_low = evaluator_.basis() == Basis::assumed &&
                           shipping_of(*evaluator_.step(id).candidate.system) == Shipping::below;
       if (monthly * static_cast<double>(request_.nodes()) < 1 && !is_low) return;
     }
   }
 
-  void of_scenario(bool has_wish) {
+  void advise_on_scenario(bool has_wish) {
     std::optional<Step> today;
     if (!now_of(request_).empty()) add_today(*(today = step_now(request_)));
     if (evaluator_.unexplained() && request_.survives.empty()) {
@@ -246,11 +246,11 @@ class Adviser {
       advice_.form = Advice::Form::offer;
       if (request_.base().headroom)
         advice_.cautions.push_back(
-            "Headroom is not known: " + why_no_headroom(request_, Standing::met) + ".");
+            report::unknown_headroom_sentence(why_no_headroom(request_, Standing::met)));
       if (evaluator_.basis() == Basis::recording) choose_in_offer();
     } else if (evaluator_.basis() == Basis::recording || !request_.survives.empty() ||
                (request_.seen && !request_.search_interval && !request_.losses)) {
-      on_each_line(today ? &*today : nullptr);
+      pick_across_lines(today ? &*today : nullptr);
     } else {
       take(with_useful_interval(best_setting(request_, question_, options_)));
     }
@@ -297,7 +297,7 @@ class Adviser {
   }
 
   // Picks a step on the ladder of each line, and takes the best of those.
-  void on_each_line(const Step* today) {
+  void pick_across_lines(const Step* today) {
     if (request_.on_look) request_.on_look("trying settings");
     const Duration longest =
         std::max(longest_time(request_, {}), longest_time(request_, question_));
@@ -346,17 +346,17 @@ class Adviser {
     }
     const auto at = std::ranges::find(rows_, *chosen_, &Row::first) - rows_.begin();
     for (const std::ptrdiff_t direction : {-1, 1}) {
-      double last = detection_s(*chosen_);
+      double last = evaluator_.detection_s(*chosen_);
       int rank = direction < 0 ? 1 : 2;
       for (auto i = at + direction; i >= 0 && i < std::ssize(rows_) && rank <= 4; i += direction) {
         auto& [id, own] = rows_[static_cast<std::size_t>(i)];
-        const double ratio = detection_s(id) / last;
+        const double ratio = evaluator_.detection_s(id) / last;
         if (own > Candidate::kAside || evaluator_.figures(id).always_suspects ||
             std::max(ratio, 1 / ratio) < kNotable)
           continue;
         own = std::min(own, rank);
         rank += 2;
-        last = detection_s(id);
+        last = evaluator_.detection_s(id);
       }
     }
     advice_.ends_list =
@@ -364,10 +364,6 @@ class Adviser {
     searched_ = selection;
     if (const std::string chen = chen_sentence(request_, taken.step.line->judged); !chen.empty())
       advice_.asides.push_back(chen);
-  }
-
-  double detection_s(SettingEvaluator::Id id) {
-    return evaluator_.figures(id).detection_mean.mean.value_or(1e300);
   }
 
   // Turns the rows into candidates, and gives their steps.
@@ -379,7 +375,7 @@ class Adviser {
     if (evaluator_.basis() == Basis::assumed) evaluator_.find_tolerances(ids);
     if (base_ && std::ranges::count(ids, *base_) == 1) {
       const auto is_slower = [&](const Row& row) {
-        return detection_s(row.first) > detection_s(*base_);
+        return evaluator_.detection_s(row.first) > evaluator_.detection_s(*base_);
       };
       rows_.insert(std::ranges::find_if(rows_, is_slower), {*base_, 0});
     }
@@ -430,6 +426,7 @@ class Adviser {
 
   void describe_choice() {
     if (searched_.concluded) advice_.candidates[*advice_.chosen].standing = *searched_.concluded;
+    advice_.sweep_headline = searched_.headline;
     advice_.standing = standing_of_answer(request_, advice_, searched_.concluded.has_value());
     if (outlasting_) add_outlasting(evaluator_, *outlasting_, advice_);
     add_defects(request_, advice_);

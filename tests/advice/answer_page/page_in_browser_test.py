@@ -2,6 +2,7 @@
 """The page of an answer, in a browser: it shows what `run` gives, on a desk and on a phone, and asks no network."""
 
 import json
+import math
 import re
 import unittest
 
@@ -46,10 +47,10 @@ class Page(ProgramTest):
                                     "--quiet")
                 row = json.loads(run.out)
                 row = (row if isinstance(row, list) else row["rows"])[0]
-                # What is shown has three digits.
+                # What is shown has three digits, but the bound is rounded up to two.
                 close = {"delta": 0.006}
                 p99 = row["detection_time_p99_s"]
-                self.assertAlmostEqual(seconds(shown["within"]) / p99, 1, **close)
+                self.assertIn(seconds(shown["within"]), [math.ceil(10 * p99 * f) / 10 for f in (0.994, 1.006)])
                 mean = re.search(r"; (.*) on average", shown["within-more"])[1]
                 self.assertAlmostEqual(seconds(mean) / row["detection_time_mean_s"], 1, **close)
                 # The two estimates are independent, so their intervals must overlap.

@@ -97,7 +97,8 @@ TEST_CASE("no rate is rounded across the limit") {
 
 TEST_CASE("no time is rounded across the limit") {
   Advice advice = etcd_advice("1/month", 0);
-  CHECK(time_text(advice, 5.04) == "5 s");
+  CHECK(time_text(advice, 5.04) == "5.1 s");
+  CHECK(time_text(advice, 9.6176) == "9.7 s");
   for (const double limit : {5.0, 30.0, 120.0}) {
     advice.targets = {scenario::parse_within(std::to_string(limit) + "s").value()};
     INFO(limit);

@@ -39,7 +39,7 @@ class ExactSetting(ProgramTest):
 
     def test_the_headline_names_each_chosen_key_with_all_its_digits(self):
         axes = {"timeout": ["11.500000001s"], "check_every": ["30s", "100ms"], "trust_after": [1]}
-        self.assertEqual(self.tuned(world(sweep=axes))["sentences"][0],
+        self.assertEqual(self.tuned(world(sweep=axes), "--prefer", "fast")["sentences"][0],
                          "Set check_every to 100 ms, trust_after to 1 and timeout to 11.500000001 s.")
 
     def test_settings_that_differ_only_in_the_guard_stay_apart(self):

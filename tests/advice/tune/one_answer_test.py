@@ -129,6 +129,16 @@ class OneAnswer(ProgramTest):
     def test_tune_agrees_with_sweep_in_scenarios_of_all_kinds(self):
         self.compare_all(SLOW)
 
+    @slow
+    def test_tune_has_the_words_of_sweep(self):
+        self.succeed("init")
+        for command in (["sweep", "scenario.json", "--summary"], ["tune", "scenario.json"]):
+            text = self.succeed(*command, "-q").out
+            self.assertRegex(text, r"^Send every 1 s, with a timeout of 9\.6 s\.\nIt detects .* within 9\.7 s")
+            self.assertIn("about 1.4 times a year (1 to 1.8)", flowing(text))
+            self.assertRegex(text, r" 7\.1 s .* 7 a year")
+            self.assertRegex(text, r" 15\.1 s .* 1 in 2\.7 years")
+
     def counted_grid(self, **stall):
         self.write("s.json", without("down_to", grid(faults=[{"stall": {"nodes": "worker", "length": "8s", **stall}}],
                                                      duration="1d")))
@@ -172,7 +182,7 @@ class OneAnswer(ProgramTest):
         text = flowing(self.succeed("sweep", "s.json", *MONTHLY, "--seed", "5", "--summary").out)
         command = "tune s.json --seed 5 --at-most 1/month --axis fall=5,6,7,8,9,10"
         self.assertIn("flatline " + command, text)
-        self.assertIn("Set fall to 7.", self.succeed(*command.split()).out)
+        self.assertIn("give up after 7 failures in a row.", flowing(self.succeed(*command.split()).out))
 
     def test_the_figures_are_those_of_the_state_that_the_target_names(self):
         self.write("s.json", grid(nodes=THREE, link=BURSTS, faults=[], sweep={"timeout": ["3500ms"]}))
@@ -184,9 +194,12 @@ class OneAnswer(ProgramTest):
 
     def test_a_key_of_the_protocol_is_named_once(self):
         self.write("s.json", checks({"fall": [6]}))
-        self.assertEqual(self.tuned(*MONTHLY)[1]["sentences"][0], "Set fall to 6.")
+        self.assertEqual(self.tuned(*MONTHLY)[1]["sentences"][0],
+                         "The setting meets the targets. Setting: wait 500 ms, fall 6, every 1 s.")
+        self.assertEqual(self.tuned(*MONTHLY, "--prefer", "fast")[1]["sentences"][0], "Set fall to 6.")
         self.write("s.json", checks({"timeout": ["6s"]}, interval="10s", fall=1))
-        self.assertEqual(self.tuned(*MONTHLY)[1]["sentences"][0], "Set timeout to 6 s and fall to 1.")
+        self.assertEqual(self.tuned(*MONTHLY, "--prefer", "fast")[1]["sentences"][0],
+                         "Set timeout to 6 s and fall to 1.")
 
     def test_a_fault_that_comes_once_is_named_beside_the_rate(self):
         self.write("s.json", {**SLOW["a fault that comes once"][0], "sweep": {"timeout": ["6500ms"]}})

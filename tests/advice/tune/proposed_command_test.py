@@ -28,7 +28,7 @@ class Proposed(ProgramTest):
         command = self.proposed("--axis", "election_timeout=300ms,1s", "--set", "delay=2ms", "--at-most", "1/d")
         self.assertEqual(" ".join(command), "tune s.json --set delay=2ms --at-most 1/day "
                                             "--axis election_timeout=1s,1.5s,2.3s,3.5s,5.3s,8s")
-        self.assertRegex(self.succeed(*command).out, r"election_timeout to (1\.5|2\.3|3\.5) s")
+        self.assertRegex(self.succeed(*command).out, r"^Use raft with election_timeout (1\.5|2\.3|3\.5) s")
 
 
 if __name__ == "__main__":

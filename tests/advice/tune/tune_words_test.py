@@ -53,14 +53,15 @@ class Told(ProgramTest):
         self.assertNotIn("The price", " ".join(near))
 
     @slow
-    def test_rates_are_said_as_they_were_asked(self):
+    def test_rates_are_of_the_nodes_that_the_limit_counts(self):
         path = self.write("s.json", stalling(3))
-        for wish, unit in (("140/week per cluster", "a week on all 3 nodes"), ("600/month", "a month per node")):
+        # Both limits are 20 a day.
+        for wish, limit, scope in (("140/week per cluster", "140 a week", "on all 3 nodes"),
+                                   ("600/month", "600 a month", "per node")):
             told = flowing(self.succeed("tune", path, "--at-most", wish, "--quiet").out)
-            limit = int(wish.split("/")[0])
-            said = re.search(rf"False alarms: (\d+) {unit} \(\d+ to \d+\); your limit is {limit}\.", told)
-            self.assertTrue(said and 0.7 * limit < int(said[1]) <= limit, told)
-            self.assertIn(f"false alarms {unit}", told)
+            rate = re.search(rf"alarms: about (\d+) times a day \(\d+ to \d+\) {scope}; your limit is {limit}\.", told)
+            self.assertTrue(rate and 14 < int(rate[1]) <= 20, told)
+            self.assertIn(f"false alarms {scope}", told)
 
     @slow
     def test_troubles_of_another_kind_are_told(self):

@@ -6,6 +6,7 @@
 
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "systems/gaps.hpp"
 #include "tune/output/advice_writer.hpp"
 
 namespace flatline::study {
@@ -30,9 +31,7 @@ void AdviceWriter::close_on_basis() {
                             : advice_.assumed);
       if (system_ != nullptr && advice_.candidates.front().machines())
         say(out_.closing, system_->assumed_gaps(),
-            system_->is_given("partition_every") || system_->is_given("partition_length")
-                ? Need::always
-                : Need::much);
+            systems::has_gaps(*system_) ? Need::always : Need::much);
       if (system_ != nullptr) say(out_.closing, own_figures(*system_), Need::much);
       return;
     case Basis::scenario:
@@ -180,7 +179,7 @@ void AdviceWriter::close_on_question() {
         "To try other settings, add --axis KEY=A,B. The keys:  flatline explain protocol " +
             advice_.candidates.front().detector,
         Need::some);
-  if (wishes() > 0 || advice_.weighs_losses || advice_.unexplained ||
+  if (target_count() > 0 || advice_.weighs_losses || advice_.unexplained ||
       (system_ != nullptr && !system_->fixed().empty()))
     return;
   // The user's own code pauses in ways that no kind of machines has.
@@ -190,10 +189,10 @@ void AdviceWriter::close_on_question() {
                "with --within or --at-most.",
                Need::much);
   // A log of alarms takes no costs.
-  const bool is_log = advice_.record && advice_.record->kind() == trace::Kind::alarms;
   say(out_.closing,
-      is_log ? "Say what you need with --survives, --within or --at-most."
-             : "Say what you need with --survives, --within, --at-most or --false-alarm-costs.",
+      has_alarm_log(advice_)
+          ? "Say what you need with --survives, --within or --at-most."
+          : "Say what you need with --survives, --within, --at-most or --false-alarm-costs.",
       is_offer_from_record() ? Need::much : Need::some);
 }
 

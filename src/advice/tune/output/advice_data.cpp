@@ -24,7 +24,7 @@ using Cells = std::vector<std::pair<std::string, Cell>>;
 
 // Ten digits, as in tables. The last digits depend on the machine's mathematical library, and a
 // browser has another one.
-Json sure_number(const std::optional<double>& value) {
+Json portable_number(const std::optional<double>& value) {
   constexpr int kSureDigits = 10;
   if (!value || !std::isfinite(*value)) return nullptr;
   const auto rounded = parse_number(format_number(*value, kSureDigits));
@@ -40,14 +40,6 @@ Json json_of_cells(const Cells& cells) {
     if (std::holds_alternative<std::monostate>(cell)) out[name] = nullptr;
   }
   return out;
-}
-
-bool has_alarm_log(const Advice& advice) {
-  return advice.record && advice.record->kind() == trace::Kind::alarms;
-}
-
-bool may_be_broken(const Advice& advice, const Candidate& one) {
-  return advice.unexplained && !one.monthly.mean;
 }
 
 // How many alarms of a log remain with a setting; nothing if the log cannot tell.
@@ -93,9 +85,9 @@ Cells choice_row(const Advice& advice, const Candidate& one) {
   const double nodes = counts_nodes ? parse_number(value_in(*one.system, "nodes")).value()
                                     : static_cast<double>(advice.nodes);
   add_rate("false_alarms_per_month", rate_in_rows(advice, one), nodes, out);
-  out.emplace_back("rests_on", one.monthly.mean > 0 ? Cell(basis_name(advice, one))
-                               : advice.unexplained ? Cell()
-                                                    : Cell("none_seen"));
+  out.emplace_back("rests_on", one.monthly.mean > 0           ? Cell(basis_name(advice, one))
+                               : is_rate_unknown(advice, one) ? Cell()
+                                                              : Cell("none_seen"));
   const bool is_default = advice.axis != "version" && !one.default_of.empty() &&
                           one.dial == one.system->usual_dial_value();
   out.emplace_back("whose", one.is_now ? Cell("now") : is_default ? Cell("default") : Cell());
@@ -171,27 +163,27 @@ Cells row_of(const Advice& advice, const Candidate& one) {
     out.emplace_back("false_alarms_per_node_month_estimate", cell_of(one.estimate));
   if (advice.weighs_losses)
     out.emplace_back("time_lost_s_per_node_month", cell_of(one.time_lost_s));
-  out.emplace_back("broken", may_be_broken(advice, one) ? Cell() : std::int64_t{one.is_broken()});
+  out.emplace_back("broken", is_rate_unknown(advice, one) ? Cell() : std::int64_t{one.is_broken()});
   if (!one.system && advice.form == Advice::Form::verdict) add_chosen_keys(advice, one, out);
   return out;
 }
 
 void add_rates(const Advice& advice, const Candidate& one, Json& out) {
-  out["survives_s"] = sure_number(one.survives_s);
+  out["survives_s"] = portable_number(one.survives_s);
   if (one.lost) out["survives_lost_heartbeats"] = one.lost->survived;
-  out["false_alarms_per_node_month"] = estimate_json(one.monthly, sure_number);
-  if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = sure_number(one.estimate);
-  out["broken"] = may_be_broken(advice, one) ? Json(nullptr) : Json(one.is_broken());
-  if (advice.weighs_losses) out["time_lost_s_per_node_month"] = sure_number(one.time_lost_s);
-  if (one.on_machines) out["on_machines"] = on_machines_json(one, sure_number);
+  out["false_alarms_per_node_month"] = estimate_json(one.monthly, portable_number);
+  if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = portable_number(one.estimate);
+  out["broken"] = is_rate_unknown(advice, one) ? Json(nullptr) : Json(one.is_broken());
+  if (advice.weighs_losses) out["time_lost_s_per_node_month"] = portable_number(one.time_lost_s);
+  if (one.on_machines) out["on_machines"] = on_machines_json(one, portable_number);
   if (has_alarm_log(advice))
     out.update(json_of_cells({{"false_alarms", alarms_left_by(advice, one)}}));
 }
 
 Json neighbour_json(const Advice& advice, const Candidate& one) {
   Json out{{"setting", json_of_cells(one.setting)},
-           {"detection_time_mean_s", sure_number(one.detection_mean.mean)},
-           {"detection_time_p99_s", sure_number(one.detection_p99.mean)}};
+           {"detection_time_mean_s", portable_number(one.detection_mean.mean)},
+           {"detection_time_p99_s", portable_number(one.detection_p99.mean)}};
   add_rates(advice, one, out);
   return out;
 }
@@ -205,7 +197,7 @@ void add_targets(const Advice& advice, Json& out) {
   bool is_missed = false;
   for (std::size_t t = 0; t < one.targets.size(); ++t) {
     const bool is_silence = t >= advice.targets.size();
-    Json target = target_json(advice, t, sure_number);
+    Json target = target_json(advice, t, portable_number);
     target["met"] = one.targets[t].standing == Standing::met;
     target["standing"] = name_of(one.targets[t].standing);
     target["by_allowance"] = one.targets[t].is_by_allowance;
@@ -228,8 +220,8 @@ void add_product(const Advice& advice, Json& out) {
   const Shipping shipping = shipping_of(system);
   out["shipped"] = shipping == Shipping::unknown ? Json(nullptr) : Json(name_of(shipping));
   if (advice.traffic)
-    out["traffic"] = {{"messages_per_s", sure_number(advice.traffic->messages_per_s)},
-                      {"bytes_per_s", sure_number(advice.traffic->bytes_per_s)}};
+    out["traffic"] = {{"messages_per_s", portable_number(advice.traffic->messages_per_s)},
+                      {"bytes_per_s", portable_number(advice.traffic->bytes_per_s)}};
   out["conflicts"] = Json::array();
   for (const systems::Conflict& one : advice.conflicts)
     out["conflicts"].push_back({{"between", one.between}, {"text", one.text}});
@@ -255,7 +247,7 @@ void add_alarms(const Advice& advice, Json& out) {
       {"remaining", remaining}};
   const AlarmExtent& extent = advice.record->extent();
   out["evidence"] = {
-      {"record_s", sure_number(extent.seconds)},
+      {"record_s", portable_number(extent.seconds)},
       {"form", log.form},
       {"nodes", !extent.knows_nodes
                     ? Json(nullptr)
@@ -272,11 +264,11 @@ void add_evidence(const Advice& advice, Json& out) {
   } else {
     const double record_s =
         advice.evidence ? advice.evidence->record.seconds() : *advice.node_months * kMonth;
-    out["evidence"] = {{"record_s", sure_number(record_s)},
-                       {"rarest_per_node_month", sure_number(kNoneSeen / record_s * kMonth)}};
+    out["evidence"] = {{"record_s", portable_number(record_s)},
+                       {"rarest_per_node_month", portable_number(kNoneSeen / record_s * kMonth)}};
   }
   if (const auto wanted = wanted_record_s(advice))
-    out["evidence"]["wanted_record_s"] = sure_number(wanted);
+    out["evidence"]["wanted_record_s"] = portable_number(wanted);
   out["doubts"] = texts_of(advice.origin.doubts);
 }
 
@@ -286,9 +278,13 @@ std::string target_text(const systems::Silence& silence) {
   return "survives >= " + (silence.name.empty() ? format_duration(silence.length) : silence.name);
 }
 
+double recorded_node_months(const Advice& advice) {
+  return advice.evidence ? advice.evidence->record.seconds() / kMonth
+                         : advice.node_months.value_or(0);
+}
+
 std::optional<double> wanted_record_s(const Advice& advice) {
-  const double node_months =
-      advice.evidence ? advice.evidence->record.seconds() / kMonth : advice.node_months.value_or(0);
+  const double node_months = recorded_node_months(advice);
   std::optional<double> out;
   for (const scenario::Target& target : advice.targets) {
     if (!target.is_rate() || node_months <= 0) continue;
@@ -366,8 +362,8 @@ std::string json_of(const Advice& advice, const std::vector<std::string>& senten
   if (advice.is_today_told) out["now"] = neighbour_json(advice, *advice.now());
   out["snippet"] = nullptr;
   if (one.system) add_product(advice, out);
-  out["detection_time_s"] = {{"mean", sure_number(one.detection_mean.mean)},
-                             {"p99", sure_number(one.detection_p99.mean)}};
+  out["detection_time_s"] = {{"mean", portable_number(one.detection_mean.mean)},
+                             {"p99", portable_number(one.detection_p99.mean)}};
   add_rates(advice, one, out);
   if (advice.robustness) out.update(Json::parse(report::robustness_json(*advice.robustness)));
   out["silences"] = {
@@ -377,10 +373,10 @@ std::string json_of(const Advice& advice, const std::vector<std::string>& senten
     out["silences"]["survived"].push_back(silence.name);
   add_evidence(advice, out);
   if (const auto& count = advice.unexplained)
-    out["unexplained"] = {{"times_assumed", sure_number(count->times_assumed)},
-                          {"every_s", sure_number(count->every_s)},
-                          {"silence_s", sure_number(count->silence_s)}};
-  out["simulated_node_seconds"] = sure_number(worth_of(one.monthly));
+    out["unexplained"] = {{"times_assumed", portable_number(count->times_assumed)},
+                          {"every_s", portable_number(count->every_s)},
+                          {"silence_s", portable_number(count->silence_s)}};
+  out["simulated_node_seconds"] = portable_number(worth_of(one.monthly));
   out["sentences"] = sentences;
   return out.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
 }

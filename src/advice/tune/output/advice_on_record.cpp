@@ -56,18 +56,18 @@ std::string comparison_with_named(const Advice& advice) {
   const Candidate& one = advice.choice();
   std::string usual = survival_sentence(advice.survival);
   std::vector<std::string> met, missed;
-  bool is_said = true;
+  bool is_mentioned = true;
   for (std::size_t s = 0; s < advice.survives.size(); ++s) {
     const systems::Silence& silence = advice.survives[s];
     if (silence.name.empty() || silence.is_cut) continue;
     const JudgedFigure& judged = one.targets[advice.targets.size() + s];
     const std::string named =
         fmt::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
-    is_said = is_said && usual.find(named) != std::string::npos;
+    is_mentioned = is_mentioned && usual.find(named) != std::string::npos;
     if (silence.is_of_timers && !judged.found.mean) continue;  // A caution says why it is no pause.
     (judged.standing == Standing::met ? met : missed).push_back(named);
   }
-  if (is_said) return usual;
+  if (is_mentioned) return usual;
   if (met.empty() && missed.empty()) return "";
   std::string out = met.empty() ? "That is not enough for "
                                 : "That is enough for " + flatline::joined(met, " and ");
@@ -92,7 +92,7 @@ std::string comparison_with_silences(const Advice& advice) {
   const std::string opening = "The " + longest_text(advice, *longest);
   if (is_counted && one.count->may_be_more) return opening + ".";
   const bool is_outlasted = has_only_pauses(advice) ? longest->seconds() <= *one.survives_s
-                            : is_counted            ? count_text(one.count->least) == "none"
+                            : is_counted            ? is_hardly_any(one.count->least)
                                                     : longest->seconds() <= outlasted_s(one);
   const bool is_close = is_counted && one.count->least < 1;
   return fmt::format("{}, and this setting {}.", opening,
@@ -105,7 +105,7 @@ std::string comparison_with_silences(const Advice& advice) {
 std::string AdviceWriter::margin_sentence(const Candidate& one) const {
   if (!one.estimate || advice_.keeps()) return "";
   const auto is_calm = [](const Candidate& any) {
-    return any.estimate && !any.count->may_be_more && count_text(any.count->most) == "none";
+    return any.estimate && !any.count->may_be_more && is_hardly_any(any.count->most);
   };
   const auto first = std::ranges::find_if(advice_.candidates, is_calm);
   if (first == advice_.candidates.end() || !(first->detection_mean.mean < one.detection_mean.mean))
@@ -122,8 +122,7 @@ std::string AdviceWriter::assumed_need(const Candidate& one) const {
   if (advice_.standing == Standing::met || !one.survives_s || advice_.seen ||
       (!is_above_limit(one.monthly.mean) && !is_above_limit(one.estimate)))
     return "";
-  const double node_months = advice_.evidence ? advice_.evidence->record.seconds() / kMonth
-                                              : advice_.node_months.value_or(0);
+  const double node_months = recorded_node_months(advice_);
   // A record that can prove the limit has the other end of the table for that.
   if (node_months <= 0 || advice_.other_end) return "";
   double allowed = HUGE_VAL;

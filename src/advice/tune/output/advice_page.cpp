@@ -21,11 +21,11 @@
 namespace flatline::study {
 namespace {
 
-report::Estimate drawn(const Advice& advice, const Candidate& one) {
+report::Estimate plotted_rate(const Advice& advice, const Candidate& one) {
   const qos::Estimate& e = one.monthly;
   if (one.on_machines) return {*e.mean, one.on_machines->front(), one.on_machines->back()};
   if (advice.basis == Basis::assumed || advice.basis == Basis::count)
-    return {e.mean.value_or(advice.unexplained ? report::kAbsent : 0)};
+    return {is_rate_unknown(advice, one) ? report::kAbsent : e.mean.value_or(0)};
   // Without an observed alarm, only the upper bound is drawn.
   if (!(e.mean > 0)) return {report::kAbsent, report::kAbsent, e.hi.value_or(report::kAbsent)};
   return {*e.mean, low_end(e.lo.value_or(report::kAbsent), *e.mean),
@@ -96,7 +96,7 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
                               : one->default_of.empty() ? ""
                                                         : ", " + one->default_of;
     out.stops.push_back({place(one), name, one->detection_mean.mean.value_or(report::kAbsent),
-                         *one->detection_p99.mean, drawn(advice, *one),
+                         *one->detection_p99.mean, plotted_rate(advice, *one),
                          one->rank < Candidate::kAside ? name + whose : "",
                          one->survives_s ? survives_text(one->survives_s) : "",
                          time_text(advice, one->detection_p99.mean),
@@ -106,16 +106,16 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
   return out.stops.size() < 2 ? std::nullopt : std::optional(out);
 }
 
+double simulated_alarms(const Candidate& one) {
+  return static_cast<double>(std::reduce(one.by_cause.begin(), one.by_cause.end()));
+}
+
 // The causes for the chosen setting, and for faster ones, which have more false alarms to show.
 std::optional<report::BarChart> causes_chart(const Advice& advice) {
-  const auto seen = [](const Candidate* one) {
-    return static_cast<double>(
-        std::accumulate(one->by_cause.begin(), one->by_cause.end(), std::int64_t{0}));
-  };
   std::vector<const Candidate*> shown;
   for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
     const Candidate& one = advice.candidates[i];
-    if (seen(&one) > 0 && one.rank < Candidate::kAside) shown.push_back(&one);
+    if (simulated_alarms(one) > 0 && one.rank < Candidate::kAside) shown.push_back(&one);
   }
   if (shown.empty()) return std::nullopt;
   report::BarChart chart{
@@ -142,21 +142,21 @@ std::optional<report::BarChart> causes_chart(const Advice& advice) {
       continue;
     chart.series.push_back(report::cause_in_words(qos::name_of(static_cast<qos::Cause>(c))));
     for (std::size_t b = 0; b < shown.size(); ++b)
-      chart.bars[b].parts.push_back(static_cast<double>(shown[b]->by_cause.at(c)) / seen(shown[b]));
+      chart.bars[b].parts.push_back(static_cast<double>(shown[b]->by_cause.at(c)) /
+                                    simulated_alarms(*shown[b]));
   }
   return chart;
 }
 
 // Names the most frequent cause of the false alarms; empty if none was simulated.
 std::string main_cause(const Candidate& one) {
-  const auto all = std::accumulate(one.by_cause.begin(), one.by_cause.end(), std::int64_t{0});
+  const double all = simulated_alarms(one);
   if (all == 0) return "";
   const auto most = static_cast<std::size_t>(
       std::distance(one.by_cause.begin(), std::ranges::max_element(one.by_cause)));
   return fmt::format("The main cause of the false alarms with {}: {} ({}).", name_of(one),
                      report::cause_in_words(qos::name_of(static_cast<qos::Cause>(most))),
-                     report::readable_percent(static_cast<double>(one.by_cause.at(most)) /
-                                              static_cast<double>(all)));
+                     report::readable_percent(static_cast<double>(one.by_cause.at(most)) / all));
 }
 
 std::string variant_sentence(const Advice& advice, const Variant& variant) {
@@ -179,7 +179,7 @@ void add_paste(const Advice& advice, report::ChartPage& page) {
 }
 
 // A record of a decision tells a later reader what was asked, what changes, and how to ask again.
-void add_record(const Advice& advice, report::ChartPage& page) {
+void add_decision_record(const Advice& advice, report::ChartPage& page) {
   const RateWords rates(advice);
   const auto describe = [&](const char* role, const Candidate& one, const Candidate* other) {
     const std::string alarms =
@@ -217,7 +217,7 @@ void add_record(const Advice& advice, report::ChartPage& page) {
     page.codes.push_back({"The command", "", advice.command + "\n", false, false, true});
 }
 
-void add_own_run(const Advice& advice, report::ChartPage& page) {
+void add_rerun_commands(const Advice& advice, report::ChartPage& page) {
   std::string commands = advice.command.empty() || page.is_record ? "" : advice.command + "\n",
               lead;
   if (!advice.scenario_files.empty()) {
@@ -317,7 +317,7 @@ Answer answer_of(const Advice& advice) {
   if (auto chart = advice.chosen ? causes_chart(advice) : std::nullopt)
     page.bars.push_back(std::move(*chart));
   page.beats = advice.first_mistake;
-  if (page.is_record) add_record(advice, page);
+  if (page.is_record) add_decision_record(advice, page);
   if (!advice.strains.empty()) page.sections.push_back({"What would break it", {}, false});
   for (const Variant& strain : advice.strains)
     page.sections.back().paragraphs.push_back(variant_sentence(advice, strain));
@@ -338,7 +338,7 @@ Answer answer_of(const Advice& advice) {
   all.is_early = false;
   if (all.rows.size() > page.tables.front().rows.size()) page.tables.push_back(std::move(all));
   if (advice.system() != nullptr) explain_product(advice, page);
-  add_own_run(advice, page);
+  add_rerun_commands(advice, page);
 
   std::vector<std::string> all_sentences = sentences.lead;
   all_sentences.insert(all_sentences.end(), sentences.closing.begin(), sentences.closing.end());

@@ -1,4 +1,4 @@
-// The sentences that lead an answer of `tune`: what to do, the two facts, and the false alarms.
+// The sentences above the table of `tune`: the headline, the times and the false alarms.
 
 #include <fmt/format.h>
 
@@ -32,9 +32,9 @@ bool is_too_slow(const Advice& advice, const Candidate& one) {
 Sentences AdviceWriter::write() {
   if (advice_.unexplained) out_.lead = why_no_wait_helps(advice_);
   for (std::size_t c = 0; c < leading_causes(); ++c) say(out_.lead, advice_.causes->sentences[c]);
-  if (leading_causes() == 0 && is_logged_cycle())
+  if (leading_causes() == 0 && is_logged_cycle(advice_))
     say(out_.lead,
-        "These alarms come about as fast as the setting can give them. " + likely_causes(true));
+        "These alarms come about as fast as the setting can give them. " + other_causes_text(true));
   if (advice_.chosen) {
     lead_with_choice(advice_.choice());
   } else {
@@ -62,14 +62,6 @@ Sentences AdviceWriter::write() {
   return std::move(out_);
 }
 
-bool AdviceWriter::is_logged_cycle() const {
-  constexpr double kFewest = 3;
-  if (advice_.basis != Basis::alarms || base_->count->expected < kFewest) return false;
-  return UnexplainedCount{0, *advice_.node_months * kMonth / base_->count->expected,
-                          base_->detection_p99.mean.value_or(0)}
-      .is_cycle();
-}
-
 void AdviceWriter::lead_with_range() {
   const auto [quick, slow] = std::ranges::minmax(advice_.candidates, {}, [](const Candidate& one) {
     return one.detection_p99.mean.value_or(1e300);
@@ -86,7 +78,7 @@ void AdviceWriter::lead_with_range() {
 }
 
 void AdviceWriter::lead_with_choice(const Candidate& one) {
-  say(out_.lead, answer(one));
+  say(out_.lead, headline(one));
   for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
   // If the sentences so far have also spoken of today's setting, "it" could be either.
   const bool follows_base = base_ != nullptr && base_ != &one &&
@@ -142,7 +134,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
         Need::some);
 }
 
-std::string AdviceWriter::among_values(const Candidate& one, const std::string& name) const {
+std::string AdviceWriter::headline_for_axis(const Candidate& one, const std::string& name) const {
   const auto is_low = [&](const Candidate& any) {
     return is_unshipped(advice_, any) && shipping_of(*any.system) == Shipping::below;
   };
@@ -158,55 +150,55 @@ std::string AdviceWriter::among_values(const Candidate& one, const std::string& 
                      is_unshipped(advice_, one) ? " It is " + beyond_text(*one.system) + "." : "");
 }
 
-std::string AdviceWriter::among_offered(const Candidate& one) const {
+std::string AdviceWriter::headline_for_offer(const Candidate& one) const {
   if (leading_causes() > 0)
     return fmt::format(
         "Apart from these silences, {} is the quickest with the fewest false alarms.",
         name_of(one));
-  if (count_text(one.count->expected) == "none")
+  if (is_hardly_any(one.count->expected))
     return fmt::format("Of these settings, {} is the quickest without a false alarm.",
                        name_of(one));
   return fmt::format("All these settings make false alarms; {} makes the fewest.", name_of(one));
 }
 
 // The search has found nothing better than a broken setting, which is still no advice to keep it.
-std::string AdviceWriter::not_kept(const Candidate& one, const std::string& name) const {
+std::string AdviceWriter::headline_for_broken(const Candidate& one, const std::string& name) const {
   const bool is_missed = advice_.standing == Standing::missed;
-  if (wishes() > 0)
+  if (target_count() > 0)
     return fmt::format("As it is, {} {} {}.{}", name,
                        advice_.standing == Standing::met ? "meets" : "may meet", your_targets(),
-                       reservation(one));
+                       caveat(one));
   if (advice_.weighs_losses) return fmt::format("As it is, {} loses the least time.", name);
-  if (one.count && !is_missed)
-    return fmt::format("As it is, {} is broken.{}", name, reservation(one));
+  if (one.count && !is_missed) return fmt::format("As it is, {} is broken.{}", name, caveat(one));
   return fmt::format("As it is, {} is broken, and no longer wait that was tried mends it.", name);
 }
 
-std::string AdviceWriter::answer(const Candidate& one) const {
+std::string AdviceWriter::headline(const Candidate& one) const {
   const std::string name = name_of(one, base_);
   if (system_ != nullptr && !system_->fixed().empty()) {
     const char* does = advice_.standing == Standing::met      ? "meets"
                        : advice_.standing == Standing::missed ? "misses"
                                                               : "may meet";
-    return wishes() == 0 ? system_->fixed()
-                         : fmt::format("As it is, {} {} {}. {}", name, does, your_targets(),
-                                       system_->fixed());
+    return target_count() == 0 ? system_->fixed()
+                               : fmt::format("As it is, {} {} {}. {}", name, does, your_targets(),
+                                             system_->fixed());
   }
-  if (is_offer_from_record()) return among_offered(one);
+  if (!advice_.sweep_headline.empty() && !advice_.keeps()) return advice_.sweep_headline;
+  if (is_offer_from_record()) return headline_for_offer(one);
   // Such a setting stays for lack of a better one.
   const bool is_reprieved = one.standing > advice_.standing;
-  if ((advice_.unexplained || (has_other_cause() && (wishes() == 0 || is_reprieved))) &&
+  if ((advice_.unexplained || (has_other_cause() && (target_count() == 0 || is_reprieved))) &&
       advice_.keeps()) {
     std::string order = order_of(advice_);
     order[0] = small_letter(order[0]);
     return fmt::format("Until you know the cause, {}.{}", order,
-                       one.standing == Standing::missed && wishes() > 0
+                       one.standing == Standing::missed && target_count() > 0
                            ? fmt::format(" It misses {}.", your_targets())
                            : "");
   }
-  const bool is_missed = advice_.standing == Standing::missed && wishes() > 0;
+  const bool is_missed = advice_.standing == Standing::missed && target_count() > 0;
   if (advice_.form != Advice::Form::choices && advice_.keeps() && one.is_broken() && !is_missed)
-    return not_kept(one, name);
+    return headline_for_broken(one, name);
   const std::string beyond =
       is_unshipped(advice_, one) ? ", which is " + beyond_text(*one.system) : "";
   if (is_missed) {
@@ -218,20 +210,21 @@ std::string AdviceWriter::answer(const Candidate& one) const {
     const std::string none =
         advice_.asked.empty() && !advice_.ends_list ? "No setting" : "None of these settings";
     return fmt::format("{} meets {}. The nearest is {}{}.", none,
-                       wishes() == 1 ? "your target" : "all your targets", name, beyond);
+                       target_count() == 1 ? "your target" : "all your targets", name, beyond);
   }
   if (advice_.form == Advice::Form::choices && advice_.asked.size() == 1)
     return fmt::format("You asked about {}.", name);
-  if (advice_.form == Advice::Form::choices) return among_values(one, name);
+  if (advice_.form == Advice::Form::choices) return headline_for_axis(one, name);
   if (!beyond.empty() && !advice_.keeps())
-    return fmt::format("{} would need {}{}. Measure before you go there.",
-                       wishes() > 0 || advice_.weighs_losses ? capital(your_targets()) : "You",
-                       name, beyond);
-  return order_of(advice_) + beyond + "." + unusual(one) + reservation(one);
+    return fmt::format(
+        "{} would need {}{}. Measure before you go there.",
+        target_count() > 0 || advice_.weighs_losses ? capital(your_targets()) : "You", name,
+        beyond);
+  return order_of(advice_) + beyond + "." + range_warning(one) + caveat(one);
 }
 
-// Evidence may lead out of the range that makers ship. The reader should know when it does.
-std::string AdviceWriter::unusual(const Candidate& one) const {
+// Evidence may lead out of the range that vendors ship. The reader should know when it does.
+std::string AdviceWriter::range_warning(const Candidate& one) const {
   if (advice_.basis == Basis::assumed || advice_.keeps() || !one.system) return "";
   const Shipping shipping = shipping_of(*one.system);
   const bool rises = base_ != nullptr && base_->dial <= one.dial;
@@ -242,8 +235,8 @@ std::string AdviceWriter::unusual(const Candidate& one) const {
 }
 
 // Says why the choice is not proved, or why the setting should stay as it is.
-std::string AdviceWriter::reservation(const Candidate& one) const {
-  if (wishes() == 0 && !advice_.weighs_losses && advice_.keeps() && one.count &&
+std::string AdviceWriter::caveat(const Candidate& one) const {
+  if (target_count() == 0 && !advice_.weighs_losses && advice_.keeps() && one.count &&
       one.count->expected >= 1) {
     const bool is_few =
         !one.is_broken() && are_few(one.count->expected, *advice_.node_months, advice_.nodes);
@@ -258,7 +251,7 @@ std::string AdviceWriter::reservation(const Candidate& one) const {
     return fmt::format(" {} is {}.", capital(base_->is_now ? "today's value" : "your value"),
                        beyond_text(*base_->system));
   if (advice_.standing == Standing::met) return "";
-  if (wishes() > 0 && one.standing == Standing::met && one.system && fails_check(*one.system))
+  if (target_count() > 0 && one.standing == Standing::met && one.system && fails_check(*one.system))
     return fmt::format(" That meets {} as simulated, but check would not pass it; see below.",
                        your_targets());
   if (!advice_.origin.doubts.empty() && advice_.standing == Standing::undecided &&
@@ -355,7 +348,8 @@ std::string AdviceWriter::logged_text() const {
 }
 
 std::string AdviceWriter::rate_sentence(const Candidate& one) const {
-  const std::string limit = rates_.limit().empty() ? "" : "; your limit is " + rates_.limit();
+  std::string limit = rates_.limit().empty() ? "" : "; your limit is " + rates_.limit();
+  if (!limit.empty() && has_rates_of_sweep(advice_)) limit += " " + rates_.period();
   const std::string rate = rates_.phrase(one.monthly);
   switch (advice_.basis) {
     case Basis::assumed: {
@@ -387,7 +381,7 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
       fmt::format("{} had {} in {}", advice_.is_today_told ? "You" : "With the default you",
                   false_alarms_text(std::llround(base_->count->expected)), watched_text());
   const bool is_unsure =
-      may_be_more(advice_.origin.doubts) || has_other_cause() || is_logged_cycle();
+      may_be_more(advice_.origin.doubts) || has_other_cause() || is_logged_cycle(advice_);
   const std::string left = advice_.keeps() || one.count->may_be_more
                                ? ""
                                : fmt::format("; {}{} would remain", is_unsure ? "at best " : "",

@@ -1,3 +1,5 @@
+// The phrases and the table of settings that the answers of `tune` and `check` share.
+
 #include "flatline/tune/advice_words.hpp"
 
 #include <fmt/format.h>
@@ -10,12 +12,14 @@
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "recordings/regular_alarms.hpp"
+#include "report/text/grid_words.hpp"
 #include "scenario/target_period.hpp"
 #include "tune/output/views.hpp"
 #include "tune/trials/steps.hpp"
@@ -31,6 +35,40 @@ std::string text_of_value(const NamedValue& value, const std::string& text) {
 
 bool is_always_suspecting(const Candidate& one) {
   return one.always_suspects && !one.detection_p99.mean && !one.detection_mean.mean;
+}
+
+// The tightest time limit that `seconds` meets, or NaN.
+double limit_above(const Advice& advice, double seconds) {
+  double limit = report::kAbsent;
+  for (const scenario::Target& target : advice.targets) {
+    if (!target.is_rate() && seconds <= target.most) limit = std::fmin(limit, target.most);
+  }
+  return limit;
+}
+
+report::Estimate for_report(const qos::Estimate& estimate, double factor = 1) {
+  const auto scale = [&](std::optional<double> end) {
+    return end ? *end * factor : report::kAbsent;
+  };
+  return {scale(estimate.mean), scale(estimate.lo), scale(estimate.hi)};
+}
+
+// Turns a monthly rate per node into a rate per second, of all nodes if the limit counts them all.
+double sweep_factor(const Advice& advice) {
+  const auto limit = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
+  const bool is_of_all = limit != advice.targets.end() && limit->of_cluster();
+  return report::kOnceAMonth * (is_of_all ? static_cast<double>(advice.nodes) : 1);
+}
+
+// Marks today's setting and the defaults in a table. A product lists its newest default first.
+std::string row_mark(const Advice& advice, const Candidate& one) {
+  if (one.is_now && (advice.is_today_told || one.default_of.empty())) return ", now";
+  if (one.default_of.empty()) return "";
+  const std::vector<systems::System::Default> all = one.system->dial_defaults();
+  const auto own = std::ranges::find(all, one.default_of, &systems::System::Default::whose);
+  if (all.size() == 1 || own == all.end() || one.dial == one.system->usual_dial_value())
+    return ", default";
+  return own == all.begin() ? ", new default" : ", old default";
 }
 
 // A column for each value in which the rows differ. Long names share one column, and so do rows
@@ -100,6 +138,24 @@ void add_counted_columns(const Advice& advice, const Candidates& rows, report::P
   });
 }
 
+void add_simulated_columns(const Advice& advice, const Candidates& rows, report::PageTable& table) {
+  const RateWords rates(advice);
+  const bool as_sweep = has_rates_of_sweep(advice);
+  const auto cell = [&](const qos::Estimate& monthly) {
+    return report::count_said(for_report(monthly, sweep_factor(advice)));
+  };
+  if (as_sweep) table.group = rates.alarms() + rates.scope();
+  add_column(rows, "simulated", table, [&](const Candidate& one) -> std::string {
+    if (!(one.monthly.mean > 0)) return is_always_suspecting(one) ? "all the time" : "none seen";
+    if (!as_sweep) return rates.number(*one.monthly.mean);
+    return one.always_suspects ? "all the time" : cell(one.monthly);
+  });
+  add_column(rows, as_sweep ? "upper bound" : "95 % interval", table, [&](const Candidate& one) {
+    if (!one.monthly.mean && is_always_suspecting(one)) return std::string("-");
+    return as_sweep ? cell({{}, {}, one.monthly.hi}) : rates.interval(one.monthly);
+  });
+}
+
 void add_rate_columns(const Advice& advice, const Candidates& rows, report::PageTable& table) {
   const RateWords rates(advice);
   table.grouped_from = table.columns.size();
@@ -119,22 +175,11 @@ void add_rate_columns(const Advice& advice, const Candidates& rows, report::Page
     }
     return;
   }
-  if (advice.basis == Basis::scenario) {
-    add_column(rows, "simulated", table, [&](const Candidate& one) {
-      return one.monthly.mean > 0        ? rates.number(*one.monthly.mean)
-             : is_always_suspecting(one) ? "all the time"
-                                         : "none seen";
-    });
-    add_column(rows, "95 % interval", table, [&](const Candidate& one) {
-      return one.monthly.mean || !is_always_suspecting(one) ? rates.interval(one.monthly) : "-";
-    });
-    return;
-  }
+  if (advice.basis == Basis::scenario) return add_simulated_columns(advice, rows, table);
   add_column(rows, std::exchange(table.group, ""), table, [&](const Candidate& one) {
     if (advice.basis == Basis::count && one.is_now)
       return rates.counted(*one.monthly.mean) + ", counted";
-    return one.monthly.mean || !advice.unexplained ? rates.rough(one.monthly.mean.value_or(0))
-                                                   : "not known";
+    return is_rate_unknown(advice, one) ? "not known" : rates.rough(one.monthly.mean.value_or(0));
   });
 }
 
@@ -164,6 +209,7 @@ RateWords::RateWords(const Advice& advice)
     times_ = period.factor / monthly_per(*unit, advice.nodes);
   }
   if (rate != advice.targets.end()) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
+  if (has_rates_of_sweep(advice)) sweep_factor_ = sweep_factor(advice);
   // The length of the record does not limit a rate that rests on the user's count.
   if (advice.evidence && !advice.seen) rarest_ = advice.evidence->rarest_per_hour * kHoursOfMonth;
 }
@@ -217,6 +263,7 @@ std::string RateWords::unit() const {
 
 std::string RateWords::phrase(const qos::Estimate& monthly) const {
   if (!monthly.mean && !monthly.hi) return "not known";
+  if (sweep_factor_ > 0) return report::times_said(for_report(monthly, sweep_factor_)) + whose_;
   if (is_assumed_ || !monthly.hi) return rough(monthly.mean.value_or(0)) + " " + unit();
   if (!(monthly.mean > 0) || *monthly.hi < rarest_)
     return fmt::format("at most {} {}", bound(*monthly.hi), unit());
@@ -228,8 +275,8 @@ std::string RateWords::limit() const {
 }
 
 std::string count_text(double alarms) {
-  constexpr double kHardlyAny = 0.05, kMany = 10;
-  if (alarms < kHardlyAny) return "none";
+  constexpr double kMany = 10;
+  if (is_hardly_any(alarms)) return "none";
   return alarms >= kMany ? report::readable_count(std::round(alarms)) : rounded(alarms);
 }
 
@@ -274,33 +321,14 @@ std::string order_of(const Advice& advice) {
   if (!detector.empty())
     return keeps ? fmt::format("Keep {}, with {}", detector, all)
                  : fmt::format("Use {}, and set {}", detector, all);
-  return fmt::format("{} {}{}", keeps ? "Keep" : "Set", all,
-                     one.default_of.empty() ? ""
-                     : values.size() > 1
-                         ? ", the defaults" + one.default_of.substr(std::min(
-                                                  one.default_of.find(' '), one.default_of.size()))
-                         : ", the " + one.default_of);
+  std::string label = one.default_of;
+  if (!label.empty() && values.size() > 1)
+    label.insert(std::min(label.find(' '), label.size()), "s");
+  return fmt::format("{} {}{}", keeps ? "Keep" : "Set", all, label.empty() ? "" : ", the " + label);
 }
 
 std::string time_text(const Advice& advice, const std::optional<double>& seconds) {
-  constexpr double kShort = 10, kInMinutes = 120;
-  constexpr int kMostDigits = 6;
-  if (!seconds) return "never";
-  const auto crosses = [&](double shown) {
-    return std::ranges::any_of(advice.targets, [&](const scenario::Target& target) {
-      return !target.is_rate() && (shown <= target.most) != (*seconds <= target.most);
-    });
-  };
-  int digits = *seconds < kShort ? 2 : 3;
-  const double brief =
-      *seconds < kInMinutes ? report::in_digits(*seconds, digits) : std::round(*seconds);
-  // As in survives_text().
-  constexpr double kInMilliseconds = 0.1;
-  if (!crosses(brief) && brief < kInMilliseconds) return report::readable_time(brief);
-  if (!crosses(brief))
-    return *seconds < kShort ? report::plain_number(brief) + " s" : waiting_time(*seconds);
-  while (digits < kMostDigits && crosses(report::in_digits(*seconds, digits))) ++digits;
-  return format_number(*seconds, digits) + " s";
+  return seconds ? report::format_detection_time(*seconds, limit_above(advice, *seconds)) : "never";
 }
 
 std::string lost_time_text(double seconds) {
@@ -309,10 +337,12 @@ std::string lost_time_text(double seconds) {
 }
 
 std::string facts_of(const Advice& advice, const Candidate& candidate) {
+  const report::Estimate p99 = for_report(candidate.detection_p99);
+  const std::string time = advice.sweep_headline.empty()
+                               ? time_text(advice, p99.mean)
+                               : report::format_detection_time(p99, limit_above(advice, p99.mean));
   std::string detects =
-      candidate.detection_p99.mean
-          ? "detects 99 % of crashes within " + time_text(advice, candidate.detection_p99.mean)
-          : "detects no simulated crash";
+      p99.has_mean() ? "detects 99 % of crashes within " + time : "detects no simulated crash";
   if (is_always_suspecting(candidate))
     return "suspects healthy nodes all the time, so no detection time can be given";
   if (!candidate.survives_s) return detects;
@@ -348,18 +378,7 @@ report::PageTable table_of(const Advice& advice, int rank) {
     if (rows[r] == &advice.choice()) table.marked = {r};
   }
   add_setting_columns(rows, table);
-  for (std::size_t r = 0; r < rows.size(); ++r) {
-    const bool is_now = rows[r]->is_now && (advice.is_today_told || rows[r]->default_of.empty());
-    const bool is_default =
-        rows[r]->default_of == "default" ||
-        (!rows[r]->default_of.empty() && rows[r]->dial == rows[r]->system->usual_dial_value());
-    const std::string whose = is_now                                             ? "now"
-                              : is_default                                       ? "default"
-                              : rows[r]->default_of.empty()                      ? ""
-                              : rows[r]->default_of.starts_with("default since") ? "new default"
-                                                                                 : "old default";
-    if (!whose.empty()) table.rows[r].back() += ", " + whose;
-  }
+  for (std::size_t r = 0; r < rows.size(); ++r) table.rows[r].back() += row_mark(advice, *rows[r]);
   add_column(rows, "detects within", table, [&](const Candidate& one) {
     return is_always_suspecting(one) ? "-" : time_text(advice, one.detection_p99.mean);
   });

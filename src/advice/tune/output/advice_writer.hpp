@@ -27,11 +27,11 @@ class AdviceWriter {
     where.push_back(sentence);
     spare_.add(sentence, need);
   }
-  [[nodiscard]] std::size_t wishes() const {
+  [[nodiscard]] std::size_t target_count() const {
     return advice_.targets.size() + advice_.survives.size();
   }
   [[nodiscard]] const char* your_targets() const {
-    return wishes() == 1 ? "your target" : "your targets";
+    return target_count() == 1 ? "your target" : "your targets";
   }
 
   // Such an answer marks a row of its table, but gives no order.
@@ -46,16 +46,16 @@ class AdviceWriter {
   }
 
   [[nodiscard]] bool has_other_cause() const { return leading_causes() > 0 && !blames_a_node(); }
-  [[nodiscard]] bool is_logged_cycle() const;
 
   void lead_with_range();
   void lead_with_choice(const Candidate& one);
-  [[nodiscard]] std::string among_values(const Candidate& one, const std::string& name) const;
-  [[nodiscard]] std::string among_offered(const Candidate& one) const;
-  [[nodiscard]] std::string not_kept(const Candidate& one, const std::string& name) const;
-  [[nodiscard]] std::string answer(const Candidate& one) const;
-  [[nodiscard]] std::string unusual(const Candidate& one) const;
-  [[nodiscard]] std::string reservation(const Candidate& one) const;
+  [[nodiscard]] std::string headline_for_axis(const Candidate& one, const std::string& name) const;
+  [[nodiscard]] std::string headline_for_offer(const Candidate& one) const;
+  [[nodiscard]] std::string headline_for_broken(const Candidate& one,
+                                                const std::string& name) const;
+  [[nodiscard]] std::string headline(const Candidate& one) const;
+  [[nodiscard]] std::string range_warning(const Candidate& one) const;
+  [[nodiscard]] std::string caveat(const Candidate& one) const;
   [[nodiscard]] bool is_above_limit(const std::optional<double>& monthly) const;
   [[nodiscard]] bool holds_as_read(const Candidate& one) const;
   void say_other_times(const Candidate& one);

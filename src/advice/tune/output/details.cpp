@@ -1,3 +1,5 @@
+// Adds the assumptions to the answer of `tune`, and simulates the details that only its page shows.
+
 #include "tune/output/details.hpp"
 
 #include <fmt/format.h>

@@ -1,13 +1,16 @@
+// The sentences in which `tune` says why a setting is broken, or why no other setting helps.
+
 #include "tune/output/reasons.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "flatline/study/dial.hpp"
+#include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/tune/advice_words.hpp"
+#include "recordings/likely_causes.hpp"
 #include "tune/trials/steps.hpp"
 
 namespace flatline::study {
@@ -67,9 +70,9 @@ bool fails_check(const systems::System& system) {
 void add_defects(const TuneRequest& request, Advice& advice) {
   const Candidate& one = advice.choice();
   const Candidate& base = advice.candidates[advice.base.value_or(*advice.chosen)];
-  const bool has_other_cause =
+  const bool opens_with_causes =
       advice.unexplained || (advice.causes && advice.causes->leading > 0 && !request.system);
-  if (one.is_broken() && !misses_rate(advice, one) && !has_other_cause) {
+  if (one.is_broken() && !misses_rate(advice, one) && !opens_with_causes) {
     const bool follows_warning =
         advice.standing == Standing::missed || (advice.keeps() && !request.has_wish());
     advice.reasons.push_back((follows_warning ? "It " : "But it ") + defect_text(advice, one) +
@@ -95,6 +98,15 @@ void add_defects(const TuneRequest& request, Advice& advice) {
         report::readable_time(*wait_s), is_short ? " This setting is shorter." : ""));
 }
 
+bool is_logged_cycle(const Advice& advice) {
+  constexpr double kFewestAlarms = 3;
+  if (advice.basis != Basis::alarms) return false;
+  const Candidate& today = advice.candidates[*advice.base];
+  if (today.count->expected < kFewestAlarms) return false;
+  const double every_s = *advice.node_months * kMonth / today.count->expected;
+  return UnexplainedCount{0, every_s, today.detection_p99.mean.value_or(0)}.is_cycle();
+}
+
 std::vector<std::string> why_no_wait_helps(const Advice& advice) {
   constexpr double kRounding = 1.2, kMost = 1e6;
   const UnexplainedCount& count = *advice.unexplained;
@@ -116,15 +128,13 @@ std::vector<std::string> why_no_wait_helps(const Advice& advice) {
                         : system->machines() ? "rough machines"
                                              : "the assumed faults");
   return {"Do not count on a longer wait: pauses do not explain these false alarms. " + sign,
-          likely_causes(count.is_cycle())};
+          other_causes_text(count.is_cycle())};
 }
 
-std::string likely_causes(bool is_cycle) {
-  return fmt::format(
-      "Likely causes: {}a timer that is not reset, a proxy's idle timeout, a busy monitor, or "
-      "heartbeats behind data. A slow link is one too, and there a longer wait does help: "
-      "measure the round trip. See docs/guide/alarms.md.",
-      is_cycle ? "" : "gaps in the network, ");
+std::string other_causes_text(bool is_cycle) {
+  return likely_causes(is_cycle ? AlarmSymptom::back_to_back : AlarmSymptom::too_many) +
+         " A slow link is one too, and there a longer wait does help: measure the round trip. See "
+         "docs/guide/alarms.md.";
 }
 
 std::string why_no_quicker(const Advice& advice) {

@@ -9,8 +9,8 @@
 
 namespace flatline::study {
 
-/// The shortest dial that the product's makers allow on the request's network; nothing if they have
-/// no such rule. REQUIRES: request.system.
+/// The shortest dial that the product's vendors allow on the request's network; nothing if they
+/// have no such rule. REQUIRES: request.system.
 std::optional<double> wait_for_round_trips_s(const TuneRequest& request);
 
 bool is_shorter(const systems::System& system, const std::optional<double>& wait_s);
@@ -18,12 +18,15 @@ bool is_shorter(const systems::System& system, const std::optional<double>& wait
 /// Adds what is wrong with the chosen setting and with today's. REQUIRES: advice.chosen.
 void add_defects(const TuneRequest& request, Advice& advice);
 
+/// Whether the alarms of a log follow each other about as fast as today's setting can raise them.
+bool is_logged_cycle(const Advice& advice);
+
 /// The sign that a count has another cause than pauses, and the likely causes. REQUIRES:
 /// advice.unexplained.
 std::vector<std::string> why_no_wait_helps(const Advice& advice);
 
 /// The causes of false alarms that are no pauses. A network makes no cycle of them.
-std::string likely_causes(bool is_cycle);
+std::string other_causes_text(bool is_cycle);
 
 /// Why the ladder has no quicker step than the chosen one; empty if that is plain. REQUIRES:
 /// advice.chosen.

@@ -1,3 +1,5 @@
+// The warnings and hints that `tune` adds to its answer for a scenario.
+
 #include "tune/output/scenario_remarks.hpp"
 
 #include <fmt/format.h>

@@ -18,7 +18,27 @@ struct Sentences {
 
 Sentences sentences_of(const Advice& advice);
 
-/// "Set a to 1 and b to 2", "Keep a at 1, the default". REQUIRES: advice.chosen.
+/// Whether rates are worded as `sweep` words them. Assumed rates, and rates that a recording
+/// bounds, stay in the period of the user's limit.
+inline bool has_rates_of_sweep(const Advice& advice) {
+  return advice.basis == Basis::scenario && (!advice.evidence || !advice.sweep_headline.empty());
+}
+
+inline bool has_alarm_log(const Advice& advice) {
+  return advice.record && advice.record->kind() == trace::Kind::alarms;
+}
+
+/// A count that pauses do not explain says nothing about the rate of any other setting.
+inline bool is_rate_unknown(const Advice& advice, const Candidate& one) {
+  return advice.unexplained && !one.monthly.mean;
+}
+
+/// Whether an expected number of false alarms is so small that answers say "none".
+inline bool is_hardly_any(double alarms) {
+  return alarms < 0.05;
+}
+
+/// Where no sweep has chosen: "Set a to 1", "Keep a at 1, the default". REQUIRES: advice.chosen.
 std::string order_of(const Advice& advice);
 
 /// "longest silence was 99 s", "longest pause was 12 s"
@@ -27,17 +47,20 @@ std::string longest_text(const Advice& advice, Duration longest);
 /// What false alarms and undetected crashes cost, with two digits: "45 s", "26 min", "1.7 h".
 std::string lost_time_text(double seconds);
 
+/// The time that the recording or the user's count covers; 0 without either.
+double recorded_node_months(const Advice& advice);
+
 /// How long one node would have to be watched to prove the limit; nothing if the record is enough.
 std::optional<double> wanted_record_s(const Advice& advice);
 
-/// Whether the value lies outside what makers ship, and rests only on an assumption.
+/// Whether the value lies outside what vendors ship, and rests only on an assumption.
 bool is_unshipped(const Advice& advice, const Candidate& one);
 
-/// Whether the dial stands clearly above all that makers ship.
+/// Whether the dial stands clearly above all that vendors ship.
 bool is_far_out(const systems::System& system);
 
 /// Whether the answer has lines to paste. It has none if a target is probably missed, or if only an
-/// assumption or an estimate supports a value outside what makers ship.
+/// assumption or an estimate supports a value outside what vendors ship.
 bool offers_paste(const Advice& advice);
 
 /// The comment above those lines. REQUIRES: advice.chosen.

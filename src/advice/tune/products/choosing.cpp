@@ -1,7 +1,10 @@
+// Picks a step from a ladder, which is a list of settings in the order of their wait. A longer wait
+// makes fewer false alarms but detects crashes later. So the Picker searches for the first step
+// that waits long enough, and falls back to the last quick step if that step is too slow.
+
 #include "tune/products/choosing.hpp"
 
 #include <algorithm>
-#include <limits>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/study/dial.hpp"
@@ -128,8 +131,8 @@ class Picker {
   }
 
   // The lowest step to choose, unless --within demands a lower one. A count says nothing about
-  // quicker settings. An assumption must not undercut what makers ship, and no step may undercut
-  // the product's own silence, or the round trips that its makers ask for.
+  // quicker settings. An assumption must not undercut what vendors ship, and no step may undercut
+  // the product's own silence, or the round trips that its vendors ask for.
   std::size_t lowest() {
     if (evaluator_.is_counted_today()) return ladder_.start;
     if (!request_.system) return 0;
@@ -137,7 +140,7 @@ class Picker {
     while (evaluator_.basis() == Basis::assumed && out < size() &&
            shipping_of(*system(out)) == Shipping::below)
       ++out;
-    // The user has listed nothing that makers ship.
+    // The user has listed nothing that vendors ship.
     if (out == size()) return 0;
     const std::optional<double> least_s = wait_for_round_trips_s(request_);
     while (out + 1 < size() && is_shorter(*system(out), least_s)) ++out;
@@ -216,7 +219,7 @@ class Picker {
     if (usable == end) return from;
     if (!is_quick(usable)) return usable;
     // A step that is barely usable is poor advice. Go on to the default, and to one false alarm a
-    // month on each node, as far as the time limit and the makers allow.
+    // month on each node, as far as the time limit and the vendors allow.
     const std::size_t least = std::max(usable, usual);
     std::size_t sound = first_where(least, end, least, [&](std::size_t i) {
       return evaluator_.monthly(id(i)).mean.value_or(0) <= 1;
@@ -242,7 +245,7 @@ class Picker {
     return from;
   }
 
-  // Whether only an assumption would lead above what makers ship.
+  // Whether only an assumption would lead above what vendors ship.
   [[nodiscard]] bool is_unshipped(std::size_t i) const {
     return evaluator_.basis() == Basis::assumed && !ladder_.is_given &&
            shipping_of(*system(i)) == Shipping::above;
@@ -250,7 +253,7 @@ class Picker {
 
   // A tail that is extrapolated from minutes to a month gives timeouts that nobody would run. So an
   // estimate stops at ten times the longest silence, or at three times once the setting has reached
-  // the highest value that makers ship.
+  // the highest value that vendors ship.
   bool is_far_beyond_record(std::size_t i) {
     constexpr double kFar = 10, kFarEnough = 3;
     const auto shipped = system(i) ? system(i)->shipped() : std::nullopt;
@@ -355,7 +358,7 @@ class Picker {
     return best;
   }
 
-  // Picks a step when there are no targets. A wait four times as long, or the longest that makers
+  // Picks a step when there are no targets. A wait four times as long, or the longest that vendors
   // ship, spares some alarms; the first step that spares nearly as many is taken. The setting stays
   // if there are few alarms, or if no step spares half of them.
   std::size_t worth_it() {
@@ -365,7 +368,7 @@ class Picker {
     while (top + 1 < size() && system(top + 1) &&
            shipping_of(*system(top + 1)) != Shipping::above && system(top + 1)->shipped())
       ++top;
-    // For a count without lengths the gain is only assumed, so stay within what makers ship.
+    // For a count without lengths the gain is only assumed, so stay within what vendors ship.
     while (evaluator_.basis() == Basis::count && !ladder_.is_given && top > ladder_.start &&
            system(top) && shipping_of(*system(top)) == Shipping::above &&
            system(top)->shipped()->values.size() > 1)

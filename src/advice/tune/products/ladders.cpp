@@ -1,3 +1,6 @@
+// Lists the settings that `tune` may choose in the order of their wait (a ladder), and ranks them
+// for the table of the answer.
+
 #include "tune/products/ladders.hpp"
 
 #include <algorithm>
@@ -8,6 +11,7 @@
 #include "flatline/base/round_numbers.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
+#include "systems/gaps.hpp"
 #include "tune/search/space.hpp"
 
 namespace flatline::study {
@@ -101,7 +105,7 @@ class Ranking {
   std::map<std::ptrdiff_t, int> ranks_;
 };
 
-// Assumed rates say little, so the table shows what makers ship, and a near step where those are
+// Assumed rates say little, so the table shows what vendors ship, and a near step where those are
 // far.
 void show_shipped(Ranking& ranking, std::ptrdiff_t chosen, std::size_t most) {
   constexpr std::ptrdiff_t kNear = 2, kFar = 6;
@@ -127,7 +131,7 @@ void show_last_alarms(Ranking& ranking, const Ladder& ladder, std::ptrdiff_t cho
       ladder.steps.begin(), ladder.steps.begin() + chosen,
       [&](SettingEvaluator::Id id) { return evaluator.count(id).expected >= kHalf; });
   const std::ptrdiff_t first = quiet - ladder.steps.begin();
-  // Nobody runs what is below the lowest value that makers ship.
+  // Nobody runs what is below the lowest value that vendors ship.
   const std::optional<systems::System>& system = ranking.at(first).system;
   if (system && shipping_of(*system) == Shipping::below) return;
   ranking.show(first - 1, 4);
@@ -162,9 +166,8 @@ Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const
   if (!out.steps.empty()) return out;
   const SettingEvaluator::Id own = evaluator.add(step(start));
   const bool asks_only_cuts =
-      request.survives.empty()
-          ? start.is_given("partition_every") || start.is_given("partition_length")
-          : std::ranges::all_of(request.survives, &systems::Silence::is_cut);
+      request.survives.empty() ? systems::has_gaps(start)
+                               : std::ranges::all_of(request.survives, &systems::Silence::is_cut);
   for (const systems::System& system : start.steps()) {
     if (size_of(system.dial_value()) < from.least_dial) continue;
     // No cut is survived by waiting for longer than the other side does.

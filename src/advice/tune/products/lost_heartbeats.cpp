@@ -1,3 +1,6 @@
+// Counts the lost heartbeats that a fixed timeout survives, and looks for a setting that spares
+// one.
+
 #include "tune/products/lost_heartbeats.hpp"
 
 #include <fmt/format.h>

@@ -1,3 +1,5 @@
+// Chooses the heartbeat interval of a product, and computes the traffic that the heartbeats make.
+
 #include "tune/products/pace.hpp"
 
 #include <fmt/format.h>
@@ -62,6 +64,8 @@ std::optional<LadderStart> with_interval_for_cuts(const TuneRequest& request,
   for (const systems::Silence& silence : request.survives) {
     if (silence.is_cut) cut = std::max(cut, silence.length);
   }
+  if (cut.ns == 0) return std::nullopt;
+  // With a wait far beyond the cut, only the peer can still end the connection.
   const auto patient = usual.system.dialled(std::min(cut, kLongestTime / 100) * 100);
   if (!patient || !patient->over_network()) return std::nullopt;
   LadderStart out = usual;

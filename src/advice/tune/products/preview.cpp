@@ -1,3 +1,5 @@
+// Estimates from formulas how long a product must wait, as a first answer while `tune` simulates.
+
 #include "flatline/tune/preview.hpp"
 
 #include <algorithm>

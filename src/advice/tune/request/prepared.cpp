@@ -1,3 +1,5 @@
+// Completes a request of `tune`, and refuses it if no simulation could answer it.
+
 #include "tune/request/prepared.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Turns the user's targets into the rules by which `tune` judges and ranks settings.
+
 #include "tune/request/question.hpp"
 
 #include <algorithm>
@@ -23,19 +25,19 @@ Estimate widened(const Estimate& e, double margin) {
 // Adjusts a limit that is rarer than the record behind the scenario can prove.
 void ask_within_evidence(Asked& asked, double rarest, bool has_time) {
   // Without an observed alarm, the simulation adds its own uncertainty to that of the record.
-  constexpr double kDoubt = 1 + 1.5 / kRecords;
+  constexpr double kUncertainty = 1 + 1.5 / kRecords;
   asked.rarest = rarest;
   asked.is_beyond = asked.target.most < rarest;
   if (!asked.is_beyond) return;
   // A limit that cannot be proved does not decide. If there is no time limit, the rarest provable
   // rate decides in its place.
   asked.decides = !has_time;
-  asked.target.most = rarest * kDoubt;
+  asked.target.most = rarest * kUncertainty;
 }
 
 // A user who asks for detection within 10 s expects a timeout of 10 s to pass, although the last
 // heartbeat took 20 ms to arrive.
-constexpr double kAsPeopleSay = 1.01;
+constexpr double kTimeAllowance = 1.01;
 
 bool is_hard_limit(const scenario::Target& target) {
   return target.measure == "detection_time_max_s";
@@ -51,14 +53,13 @@ Question question_of(const TuneRequest& request) {
   const auto evidence = request.evidence();
   Question question;
   std::optional<double> monthly;
-  const bool has_time = std::any_of(request.targets.begin(), request.targets.end(),
-                                    [](const auto& target) { return !target.is_rate(); });
+  const bool has_time = !std::ranges::all_of(request.targets, &scenario::Target::is_rate);
   bool is_bounded = false;  // a limit that can be judged bounds the false alarms
   bool is_beyond = false;
   for (const scenario::Target& target : request.targets) {
     Asked& asked = question.asked.emplace_back(Asked{target, target.most, {}, false, true});
     if (!target.is_rate()) {
-      if (!request.system && !is_hard_limit(target)) asked.target.most *= kAsPeopleSay;
+      if (!request.system && !is_hard_limit(target)) asked.target.most *= kTimeAllowance;
       continue;
     }
     const double unit = monthly_per(target, request.nodes());
@@ -120,8 +121,8 @@ Standing Question::standing_of_target(const Figures& figures, std::size_t t, dou
   const bool is_rate = asked[t].target.is_rate();
   // The record's uncertainty is the same in all worlds that are drawn from it. Only the rest of the
   // interval varies between trials.
-  const double strays = record_s ? 1 / std::sqrt(1 + kRecords) : 1;
-  const Estimate wide = is_rate ? widened(seen, 1 + (margin - 1) * strays) : seen;
+  const double varying_share = record_s ? 1 / std::sqrt(1 + kRecords) : 1;
+  const Estimate wide = is_rate ? widened(seen, 1 + (margin - 1) * varying_share) : seen;
   // standing_of() forgives the error of a histogram, which the longest time does not have.
   if (is_hard_limit(asked[t].target) && seen.mean > asked[t].target.most) return Standing::missed;
   return standing_of(asked[t].target, wide, asked[t].rarest);

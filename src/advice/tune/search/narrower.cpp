@@ -1,3 +1,9 @@
+// Searches for the value of a tuned parameter (dial) at which a target begins to hold. A line is a
+// list of settings that differ only in that value, and a look is one round of simulation. Each look
+// adds finer values around the best one. With importance sampling, a look is pooled with the
+// earlier estimates. By occurrence, each look replaces the figures by more precise ones, and a last
+// look confirms the winner on fresh random numbers.
+
 #include "tune/search/narrower.hpp"
 
 #include <algorithm>

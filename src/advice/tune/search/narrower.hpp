@@ -1,8 +1,5 @@
 #pragma once
-// Narrows the lines of a space down to the value at which a target begins to hold. Each look adds
-// finer values there. With importance sampling, it pools a further estimate with those before it.
-// By occurrence, the first look is rough, each later one replaces it by more precise figures, and a
-// last one confirms the winner on fresh random numbers.
+// Refines a coarse list of parameter values around the point at which a target begins to hold.
 
 #include <cstdint>
 #include <optional>

@@ -1,3 +1,5 @@
+// Tests the choice of `tune` against worse faults (headroom), and for each group of nodes.
+
 #include "tune/search/robust_choice.hpp"
 
 #include <algorithm>

@@ -1,3 +1,6 @@
+// Lets `tune` give the same answer as `sweep`. If a scenario lists the values to try, that grid is
+// simulated once by the code of `sweep`, and `tune` takes its figures and its choice from there.
+
 #include "tune/search/swept_grid.hpp"
 
 #include <algorithm>
@@ -138,9 +141,12 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   const auto place = place_of_cell.find(static_cast<std::size_t>(best->cell));
   if (place == place_of_cell.end()) return std::nullopt;
   return Decision{
-      place->second, best->apart.standing, report::outlasting_sentences(conclusion),
+      place->second,
+      best->apart.standing,
+      report::outlasting_sentences(conclusion),
       best->apart.standing == Standing::undecided || report::is_quietest_unknown(conclusion),
-      conclusion.robustness};
+      conclusion.robustness,
+      report::opening_sentences(conclusion)};
 }
 
 }  // namespace flatline::study

@@ -51,6 +51,7 @@ class SweptGrid {
     std::string on_one_offs;                  ///< What the sweep says about them. May be empty.
     bool is_open = false;  ///< Rarer false alarms could change the choice or its verdict.
     std::shared_ptr<const report::Robustness> robustness = {};
+    std::string headline = {};
   };
   /// The choice of a sweep for the targets of the question. Nothing if the space has more than the
   /// grid. Throws Failure.

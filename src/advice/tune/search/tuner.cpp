@@ -1,7 +1,10 @@
+// Finds the best setting for a scenario. If the scenario lists all values, the choice is that of
+// `sweep`: first by counted false alarms, then by estimated ones if the count proves nothing.
+// Otherwise a Narrower searches the values, beginning with a coarse list.
+
 #include "tune/search/tuner.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <memory>
 #include <utility>
 
@@ -23,7 +26,7 @@ Duration reach_of_search(const TuneRequest& request, const Question& question) {
 }
 
 // Leaves each line a few values that people would type, and those that the scenario has.
-Space coarsely(Space space, const Question& question, const TrialOptions& options) {
+Space coarsen(Space space, const Question& question, const TrialOptions& options) {
   constexpr std::size_t kCoarseValues = 30;
   for (Line& line : space.lines) {
     if (!line.dial || line.given) continue;
@@ -89,6 +92,7 @@ class ScenarioSearch {
     Selection out = around(narrower, place);
     out.concluded = decision->standing;
     out.is_counted = swept.grid == options_.counted_grid;
+    out.headline = decision->headline;
     out.on_one_offs = decision->on_one_offs;
     out.robustness = decision->robustness;
     if (options_.down_to.empty()) return out;
@@ -113,7 +117,7 @@ class ScenarioSearch {
   }
 
   [[nodiscard]] Narrower narrower_of(Space space) const {
-    return {request_, question_, options_, coarsely(std::move(space), question_, options_)};
+    return {request_, question_, options_, coarsen(std::move(space), question_, options_)};
   }
 
   // Whether the setting meets the targets only because a heartbeat that comes exactly at the
@@ -144,7 +148,7 @@ class ScenarioSearch {
     if (is_met && question_.prefer != Preference::fast) return std::nullopt;
     TuneRequest open = request_;
     open.search_between = true;
-    Space space = coarsely(space_of(open, longest_, longest_), question_, options_);
+    Space space = coarsen(space_of(open, longest_, longest_), question_, options_);
     if (is_met) {
       Line line = space.lines[chosen.line];
       std::erase_if(line.values, [&](const detect::Value& value) {

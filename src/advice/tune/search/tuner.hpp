@@ -20,14 +20,15 @@ struct Shown {
 
 /// What a search has found.
 struct Selection {
-  std::vector<Shown> all;         ///< From quick to patient.
-  std::size_t chosen = 0;         ///< An index into `all`.
-  bool is_listed = false;         ///< `all` are the values that an axis lists.
+  std::vector<Shown> all;             ///< From quick to patient.
+  std::size_t chosen = 0;             ///< An index into `all`.
+  bool is_listed = false;             ///< `all` are the values that an axis lists.
   std::optional<Standing> concluded;  ///< The verdict of a sweep, if its conclusion has chosen.
   bool is_counted = false;            ///< That sweep has no "down_to".
+  std::string headline;               ///< The opening sentences of that sweep.
   std::string on_one_offs;            ///< What that sweep says about one-off faults.
-  bool rests_on_tie = false;      ///< With any jitter, the chosen one would miss a target.
-  std::optional<Shown> unlisted;  ///< A better setting, whose value is not listed.
+  bool rests_on_tie = false;          ///< With any jitter, the chosen one would miss a target.
+  std::optional<Shown> unlisted;      ///< A better setting, whose value is not listed.
   /// Null unless a conclusion or headroom has chosen.
   std::shared_ptr<const report::Robustness> robustness;
 };

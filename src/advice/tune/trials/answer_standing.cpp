@@ -1,3 +1,5 @@
+// Derives the verdict of `tune` from that of its chosen setting and from doubts about the input.
+
 #include "tune/trials/answer_standing.hpp"
 
 #include <fmt/format.h>
@@ -6,6 +8,7 @@
 
 #include "recordings/regular_alarms.hpp"
 #include "tune/output/reasons.hpp"
+#include "tune/output/views.hpp"
 
 namespace flatline::study {
 namespace {
@@ -31,9 +34,8 @@ Standing standing_of_answer(const TuneRequest& request, const Advice& advice, bo
       has_regular_alarms(advice.record.get()) && misses_only_rates(advice))
     return Standing::undecided;
   // Without a limit, the choice rests on the count alone.
-  const bool has_alarms = request.record && request.record->kind() == trace::Kind::alarms;
-  const bool rests_on_count =
-      request.losses || (has_alarms && request.targets.empty() && request.survives.empty());
+  const bool rests_on_count = request.losses || (has_alarm_log(advice) && request.targets.empty() &&
+                                                 request.survives.empty());
   const bool is_doubted = (rests_on_count && may_be_more(request.origin.doubts)) ||
                           (request.has_wish() && one.system && fails_check(*one.system));
   return is_doubted ? std::max(one.standing, Standing::undecided) : one.standing;
@@ -43,11 +45,11 @@ void add_outlasting(SettingEvaluator& evaluator, SettingEvaluator::Id id, Advice
   const Candidate one = evaluator.candidate(id, 0);
   if (advice.standing == Standing::missed && one.standing != Standing::missed)
     advice.standing = Standing::undecided;
-  const std::string left = count_text(evaluator.not_outlasted(id));
+  const double left = evaluator.not_outlasted(id);
   advice.reasons.push_back(
       fmt::format("If the nodes were just silent, {} would outlast {}these silences{}.",
                   name_of(one, &advice.candidates[advice.base.value_or(*advice.chosen)]),
-                  left == "none" ? "" : "all but " + left + " of ",
+                  is_hardly_any(left) ? "" : "all but " + count_text(left) + " of ",
                   evaluator.is_quick(id) ? "" : ", but it is too slow"));
 }
 

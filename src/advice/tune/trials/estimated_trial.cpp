@@ -1,3 +1,6 @@
+// Measures settings by importance sampling. An ordinary run first gives the detection times. Rates
+// are then estimated from short waits to long ones, until they are too rare to matter.
+
 #include "tune/trials/estimated_trial.hpp"
 
 #include <algorithm>
@@ -137,7 +140,7 @@ void pool_rate(qos::Estimate& known, const qos::Estimate& next, double count) {
 }
 
 // The search for the fastest setting asks only which settings keep the limits.
-bool needs_only_side(const TrialOptions& options) {
+bool needs_only_verdict(const TrialOptions& options) {
   return options.wants_fastest && options.troubles.times == 0;
 }
 
@@ -151,7 +154,8 @@ std::vector<sweep::WantedRate> wanted_rates(const TrialOptions& options) {
     if (!target.is_rate()) continue;
     const double limit = target.most * monthly_per(target, static_cast<std::size_t>(options.nodes));
     out.push_back({options.state_of(target),
-                   needs_only_side(options) ? Precision::side : Precision::tight_if_cheap, limit});
+                   needs_only_verdict(options) ? Precision::side : Precision::tight_if_cheap,
+                   limit});
   }
   return out;
 }
@@ -186,7 +190,7 @@ class EstimatedTrial {
       const ByLine stage = next_stage();
       if (is_empty(stage)) break;
       measure(stage, Rates::estimated, found_);
-      if (options_.is_final) look_again(stage);
+      if (options_.is_final) pool_undecided(stage);
       scale_to_count(stage);
       for (std::size_t l = 0; l < lines_.size(); ++l) {
         if (!stage[l].empty()) bound_slower_ones(l, stage[l].back());
@@ -216,7 +220,7 @@ class EstimatedTrial {
   }
 
   [[nodiscard]] bool is_count_enough(const Figures& counted) const {
-    return needs_only_side(options_) && is_too_noisy(counted, 2) &&
+    return needs_only_verdict(options_) && is_too_noisy(counted, 2) &&
            rare::is_tight(counted.monthly, 0) && !has_set_times();
   }
 
@@ -241,7 +245,7 @@ class EstimatedTrial {
              keeps_limits(one, false) && one.detection_p99.mean < found_[l][i].detection_p99.mean &&
              one.detection_mean.mean < found_[l][i].detection_mean.mean;
     };
-    for (std::size_t other = 0; other < lines_.size() && needs_only_side(options_); ++other) {
+    for (std::size_t other = 0; other < lines_.size() && needs_only_verdict(options_); ++other) {
       if (other != l && lines_[other].site == lines_[l].site &&
           std::ranges::any_of(found_[other], beats))
         return true;
@@ -273,7 +277,7 @@ class EstimatedTrial {
   }
 
   // Pools further estimates for the settings whose interval holds the limit.
-  void look_again(ByLine stage) {
+  void pool_undecided(ByLine stage) {
     constexpr int kFurtherLooks = 4;
     for (int look = 0; look < kFurtherLooks; ++look) {
       for (std::size_t l = 0; l < lines_.size(); ++l) {

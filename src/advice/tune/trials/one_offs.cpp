@@ -1,3 +1,5 @@
+// Removes one-off faults from trials, because they have no rate, and names those that cause alarms.
+
 #include "tune/trials/one_offs.hpp"
 
 #include <utility>

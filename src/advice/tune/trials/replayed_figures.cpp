@@ -1,3 +1,5 @@
+// Takes the detection times and the survived pauses of a setting from recorded heartbeats.
+
 #include "tune/trials/replayed_figures.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Lists the keys that make up a setting of a scenario, and finds the sweep axes that set them.
+
 #include "tune/trials/setting.hpp"
 
 #include <algorithm>

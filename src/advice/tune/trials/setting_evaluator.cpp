@@ -1,3 +1,8 @@
+// Computes and caches the figures of each setting that `tune` or `check` asks about. The source of
+// the false-alarm rate depends on the Basis. A scenario is simulated, and a recording is counted. A
+// product's rate is the sum of the assumed pauses that outlast the setting and of simulated network
+// faults. A user's count is scaled from today's setting to the others.
+
 #include "tune/trials/setting_evaluator.hpp"
 
 #include <algorithm>
@@ -38,8 +43,8 @@ Basis basis_of(const TuneRequest& request, Bar bar) {
 }
 
 // A step "transport" after the verdict is the time until the application learns of it.
-Figures as_reported(Figures figures, const std::optional<systems::System>& system,
-                    const std::vector<scenario::Target>& targets) {
+Figures with_reporting_delay(Figures figures, const std::optional<systems::System>& system,
+                             const std::vector<scenario::Target>& targets) {
   for (const systems::Stage& stage : system ? system->chain() : std::vector<systems::Stage>()) {
     if (!stage.delays_verdict()) continue;
     std::vector<qos::Estimate*> times{&figures.detection_mean, &figures.detection_p99};
@@ -90,16 +95,17 @@ SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& q
 SettingEvaluator::Id SettingEvaluator::add(Step step, std::optional<Figures> figures) {
   const auto known =
       std::ranges::find_if(entries_, [&](const Entry& one) { return one.step.is_same(step); });
+  const auto id = static_cast<Id>(known - entries_.begin());
+  if (step.candidate.is_now) today_ = id;
   if (known == entries_.end()) {
     entries_.push_back({std::move(step), std::move(figures)});
-    return entries_.size() - 1;
+    return id;
   }
   known->step.candidate.is_now |= step.candidate.is_now;
   if (known->step.candidate.as_typed.empty())
     known->step.candidate.as_typed = step.candidate.as_typed;
-
   if (figures) known->figures = std::move(figures);
-  return static_cast<Id>(known - entries_.begin());
+  return id;
 }
 
 void SettingEvaluator::simulate(const std::vector<Id>& ids) {
@@ -109,8 +115,9 @@ void SettingEvaluator::simulate(const std::vector<Id>& ids) {
   for (const Id id : ids) {
     if (entries_[id].figures || std::ranges::count(wanted, id) > 0) continue;
     if (const auto& times = replayed(id)) {
-      entries_[id].figures = as_reported(figures_of(*times, scenario(id), request_.targets),
-                                         step(id).candidate.system, request_.targets);
+      entries_[id].figures =
+          with_reporting_delay(figures_of(*times, scenario(id), request_.targets),
+                               step(id).candidate.system, request_.targets);
       continue;
     }
     auto [site, line] = step(id).placed();
@@ -137,7 +144,7 @@ void SettingEvaluator::simulate(const std::vector<Id>& ids) {
   auto all = try_out(sites, lines, seconds_to_tell(question_), 0, options);
   for (std::size_t i = 0; i < wanted.size(); ++i)
     entries_[wanted[i]].figures =
-        as_reported(all[i].front(), step(wanted[i]).candidate.system, request_.targets);
+        with_reporting_delay(all[i].front(), step(wanted[i]).candidate.system, request_.targets);
 }
 
 const Figures& SettingEvaluator::figures(Id id) {
@@ -181,6 +188,7 @@ const scenario::Scenario& SettingEvaluator::scenario(Id id) {
   return *entry.scenario;
 }
 
+// The setting that applies to network faults: the peer may give up before the wait is over.
 SettingEvaluator::Id SettingEvaluator::over_network(Id id) {
   const std::optional<systems::System>& system = step(id).candidate.system;
   const auto shorter = system ? system->over_network() : std::nullopt;
@@ -234,8 +242,8 @@ bool SettingEvaluator::needs_network(Id id) {
   return may_alarm_by_itself(rest) || tolerance(id).survives_s() == 0.0;
 }
 
-qos::Estimate SettingEvaluator::assumed(Id id, const std::string& state,
-                                        const scenario::Scenario& stops) {
+qos::Estimate SettingEvaluator::assumed_rate(Id id, const std::string& state,
+                                             const scenario::Scenario& stops) {
   const double stopped = tolerance(id, Interruption::stop, state).monthly(stops);
   qos::Estimate rest;
   if (needs_network(id)) {
@@ -251,9 +259,9 @@ qos::Estimate SettingEvaluator::assumed(Id id, const std::string& state,
           stopped * (1 + kCurveError) + rest.hi.value_or(0)};
 }
 
-const qos::Estimate& SettingEvaluator::assumed(Id id) {
+const qos::Estimate& SettingEvaluator::assumed_rate(Id id) {
   std::optional<qos::Estimate>& known = entries_[id].assumed;
-  return known ? *known : known.emplace(assumed(id, "", scenario(id)));
+  return known ? *known : known.emplace(assumed_rate(id, "", scenario(id)));
 }
 
 const SettingEvaluator::ByMachines& SettingEvaluator::assumed_on_machines(
@@ -266,7 +274,7 @@ const SettingEvaluator::ByMachines& SettingEvaluator::assumed_on_machines(
         value_or_fail(scenario::Document::parse(system.on(kind).scenario(), ""), kInvalid);
     auto stops = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
     sample_in_proportion(stops);
-    out.at(static_cast<std::size_t>(kind)) = assumed(id, "", stops).mean.value_or(0);
+    out.at(static_cast<std::size_t>(kind)) = assumed_rate(id, "", stops).mean.value_or(0);
   }
   return known.emplace(out);
 }
@@ -277,7 +285,7 @@ std::optional<SettingEvaluator::ByMachines> SettingEvaluator::on_machines(Id id)
   const ByMachines& out = assumed_on_machines(id, *system);
   // Stops that the user has changed in the scenario are those of none of the three kinds.
   const double own = out.at(static_cast<std::size_t>(*system->machines()));
-  if (own != assumed(id).mean) return std::nullopt;
+  if (own != assumed_rate(id).mean) return std::nullopt;
   return out;
 }
 
@@ -290,7 +298,7 @@ bool SettingEvaluator::is_more_fragile(Id id) {
   return here && today && *here < kNoise * *today;
 }
 
-Count SettingEvaluator::recorded(Id id) {
+Count SettingEvaluator::recorded_count(Id id) {
   if (basis_ == Basis::alarms && is_more_fragile(id)) {
     Count today = count(today_);
     today.may_be_more = true;
@@ -322,7 +330,7 @@ double SettingEvaluator::share_of_today(Id id) {
   if (!has_stops_apart_)
     return ratio(figures(id).monthly.mean.value_or(0), count(today_).expected / *node_months_);
   const auto here = on_machines(id), today = on_machines(today_);
-  if (!here || !today) return ratio(*assumed(id).mean, *assumed(today_).mean);
+  if (!here || !today) return ratio(*assumed_rate(id).mean, *assumed_rate(today_).mean);
   double out = ratio(here->back(), today->back());
   for (std::size_t kind = 0; kind < here->size() && out < 1; ++kind) {
     if (today->at(kind) > 0) out = std::max(out, here->at(kind) / today->at(kind));
@@ -330,15 +338,13 @@ double SettingEvaluator::share_of_today(Id id) {
   return out;
 }
 
-// By how many seconds the setting detects a crash later than today's.
-double SettingEvaluator::waits_longer(Id id) {
-  const auto detection_s = [&](Id one) { return figures(one).detection_mean.mean.value_or(1e300); };
-  return detection_s(id) - detection_s(today_);
+double SettingEvaluator::detection_s(Id id) {
+  return figures(id).detection_mean.mean.value_or(1e300);
 }
 
 // The share of today's false alarms that remain, by the lengths that the user gave.
 double SettingEvaluator::share_by_lengths(Id id) {
-  const double longer_s = waits_longer(id);
+  const double longer_s = detection_s(id) - detection_s(today_);
   double sum = 0;
   for (const Lengths& one : request_.seen->lengths) {
     const double from = one.from.seconds(), to = one.to.seconds();
@@ -362,7 +368,7 @@ const std::optional<UnexplainedCount>& SettingEvaluator::unexplained() {
     out.silence_s = std::min(out.silence_s, *survived + 2 * interval_s);
   if (has_stops_apart_) {
     const auto machines = on_machines(today_);
-    out.times_assumed = counted / (machines ? machines->back() : *assumed(today_).mean);
+    out.times_assumed = counted / (machines ? machines->back() : *assumed_rate(today_).mean);
   }
   const bool is_notable = has_lengths() ? out.is_cycle() : counted >= 1;
   if (is_notable && out.times_assumed > (out.is_cycle() ? kMore : kFarMore)) unexplained_ = out;
@@ -372,17 +378,16 @@ const std::optional<UnexplainedCount>& SettingEvaluator::unexplained() {
 // Scales today's count to another setting. The count proves only that a longer wait makes no more
 // false alarms, and a shorter one no fewer. The rest is an estimate, unless the wait outlasts all
 // alarm lengths that the user gave.
-Count SettingEvaluator::scaled(Id id) {
-  if (id == today_) {
-    return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded(id);
-  }
+Count SettingEvaluator::scaled_count(Id id) {
+  if (id == today_)
+    return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded_count(id);
   Count out = count(today_);
   if (unexplained()) {
     out.least = out.bounds.lo = 0;
     out.may_be_more = true;
     return out;
   }
-  if (waits_longer(id) < 0 || is_more_fragile(id)) {
+  if (detection_s(id) < detection_s(today_) || is_more_fragile(id)) {
     out.may_be_more = true;
     out.expected = out.most = out.most * std::max(1.0, share_of_today(id));
     return out;
@@ -391,7 +396,7 @@ Count SettingEvaluator::scaled(Id id) {
   // Faults that the user has not seen yet still come at their assumed rate.
   const double share =
       has_lengths() && has_stops_apart_
-          ? std::max(by_lengths, std::min(1.0, *assumed(id).mean * *node_months_ / out.most))
+          ? std::max(by_lengths, std::min(1.0, *assumed_rate(id).mean * *node_months_ / out.most))
           : std::max(by_lengths, share_of_today(id));
   if (has_lengths() && by_lengths == 0) {
     Count none = plain_count(0);
@@ -415,18 +420,19 @@ double SettingEvaluator::not_outlasted(Id id) {
 }
 
 Count SettingEvaluator::count(Id id) {
-  if (!entries_[id].count) entries_[id].count = basis_ == Basis::count ? scaled(id) : recorded(id);
+  if (!entries_[id].count)
+    entries_[id].count = basis_ == Basis::count ? scaled_count(id) : recorded_count(id);
   return *entries_[id].count;
 }
 
 qos::Estimate SettingEvaluator::monthly(Id id) {
   if (basis_ == Basis::scenario) return figures(id).monthly;
   if (basis_ == Basis::assumed) {
-    qos::Estimate worst = assumed(id);
+    qos::Estimate worst = assumed_rate(id);
     // That was the first world. The other conditions of the scenario may have other stops.
     const std::vector<Met>& worlds = step(id).site->worlds;
     for (std::size_t w = 1; w < worlds.size(); ++w) {
-      const qos::Estimate here = assumed(id, "", worlds[w].world.scenario);
+      const qos::Estimate here = assumed_rate(id, "", worlds[w].world.scenario);
       if (here.mean > worst.mean) worst = here;
     }
     return worst;

@@ -24,10 +24,9 @@ class SettingEvaluator {
                    const TrialOptions& options, Bar bar);
 
   /// A setting that was added before keeps its id. `figures`: results that a search already has.
+  /// A log of alarms or a count belongs to the step with `is_now`, or else to the first step.
+  /// REQUIRES: that step is added before such a rate is read.
   Id add(Step step, std::optional<Figures> figures = {});
-  /// Names the setting that produced a log of alarms or a count. REQUIRES: this is called before
-  /// such a rate is read.
-  void set_today(Id id) { today_ = id; }
 
   /// Says that these differ only in how long they wait, and that each waits longer than the last.
   void set_order(std::vector<Id> ids) { order_ = std::move(ids); }
@@ -48,8 +47,6 @@ class SettingEvaluator {
 
   /// Nothing unless the user's count is far beyond the assumed faults.
   const std::optional<UnexplainedCount>& unexplained();
-  /// The setting as the network meets it: the other side may give up before its wait is over.
-  Id over_network(Id id);
 
   /// Whether the setting surely detects crashes soon enough.
   bool is_quick(Id id);
@@ -81,6 +78,8 @@ class SettingEvaluator {
   /// Finds the pauses that these survive, on all cores.
   void find_tolerances(const std::vector<Id>& ids);
   const Figures& figures(Id id);
+  /// The mean detection time, or a huge number if no crash is detected.
+  double detection_s(Id id);
   const Tolerance& tolerance(Id id, Interruption interruption = Interruption::stop,
                              const std::string& state = "");
   /// REQUIRES: node_months().
@@ -110,19 +109,19 @@ class SettingEvaluator {
 
   const scenario::Scenario& scenario(Id id);
   const std::optional<ReplayedCrashes::Times>& replayed(Id id);
+  Id over_network(Id id);
   bool needs_network(Id id);
   [[nodiscard]] bool estimates_network(Id id) const;
   bool bounds_network(Id quicker, Id id);
   const Figures& network(Id id);
-  qos::Estimate assumed(Id id, const std::string& state, const scenario::Scenario& stops);
-  const qos::Estimate& assumed(Id id);
+  qos::Estimate assumed_rate(Id id, const std::string& state, const scenario::Scenario& stops);
+  const qos::Estimate& assumed_rate(Id id);
   const ByMachines& assumed_on_machines(Id id, const systems::System& system);
   std::optional<ByMachines> on_machines(Id id);
   bool is_more_fragile(Id id);
-  Count recorded(Id id);
-  Count scaled(Id id);
+  Count recorded_count(Id id);
+  Count scaled_count(Id id);
   double share_of_today(Id id);
-  double waits_longer(Id id);
   double share_by_lengths(Id id);
   [[nodiscard]] double allowed(const scenario::Target& target) const;
   std::optional<double> estimate(Id id);

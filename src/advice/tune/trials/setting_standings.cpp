@@ -64,7 +64,7 @@ JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
   if (basis_ == Basis::assumed) {
     const bool is_usual = target.state.empty() || target.state == options_.state;
     const qos::Estimate found =
-        times(is_usual ? monthly(id) : assumed(id, target.state, scenario(id)),
+        times(is_usual ? monthly(id) : assumed_rate(id, target.state, scenario(id)),
               1 / monthly_per(target, request_.nodes()));
     return {found, standing_of(target, found, std::nullopt)};
   }
@@ -90,8 +90,7 @@ JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& sil
 }
 
 bool SettingEvaluator::is_quick(Id id) {
-  const auto is_rate = [](const scenario::Target& target) { return target.is_rate(); };
-  return std::ranges::all_of(request_.targets, is_rate) ||
+  return std::ranges::all_of(request_.targets, &scenario::Target::is_rate) ||
          question_.standing(figures(id), 1, false) == Standing::met;
 }
 
@@ -127,7 +126,7 @@ bool SettingEvaluator::is_quiet(Id id) {
       // Use the upper bound of the count, because the count may have been low by chance.
       const Count today = count(today_);
       // The user's lengths scale only those faults of a scenario that last about as long.
-      const bool is_apart = !has_stops_apart_ && request_.seen && !request_.seen->lengths.empty();
+      const bool is_apart = !has_stops_apart_ && has_lengths();
       const double share = is_apart ? share_by_lengths(id) : count(id).expected / today.most;
       holds = share * today.bounds.hi <= allowed(target) &&
               (!is_apart || question_.standing_of_target(figures(id), t) == Standing::met);

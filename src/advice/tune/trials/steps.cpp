@@ -1,3 +1,5 @@
+// Builds a Step, which is one setting that can be simulated, from a product, a scenario or --now.
+
 #include "tune/trials/steps.hpp"
 
 #include <fmt/format.h>
@@ -60,7 +62,7 @@ results::Cell cell_of_value(const detect::Value& value) {
   return detect::format_value(value);
 }
 
-NamedValue plainly(const std::string& name, const std::string& text) {
+NamedValue plain_value(const std::string& name, const std::string& text) {
   return {name, text, text};
 }
 
@@ -121,7 +123,7 @@ std::optional<std::vector<std::string>> set_in_protocol(const std::string& text,
 
 // Sets what one --now names: a parameter of a detector, the interval, or a key of the protocol.
 // The first cell of the site is today's detector.
-void set_now(const std::string& text, Site& site) {
+void apply_now_option(const std::string& text, Site& site) {
   const auto [name, value] = key_value(text, "--now");
   std::vector<sweep::Cell>& cells = site.worlds.front().world.cells;
   std::vector<std::string> names;
@@ -244,11 +246,11 @@ NamedValue named_value(const systems::System& system, const std::string& setting
   const std::string text = value_in(system, setting);
   const auto number = parse_number(text);
   const auto time = parse_duration(text);
-  if (!number.ok()) return plainly(setting, time.ok() ? set_time(time.value()) : text);
+  if (!number.ok()) return plain_value(setting, time.ok() ? set_time(time.value()) : text);
   const std::vector<systems::Parameter> all = system.parameters();
   const auto own = std::ranges::find(all, setting, &systems::Parameter::name);
   const bool names_unit = setting.find("econds") != std::string::npos && number.value() < 1000;
-  if (own == all.end() || !own->time || names_unit) return plainly(setting, text);
+  if (own == all.end() || !own->time || names_unit) return plain_value(setting, text);
   if (own->time->ns == std::llround(number.value() * 1e9)) return {setting, text, text + " s"};
   const std::string readable = set_time(*own->time);
   return {setting, text,
@@ -297,14 +299,14 @@ Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const
   if (std::ranges::count_if(all, [&](const auto& one) { return one.info->name == info.name; }) > 1)
     out.setting.emplace_back("label", label);
   if (request.search_detector || all.size() > 1 || (!line.dial && site->chosen.empty()))
-    out.values.push_back(plainly("", label));
+    out.values.push_back(plain_value("", label));
   const bool is_of_protocol = is_counter(site->scenario(), line.detector);
   for (const auto& [name, value] : site->chosen) {
     const auto time = parse_duration(value);
     // The dial comes last.
     if (!is_of_protocol || name != site->axes->name_at("/watch/pull/fall"))
       out.values.push_back(
-          plainly(name, time.ok() ? set_time(time.value()) : scenario::brief(value)));
+          plain_value(name, time.ok() ? set_time(time.value()) : scenario::brief(value)));
     if (name != "interval" && name != "detector") out.setting.emplace_back(name, value);
   }
   const auto* window =
@@ -317,11 +319,11 @@ Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const
     if (key.is_dial) {
       out.dial = key.value;
     } else if (is_varied) {
-      out.values.push_back(plainly(key.name, value_text(key.value)));
+      out.values.push_back(plain_value(key.name, value_text(key.value)));
     }
   }
   if (out.dial)
-    out.values.push_back(plainly(info.parameters[*line.dial].name, value_text(*out.dial)));
+    out.values.push_back(plain_value(info.parameters[*line.dial].name, value_text(*out.dial)));
   Line own{0, line.detector, judged, out.dial ? line.dial : std::nullopt, {}};
   if (out.dial) own.values = {*out.dial};
   std::string key = setting_key(site->chosen, line.detector, judged);
@@ -357,7 +359,7 @@ Step step_now(const TuneRequest& request) {
   Site site = sites_of(request).front();
   for (const std::string& text : now_of(request)) {
     require_setting(text, "timeout");
-    set_now(text, site);
+    apply_now_option(text, site);
   }
   const sweep::Cell first = site.worlds.front().world.cells.front();
   const Line line{0, first.detector, first.judged, dial_of(*first.judged.info), {}};

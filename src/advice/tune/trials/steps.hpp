@@ -51,7 +51,7 @@ systems::System with_now(const systems::System& system, const std::vector<std::s
 /// REQUIRES: now_of() is not empty.
 Step step_now(const TuneRequest& request);
 
-/// A time that is set. "3 min 30 s" reads better beside measured times than "3.5 min".
+/// The exact value of a time setting: "250 ms", "3 min 30 s".
 std::string set_time(Duration time);
 
 /// The value of a setting as the product writes it.

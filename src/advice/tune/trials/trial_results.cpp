@@ -1,3 +1,6 @@
+// Adds up a trial by occurrence. The false-alarm rate of a setting is its rate under the frequent
+// faults plus, for each rare fault, the occurrences a month times the false alarms per occurrence.
+
 #include "tune/trials/trial_results.hpp"
 
 #include <algorithm>
@@ -108,9 +111,9 @@ Figures TrialResults::figures(std::size_t cell) const {
   out.rate_state = name_of(rows_[counts].state);
   for (const scenario::Target& target : *options_.targets) {
     const std::size_t judged = row_in_state(cell, options_.state_of(target));
-    out.asked.push_back(of(judged == counts ? main : row(judged), target.measure));
+    out.asked.push_back(measure_in(judged == counts ? main : row(judged), target.measure));
   }
-  out.always_suspects = of(main, "mistakes_per_heartbeat").mean.value_or(0) > kUseless ||
+  out.always_suspects = measure_in(main, "mistakes_per_heartbeat").mean.value_or(0) > kUseless ||
                         is_too_late(rows_[counts].tallied);
   for (std::size_t c = 0; c < qos::kCauses; ++c)
     out.by_cause[c] = std::llround(main[first_cause() + c].mean.value_or(0));
@@ -137,8 +140,8 @@ bool TrialResults::is_too_late(std::size_t row) const {
 }
 
 Sight TrialResults::sight(const std::vector<Estimate>& all) const {
-  return {of(all, "detection_time_mean_s"), of(all, "detection_time_p99_s"),
-          of(all, "false_alarms_per_node_month")};
+  return {measure_in(all, "detection_time_mean_s"), measure_in(all, "detection_time_p99_s"),
+          measure_in(all, "false_alarms_per_node_month")};
 }
 
 // How long nothing is heard of a node before it is suspected; nothing if no crash is detected.
@@ -195,7 +198,7 @@ std::vector<rare::Addend> TrialResults::parts_of_row(std::size_t tallied) const 
 
 // Adds the sampling error of the record. The record's length limits how well the rate of its faults
 // is known, however many of them are simulated.
-void TrialResults::add_doubt_of_record(std::vector<rare::Addend>& parts) const {
+void TrialResults::add_record_uncertainty(std::vector<rare::Addend>& parts) const {
   if (!world_.scenario.evidence || rare_.empty()) return;
   const double months = world_.scenario.evidence->worth.seconds() / kMonth;
   double monthly = 0;
@@ -210,7 +213,7 @@ void TrialResults::add_doubt_of_record(std::vector<rare::Addend>& parts) const {
 }
 
 // Scales only the faults whose lengths match the alarms that the user counted.
-Estimate TrialResults::partly_as_counted(const std::vector<rare::Addend>& parts) const {
+Estimate TrialResults::scale_counted_parts(const std::vector<rare::Addend>& parts) const {
   std::vector<rare::Addend> counted, others;
   for (std::size_t p = 0; p < parts.size(); ++p) {
     const bool is_other = p > 0 && p <= rare_.size() && !rare_[p - 1].own->is_as_counted;
@@ -224,10 +227,10 @@ std::vector<Estimate> TrialResults::row(std::size_t r) const {
   const std::size_t tallied = rows_[r].tallied;
   std::vector<Estimate> all = measures_[tallied];
   std::vector<rare::Addend> parts = parts_of_row(tallied);
-  add_doubt_of_record(parts);
+  add_record_uncertainty(parts);
   const rare::Addend sum = rare::sum_of(parts);
   all[qos::measure_index("false_alarms_per_node_month")] =
-      options_.troubles.more_often.empty() ? sum.alarms : partly_as_counted(parts);
+      options_.troubles.more_often.empty() ? sum.alarms : scale_counted_parts(parts);
   const double caused = std::accumulate(sum.by_cause.begin(), sum.by_cause.end(), 0.0);
   for (std::size_t c = 0; c < qos::kCauses && caused > 0; ++c)
     all[first_cause() + c].mean = static_cast<double>(sum.seen) * sum.by_cause[c] / caused;
@@ -291,7 +294,8 @@ double TrialResults::cost_of_part(std::size_t part) const {
   return part == 0 ? lasting_.cost() * world_.scenario.replications : rare_[part - 1].own->cost();
 }
 
-Estimate TrialResults::of(const std::vector<Estimate>& all, std::string_view measure) const {
+Estimate TrialResults::measure_in(const std::vector<Estimate>& all,
+                                  std::string_view measure) const {
   if (!measure.starts_with("false_alarms")) return all[qos::measure_index(measure)];
   // Several hosts are one tally, which does not know how many they are.
   const double unit =

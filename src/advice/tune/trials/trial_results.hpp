@@ -48,12 +48,12 @@ class TrialResults {
   [[nodiscard]] bool is_too_late(std::size_t row) const;
   [[nodiscard]] std::optional<double> silence_of(const std::vector<qos::Estimate>& all) const;
   [[nodiscard]] std::vector<rare::Addend> parts_of_row(std::size_t tallied) const;
-  [[nodiscard]] qos::Estimate partly_as_counted(const std::vector<rare::Addend>& parts) const;
-  void add_doubt_of_record(std::vector<rare::Addend>& parts) const;
+  [[nodiscard]] qos::Estimate scale_counted_parts(const std::vector<rare::Addend>& parts) const;
+  void add_record_uncertainty(std::vector<rare::Addend>& parts) const;
   [[nodiscard]] std::vector<qos::Estimate> row(std::size_t r) const;
   [[nodiscard]] std::vector<double> parts_wanted(std::size_t cell, double steepness) const;
-  [[nodiscard]] qos::Estimate of(const std::vector<qos::Estimate>& all,
-                                 std::string_view measure) const;
+  [[nodiscard]] qos::Estimate measure_in(const std::vector<qos::Estimate>& all,
+                                         std::string_view measure) const;
   [[nodiscard]] qos::Estimate held_against_record(const std::vector<qos::Estimate>& all) const;
   [[nodiscard]] Sight sight(const std::vector<qos::Estimate>& all) const;
 

@@ -1,3 +1,6 @@
+// Splits a scenario for a trial by occurrence, because an ordinary run would hardly meet its rare
+// faults. One long world has all frequent faults, and each short world has one rare fault once.
+
 #include "tune/trials/trial_worlds.hpp"
 
 #include <algorithm>

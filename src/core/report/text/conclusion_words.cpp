@@ -1,3 +1,5 @@
+// Words the conclusion of a sweep: the headline, the figures of the choice, and the alternatives.
+
 #include "report/text/conclusion_words.hpp"
 
 #include <algorithm>
@@ -27,10 +29,7 @@ class ConclusionWriter {
 
   ConclusionWords words() {
     if (choice_.best) {
-      out_.headline = headline(*choice_.best);
-      if (lists_settings()) out_.headline = run_headline(c_).value_or(out_.headline);
-      if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
-        out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
+      add_headline(*choice_.best);
       add_figures(*choice_.best);
       add_robustness();
       add_alternatives(*choice_.best);
@@ -39,7 +38,7 @@ class ConclusionWriter {
         out_.grounds.insert(out_.grounds.begin() + (has_rule() ? 1 : 0),
                             {Priority::essential, std::move(text)});
     } else {
-      add_nothing();
+      explain_lack_of_choice();
     }
     out_.doubts = format_doubts(c_);
     for (Remark& caution : cautions_of(c_)) out_.grounds.push_back(std::move(caution));
@@ -50,7 +49,7 @@ class ConclusionWriter {
   std::string verdict() {
     std::vector<std::string> parts;
     if (!choice_.best) {
-      add_nothing();
+      explain_lack_of_choice();
       parts = {out_.headline + ".", out_.answer.empty() ? "" : out_.answer.front().text};
     } else if (choice_.ground == Ground::met) {
       parts = {format_meeting(*choice_.best), headroom_sentence(robustness_of(c_), !is_single()),
@@ -70,7 +69,20 @@ class ConclusionWriter {
     return out;
   }
 
+  std::string opening() {
+    add_headline(*choice_.best);
+    const std::string setting = introduction(*choice_.best);
+    return out_.headline + (setting.empty() ? "." : ". " + setting);
+  }
+
  private:
+  void add_headline(const GridPoint& best) {
+    out_.headline = headline(best);
+    if (lists_settings()) out_.headline = run_headline(c_).value_or(out_.headline);
+    if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
+      out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
+  }
+
   [[nodiscard]] std::string name(const GridPoint& point) const {
     return name_in_sentence(grid_, point);
   }
@@ -86,7 +98,7 @@ class ConclusionWriter {
   }
 
   // "Send every 250 ms, with a timeout of 5 s"
-  [[nodiscard]] std::string order(const GridPoint& point) const {
+  [[nodiscard]] std::string recommendation(const GridPoint& point) const {
     if (pulling_of(grid_, point) != nullptr) return ping_recommendation(grid_, point);
     const GridDetector& detector = grid_.detectors[point.detector];
     std::string every;
@@ -141,7 +153,7 @@ class ConclusionWriter {
     const std::string always = has_conditions() ? " under every condition" : "";
     switch (choice_.ground) {
       case Ground::met:
-        return is_single() ? "The setting meets the targets" + always : order(best);
+        return is_single() ? "The setting meets the targets" + always : recommendation(best);
       case Ground::open:
         return (is_single() ? "The setting is not proved" : "No setting is proved") +
                std::string(" to meet the targets") + always;
@@ -158,7 +170,7 @@ class ConclusionWriter {
       return "The setting detects " + time_words(grid_) + " " + format_time(best);
     if (!best.time.has_mean()) return "The run cannot tell the detection time";
     if (is_single()) return "The setting never detects some crashes";
-    if (choice_.ground == Ground::surely_quiet) return order(best);
+    if (choice_.ground == Ground::surely_quiet) return recommendation(best);
     if (choice_.ground == Ground::too_noisy)
       return "No setting made fewer than one " + alarm_word(grid_) + " a day" + always;
     if (choice_.ground == Ground::quietest) return "The best of these is " + name(best);
@@ -169,20 +181,9 @@ class ConclusionWriter {
            ": " + name(best);
   }
 
-  // Mentions the confidence interval only if it is wider than two bins of the histogram.
   [[nodiscard]] std::string format_time(const GridPoint& point) const {
-    constexpr double kNarrow = 1.04;
-    const Estimate& time = point.time;
-    if (!time.has_hi() && time.has_lo())
-      return "about " + round_time(time.mean) + " (no upper bound is known)";
-    if (time.hi > kNarrow * time.mean)
-      return "about " + round_time(time.mean) +
-             (std::isinf(time.hi) ? " (too few crashes to be sure)"
-                                  : " (at most " + time_rounded_up(time.hi) + ")");
-    return time_of(point);
+    return format_detection_time(point.time, time_limit(grid_, c_.asked));
   }
-
-  [[nodiscard]] std::string time_of(const GridPoint& point) const { return time_cell(c_, point); }
 
   // Begins a sentence with its state, if the time and the rate are of different ones.
   [[nodiscard]] static std::string in_state(const GridPoint& point, const std::string& state) {
@@ -205,18 +206,21 @@ class ConclusionWriter {
            alarm_word(grid_) + " was seen. That shows only that " + claim;
   }
 
-  void add_figures(const GridPoint& best) {
-    std::string text;
+  // Names the setting that the figures describe. Empty if the headline has named that setting.
+  [[nodiscard]] std::string introduction(const GridPoint& best) const {
     const Ground ground = choice_.ground;
-    if (is_single()) {
-      text = "Setting: " + name(best) + ". ";
-    } else if (lists_settings()) {
-      text = "In detail: " + name(best) + ". ";
-    } else if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest) {
-      text = "The nearest is " + name(best) + ". ";
-    } else if (ground == Ground::too_noisy || (!best.time.has_mean() && c_.asked.limits.empty())) {
-      text = "Among the quietest is " + name(best) + ". ";
-    }
+    if (is_single()) return "Setting: " + name(best) + ".";
+    if (lists_settings()) return "In detail: " + name(best) + ".";
+    if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest)
+      return "The nearest is " + name(best) + ".";
+    if (ground == Ground::too_noisy || (!best.time.has_mean() && c_.asked.limits.empty()))
+      return "Among the quietest is " + name(best) + ".";
+    return "";
+  }
+
+  void add_figures(const GridPoint& best) {
+    std::string text = introduction(best);
+    if (!text.empty()) text += " ";
     if (!best.time.has_mean()) {
       if (!c_.asked.limits.empty()) text += "The run cannot tell its detection time. ";
     } else if (std::isinf(best.time.mean)) {
@@ -341,9 +345,7 @@ class ConclusionWriter {
     if (choice_.ground == Ground::seems_quiet)
       text = std::string(c_.input.source.replayed ? "The trace" : "The run") +
              " is too short to prove that any setting makes at most one " + alarm_word(grid_) +
-             " a node and "
-             "month." +
-             (tie.empty() ? "" : " This one is " + tie + ".");
+             " a node and month." + (tie.empty() ? "" : " This one is " + tie + ".");
     if (choice_.ground == Ground::quietest)
       text = "No setting stayed below one " + alarm_word(grid_) + " per node per month. Among " +
              of_quietest + how;
@@ -352,7 +354,7 @@ class ConclusionWriter {
     out_.grounds.insert(out_.grounds.begin(), {Priority::important, text});
   }
 
-  void add_nothing() {
+  void explain_lack_of_choice() {
     if (grid_.points.empty()) {
       out_.headline = "The results hold no setting";
     } else if (choice_.settings == 0) {
@@ -396,6 +398,10 @@ class ConclusionWriter {
 
 std::string verdict_sentences(const Conclusion& conclusion) {
   return ConclusionWriter(conclusion).verdict();
+}
+
+std::string opening_sentences(const Conclusion& conclusion) {
+  return ConclusionWriter(conclusion).opening();
 }
 
 ConclusionWords words_of(const Conclusion& conclusion) {

@@ -21,16 +21,19 @@ struct Remark {
 };
 
 struct ConclusionWords {
-  std::string headline;         ///< Without a full stop.
-  std::vector<Remark> answer;   ///< The figures of the choice, and the alternatives.
-  std::vector<Remark> grounds;  ///< The rule of the choice, cautions and advice.
-  std::vector<Remark> doubts;   ///< What the choice rests on, and what the grid leaves open.
+  std::string headline;            ///< Without a full stop.
+  std::vector<Remark> answer;      ///< The figures of the choice, and the alternatives.
+  std::vector<Remark> grounds;     ///< The rule of the choice, cautions and advice.
+  std::vector<Remark> doubts;      ///< What the choice rests on, and what the grid leaves open.
   std::vector<std::string> facts;  ///< "52 settings", "21 nodes"
   /// Where the detection time and the rate end in the first remark of `answer`.
   std::size_t figures_end = std::string::npos;
 };
 
 ConclusionWords words_of(const Conclusion& conclusion);
+
+/// The headline, and the chosen setting if the headline does not name it. REQUIRES: choice.best.
+std::string opening_sentences(const Conclusion& conclusion);
 
 /// The few sentences below a table of all rows. REQUIRES: there are targets.
 std::string verdict_sentences(const Conclusion& conclusion);

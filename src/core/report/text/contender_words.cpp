@@ -1,3 +1,5 @@
+// Explains why each other detector or protocol lost against the choice of a sweep.
+
 #include "report/text/contender_words.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Warns that the faults of a sweep are guesses, and that its grid has gaps.
+
 #include "report/text/doubt_words.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 #pragma once
-// What a conclusion does not know, in words: its troubles are guesses, and its grid has gaps.
+// What a conclusion does not know, in words: its faults are guesses, and its grid has gaps.
 
 #include <string>
 #include <vector>

@@ -1,6 +1,7 @@
 #include "report/text/grid_words.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
@@ -57,7 +58,7 @@ std::string rate_unit(const Grid& grid) {
 }
 
 std::string time_cell(const GridPoint& point) {
-  return point.time.has_mean() ? time_rounded_up(point.time.mean) : "unknown";
+  return format_detection_time(point.time.mean, kAbsent);
 }
 
 std::size_t only_counted(const Grid& grid) {
@@ -99,11 +100,24 @@ std::string_view standing_word(Standing standing) {
   return standing == Standing::beyond_evidence ? "unproven" : name_of(standing);
 }
 
+std::string format_detection_time(double seconds, double limit_s) {
+  if (std::isnan(seconds)) return "unknown";
+  const bool is_just_within = std::isfinite(limit_s) && seconds <= limit_s &&
+                              time_rounded_up(limit_s) == time_rounded_up(seconds);
+  return is_just_within ? exact_time(limit_s) : time_rounded_up(seconds);
+}
+
+std::string format_detection_time(const Estimate& seconds, double limit_s) {
+  constexpr double kNarrow = 1.04;  // two bins of the histogram of detection times
+  const std::string about = "about " + round_time(seconds.mean);
+  if (!seconds.has_hi() && seconds.has_lo()) return about + " (no upper bound is known)";
+  if (!(seconds.hi > kNarrow * seconds.mean)) return format_detection_time(seconds.mean, limit_s);
+  if (std::isinf(seconds.hi)) return about + " (too few crashes to be sure)";
+  return about + " (at most " + time_rounded_up(seconds.hi) + ")";
+}
+
 std::string time_cell(const Conclusion& conclusion, const GridPoint& point) {
-  const double within = time_limit(conclusion.grid, conclusion.asked);
-  const bool is_just_within =
-      point.time.mean <= within && time_rounded_up(within) == time_cell(point);
-  return is_just_within ? exact_time(within) : time_cell(point);
+  return format_detection_time(point.time.mean, time_limit(conclusion.grid, conclusion.asked));
 }
 
 std::string percentile_name(const Grid& grid) {

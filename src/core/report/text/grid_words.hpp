@@ -26,7 +26,12 @@ std::string_view standing_word(Standing standing);
 /// A hint at --axis if this is the setting of a program, and nobody has given it. Otherwise empty.
 std::string missing_axis(const Parameter& parameter, const std::string& value);
 
-/// Like time_cell(point), but a time within the limit is never rounded up beyond the limit.
+/// A detection time as `sweep`, `tune` and `check` print it. The time is a bound, so it is rounded
+/// up, but never beyond a limit that it meets.
+std::string format_detection_time(double seconds, double limit_s);
+/// The same for a sentence, which also mentions a wide interval: "about 5 s (at most 5.6 s)".
+std::string format_detection_time(const Estimate& seconds, double limit_s);
+/// Like time_cell(point), with the time limit of the conclusion.
 std::string time_cell(const Conclusion& conclusion, const GridPoint& point);
 /// "p99", "mean"
 std::string percentile_name(const Grid& grid);

@@ -1,3 +1,5 @@
+// Proposes what to run next if a sweep proves no setting.
+
 #include "report/text/next_step.hpp"
 
 #include <algorithm>

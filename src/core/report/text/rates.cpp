@@ -1,3 +1,5 @@
+// Rounds rates and times for people. A rate gets the shortest period that holds about one event.
+
 #include "flatline/report/rates.hpp"
 
 #include <array>

@@ -38,13 +38,17 @@ std::string format_worse_faults(const Headroom& headroom, double factor) {
          (factor == 2 ? "twice" : format_number(factor) + " times") + " as frequent and as long";
 }
 
+std::string unknown_headroom_sentence(const std::string& reason) {
+  return "Headroom is not known: " + reason + ".";
+}
+
 std::string headroom_sentence(const Robustness& found, bool has_others) {
   if (!found.headroom)
     return found.is_fragile ? "This choice is fragile. To allow for worse faults, add --headroom " +
                                   format_number(kUsualHeadroom) + "."
                             : "";
   const Headroom& headroom = *found.headroom;
-  if (!headroom.obstacle.empty()) return "Headroom is not known: " + headroom.obstacle + ".";
+  if (!headroom.obstacle.empty()) return unknown_headroom_sentence(headroom.obstacle);
   const std::string scope = format_scope(headroom);
   const std::string tail =
       (scope.empty() ? "." : ", " + scope + ".") +
@@ -52,10 +56,9 @@ std::string headroom_sentence(const Robustness& found, bool has_others) {
   if (!headroom.factor)
     return std::string("It has no headroom: ") + (has_others ? "no setting is" : "it is not") +
            " shown to meet the targets " + (scope.empty() ? "in each group" : scope) + ".";
-  const std::string unknown =
-      headroom.unchanged.empty() || headroom.asked == 1
-          ? ""
-          : "Headroom is not known: " + format_unchanged(headroom.unchanged) + ".";
+  const std::string unknown = headroom.unchanged.empty() || headroom.asked == 1
+                                  ? ""
+                                  : unknown_headroom_sentence(format_unchanged(headroom.unchanged));
   if (!headroom.has_faults)
     return (unknown.empty() ? "No worse faults were tried: the scenario has no recurring fault or "
                               "burst of loss."

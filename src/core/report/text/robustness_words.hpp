@@ -10,6 +10,7 @@ namespace flatline::report {
 
 /// `has_others`: the setting was chosen among several.
 std::string headroom_sentence(const Robustness& found, bool has_others);
+std::string unknown_headroom_sentence(const std::string& reason);
 /// `average`: the false alarms per node and month of all nodes. `is_met`: they meet the targets.
 std::string group_sentence(const Robustness& found, double average, bool is_met);
 /// Its last sentence, for an average that meets them.
