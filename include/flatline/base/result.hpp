@@ -23,6 +23,14 @@ struct Problem {
   std::string expected;    ///< What would be right: "a duration such as \"3s\""; may be empty.
   std::string suggestion;  ///< The nearest valid name; may be empty.
 
+  /// Tells problems apart for code, because their text may be reworded.
+  enum class Kind {
+    invalid,
+    unknown_name,  ///< A scenario has no key, group or parameter of this name.
+    not_simulated  ///< A product takes the value, but flatline cannot simulate it.
+  };
+  Kind kind = Kind::invalid;
+
   /// One line: `file:line: /pointer: message; expected ...; did you mean "..."?`
   [[nodiscard]] std::string text() const;
 };

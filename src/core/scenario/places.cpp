@@ -85,7 +85,7 @@ std::string short_names(const std::vector<std::string>& known, const std::string
     if (name != nearest && std::find(known.begin(), known.end(), name) != known.end())
       out += std::string(", ") + name;
   }
-  return out;
+  return out + ", round_trip";  // --set and axes take it for twice the delay.
 }
 
 /// What a pointer leads to, whichever entry of a list it is in: places of one kind may share a
@@ -148,6 +148,7 @@ class PlaceFinder {
       if (auto problem = missing_fault()) return *std::move(problem);
       Problem problem =
           nothing_found(name_, in_quotes(name_) + " names nothing in this scenario", {});
+      problem.kind = Problem::Kind::unknown_name;
       problem.suggestion = suggestion();
       problem.expected = "one of " + short_names(known_, problem.suggestion) +
                          ", another key of the file, LABEL.PARAMETER or a JSON pointer";

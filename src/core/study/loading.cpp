@@ -22,12 +22,7 @@ std::vector<std::string> places_of_key(const scenario::Document& document, const
   auto places = document.places(key);
   if (places.ok()) return std::move(places).value();
   Problems problems = places.problems();
-  Problem& problem = problems.front();
-  suggest_name(problem, key, {std::string(kRoundTrip)});
-  // The scenario's own list of names lacks the round trip.
-  constexpr std::string_view kList = "one of ";
-  if (problem.expected.starts_with(kList))
-    problem.expected.insert(kList.size(), std::string(kRoundTrip) + ", ");
+  suggest_name(problems.front(), key, {std::string(kRoundTrip)});
   fail(kUsage, problems);
 }
 

@@ -127,7 +127,8 @@ Causes causes_of(const std::vector<results::Table>& tables,
   out.baseline.rows = mistakes_of(tables.front(), out.names);
   for (std::size_t i = 0; i < troubles.size(); ++i) {
     out.ablations.push_back({troubles[i].name, troubles[i].off, troubles[i].whole,
-                             troubles[i].causes, mistakes_of(tables[i + 1], out.names)});
+                             troubles[i].causes, mistakes_of(tables[i + 1], out.names),
+                             !troubles[i].idle_faults.empty()});
   }
   return out;
 }

@@ -24,6 +24,7 @@ struct Ablation {
   bool whole = true;                ///< One source, not several together.
   std::vector<std::string> causes;  ///< The tally's names for its mistakes.
   std::vector<Mistakes> rows;
+  bool has_idle_faults = false;  ///< It switches entries of "faults" off.
 };
 
 /// A detector row: a setting and a state.

@@ -151,7 +151,7 @@ std::vector<std::string> conclusions(const Causes& causes, std::size_t row) {
 std::string switches_text(const Causes& causes) {
   std::string out;
   for (const Ablation& ablation : causes.ablations) {
-    if (ablation.how.starts_with("never strike") || &ablation == &causes.ablations.back()) continue;
+    if (ablation.has_idle_faults || &ablation == &causes.ablations.back()) continue;
     out += "; " + ablation.without + ": " + ablation.how;
   }
   return "A source is switched off with the same seed, so everything else stays the same. Faults: "

@@ -51,7 +51,7 @@ std::vector<std::string> places_of(const scenario::Document& document, const std
   Problem& problem = problems.front();
   const std::string nearest = suggest_name(problem, key, names);
   problem.message = with_own_names(std::move(problem.message), system);
-  if (problem.expected.starts_with("one of "))
+  if (problem.kind == Problem::Kind::unknown_name)
     problem.expected = own_names(std::move(names), nearest);
   fail(kUsage, problems);
 }

@@ -8,17 +8,16 @@
 
 namespace flatline::systems {
 
-inline constexpr std::string_view kNotSimulated = "flatline does not simulate ";
-
 inline Problem beyond_simulation(std::string_view what, std::string_view expected) {
   Problem out;
-  out.message = std::string(kNotSimulated).append(what);
+  out.kind = Problem::Kind::not_simulated;
+  out.message = "flatline does not simulate " + std::string(what);
   out.expected = expected;
   return out;
 }
 
 inline bool is_beyond_simulation(const Problem& problem) {
-  return problem.message.starts_with(kNotSimulated);
+  return problem.kind == Problem::Kind::not_simulated;
 }
 
 }  // namespace flatline::systems

@@ -121,7 +121,8 @@ Problems Settings::refusals() const {
     Problem problem = beyond_simulation(what, allowed(fact));
     const bool is_own_limit =
         fact.has_own_limit && broken(i)->is_upper && !broken(i)->at.of && !broken(i)->at.formula;
-    if (!is_own_limit) problem.message = product_.name + " does not take " + what;
+    if (!is_own_limit)
+      problem = file_problem("", product_.name + " does not take " + what, allowed(fact));
     (given_[i] ? problems : of_defaults).push_back(std::move(problem));
   }
   const auto kind = product_.machines ? product_.machines->place : std::nullopt;
