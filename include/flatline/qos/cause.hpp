@@ -23,7 +23,7 @@ enum class Cause : std::uint8_t {
   delay,
   combination
 };
-inline constexpr std::size_t kCauses = 11;
+inline constexpr std::size_t kCauses = static_cast<std::size_t>(Cause::combination) + 1;
 /// Several of them.
 class Causes {
  public:

@@ -101,7 +101,7 @@ struct Conclusion {
   /// Usable settings that meet all targets under every condition, with one-off faults. The exit
   /// code depends on this.
   std::size_t meeting = 0;
-  Doubts doubts = {};  ///< conclude() leaves them empty.
+  Doubts doubts = {};                                 ///< conclude() leaves them empty.
   std::shared_ptr<const Robustness> robustness = {};  ///< May be null.
 };
 

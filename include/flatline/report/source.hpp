@@ -45,7 +45,7 @@ struct Source {
   std::vector<std::string> targets;     ///< As the scenario writes them.
   std::vector<std::string> faults;      ///< The kinds of faults, each once: "partitions".
   std::vector<OneOffs> one_offs;
-  double nodes = 0;  ///< Of all groups together.
+  double nodes = 0;                         ///< Of all groups together.
   std::optional<std::string> product = {};  ///< As in the manifest.
 };
 

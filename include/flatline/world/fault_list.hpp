@@ -54,8 +54,19 @@ struct FaultIn {
 
   /// Whether heartbeats of living nodes stay away for as long as it lasts.
   [[nodiscard]] bool silences() const {
-    return kind == FaultKind::stall || kind == FaultKind::partition || kind == FaultKind::hold_up ||
-           kind == FaultKind::overload;
+    switch (kind) {
+      case FaultKind::stall:
+      case FaultKind::partition:
+      case FaultKind::hold_up:
+      case FaultKind::overload:
+        return true;
+      case FaultKind::crash:
+      case FaultKind::route_change:
+      case FaultKind::gray_failure:
+      case FaultKind::clock_step:
+        break;
+    }
+    return false;
   }
 };
 

@@ -117,7 +117,12 @@ std::string obstacle_in(const scenario::Scenario& scenario) {
   });
   const scenario::Scenario steady = steady_part(scenario);
   found.push_back(phase_obstacle(steady));
-  for (const world::RouteChange& change : steady.world.faults.route_changes) {
+  // A new kind of fault stops the compiler here. Refuse it if steering cannot force all its rare
+  // values. If its effect outlasts it, treat it like overloads or, over TCP, like partitions in
+  // groups.cpp, teams/fault_bands.cpp and occurrences/analytic_bound.cpp, or rates will be too low.
+  const auto& [set_crashes, crashes, set_stalls, stalls, set_partitions, partitions, route_changes,
+               hold_ups, overloads, gray_failures, clock_steps] = steady.world.faults;
+  for (const world::RouteChange& change : route_changes) {
     if (!has_no_rare_part(change.extra))
       found.emplace_back(
           "the extra delay of a route change has rare values, which cannot be forced");

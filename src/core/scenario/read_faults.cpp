@@ -35,6 +35,7 @@ class FaultReader {
       Fields kind(context_, spot, shape);
       (this->*read_kind)(kind);
     };
+    static_assert(std::tuple_size_v<decltype(kFaults)> == 8, "each kind needs a reader here");
     read(kCrash, &FaultReader::read_crash);
     read(kStall, &FaultReader::read_stall);
     read(kPartition, &FaultReader::read_partition);

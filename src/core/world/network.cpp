@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "flatline/world/extra_delay.hpp"
+#include "flatline/world/fault_list.hpp"
 #include "world/message_steering.hpp"
 #include "world/pair_links.hpp"
 
@@ -51,18 +52,15 @@ std::vector<std::size_t> kinds_of_nodes(const Model& model) {
     for (const NodeId node : nodes) sides[node.value].push_back(side);
     ++side;
   };
-  const auto add_cut = [&](const PartitionSides& cut) {
-    add(cut.a);
-    add(cut.b);
-  };
   for (const LinkRule& rule : model.links) {
     add(rule.from);
     add(rule.to);
   }
-  for (const auto& fault : model.faults.scheduled_partitions) add_cut(fault.sides);
-  for (const auto& fault : model.faults.random_partitions) add_cut(fault.sides);
-  for (const auto& fault : model.faults.hold_ups) add_cut(fault.sides);
-  for (const auto& fault : model.faults.route_changes) add_cut(fault.sides);
+  for (const auto& fault : list_of(model.faults)) {
+    if (fault.sides == nullptr) continue;
+    add(fault.sides->a);
+    add(fault.sides->b);
+  }
   for (const auto& fault : model.faults.overloads) {
     add(fault.target.nodes);
     for (const Place& place : fault.target.places) add(place.nodes);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "flatline/qos/cause.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/report/text.hpp"
 #include "report/grid/grid_counter.hpp"
@@ -29,6 +30,7 @@ constexpr std::array<CauseWords, 11> kWords{{{"partition", "partitions"},
                                              {"loss", "lost messages"},
                                              {"delay", "late messages"},
                                              {"combination", "several of these at once"}}};
+static_assert(kWords.size() == qos::kCauses, "each cause needs its words");
 
 // Causes by their shares in all of these, the most frequent first.
 std::vector<std::size_t> causes_by_share(const std::vector<std::vector<double>>& shares) {

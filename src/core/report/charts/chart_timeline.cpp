@@ -6,6 +6,7 @@
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
+#include "qos/fault_kinds.hpp"
 #include "report/charts/charts.hpp"
 #include "report/drawing/scene.hpp"
 
@@ -86,10 +87,10 @@ class BeatPainter {
       const Pixel lost = entry("lost");
       add_cross({lost.x + 8, lost.y + 6}, 4);
     }
-    for (const std::string_view band : {"crash", "stall", "partition", "gray", "gray_failure",
-                                        "hold_up", "route_change", "overload", "clock_step"}) {
-      if (has(band)) svg_.rect(entry(shade_name(band)), 16, 12, band);
+    for (const qos::FaultFacts& kind : qos::kFaultKinds) {
+      if (has(kind.key)) svg_.rect(entry(kind.noun.one), 16, 12, kind.key);
     }
+    if (has("gray")) svg_.rect(entry(shade_name("gray")), 16, 12, "gray");  // as in timeline.csv
     for (const std::string state : {"suspected", "dead"}) {
       if (has(state)) svg_.rect(entry(state), 16, 12, "s7 " + state);
       for (const std::string merit : {"wrong", "right"}) {
@@ -221,9 +222,8 @@ class BeatPainter {
 }  // namespace
 
 std::string shade_name(std::string_view what) {
-  if (what == "stall") return "pause";
-  if (what == "gray") return "gray failure";
-  if (what == "hold_up") return "hold-up";
+  if (const auto* kind = qos::fault_with_key(what == "gray" ? "gray_failure" : what))
+    return kind->noun.one;
   std::string name(what);
   std::replace(name.begin(), name.end(), '_', ' ');
   return name;
