@@ -1,3 +1,4 @@
+// Measures the time and memory that a sweep needs for very many settings with little to simulate.
 #include "cells.hpp"
 
 #include <fstream>

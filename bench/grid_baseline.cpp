@@ -1,3 +1,4 @@
+// The baseline of the grid benchmark: the sweep of grid.json in straightforward C++.
 #include "grid_baseline.hpp"
 
 #include <algorithm>

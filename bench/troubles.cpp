@@ -1,3 +1,4 @@
+// The faults and link models that the benchmarks add to their plain world, one at a time.
 #include "troubles.hpp"
 
 #include <algorithm>

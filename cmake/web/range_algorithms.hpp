@@ -34,6 +34,7 @@ namespace std::ranges {  // NOLINT(cert-dcl58-cpp): the sources call these names
 FLATLINE_WITH_PREDICATE(all_of)
 FLATLINE_WITH_PREDICATE(any_of)
 FLATLINE_WITH_PREDICATE(none_of)
+FLATLINE_WITH_PREDICATE(partition_point)
 FLATLINE_WITH_PREDICATE(count_if)
 FLATLINE_WITH_PREDICATE(find_if)
 FLATLINE_WITH_VALUE(count)
@@ -83,6 +84,11 @@ void copy_if(Range&& range, Out out, Test test) {
 template <typename Range, typename Test, typename Value>
 void replace_if(Range& range, Test test, const Value& value) {
   std::replace_if(std::begin(range), std::end(range), test, value);
+}
+
+template <typename A, typename B>
+auto find_first_of(A&& a, B&& b) {
+  return std::find_first_of(std::begin(a), std::end(a), std::begin(b), std::end(b));
 }
 
 template <typename A, typename B>

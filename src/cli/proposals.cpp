@@ -1,3 +1,4 @@
+// Proposes commands to a user who typed a product, a file or a folder in place of a command.
 #include "cli/proposals.hpp"
 
 #include <algorithm>

@@ -19,6 +19,7 @@
 #include "flatline/base/printable.hpp"
 #include "flatline/shards/submit.hpp"
 #include "flatline/study/input_file.hpp"
+#include "recordings/column_options.hpp"
 
 namespace flatline::cli {
 
@@ -78,8 +79,9 @@ std::string evidence_arguments(const po::variables_map& values,
   for (const std::string& name : names.size() > kMostNamed ? std::vector<std::string>{} : names)
     out += (out.empty() ? "" : " ") + study::for_shell(name);
   if (out.empty()) out = "LOG...";
-  for (const char* option :
-       {"in", "on", "kind", "column", "unit", "seq-column", "sent-column", "rtt", "target"}) {
+  std::vector<const char*> options{"in", "on", "kind"};
+  for (const study::ColumnOption& column : study::kColumnOptions) options.push_back(column.name);
+  for (const char* option : options) {
     if (values.contains(option))
       out += " --" + std::string(option) + " " + study::for_shell(option_or(values, option));
   }

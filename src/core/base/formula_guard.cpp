@@ -1,3 +1,4 @@
+// Finds the cells of CSV that a spreadsheet would run as formulas. An apostrophe guards them.
 #include "flatline/base/formula_guard.hpp"
 
 #include "flatline/base/words.hpp"

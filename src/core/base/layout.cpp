@@ -1,3 +1,5 @@
+// Breaks text into lines for a terminal. Words are first tied together: a command must stay on one
+// line so that users can paste it, and a number should stay beside its unit.
 #include "flatline/base/layout.hpp"
 
 #include <algorithm>

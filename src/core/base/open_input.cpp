@@ -1,3 +1,4 @@
+// Opens an input by its path, whether the file lies on disk, in memory or inside the program.
 #include "flatline/base/open_input.hpp"
 
 #include <fcntl.h>

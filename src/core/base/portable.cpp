@@ -1,3 +1,4 @@
+// log, exp and pow from basic arithmetic alone, so that all machines give the same bits.
 #include "flatline/base/portable.hpp"
 
 #include <bit>

@@ -1,5 +1,5 @@
 #pragma once
-// Helpers for both comparisons of rates: of settings that met the same troubles, and of settings
+// Helpers for both comparisons of rates: of settings that met the same faults, and of settings
 // that met different ones.
 
 #include "flatline/qos/contrast.hpp"

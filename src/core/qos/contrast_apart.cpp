@@ -1,4 +1,4 @@
-// Compares the rates of two settings that met different troubles, and tells whether the difference
+// Compares the rates of two settings that met different faults, and tells whether the difference
 // may be chance.
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Turns histograms of detection times into piecewise linear cumulative distributions, and adds
+// them. A sum computes its points on demand, because a quantile needs only a few of them.
 #include "qos/cumulative.hpp"
 
 #include <algorithm>
@@ -93,7 +95,7 @@ DetectionPoints points_of(FilledBins bins) {
     points[each.bin - first + 1].below += each.offsets;
   }
   // An interval that begins in a bin covers the bin from its offset on. An interval that ends in a
-  // bin covers the bin up to its offset, which was booked with a negative sign.
+  // bin covers the bin up to its offset, which was counted with a negative sign.
   std::int64_t open = 0;
   points[0].edge = DetectionHistogram::edge_of(first);
   for (std::size_t i = 1; i < points.size(); ++i) {

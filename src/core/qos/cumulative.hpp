@@ -29,7 +29,7 @@ inline double number(Wide wide) {
 /// may be those of several histograms, in any order.
 DetectionPoints points_of(FilledBins bins);
 
-/// Moves the last edge down to `longest`, the longest booked time, because the last bin is empty
+/// Moves the last edge down to `longest`, the longest counted time, because the last bin is empty
 /// above it.
 DetectionPoints ended_at(DetectionPoints points, std::int64_t longest);
 

@@ -1,3 +1,5 @@
+// Quantiles of the detection time, with confidence intervals. The share of crashes that are
+// detected within a time varies between batches, and that variation gives the interval.
 #include "qos/detection_shares.hpp"
 
 #include <algorithm>

@@ -1,3 +1,5 @@
+// Widens confidence intervals for random faults, which the released header calls troubles. A run
+// that saw few faults, or only part of a long one, tells less than its length suggests.
 #include "flatline/qos/troubles.hpp"
 
 #include <algorithm>
@@ -7,7 +9,7 @@
 namespace flatline::qos {
 namespace {
 
-// A trouble that causes a smaller share of the false alarms does not count for their correlation.
+// A fault that causes a smaller share of the false alarms does not count for their correlation.
 constexpr double kMatters = 0.05;
 
 // The correlation time of a moving average is half its window.
@@ -74,7 +76,7 @@ Unusual Outlook::unusual(double watched_s, double window_s) const {
 double Outlook::longer_than_seen(double rest, double watched_s, double window_s) const {
   double longer = 1;
   if (watched_s <= 0 || window_s <= 0) return longer;
-  double of_missed = 0;  // the share of the time that troubles fill which the run may have missed
+  double of_missed = 0;  // the share of the time that faults fill which the run may have missed
   for (const Trouble& trouble : *troubles_) {
     if (!trouble.leaves_a_trace) continue;
     const double each = told_s(trouble, window_s) / watched_s;

@@ -42,8 +42,8 @@ class FaultChain {
 
   /// An occurrence that can be part of a chain.
   struct Member {
-    std::size_t fault = 0, number = 0;    ///< The number is its place in its fault's history.
-    double as_first = 0;                  ///< Its likelihood ratio as the first of a chain.
+    std::size_t fault = 0, number = 0;  ///< The number is its place in its fault's history.
+    double as_first = 0;                ///< Its likelihood ratio as the first of a chain.
   };
   /// The likelihood ratio of the histories, summed over all chains of these members.
   [[nodiscard]] double likelihood_ratio(std::span<const OccurrenceHistory> histories,

@@ -16,9 +16,9 @@
 #include <span>
 #include <vector>
 
+#include "rare/fault_chain.hpp"
 #include "rare/fault_sources.hpp"
 #include "rare/joint_failure.hpp"
-#include "rare/fault_chain.hpp"
 
 namespace flatline::rare {
 

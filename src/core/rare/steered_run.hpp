@@ -42,7 +42,7 @@ struct WeightedAlarms {
   std::vector<double> heard;
   /// By row of pairs, and pair. Empty with a single monitor.
   std::vector<std::vector<Suspicion>> suspicions;
-  std::size_t pair_rows = 0;  ///< The first rows count per pair, the others per node.
+  std::size_t pair_rows = 0;        ///< The first rows count per pair, the others per node.
   std::vector<std::size_t> alarms;  ///< By setting: the simulated false alarms, without weights.
 };
 

@@ -1,3 +1,5 @@
+// Finds the JSON pointers ("places") of the values that an axis of a sweep sets. If a scenario
+// lists several protocols ("ways" to watch), each protocol has its own pointers, or none.
 #include "scenario/axis_places.hpp"
 
 #include <algorithm>

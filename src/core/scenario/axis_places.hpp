@@ -1,4 +1,4 @@
-// Where an axis writes. Beside several protocols, that differs from one to the next.
+// The values of a scenario that an axis of a sweep sets, for each protocol that is listed.
 #pragma once
 
 #include <cstddef>

@@ -1,3 +1,4 @@
+// Resizes a scenario for "nodes=N". The watched groups share N in proportion to their sizes.
 #include "scenario/cluster_size.hpp"
 
 #include <algorithm>

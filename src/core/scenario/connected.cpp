@@ -1,3 +1,4 @@
+// Tells whether all pings go over TCP. Nodes that the same link rules name are checked as one.
 #include "scenario/connected.hpp"
 
 #include <map>

@@ -1,3 +1,4 @@
+// Tells how many nodes of the whole fleet each simulated node stands for under "sample_nodes".
 #include "scenario/node_sample.hpp"
 
 #include <utility>

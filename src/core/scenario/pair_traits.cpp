@@ -1,3 +1,5 @@
+// Gives pairs of a node and its monitor the same key if their faults, links and clocks are equal.
+// One pair can then be simulated for all pairs with its key.
 #include "scenario/pair_traits.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// What a scenario has and takes at a place.
+// Looks up a JSON pointer in a scenario: the value there, and the type that the schema expects.
 #pragma once
 
 #include <string>

@@ -1,3 +1,4 @@
+// Rewrites the short forms of a scenario, such as "nodes": 5 and "round_trip", as the long ones.
 #include "scenario/short_forms.hpp"
 
 #include <string>

@@ -1,3 +1,4 @@
+// Adjusts the scenario that a results folder stores, so that its axes still find their values.
 #include "flatline/scenario/stored.hpp"
 
 #include <algorithm>

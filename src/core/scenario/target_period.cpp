@@ -1,3 +1,4 @@
+// Recovers the period in which a user typed a limit on false alarms: the day of "5000/day".
 #include "scenario/target_period.hpp"
 
 #include <array>

@@ -1,3 +1,4 @@
+// Decides how many nodes of each watched group are simulated under "sample_nodes".
 #include "scenario/thinning.hpp"
 
 #include <algorithm>

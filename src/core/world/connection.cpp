@@ -1,3 +1,5 @@
+// Simulates both ends of a Linux TCP connection, packet by packet: acknowledgements, tail loss
+// probes and retransmissions.
 #include "world/connection.hpp"
 
 #include "flatline/world/steering.hpp"

@@ -103,15 +103,15 @@ class Connection {
     std::int64_t through = 0;                      ///< Messages that have arrived or are sure to.
     SimInstant through_left{}, through_arrival{};  ///< Of the packet that brings the last of them.
     SimInstant formed{};                           ///< When `sent` last grew.
-    Island beyond;  ///< Further messages that are sure to arrive.
-    std::int64_t newest = 0;  ///< The first message of the newest segment.
-    std::int64_t hole_end = 0;  ///< As the other end has reported it.
-    std::int64_t timeouts = 0;              ///< Since the last acknowledgement.
+    Island beyond;                                 ///< Further messages that are sure to arrive.
+    std::int64_t newest = 0;                       ///< The first message of the newest segment.
+    std::int64_t hole_end = 0;                     ///< As the other end has reported it.
+    std::int64_t timeouts = 0;                     ///< Since the last acknowledgement.
     std::int64_t repairs_until = 0;  ///< The end has found a loss, and plans no probe below this.
-    SimInstant oldest_left{};  ///< When the oldest open segment last left.
+    SimInstant oldest_left{};        ///< When the oldest open segment last left.
     SimInstant gives_up = SimInstant::never();
-    std::int64_t recovered_at = 0;                 ///< The acknowledgement that ends a recovery.
-    SimInstant armed{};                            ///< When the timer was last set.
+    std::int64_t recovered_at = 0;  ///< The acknowledgement that ends a recovery.
+    SimInstant armed{};             ///< When the timer was last set.
     /// When the oldest open segment left; never() if it was sent again.
     SimInstant timed = SimInstant::never();
     bool plans_probe = false, has_probed = false;
@@ -130,7 +130,7 @@ class Connection {
     SimInstant arrival{}, left{};
     std::int64_t first = 0, end = 0;  // its messages
     std::int64_t acknowledged = 0;
-    SimInstant echo{};  // the time stamp that it returns
+    SimInstant echo{};          // the time stamp that it returns
     std::int64_t hole_end = 0;  // a selective acknowledgement, if it lies above `acknowledged`
   };
   struct Receiving {

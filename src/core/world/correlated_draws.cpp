@@ -1,3 +1,5 @@
+// Draws for correlated delays. The normal score of a message keeps a part of the previous score,
+// which decays exponentially with the time between them, and adds fresh noise for the rest.
 #include "world/correlated_draws.hpp"
 
 #include <algorithm>

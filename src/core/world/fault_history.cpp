@@ -1,3 +1,4 @@
+// Lists when each fault strikes in one replication, for `flatline timeline`.
 #include "world/fault_history.hpp"
 
 #include <algorithm>

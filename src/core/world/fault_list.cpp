@@ -1,3 +1,4 @@
+// Presents the separate lists of world::Faults as one list whose entries all have the same form.
 #include "flatline/world/fault_list.hpp"
 
 #include <cstddef>

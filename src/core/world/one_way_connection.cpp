@@ -1,3 +1,5 @@
+// Sends the heartbeats of one link over TCP. The caller needs each arrival time at once, so after a
+// loss the connection is simulated ahead until the message is through.
 #include "world/one_way_connection.hpp"
 
 #include <algorithm>

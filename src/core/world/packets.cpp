@@ -1,3 +1,5 @@
+// Draws the cross traffic of a link's queue in blocks, with the backlog after each packet. A block
+// is cut into lanes, which vector instructions add up side by side.
 #include "world/packets.hpp"
 
 #include <cstring>

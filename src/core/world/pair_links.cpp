@@ -1,3 +1,4 @@
+// Keeps a small record for each pair of a large team, and opens a full Link only when needed.
 #include "world/pair_links.hpp"
 
 #include <algorithm>

@@ -32,7 +32,8 @@ class RetransmissionTimer {
   /// When the timer fires that is set at `now`, after so many timeouts in a row.
   [[nodiscard]] SimInstant expiry(SimInstant now, std::int64_t timeouts) const {
     std::int64_t timeout = first();
-    for (; timeouts > 0 && timeout < longest_; --timeouts) timeout = std::min(2 * timeout, longest_);
+    for (; timeouts > 0 && timeout < longest_; --timeouts)
+      timeout = std::min(2 * timeout, longest_);
     return on_wheel(now, timeout);
   }
 
@@ -48,7 +49,8 @@ class RetransmissionTimer {
   /// first timeout were 200 ms (net/ipv4/tcp_timer.c).
   [[nodiscard]] Duration time_for(std::int64_t retries) const {
     Duration sum{};
-    for (std::int64_t timeout = Tcp{}.first_timeout.ns; retries >= 0 && sum < kLongestTime; --retries) {
+    for (std::int64_t timeout = Tcp{}.first_timeout.ns; retries >= 0 && sum < kLongestTime;
+         --retries) {
       timeout = std::min(timeout, longest_);
       sum += Duration{timeout};
       timeout *= 2;

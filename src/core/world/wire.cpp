@@ -1,3 +1,5 @@
+// Decides loss and delay for the packets of one direction of a TCP connection. Their fates are
+// drawn a block at a time where the link allows that.
 #include "world/wire.hpp"
 
 #include <utility>

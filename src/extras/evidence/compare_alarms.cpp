@@ -1,3 +1,5 @@
+// The ratio of two rows' false alarms for `flatline compare`. False alarms can come in clusters, so
+// the confidence interval rests on their counts in equal stretches of time.
 #include "evidence/compare_alarms.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// `flatline explain alarm`: tells the heartbeats and faults that led to one false alarm.
 #include "explain/alarm.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Draws the curves of a results folder's page as figures for a paper.
 #include "paper/curves.hpp"
 
 #include <optional>

@@ -1,3 +1,4 @@
+// Picks the published formula whose assumptions a scenario meets, to show it beside the results.
 #include "paper/formulas.hpp"
 
 #include <algorithm>

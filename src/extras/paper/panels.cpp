@@ -1,3 +1,4 @@
+// Lays out `flatline figure`: a row of panels for each condition, and a line for each detector.
 #include "paper/panels.hpp"
 
 #include <algorithm>

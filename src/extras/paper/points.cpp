@@ -1,3 +1,4 @@
+// Reads results folders for `flatline figure`, and turns each row into a point with its measures.
 #include "paper/points.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// Chooses the detectors and parameter values that `flatline figure` replays if the user gives none.
 #include "flatline/paper/usual_detectors.hpp"
 
 #include <algorithm>

@@ -1,3 +1,4 @@
+// `flatline verify`: compares a stored results folder with a new run of the same inputs.
 #include "flatline/paper/verify.hpp"
 
 #include <unistd.h>

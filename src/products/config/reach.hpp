@@ -19,9 +19,9 @@ std::optional<Given> cause_of_disuse(const std::vector<Text>& files, const Disus
 
 /// The blocks of a proxy that pass connections on.
 struct Routes {
-  std::string key;  ///< Each of them has this key.
-  Paths marks;      ///< Text that shows the route of the connection, the surest first.
-  Paths signs;      ///< Mentions that show a proxy whose routes are not written out.
+  std::string key;          ///< Each of them has this key.
+  Paths marks;              ///< Text that shows the route of the connection, the surest first.
+  Paths signs;              ///< Mentions that show a proxy whose routes are not written out.
   bool needs_mark = false;  ///< Most connections pass no proxy, so its default says nothing.
 };
 

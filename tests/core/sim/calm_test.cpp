@@ -78,7 +78,8 @@ TEST_CASE("both engines give the same tallies in 400 worlds that are mostly calm
   }
 }
 
-TEST_CASE("both engines give the same tallies in 6000 worlds that are mostly calm", "[exhaustive]") {
+TEST_CASE("both engines give the same tallies in 6000 worlds that are mostly calm",
+          "[exhaustive]") {
   const Seeds seeds = seeds_to_run({kCalmWorlds + 1, kCalmWorlds + kManyWorlds});
   const Passed passed = compare_calm(seeds.first, seeds.last);
   CHECK(passed.heartbeats > passed.of / 10);

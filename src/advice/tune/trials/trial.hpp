@@ -49,10 +49,10 @@ struct Line {
   std::size_t site = 0;
   std::size_t detector = 0;  ///< Its place in the scenario's list.
   scenario::JudgedSetting judged;
-  std::optional<std::size_t> dial;    ///< Nothing: the one setting `judged`.
-  std::vector<detect::Value> values;  ///< Of the dial, ascending: each later and quieter.
-  bool given = false;                 ///< By the scenario's sweep: no others are tried.
-  bool each_costs = false;            ///< Many values take longer than one.
+  std::optional<std::size_t> dial;         ///< Nothing: the one setting `judged`.
+  std::vector<detect::Value> values;       ///< Of the dial, ascending: each later and quieter.
+  bool given = false;                      ///< By the scenario's sweep: no others are tried.
+  bool each_costs = false;                 ///< Many values take longer than one.
   std::vector<detect::Value> listed = {};  ///< The values that the scenario has, ascending.
   /// Whether "where" allows a setting under every condition. Unset if there is no "where".
   std::function<bool(const scenario::JudgedSetting&)> where = {};
@@ -129,9 +129,9 @@ struct TrialOptions {
   std::optional<std::string> rate_state;
   /// The rate of false alarms per node that must be told from others; 0: that of each setting.
   double monthly = 0;
-  double precision = 0.03;  ///< To which it has to be known, as far as rare trouble causes it.
+  double precision = 0.03;  ///< To which it has to be known, as far as rare faults cause it.
   double rarest =
-      0.02;  ///< False alarms a month of one node: trouble that makes fewer is left out.
+      0.02;  ///< False alarms a month of one node: a fault that makes fewer is left out.
   double crashes = 100;   ///< Of members that judge each other: they tell how soon one is noticed.
   bool is_final = false;  ///< What is said of a setting, not what it is chosen by.
   sweep::ExecuteOptions execute;

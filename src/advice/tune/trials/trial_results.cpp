@@ -175,8 +175,8 @@ std::vector<rare::Addend> TrialResults::parts_of_row(std::size_t tallied) const 
   };
   const double silence = silence_of(frequent).value_or(0);
   bound(monthly, analytic_.monthly(silence));
-  std::vector<rare::Addend> parts{analytic_.is_silent() ? rare::Addend{}
-                                                        : rare::of_time(tally_, tallied, monthly)};
+  std::vector<rare::Addend> parts{
+      analytic_.is_silent() ? rare::Addend{} : rare::counted_addend(tally_, tallied, monthly)};
   for (const RarePart& part : rare_) {
     const TrialWorld& own = *part.own;
     rare::Addend& sum = parts.emplace_back(

@@ -273,7 +273,7 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
     const rare::SplitOptions scope = split_options_of(world, seconds, options);
     const auto taken_apart = [&](Scenario scenario) {
       set_extent(scenario, seconds);
-      return rare::parts_of(scenario, scope);
+      return rare::split_scenario(scenario, scope);
     };
     Scenario whole = world.scenario;
     keep_few(world.scenario, kAlike);
@@ -294,7 +294,7 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
                      rare.kind,
                      lasts});
       const std::vector<bool>& counted = options.troubles.more_often;
-      out.back().is_as_counted = rare.trouble >= counted.size() || counted[rare.trouble];
+      out.back().is_as_counted = rare.fault >= counted.size() || counted[rare.fault];
     }
     world.scenario = std::move(parts.calm);
     const bool has_one_crash =

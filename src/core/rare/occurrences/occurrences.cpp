@@ -247,7 +247,7 @@ std::uint32_t worlds_at_least(const scenario::Scenario& scenario) {
   return scenario.team && scenario.team->members.size() > kMany ? kOfMany : kUsual;
 }
 
-SplitScenario parts_of(const scenario::Scenario& scenario, const SplitOptions& scope) {
+SplitScenario split_scenario(const scenario::Scenario& scenario, const SplitOptions& scope) {
   return ScenarioSplitter(scenario, scope).split();
 }
 

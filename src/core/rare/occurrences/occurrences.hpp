@@ -24,11 +24,11 @@ struct SplitOptions {
 struct OccurrenceWorlds {
   scenario::Scenario scenario;
   Duration warm_up{};
-  double monthly = 0;       ///< How often a month such an occurrence happens.
-  bool is_shared = false;   ///< It hits all watched nodes at once.
-  Duration longest{};       ///< The longest length in its band.
-  std::size_t kind = 0;     ///< Equal for all bands of one fault. The bands ascend.
-  std::size_t trouble = 0;  ///< An index into random_faults_of().
+  double monthly = 0;      ///< How often a month such an occurrence happens.
+  bool is_shared = false;  ///< It hits all watched nodes at once.
+  Duration longest{};      ///< The longest length in its band.
+  std::size_t kind = 0;    ///< Equal for all bands of one fault. The bands ascend.
+  std::size_t fault = 0;   ///< An index into random_faults_of().
 };
 
 /// A scenario, split into its frequent part and its rare faults.
@@ -50,6 +50,6 @@ std::uint32_t worlds_at_least(const scenario::Scenario& scenario);
 /// Splits off the faults that `scope.node_seconds` would hardly show: pauses, partitions, hold-ups,
 /// overload and bursts of loss. The false alarms of the parts add up to those of the whole. In a
 /// team, a few members stand for all.
-SplitScenario parts_of(const scenario::Scenario& scenario, const SplitOptions& scope);
+SplitScenario split_scenario(const scenario::Scenario& scenario, const SplitOptions& scope);
 
 }  // namespace flatline::rare

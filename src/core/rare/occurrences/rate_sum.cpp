@@ -13,7 +13,7 @@ constexpr double kSurelyLess = 1.0 / 12'000;
 
 }  // namespace
 
-Addend of_time(const qos::Tally& tally, std::size_t row, const qos::Estimate& alarms) {
+Addend counted_addend(const qos::Tally& tally, std::size_t row, const qos::Estimate& alarms) {
   double watched_s = 0;
   for (const qos::CommonBatch& batch : row >= tally.pair_rows ? tally.of_nodes : tally.common)
     watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;

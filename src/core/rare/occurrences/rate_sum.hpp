@@ -20,7 +20,7 @@ struct Addend {
 
 /// The addend of a world that was simulated in real proportions. `alarms`: its false alarms a
 /// month.
-Addend of_time(const qos::Tally& tally, std::size_t row, const qos::Estimate& alarms);
+Addend counted_addend(const qos::Tally& tally, std::size_t row, const qos::Estimate& alarms);
 
 /// The parts are independent, so their uncertainties add in quadrature. The uncertainty of a part
 /// without false alarms is its upper bound.

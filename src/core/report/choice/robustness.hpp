@@ -20,8 +20,8 @@ struct Headroom {
   std::optional<double> factor = {};  ///< What the choice is shown to have.
   // What the worse worlds vary.
   bool has_faults = false, has_groups = false, has_round_trips = false;
-  bool has_one_offs = false;   ///< They are left out there.
-  bool has_rate_limit = true;  ///< Otherwise only detection times were judged there.
+  bool has_one_offs = false;                ///< They are left out there.
+  bool has_rate_limit = true;               ///< Otherwise only detection times were judged there.
   std::vector<std::string> unchanged = {};  ///< The recurring faults that cannot be made worse.
 
   /// The factor, if it was tried and speaks for all recurring faults.

@@ -26,9 +26,9 @@ struct RowLayout {
   std::optional<std::size_t> sender;
   bool guesses_sender = false;  ///< No name of a column says who the sender is.
   std::string doubt;            ///< Whole sentences, if the rows speak against this layout.
-  bool drops_port = false;    ///< Senders are "host:port", and the port changes.
-  std::string label;          ///< If senders are sets of labels: the label that tells them apart.
-  bool newest_first = false;  ///< Rows go back in time.
+  bool drops_port = false;      ///< Senders are "host:port", and the port changes.
+  std::string label;            ///< If senders are sets of labels: the label that tells them apart.
+  bool newest_first = false;    ///< Rows go back in time.
   /// The median time of the first rows, if they have dates and lie close together.
   std::optional<std::int64_t> usual_ns;
   std::vector<std::optional<std::int64_t>> times;  ///< Of the rows of the sample.
