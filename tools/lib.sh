@@ -19,7 +19,7 @@ slurm_packages=(slurm-wlm munge)
 product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-server frr galera-4 haproxy iproute2
   keepalived mariadb-server nats-server patroni postgresql procps prometheus python3-etcd rabbitmq-server redis-server
   serf zookeeper)
-lint_commands=(clang-tidy:clang-tidy flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
+lint_commands=(clang-tidy:clang-tidy clang-format:clang-format flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
   eslint:eslint tsc:node-typescript)
 playground_commands=(emcmake:emscripten node:nodejs xz:xz-utils bzip2:bzip2)
 conda_prefix= # The environment that the build uses, if any.
@@ -116,8 +116,9 @@ packages_for() {
 
 # prepare COMPILER [WISH]: makes sure that everything is there to build with COMPILER. The wish "notebooks" adds what
 # executes the notebooks, "slurm" a Slurm to test with, "products" the products that judge the lines to paste, "lint"
-# the linters, "playground" what builds the page, "browser" Chromium, and "arm64" a cross compiler and qemu. Only apt has
-# these. FLATLINE_PACKAGES=apt or conda says where the packages of a plain build come from.
+# the linters, "playground" what builds the page, "browser" Chromium, "debian" what makes the package, and "arm64" a
+# cross compiler and qemu. Only apt has these.
+# FLATLINE_PACKAGES=apt or conda says where the packages of a plain build come from.
 prepare() {
   local compiler=$1 wish=${2:-} source=${FLATLINE_PACKAGES:-} missing optional name installer=install
   case $compiler in
@@ -134,6 +135,7 @@ prepare() {
       ;;
     playground) needed_commands+=("${playground_commands[@]}") ;;
     browser) needed_commands+=(chromium:chromium) ;;
+    debian) needed_commands+=(dpkg-shlibdeps:dpkg-dev file:file) ;;
     lint) needed_commands+=("${lint_commands[@]}") ;;
     arm64) needed_commands+=(aarch64-linux-gnu-g++:g++-aarch64-linux-gnu qemu-aarch64:qemu-user) ;;
   esac
@@ -176,8 +178,10 @@ cores() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1; 
 
 # configure PRESET COMPILER [FOLDER]: sets build_folder. Benchmarks only with FLATLINE_BENCH=ON. Several sources at once
 # (a unity build) are quicker from nothing, and CMake leaves out of them the sources that are being edited.
+# FLATLINE_DEVELOPER=ON makes warnings errors. That is not the default, because a newer compiler may have new warnings.
 configure() {
   local preset=$1 compiler=$2 options=(-DCMAKE_UNITY_BUILD=ON "-DFLATLINE_BENCH=${FLATLINE_BENCH:-OFF}")
+  [ "$preset" = dev ] || options+=("-DFLATLINE_DEVELOPER=${FLATLINE_DEVELOPER:-OFF}")
   build_folder=$root/build/${3:-${preset/quick/release}}
   [ "$compiler" = g++ ] || build_folder+=-$(basename "$compiler")
   if [ -n "$conda_prefix" ] && [ "$compiler" = g++ ]; then compiler=${CXX:-c++}; fi
