@@ -9,7 +9,6 @@
 #include "check/gate.hpp"
 #include "check/words.hpp"
 #include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/study/verdict_words.hpp"

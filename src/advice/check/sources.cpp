@@ -7,12 +7,12 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <set>
 
 #include "config/switches.hpp"
 #include "flatline/base/holds.hpp"
+#include "flatline/base/open_input.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
@@ -40,14 +40,6 @@ config::Text read_config(const ConfigFile& file) {
   return value_or_fail(config::Text::read(content, file.name), kInvalid);
 }
 
-std::string beginning_of(const fs::path& path, std::size_t bytes) {
-  std::string text(bytes, '\0');
-  std::ifstream file(path, std::ios::binary);
-  file.read(text.data(), static_cast<std::streamsize>(bytes));
-  text.resize(static_cast<std::size_t>(file.gcount()));
-  return text;
-}
-
 bool has_keys_of_scenario(const std::string& text) {
   return text.find("\"nodes\"") != std::string::npos && text.find("\"watch\"") != std::string::npos;
 }
@@ -65,7 +57,7 @@ bool is_passed_over(const fs::path& path) {
       name.stem() == "readme" || name.stem() == "changelog")
     return true;
   constexpr std::size_t kFront = 4096;
-  const std::string front = beginning_of(path, kFront);
+  const std::string front = beginning_of_file(path.string(), kFront);
   const auto has = [&](const char* key) { return front.find(key) != std::string::npos; };
   const bool is_utf16 = front.starts_with("\xff\xfe") || front.starts_with("\xfe\xff");
   const bool is_own =
@@ -184,7 +176,7 @@ class Walker {
       found.places.push_back(below + path.filename().string());
     } catch (const Failure& failure) {
       if (failure.code != kInvalid) return leave(path, failure.message);
-      const std::string content = beginning_of(path, static_cast<std::size_t>(size));
+      const std::string content = beginning_of_file(path.string(), static_cast<std::size_t>(size));
       if (names_a_setting(lower_case(content))) leave(path, failure.message, content);
     }
   }

@@ -2,14 +2,10 @@
 // orders round settings by their wait (a ladder), and picks one of them. For a scenario with
 // targets it runs the search of tuner.cpp, and without targets it only offers some settings.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/random/kept_laws.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
 #include "flatline/tune/judging.hpp"
 #include "report/text/robustness_words.hpp"
 #include "scenario/node_sample.hpp"

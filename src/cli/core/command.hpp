@@ -20,7 +20,6 @@ namespace flatline::cli {
 /// What goes wrong ends a command with an exit code of its own; RESULTS.md has them all.
 using study::fail;
 using study::Failure;
-using study::Fault;
 using study::kFailed;
 using study::kIncomplete;
 using study::kInputOutput;

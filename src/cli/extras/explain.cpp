@@ -18,8 +18,6 @@ namespace po = boost::program_options;
 
 namespace {
 
-using Texts = std::vector<std::string>;
-
 std::optional<Duration> duration_of(const po::variables_map& values, const char* name) {
   if (!values.contains(name)) return std::nullopt;
   const auto text = values[name].as<std::string>();

@@ -8,7 +8,6 @@
 
 #include "base/time_units.hpp"
 #include "flatline/world/clock.hpp"
-#include "flatline/world/extra_delay.hpp"
 #include "qos/fault_kinds.hpp"
 #include "world/link_rules.hpp"
 

@@ -3,8 +3,6 @@
 #include "rare/groups.hpp"
 
 #include <algorithm>
-#include <string_view>
-#include <tuple>
 #include <utility>
 
 #include "base/time_units.hpp"

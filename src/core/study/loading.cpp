@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <string_view>
 
 #include "flatline/base/open_input.hpp"
 #include "flatline/base/text.hpp"

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "flatline/report/units.hpp"
-#include "flatline/study/failure.hpp"
 #include "recordings/inspect_parts.hpp"
 #include "recordings/left_out.hpp"
 

@@ -6,7 +6,6 @@
 #include "flatline/study/tolerance.hpp"
 
 #include <algorithm>
-#include <cmath>
 
 #include "flatline/study/load.hpp"
 #include "product_study/tolerance_curve.hpp"

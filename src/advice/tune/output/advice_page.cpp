@@ -13,7 +13,6 @@
 #include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "tune/output/views.hpp"
 #include "tune/trials/steps.hpp"

@@ -8,7 +8,6 @@
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "report/text/robustness_words.hpp"
 #include "tune/output/advice_writer.hpp"

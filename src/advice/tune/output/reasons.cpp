@@ -6,7 +6,6 @@
 
 #include <algorithm>
 
-#include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/tune/advice_words.hpp"

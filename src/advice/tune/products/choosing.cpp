@@ -8,7 +8,6 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/study/dial.hpp"
-#include "flatline/study/months.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "tune/output/reasons.hpp"
 

@@ -10,7 +10,6 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/round_numbers.hpp"
 #include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
 #include "systems/gaps.hpp"
 #include "tune/search/space.hpp"
 

@@ -12,7 +12,6 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
 #include "report/text/traffic_words.hpp"
 #include "tune/output/reasons.hpp"
 

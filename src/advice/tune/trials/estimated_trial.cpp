@@ -19,7 +19,6 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/few_nodes.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/sweep/rows.hpp"
 #include "report/input/recurring.hpp"
 #include "scenario/node_sample.hpp"
 #include "study/small_cluster.hpp"

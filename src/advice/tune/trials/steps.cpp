@@ -13,7 +13,6 @@
 #include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
-#include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "scenario/node_sample.hpp"
 #include "tune/search/space.hpp"

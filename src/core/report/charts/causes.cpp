@@ -6,6 +6,7 @@
 #include "flatline/qos/cause.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/report/text.hpp"
+#include "report/drawing/bar_chart.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
 
@@ -47,11 +48,6 @@ std::vector<std::size_t> causes_by_share(const std::vector<std::vector<double>>&
   return order;
 }
 
-std::string cause_css(std::size_t place) {
-  const auto colours = static_cast<std::size_t>(kSeriesCount);
-  return "s" + std::to_string(place % colours) + " dot" + (place < colours ? "" : " faint");
-}
-
 // Each bar has its whole name above it, in as many lines as that takes.
 Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart& chart,
                 double width) {
@@ -65,7 +61,7 @@ Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart
   for (std::size_t k = 0; k < order.size(); ++k) {
     const std::string name = cause_in_words(grid.table.causes[order[k]]);
     if (at.x > kEdge && at.x + kSample + label_width(name) > width) at = {kEdge, at.y + kLine};
-    svg.rect({at.x, at.y - 10}, 12, 12, cause_css(k));
+    svg.rect({at.x, at.y - 10}, 12, 12, bar_css(k));
     svg.text({at.x + kSample, at.y}, name, "entry");
     at.x += kSample + label_width(name) + 12;
   }
@@ -84,7 +80,7 @@ Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart
       const double share = bar.shares[order[k]], length = share * (width - 2 * kEdge);
       if (!(share > 0)) continue;
       const std::string percent = readable_percent(share);
-      svg.rect({x, y}, length, kBar, cause_css(k), {},
+      svg.rect({x, y}, length, kBar, bar_css(k), {},
                name + "\n" + cause_in_words(grid.table.causes[order[k]]) + ": " + percent);
       if (label_width(percent) + 8 < length)
         svg.text({x + length / 2, y + 13.5}, percent, "inside", Anchor::middle);

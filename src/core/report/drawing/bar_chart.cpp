@@ -25,11 +25,6 @@ double length_of(const Bar& bar) {
   return std::accumulate(bar.parts.begin(), bar.parts.end(), 0.0);
 }
 
-std::string css_of(std::size_t series) {
-  const auto colours = static_cast<std::size_t>(kSeriesCount);
-  return "s" + std::to_string(series % colours) + " dot" + (series < colours ? "" : " faint");
-}
-
 // Gives back the height used; without a drawing it only measures.
 double draw_names(Svg* svg, Pixel at, const std::vector<std::string>& names) {
   Pixel next = at;
@@ -37,7 +32,7 @@ double draw_names(Svg* svg, Pixel at, const std::vector<std::string>& names) {
     const double needed = kSwatch + 7 + text_width(names[i]);
     if (next.x > at.x && next.x + needed > kRight) next = {at.x, next.y + kSwatchLine};
     if (svg != nullptr) {
-      svg->rect({next.x, next.y - kSwatch / 2}, kSwatch, kSwatch, css_of(i));
+      svg->rect({next.x, next.y - kSwatch / 2}, kSwatch, kSwatch, bar_css(i));
       svg->text({next.x + kSwatch + 7, next.y + 4}, names[i], "label");
     }
     next.x += needed + 18;
@@ -67,7 +62,7 @@ void draw_bar(Svg& svg, const BarChart& chart, const Bar& bar, double top, const
     from += bar.parts[i];
     // What is there is seen, however little it is.
     const double width = std::max(scale.at(from) - a, 1.0);
-    svg.rect({a, top + kBarTop}, width, kBarHeight, css_of(i), {},
+    svg.rect({a, top + kBarTop}, width, kBarHeight, bar_css(i), {},
              bar.name + "\n" + chart.series[i] + ": " +
                  (i < bar.tips.size() ? bar.tips[i] : tick_label(bar.parts[i], TickText::percent)));
   }
@@ -85,6 +80,11 @@ void draw_ticks(Svg& svg, const BarChart& chart, const Scale& scale, double bott
 }
 
 }  // namespace
+
+std::string bar_css(std::size_t series) {
+  const auto colours = static_cast<std::size_t>(kSeriesCount);
+  return "s" + std::to_string(series % colours) + " dot" + (series < colours ? "" : " faint");
+}
 
 Chart draw_bar_chart(const BarChart& chart) {
   Chart out{chart.file, chart.heading, chart.caption, {}};

@@ -82,13 +82,6 @@ class Flights {
       if (!flight.landed) use(flight);
     }
   }
-  /// Calls use(flight) for each, the oldest first.
-  template <typename Use>
-  void for_each(Use&& use) const {
-    for (const Flight& flight : all_) {
-      if (!flight.landed) use(flight);
-    }
-  }
 
  private:
   [[nodiscard]] Flight* find_later(SimInstant now, Incarnation incarnation, SeqNo seq);
