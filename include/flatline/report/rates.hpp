@@ -30,7 +30,7 @@ std::string count_said(const Estimate& per_second);
 /// A long time, in the largest unit that makes it a whole number: "1 h", "400 days".
 std::string span_said(double seconds);
 
-/// A time rounded up to two or three digits: "5.1 s", "10.1 s".
+/// A time rounded up to two or three digits: "5.1 s", "30.1 s", "2 min 17 s".
 std::string time_rounded_up(double seconds);
 
 }  // namespace flatline::report

@@ -63,7 +63,7 @@ std::string name_of(const Candidate& candidate, const Candidate* other = nullptr
 /// A target of --survives in the JSON: "survives >= 10s", "survives >= vmotion".
 std::string target_text(const systems::Silence& silence);
 
-/// "1.8 s", "2.3 min". A detection time is rounded up, but never across a limit of the advice.
+/// "1.8 s", "2 min 17 s". A detection time is rounded up, but never across a limit of the advice.
 std::string time_text(const Advice& advice, const std::optional<double>& seconds);
 
 /// "detects 99 % of crashes within 1.8 s and survives a pause of 0.8 s"

@@ -9,6 +9,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"
+#include "report/text/grid_words.hpp"
 
 namespace flatline::study {
 namespace {
@@ -141,10 +142,7 @@ std::optional<double> acts_after(const systems::System& system) {
 }
 
 std::string waiting_time(double seconds) {
-  if (!(seconds >= 2 * 60) || seconds >= 2 * 3600) return readable_time(seconds);
-  const long whole = std::lround(seconds);
-  return std::to_string(whole / 60) + " min" +
-         (whole % 60 == 0 ? "" : " " + std::to_string(whole % 60) + " s");
+  return report::format_with_seconds(seconds);
 }
 
 void add_chain(const systems::System& system, const std::vector<ChainStep>& chain,

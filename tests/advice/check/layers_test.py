@@ -74,7 +74,7 @@ class Stacks(GateTest):
         self.judged(CANNOT_TELL, folder, "--within", "38s")
         answer = self.judged(BROKEN, folder, "--within", "35s")
         self.assertEqual({one["verdict"] for one in answer["systems"]}, {"held"})
-        self.assertIn("all writes work within 38 s", answer["sentence"])
+        self.assertIn("all writes work within 37.7 s", answer["sentence"])
         self.judged(HELD, folder, "--within", "p50:35s")
         self.assertIn(",broken,", self.flatline("check", folder, "--within", "35s", "--format", "csv").out)
 

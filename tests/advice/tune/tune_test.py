@@ -56,7 +56,7 @@ class Tune(ProgramTest):
                             "--quiet")
         self.assertRegex(done.out, r"^Set timeout to 4\.1 s\.\nIt detects 99 % of crashes within 4\.2 s and "
                                    r"survives a pause of 3(\.\d)? s\.")
-        self.assertRegex(done.out, r"\nFalse alarms: about 8 times a day \(7 to 9\); your limit is 300 a month\.\n")
+        self.assertRegex(done.out, r"\nFalse alarms: about 8 times a day \(7 to 9\); your limit is 10 times a day\.\n")
         self.assertEqual(done.err, "")
 
     @slow

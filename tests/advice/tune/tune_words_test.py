@@ -55,9 +55,8 @@ class Told(ProgramTest):
     @slow
     def test_rates_are_of_the_nodes_that_the_limit_counts(self):
         path = self.write("s.json", stalling(3))
-        # Both limits are 20 a day.
-        for wish, limit, scope in (("140/week per cluster", "140 a week", "on all 3 nodes"),
-                                   ("600/month", "600 a month", "per node")):
+        limit = "20 times a day"
+        for wish, scope in (("140/week per cluster", "on all 3 nodes"), ("600/month", "per node")):
             told = flowing(self.succeed("tune", path, "--at-most", wish, "--quiet").out)
             rate = re.search(rf"alarms: about (\d+) times a day \(\d+ to \d+\) {scope}; your limit is {limit}\.", told)
             self.assertTrue(rate and 14 < int(rate[1]) <= 20, told)

@@ -104,6 +104,8 @@ TEST_CASE("rates are said as people say them, and their ends are rounded outward
   CHECK(time_rounded_up(5.001) == "5.1 s");
   CHECK(time_rounded_up(5) == "5 s");
   CHECK(time_rounded_up(10.01) == "10.1 s");
+  CHECK(time_rounded_up(30.02) == "30.1 s");
+  CHECK(time_rounded_up(120.1) == "2 min 1 s");
 }
 
 TEST_CASE("what is said of a bound is never below it") {

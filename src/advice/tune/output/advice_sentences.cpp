@@ -182,7 +182,9 @@ std::string AdviceWriter::headline(const Candidate& one) const {
                                : fmt::format("As it is, {} {} {}. {}", name, does, your_targets(),
                                              system_->fixed());
   }
-  if (!advice_.sweep_headline.empty() && !advice_.keeps()) return advice_.sweep_headline;
+  // `sweep` knows no --now, so its headline cannot say whether to keep or to change a setting.
+  if (!advice_.sweep_headline.empty() && !advice_.keeps() && (base_ == nullptr || !base_->is_now))
+    return advice_.sweep_headline;
   if (is_offer_from_record()) return headline_for_offer(one);
   // Such a setting stays for lack of a better one.
   const bool is_reprieved = one.standing > advice_.standing;
@@ -347,8 +349,7 @@ std::string AdviceWriter::logged_text() const {
 }
 
 std::string AdviceWriter::rate_sentence(const Candidate& one) const {
-  std::string limit = rates_.limit().empty() ? "" : "; your limit is " + rates_.limit();
-  if (!limit.empty() && has_rates_of_sweep(advice_)) limit += " " + rates_.period();
+  const std::string limit = limit_clause(advice_);
   const std::string rate = rates_.phrase(one.monthly);
   switch (advice_.basis) {
     case Basis::assumed: {

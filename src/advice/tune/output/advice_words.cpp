@@ -274,6 +274,14 @@ std::string RateWords::limit() const {
   return limit_ > 0 ? report::plain_number(limit_) : "";
 }
 
+std::string limit_clause(const Advice& advice) {
+  const std::string typed = RateWords(advice).limit();
+  if (typed.empty()) return "";
+  const auto limit = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
+  const double per_second = limit->most * monthly_per(*limit, advice.nodes) * sweep_factor(advice);
+  return "; your limit is " + (has_rates_of_sweep(advice) ? report::limit_said(per_second) : typed);
+}
+
 std::string count_text(double alarms) {
   constexpr double kMany = 10;
   if (is_hardly_any(alarms)) return "none";

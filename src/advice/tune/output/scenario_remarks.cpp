@@ -115,8 +115,7 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (!searched.on_one_offs.empty())
     advice.reasons.push_back(searched.on_one_offs);
   else if (!figures.tripped_by.empty())
-    advice.reasons.push_back("This setting has false alarms during " +
-                             report::format_triggering_fault(figures.tripped_by) +
+    advice.reasons.push_back("This setting has false alarms during " + figures.tripped_by +
                              ". The rates omit such one-off faults.");
   if (!figures.is_swept && keeps_one_offs(request.base()))
     all.emplace_back("The rate counts each one-off fault as if it came once in every run.");

@@ -18,6 +18,9 @@ struct Sentences {
 
 Sentences sentences_of(const Advice& advice);
 
+/// Follows a rate: "; your limit is once a month". Empty without a limit on false alarms.
+std::string limit_clause(const Advice& advice);
+
 /// Whether rates are worded as `sweep` words them. Assumed rates, and rates that a recording
 /// bounds, stay in the period of the user's limit.
 inline bool has_rates_of_sweep(const Advice& advice) {

@@ -11,6 +11,7 @@
 
 #include "conclusion/lot_judge.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
@@ -69,7 +70,9 @@ class CellRows {
     if (options.state.empty() && majority != nullptr && majority != &rated)
       out.majority = sight(*majority);
     out.counted_because = rated.counted_because;
-    out.tripped_by = rated.tripped_by;
+    std::vector<std::string> tripping = rated.tripping_faults;
+    if (rated.is_tripped_by_restarts) tripping.emplace_back("the restart");
+    out.tripped_by = joined(tripping, " and ");
     return out;
   }
 

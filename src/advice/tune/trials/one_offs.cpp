@@ -10,6 +10,7 @@
 #include "flatline/sim/run.hpp"
 #include "flatline/tune/judging.hpp"
 #include "rare/scripted.hpp"
+#include "report/adapter/one_offs.hpp"
 #include "sim/external/programs.hpp"
 
 namespace flatline::study {
@@ -44,6 +45,7 @@ std::string tripping_one_offs(const Site& site, const scenario::JudgedSetting& j
       }
     }
   }
+  for (std::string& name : names) name = report::format_triggering_fault(name);
   return joined(names, " and ");
 }
 

@@ -31,6 +31,8 @@ std::string missing_axis(const Parameter& parameter, const std::string& value);
 std::string format_detection_time(double seconds, double limit_s);
 /// The same for a sentence, which also mentions a wide interval: "about 5 s (at most 5.6 s)".
 std::string format_detection_time(const Estimate& seconds, double limit_s);
+/// As readable_time(), but minutes come with whole seconds: "2 min 17 s".
+std::string format_with_seconds(double seconds);
 /// Like time_cell(point), with the time limit of the conclusion.
 std::string time_cell(const Conclusion& conclusion, const GridPoint& point);
 /// "p99", "mean"

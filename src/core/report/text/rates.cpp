@@ -6,6 +6,8 @@
 #include <cmath>
 #include <string_view>
 
+#include "report/text/grid_words.hpp"
+
 namespace flatline::report {
 namespace {
 
@@ -71,6 +73,10 @@ std::string format_rate(double per_second, Rounding rounding, bool is_sentence) 
   return (is_sentence ? so_many_times(count) : count) + " " + std::string(unit.name);
 }
 
+bool is_in_minutes(double seconds) {
+  return seconds >= 2 * 60 && seconds < 2 * 3600;
+}
+
 }  // namespace
 
 std::string times_said(double per_second) {
@@ -133,12 +139,21 @@ std::string span_said(double seconds) {
   return is_whole(kAnHour) ? readable_count(seconds / kAnHour) + " h" : readable_time(seconds);
 }
 
+std::string format_with_seconds(double seconds) {
+  if (!is_in_minutes(seconds)) return readable_time(seconds);
+  const std::int64_t whole = std::llround(seconds);
+  return std::to_string(whole / 60) + " min" +
+         (whole % 60 == 0 ? "" : " " + std::to_string(whole % 60) + " s");
+}
+
+// From 10 s on a time keeps three digits, so that 30.02 s does not look like a second too slow.
 std::string time_rounded_up(double seconds) {
+  if (is_in_minutes(seconds)) return format_with_seconds(in_steps(seconds, 1, Rounding::up));
   if (!(seconds > 0) || std::isinf(seconds)) return readable_time(seconds);
   const double unit = time_unit(seconds).seconds, value = seconds / unit;
   const double power = std::pow(10, std::floor(std::log10(value)));
-  return readable_time(unit *
-                       in_steps(value, power / (value < 2 * power ? 100 : 10), Rounding::up));
+  const double step = power / (seconds >= 10 || value < 2 * power ? 100 : 10);
+  return readable_time(unit * in_steps(value, step, Rounding::up));
 }
 
 }  // namespace flatline::report
