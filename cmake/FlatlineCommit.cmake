@@ -15,7 +15,7 @@ set(commit "$Format:%H$")
 if(EXISTS ${ROOT}/.git)
   execute_process(COMMAND git rev-parse HEAD WORKING_DIRECTORY ${ROOT} OUTPUT_VARIABLE commit
                   OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
-  execute_process(COMMAND git --no-optional-locks status --porcelain -- CMakeLists.txt cmake include src scenarios
+  execute_process(COMMAND git --no-optional-locks status --porcelain -- CITATION.cff CMakeLists.txt cmake include src scenarios
                   WORKING_DIRECTORY ${ROOT} OUTPUT_VARIABLE changes ERROR_QUIET)
 endif()
 if(NOT commit MATCHES "^[0-9a-f]+$")

@@ -19,7 +19,7 @@ slurm_packages=(slurm-wlm munge)
 product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-server frr galera-4 haproxy iproute2
   keepalived mariadb-server nats-server patroni postgresql procps prometheus python3-etcd rabbitmq-server redis-server
   serf zookeeper)
-lint_commands=(clang-tidy:clang-tidy clang-format:clang-format flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
+lint_commands=(clang-tidy:clang-tidy flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
   eslint:eslint tsc:node-typescript)
 playground_commands=(emcmake:emscripten node:nodejs xz:xz-utils bzip2:bzip2)
 conda_prefix= # The environment that the build uses, if any.

@@ -16,7 +16,8 @@ Subset::Subset(const scenario::Scenario& scenario, const std::vector<scenario::J
 
 std::size_t Subset::among_all(std::size_t setting, State state) const {
   const auto first = std::ranges::lower_bound(all_rows, setting, {}, &sim::JudgedRow::setting);
-  return std::ranges::find(first, all_rows.end(), state, &sim::JudgedRow::state)->tallied;
+  const auto has_state = [&](const sim::JudgedRow& row) { return row.state == state; };
+  return std::find_if(first, all_rows.end(), has_state)->tallied;
 }
 
 }  // namespace flatline::rare

@@ -349,6 +349,7 @@ Result<System> System::with(
     } else {
       Problem problem = amount.problems().front();
       problem.message = name + ": " + problem.message;
+      problem.kind = Problem::Kind::invalid;  // Unlike a configuration, --set must be simulated.
       problems.push_back(std::move(problem));
     }
   }
