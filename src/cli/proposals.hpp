@@ -1,5 +1,5 @@
 #pragma once
-// What to do with a word that is no command, but a product, a file or a folder.
+// Suggests commands when the user types a product, a file or a folder in place of a command.
 
 #include <string>
 

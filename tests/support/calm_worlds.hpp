@@ -1,6 +1,6 @@
 #pragma once
-// Worlds made at random from a seed in which trouble is rare, so that the stream engine passes over
-// much of the time; and detectors that let it.
+// Generates random test scenarios with rare faults from a seed, and detectors for them, such that
+// the fast (stream) simulator can skip much of the time.
 
 #include <cstdint>
 #include <string>

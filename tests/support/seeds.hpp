@@ -1,5 +1,5 @@
 #pragma once
-// The seeds of an exhaustive test. Its own range fits the hour that all such tests share.
+// Selects an exhaustive test's random seeds. The defaults fit the hour that all such tests share.
 
 #include <cstdint>
 #include <cstdlib>

@@ -1,5 +1,5 @@
 #pragma once
-// The numbers that people type into a configuration.
+// Lists the round numbers and times in a range, such as people type into a configuration.
 
 #include <vector>
 

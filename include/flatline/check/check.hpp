@@ -1,5 +1,6 @@
 #pragma once
-// "Does the setting in this file keep what we promised?"
+// Runs `flatline check`: tests whether the heartbeat settings in configuration files meet the
+// user's targets for false alarms and detection time.
 
 #include <cstdint>
 #include <functional>

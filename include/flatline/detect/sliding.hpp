@@ -1,6 +1,6 @@
 #pragma once
-// Takes in a run of heartbeats, and computes its lines of deadlines only on demand. Bounds on the
-// lines show that most heartbeats come in time, so only a few need an exact deadline.
+// Lets a failure detector take in a batch ("run") of heartbeats and compute deadlines, as linear
+// functions ("lines"), only on demand. Bounds on the lines show that most heartbeats come in time.
 
 #include <cstddef>
 #include <cstdint>

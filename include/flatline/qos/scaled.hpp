@@ -1,5 +1,5 @@
 #pragma once
-// An estimate in another unit.
+// Scales an estimate and its confidence interval by a factor, to convert it to another unit.
 
 #include <optional>
 

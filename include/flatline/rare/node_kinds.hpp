@@ -1,5 +1,5 @@
 #pragma once
-// Which watched nodes the world treats alike.
+// Groups the monitored nodes of a scenario that have equal links, clocks and faults.
 
 #include <vector>
 

@@ -1,5 +1,5 @@
 #pragma once
-// What is in recorded files, before any setting is judged.
+// Runs `flatline inspect`: describes logs of heartbeats, pauses or alarms, and judges no setting.
 
 #include <vector>
 

@@ -1,5 +1,6 @@
 #pragma once
-// What the files of one command hold. Commands read users' files through this header, once.
+// Reads the recordings that a user gives to a command, such as logs of heartbeats, pauses or
+// alarms, and keeps what was found so that the command reads its files only once.
 
 #include <string>
 #include <vector>
@@ -17,12 +18,12 @@ class Observed {
 
   [[nodiscard]] const std::vector<TraceInput>& files() const { return files_; }
   [[nodiscard]] const trace::Observations& found() const { return found_; }
-  /// The kind that a command uses.
+  /// The kind of recording that the command uses, among the kinds that the files hold.
   [[nodiscard]] trace::Kind kind() const { return found_.kind(); }
   /// REQUIRES: found().alarms.
   [[nodiscard]] const trace::AlarmLog& alarms() const;
-  /// One input for each file of heartbeats, each host with pauses, or each matrix. An input carries
-  /// the data that was already read.
+  /// Returns one input for each file of heartbeats, each host with pauses, or each matrix of round
+  /// trips. An input carries the data that was already read.
   [[nodiscard]] std::vector<TraceInput> traces(trace::Kind of) const;
   /// Throws Failure(kInvalid) if kind() does not show what happened over time.
   void require_times() const;

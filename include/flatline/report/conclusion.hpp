@@ -1,5 +1,5 @@
 #pragma once
-// The choice of a setting from a grid. The page and the terminal both show it.
+// Holds which detector setting a parameter sweep recommends and why, for web page and terminal.
 
 #include <cstddef>
 #include <cstdint>

@@ -1,5 +1,5 @@
 #pragma once
-// The curves of the page, for print.
+// Draws the report's curves of detector settings as figures for a paper, in SVG and LaTeX.
 
 #include <optional>
 #include <string>

@@ -1,5 +1,6 @@
 #pragma once
-// Which state of a setting counts: the one rule for tables, pages, compare and tune.
+// Selects the node state, such as "suspected" or "dead", by which a detector's setting is judged.
+// Tables, pages, `compare` and `tune` share this rule.
 
 #include <cstddef>
 #include <optional>

@@ -1,5 +1,6 @@
 #pragma once
-// What the scenario.json of a results folder needs beyond resolved_json().
+// Adjusts resolved_json() for the scenario.json of a results folder, so that the axes of a
+// parameter sweep still find the faults and links that they vary.
 
 #include <string>
 

@@ -1,5 +1,5 @@
 #pragma once
-// Scenarios that are as simple as the formulas of the literature assume.
+// Tests whether a scenario is as simple as the published formulas for failure detectors assume.
 
 #include <optional>
 

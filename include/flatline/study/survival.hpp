@@ -1,5 +1,5 @@
 #pragma once
-// The named silences that a setting survives, and the words for them.
+// Finds and words which known pauses (a vMotion, say) a setting tolerates without a false alarm.
 
 #include <functional>
 #include <optional>

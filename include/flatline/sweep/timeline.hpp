@@ -1,5 +1,5 @@
 #pragma once
-// The minutes of a run that timeline.csv shows.
+// Simulates some minutes of a run to produce timeline.csv and the detectors' suspicion levels.
 
 #include <atomic>
 #include <string>

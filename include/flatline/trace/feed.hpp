@@ -1,5 +1,5 @@
 #pragma once
-// The bytes of a log that is still being written.
+// Supplies the bytes of a log that is still being written, and tests whether it can be followed.
 
 #include <cstddef>
 #include <string_view>

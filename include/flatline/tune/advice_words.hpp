@@ -1,5 +1,5 @@
 #pragma once
-// The parts of an answer that `tune` and `check` word alike.
+// Formats false-alarm rates and other phrases that the output of `tune` and `check` shares.
 
 #include <string>
 #include <vector>

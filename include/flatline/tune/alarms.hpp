@@ -1,5 +1,5 @@
 #pragma once
-// "These are the alarms that I had: which of them would be left, and what do I set?"
+// Recommends a timeout from a cluster's log of alarms, and counts the alarms that would be left.
 
 #include <cstdint>
 #include <functional>

@@ -1,5 +1,5 @@
 #pragma once
-// A rough answer within milliseconds, to show while the simulation runs.
+// Estimates a product's timeout from formulas in milliseconds, to show while `tune` simulates.
 
 #include "flatline/tune/tune.hpp"
 

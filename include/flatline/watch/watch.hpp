@@ -1,5 +1,5 @@
 #pragma once
-// "What would these settings have done so far?", asked of a log of heartbeats while it grows.
+// Follows a growing log of heartbeats, and reports the alarms that each setting would have raised.
 
 #include <cstdint>
 #include <functional>

@@ -211,13 +211,13 @@ std::vector<std::string> named_settings(const Finding& finding) {
     if (one.name == names.front() || one.asked == one.usual ||
         (given != nullptr && given->is_variable))
       continue;
-    // A value that changes the slowest case may matter more than the dial.
+    // A value that changes the slowest kind of failure may outweigh the main setting (the dial).
     const auto matters = [&] {
       const Result<systems::System> without = setup.system.with(one.name, one.usual);
       return without.ok() && without.value().scenario() != setup.system.scenario();
     };
     const bool is_beside = !one.is_setting && given != nullptr;
-    // So may a setting that caps the dial.
+    // A setting that caps the dial may also outweigh the dial.
     const bool may_cut = given != nullptr && is_cut;
     // If no server's file sets the dial, the client's value is named in its place.
     if (setup.is_connection && given != nullptr && !is_cut &&

@@ -1,5 +1,5 @@
 #pragma once
-// --rules FILE of `tune` and `check`.
+// Handles --rules FILE of `tune` and `check`: writes alert rules for a product and its targets.
 
 #include <boost/program_options.hpp>
 #include <cstddef>

@@ -1,5 +1,5 @@
 #pragma once
-// A sign of life from any command that works for long without printing.
+// Shows a status line on stderr while a command works for long without printing.
 
 #include <string>
 

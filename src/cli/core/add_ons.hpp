@@ -1,6 +1,6 @@
 #pragma once
-// All that the commands of the core ask of the others. whole_program.cpp answers for flatline, and
-// core_program.cpp for flatline-core.
+// Declares the hooks through which the core commands reach the optional ones. whole_program.cpp
+// defines them for flatline, and core_program.cpp for flatline-core.
 
 #include <optional>
 #include <span>

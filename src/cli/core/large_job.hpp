@@ -1,5 +1,5 @@
 #pragma once
-// What a user learns before a job that takes minutes or gigabytes.
+// Warns the user before a job takes minutes or gigabytes, and refuses one that cannot fit memory.
 
 #include <string>
 

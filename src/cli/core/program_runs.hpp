@@ -1,5 +1,6 @@
 #pragma once
-// What run, sweep and replay do beside their usual work if a detector is a program.
+// Adds checks to run, sweep and replay for a detector that is an external program (--program), such
+// as whether it still answers as it did for the stored results.
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// run and sweep with the scenario.json of a replay: they repeat it.
+// Repeats a replay of recorded heartbeats when `run` or `sweep` is given its scenario.json.
 
 #include <boost/program_options.hpp>
 #include <optional>

@@ -1,5 +1,5 @@
 #pragma once
-// Paths in the commands that flatline proposes.
+// Quotes file paths for the shell commands that flatline suggests to the user.
 
 #include <string>
 

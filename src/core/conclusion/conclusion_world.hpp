@@ -1,5 +1,6 @@
 #pragma once
-// Facts that a conclusion takes from the scenario, because the table lacks them.
+// Reads from the scenario the facts that are needed to recommend a setting but are missing from the
+// table of results, such as which nodes differ.
 
 #include <functional>
 

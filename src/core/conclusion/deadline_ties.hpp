@@ -13,7 +13,7 @@ bool has_ties(const sweep::World& world);
 /// Moves such deadlines a nanosecond earlier. Every random draw stays as it is.
 void move_tied_deadlines(sweep::World& world);
 
-/// Simulates the settings that the answer names again with late ties, and concludes anew.
+/// Simulates the conclusion's settings again with such heartbeats as late, and concludes anew.
 /// `plan` is null if nothing can be simulated. The choice then stays.
 report::DeadlineTies count_ties_as_late(report::Conclusion& conclusion, const sweep::Plan* plan,
                                         const Judging& judging, const Effort& effort);

@@ -1,4 +1,5 @@
-// The one decision on the rows of a plan. Text, page, JSON, the exit code and `tune` all read it.
+// Judges simulated settings against the user's targets, and chooses the setting to recommend. The
+// text, the HTML page, the JSON, the exit code and `tune` all use this conclusion.
 #pragma once
 
 #include <string>
@@ -9,18 +10,19 @@
 
 namespace flatline::study {
 
-/// Of rows in memory. REQUIRES: make_plan() made the plan. Throws Failure.
+/// Concludes from result rows in memory. REQUIRES: make_plan() made the plan. Throws Failure.
 report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
                             const Judging& judging, const Effort& effort);
-/// Of a results folder. `plan` is null if it is unknown. Without `effort` nothing is simulated, so
-/// only the verdicts count, not the choice. Throws Failure.
+/// Concludes from a results folder. `plan` is null if the plan is unknown. Without `effort` nothing
+/// is simulated, so the verdicts are valid but the choice is not. Throws Failure.
 report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
                             const Judging& judging, const Effort* effort);
 
-/// The cell that headroom or late ties choose in a results folder. Empty if its rows decide alone.
+/// Returns the cell (setting) that is chosen once headroom is required, or once a heartbeat exactly
+/// on its deadline counts as late. Empty if the folder's tables alone decide the choice.
 std::optional<std::int64_t> preferred_in(const std::string& folder, const Judging& judging);
 
-/// What stands below a table of all rows.
+/// Returns the summary below the table of results: how many settings meet the targets, and which.
 Outcome outcome_of(const report::Conclusion& conclusion);
 
 }  // namespace flatline::study

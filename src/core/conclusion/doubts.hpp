@@ -1,5 +1,6 @@
 #pragma once
-// What a conclusion rests on: assumed fault rates, and a grid with gaps.
+// Examines how far a recommended setting depends on the assumed fault rates, and on values that the
+// sweep did not try.
 
 #include <atomic>
 #include <functional>

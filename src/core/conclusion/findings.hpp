@@ -1,6 +1,6 @@
 #pragma once
-// What the further simulations of a conclusion have found. They can take most of a sweep's time, so
-// a results folder keeps them, and the same question on the same results does not repeat them.
+// Caches in the results folder the extra simulations that test a recommended setting. They can take
+// most of a sweep's time, so the same question on the same results does not repeat them.
 
 #include <cstdint>
 #include <optional>

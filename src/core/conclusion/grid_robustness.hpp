@@ -1,5 +1,6 @@
 #pragma once
-// Headroom, groups and incidents for the choice in a grid.
+// Tests how robust the setting is that a sweep recommends: whether the setting tolerates worse
+// faults (headroom), which group of nodes fares worst, and which faults hit many nodes at once.
 
 #include <optional>
 
@@ -7,11 +8,11 @@
 
 namespace flatline::study {
 
-/// Without targets, the choice is the fastest setting that keeps one false alarm a month.
+/// Adds the target of at most one false alarm a month if `judging` has no targets.
 Judging with_usual_limit(Judging judging);
 
 /// Moves the choice to a setting with the headroom of `judging`, and sets Conclusion::robustness.
-/// `plan` is null if the rows have none.
+/// `plan` is null if the scenario of the results cannot be simulated again.
 void add_robustness(report::Conclusion& conclusion, const sweep::Plan* plan, const Judging& judging,
                     const Effort& effort);
 

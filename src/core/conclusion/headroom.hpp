@@ -15,7 +15,7 @@ namespace flatline::study {
 /// The settings that meet the targets in the scenario itself.
 struct Contest {
   struct Setting {
-    std::size_t family = 0;  ///< The settings of one family can share their worlds.
+    std::size_t family = 0;  ///< Settings with the same number can be simulated together.
     double time_s = 0, messages = 0;
     double rate = 0;            ///< Of false alarms, in any unit.
     std::size_t contender = 0;  ///< The detector. Each detector gets its own best setting.
@@ -45,7 +45,7 @@ struct HeadroomChoice {
   report::Headroom headroom;
   std::size_t setting = 0;
   Stress hardest = {};  ///< For that setting, at the factor that was asked for.
-  /// The best setting of each other contender. Without that headroom, it is the quietest.
+  /// The best setting of each other detector, or its quietest if none has the choice's headroom.
   std::vector<std::pair<std::size_t, report::RivalHeadroom>> rivals = {};
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// How often one fault makes false alarms of many nodes at once.
+// Measures how often one fault causes false alarms about many nodes at once (an "incident").
 
 #include <optional>
 #include <string>

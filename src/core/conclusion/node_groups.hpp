@@ -1,5 +1,5 @@
 #pragma once
-// Watched nodes whose links or faults differ, group by group.
+// Groups the watched nodes by their links and faults, and measures each group's false alarms.
 
 #include <string>
 #include <vector>

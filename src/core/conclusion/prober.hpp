@@ -1,5 +1,5 @@
 #pragma once
-// Simulates the chosen setting alone in a worse world, and judges it as a sweep would.
+// Simulates the recommended setting alone under worse faults, and judges it as a sweep would.
 
 #include <atomic>
 #include <cstdint>

@@ -1,5 +1,5 @@
 #pragma once
-// The ways in which the recurring faults of a scenario can get worse.
+// Lists the ways to make a scenario's recurring faults worse, for stress tests of a setting.
 
 #include <optional>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// The jitter of timers.
+// Draws the random offsets (jitter) that move the ticks of a simulated periodic timer.
 
 #include <cstdint>
 

@@ -1,6 +1,7 @@
 #pragma once
-// A doubt is a reason why the estimate may miss false alarms, as a clause; empty if there is none.
-// Unlike an obstacle, a doubt refuses nothing: its rows get the rates of the ordinary run.
+// Finds reasons ("doubts") why the estimate of rare false alarms may miss some. Each is a clause,
+// or empty if there is none. Unlike an obstacle, a doubt does not refuse the estimate: the affected
+// settings get the rates that the ordinary simulation counted.
 
 #include <cstddef>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// Small questions about the link rules and distributions of a world.
+// Inspects a scenario's link rules and distributions, for the estimator of rare false alarms.
 
 #include "flatline/scenario/scenario.hpp"
 

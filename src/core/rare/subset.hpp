@@ -1,5 +1,5 @@
 #pragma once
-// Some of a world's settings, which are simulated without the others.
+// Selects detector settings to simulate alone, and maps their result rows to those of the full set.
 
 #include <cstddef>
 #include <vector>

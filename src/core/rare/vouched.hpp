@@ -1,5 +1,6 @@
 #pragma once
-// The estimate of rare false alarms, with a goal for each row and a reason for each doubtful rate.
+// Estimates the rates of rare false alarms to the precision asked for each row of results. A rate
+// is either trusted ("vouched for"), or comes with the reason why it may be too low.
 
 #include <cstdint>
 #include <optional>

@@ -1,5 +1,5 @@
 #pragma once
-// The column "kind" of detectors that run outside of flatline.
+// Tells from the column "kind" of a result row whether its detector ran outside of flatline.
 
 #include <string_view>
 

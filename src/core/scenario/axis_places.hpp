@@ -1,4 +1,5 @@
-// The values of a scenario that an axis of a sweep sets, for each protocol that is listed.
+// Finds the JSON pointers in a scenario that a swept parameter (an "axis") sets, for each listed
+// protocol (a "way" to watch).
 #pragma once
 
 #include <cstddef>

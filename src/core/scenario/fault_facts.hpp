@@ -1,4 +1,4 @@
-// Leads from the kind of a fault in a world to its names and causes.
+// Looks up the names of a kind of fault, and the causes under which its false alarms are counted.
 #pragma once
 
 #include "flatline/world/fault_list.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// Keys that people guess, and what to write instead.
+// Suggests what to write in place of an unknown or misspelt key in a scenario file.
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,6 @@
 #pragma once
-// What "sample_nodes" leaves of a fleet. In such a scenario the cluster and push.from hold only the
-// sample, so whatever simulates it needs to know nothing of the fleet.
+// Describes the sample of a large cluster that "sample_nodes" selects for simulation. The
+// scenario's cluster and push.from hold only the sample, so the engines can ignore the rest.
 
 #include <cstddef>
 #include <functional>

@@ -1,4 +1,4 @@
-// Short forms that a document writes out at once, so that all who read its tree see one form.
+// Expands shorthand in a scenario's JSON, such as "nodes": 5, so that all readers see one form.
 #pragma once
 
 #include <string_view>

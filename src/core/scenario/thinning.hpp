@@ -28,7 +28,7 @@ struct Thinning {
   /// "watch" names single nodes.
   std::vector<ThinnedGroup> groups;
   bool is_even = false;  ///< All simulated nodes count as one stratum.
-  bool applies = true;   ///< False: the groups keep their sizes, as messages need them.
+  bool applies = true;   ///< If false, the groups keep the file's sizes, for use in error messages.
 
   [[nodiscard]] bool leaves_out_nodes() const;
   /// The size with which a group of the file is read.

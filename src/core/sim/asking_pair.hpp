@@ -1,6 +1,7 @@
 #pragma once
-// One monitor that asks one node over TCP. Such a pair needs no program on either node, so both
-// engines drive it directly. They tell the account of the faults, and the pair reads its own copy.
+// Simulates one monitor that polls one node over TCP. Such a pair needs no protocol code on either
+// node, so both engines drive it directly. They report faults to the PairAccount, and the pair
+// reads its own copy of them.
 
 #include <memory>
 

@@ -1,5 +1,5 @@
 #pragma once
-// Simulates one false alarm again, and notes what happens to its pair.
+// Simulates one false alarm again, to list the messages and faults of its node and monitor.
 
 #include <optional>
 #include <string_view>

@@ -1,5 +1,5 @@
 #pragma once
-// A run of all members together, whose caller decides step by step how it goes on and when it ends.
+// Simulates a whole cluster step by step: the caller advances time, crashes nodes and ends the run.
 
 #include <memory>
 #include <optional>

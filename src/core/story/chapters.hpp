@@ -1,4 +1,5 @@
-// The table of a story: which faults it has, and what each setting made of them.
+// Builds the table in the timeline of a run (its "story"): a "chapter" for each notable fault,
+// which says how each detector setting reacted to it.
 #pragma once
 
 #include <vector>

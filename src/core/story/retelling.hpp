@@ -67,7 +67,7 @@ struct Profile {
   std::vector<SimInstant> actions;  ///< When the system acted on the node.
 };
 
-/// One column of the story.
+/// One detector setting, which is a column in the table that `flatline timeline` prints.
 struct Setting {
   std::size_t world = 0, cell = 0;  ///< In Retelling::worlds, and in that world's cells.
   std::vector<State> states;        ///< Those that have events.

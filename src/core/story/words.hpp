@@ -1,4 +1,4 @@
-// The names of nodes, faults and settings in a story.
+// Formats the names of nodes, faults and settings for the timeline of a run (its "story").
 #pragma once
 
 #include <string>

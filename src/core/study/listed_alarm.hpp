@@ -1,5 +1,5 @@
 #pragma once
-// A row of mistakes.csv, simulated again.
+// Simulates a false alarm listed in mistakes.csv again, to chart it and explain its cause.
 
 #include <optional>
 #include <string>

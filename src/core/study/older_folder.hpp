@@ -1,5 +1,6 @@
 #pragma once
-// Folders that were begun in an earlier edition, whose numbers differ from today's.
+// Recognises a results folder begun by an earlier flatline whose numbers differ from today's (an
+// earlier "edition"), and moves its work into a subfolder.
 
 #include <cstdint>
 #include <string>

@@ -1,4 +1,4 @@
-// The rows of a plan, together with what the plan knows about them.
+// Builds the input of a report from a sweep's result rows and the plan that produced them.
 #pragma once
 
 #include <optional>

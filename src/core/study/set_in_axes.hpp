@@ -1,5 +1,5 @@
 #pragma once
-// What --set does to the axes of a scenario. A list of ways to watch is such an axis.
+// Applies --set KEY=VALUE to a scenario's swept parameters (axes), including a list of protocols.
 
 #include <optional>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// Makes the trials of a fleet as cheap as those of a few nodes.
+// Shrinks a large cluster to a few nodes, so that trial simulations of it are cheap.
 
 #include <cstddef>
 

@@ -1,4 +1,5 @@
-// What a plan knows of its axes and its worlds. Nothing here depends on how an axis is spelled.
+// Describes a sweep's parameters (axes), and the variants of the scenario that they produce
+// (worlds). Nothing here depends on how an axis is spelled.
 #pragma once
 
 #include <cstdint>

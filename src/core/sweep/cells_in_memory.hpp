@@ -1,5 +1,5 @@
 #pragma once
-// cells.csv without a results folder.
+// Runs a sweep and returns its table of results (cells.csv) without writing a results folder.
 
 #include <optional>
 

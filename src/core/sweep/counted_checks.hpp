@@ -1,6 +1,7 @@
 #pragma once
-// Where each check opens a connection, a health_check in the scenario is the monitor's own counter.
-// An axis on its times therefore changes the checks too, and each of its cells needs a world.
+// Makes simulated health checks follow a swept timeout or interval of health_check. Where each
+// check opens a connection, that detector is the monitor's own counter of failures. Its times then
+// change the checks too, so each setting (cell) needs its own simulation (world).
 
 #include <algorithm>
 #include <string>

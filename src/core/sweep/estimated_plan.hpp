@@ -1,5 +1,5 @@
 #pragma once
-// What "down_to" changes in a plan.
+// Adapts a sweep's plan to "down_to", which estimates rare false alarms and so allows shorter runs.
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
-// What a world will cost, from counts alone. This is known at once, also for a world so large that
-// the shortest trial of it would take minutes. The time may be off by a factor of 5.
+// Predicts the time and memory to simulate one variant of a scenario (a "world"). It uses counts
+// alone, so it is instant even where a trial takes minutes. The time may be off by a factor of 5.
 
 #include "flatline/sweep/plan.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
-// The measures of a world's rows. If its nodes are a sample, they are those of the whole fleet, and
-// only the counts are those of the sample.
+// Computes measures such as detection time from the tally of one scenario variant (a "world"). If
+// its nodes are a sample, the measures are the whole cluster's, and only the counts the sample's.
 
 #include <cstddef>
 #include <memory>

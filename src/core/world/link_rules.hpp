@@ -1,5 +1,5 @@
 #pragma once
-// What the link rules of a model say as a whole.
+// Tests whether any network link of a model has a property, such as TCP or a shared queue.
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
-// Steering for runs in which any member may send to any other. Most such pairs have no Link, so the
-// network asks this object about each message instead.
+// Lets a caller decide the fate of messages ("steer" them) where any member may send to any other.
+// Most such pairs have no Link, so the network asks this object about each message instead.
 
 #include <optional>
 

@@ -1,5 +1,5 @@
 #pragma once
-// Tells partitions with `each` from the other faults between two sides.
+// Tests whether a network partition isolates each of its nodes separately (the key `each`).
 
 #include <algorithm>
 

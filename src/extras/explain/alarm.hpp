@@ -1,5 +1,5 @@
 #pragma once
-// flatline explain alarm.
+// Implements `flatline explain alarm`, which lists the events around one simulated false alarm.
 
 #include <cstdint>
 #include <string>

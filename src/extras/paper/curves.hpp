@@ -1,5 +1,5 @@
 #pragma once
-// The curves of the page as figures.
+// Exports the curves of the HTML report as SVG and LaTeX figures for a paper.
 
 #include <vector>
 

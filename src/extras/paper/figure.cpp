@@ -1,3 +1,4 @@
+// Builds the figures (SVG and LaTeX) and the tables for a paper from results folders.
 #include "flatline/paper/figure.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 #pragma once
-// The rows of results folders, in the terms of a paper.
+// Turns results folders into data points for a paper's figures: one per setting and condition.
 
 #include <cstddef>
 #include <cstdint>

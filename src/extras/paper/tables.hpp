@@ -1,5 +1,5 @@
 #pragma once
-// Points as tables: for scripts, for people and for LaTeX.
+// Formats the data points of a paper's figure as CSV, as a readable table and as LaTeX.
 
 #include <string>
 

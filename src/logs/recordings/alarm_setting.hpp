@@ -1,5 +1,5 @@
 #pragma once
-// The setting that a log of alarms says has run.
+// Reads from a log of alarms which setting was in force, and warns if another one is assumed.
 
 #include <cstdint>
 #include <optional>

@@ -1,5 +1,5 @@
 #pragma once
-// What `inspect` says of each kind of file.
+// Summarises files of heartbeats, of pauses and of alarms for `flatline inspect`.
 
 #include <cstdint>
 #include <nlohmann/json.hpp>

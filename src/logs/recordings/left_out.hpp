@@ -1,6 +1,6 @@
 #pragma once
-// What an answer from heartbeats or pauses leaves out or takes for granted. Every command takes its
-// words on that from here.
+// Removes crashes from recorded heartbeats, and tells the user what was skipped, repaired or
+// assumed in reading logs of heartbeats or pauses. All commands share these sentences.
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// The settings that are tried beside the real one, under the names that the user typed.
+// Builds the detector settings that `watch` tries on a live log, named as the user typed them.
 
 #include <string>
 #include <utility>

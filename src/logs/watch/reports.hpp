@@ -1,5 +1,5 @@
 #pragma once
-// The scoreboard for people, for scripts and for Prometheus.
+// Formats the alarms that `watch` counts for each setting as text, JSON and Prometheus metrics.
 
 #include <cstdint>
 #include <optional>

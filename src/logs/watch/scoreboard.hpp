@@ -1,5 +1,6 @@
 #pragma once
-// What the candidates have done so far, for each sender, without the time in which the log was off.
+// Counts for `watch` the alarms that each candidate setting would have raised so far, for each
+// sender of heartbeats. Times in which logging was off are left out.
 
 #include <algorithm>
 #include <cstdint>

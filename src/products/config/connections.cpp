@@ -27,7 +27,7 @@ std::string why_hidden(const Call& call, const std::string& function, bool takes
   return call.unnamed > kMostUnnamed ? "may be among the unnamed arguments of " + function : "";
 }
 
-// What the way's names say about one function that makes a connection.
+// Describes how a function that makes a connection takes a setting, according to Way::names.
 struct Signature {
   std::string setting;
   std::set<std::string> keys;     // The arguments that give the setting, in lower case.
@@ -43,6 +43,7 @@ class Connections {
   Connections(const Text& text, const Way& way, CallIndex& calls, std::vector<Hit>& hits)
       : text_(text), words_(text.words()), way_(way), calls_(calls), hits_(hits) {}
 
+  // Adds a hit for each "silent" call, which connects without naming the setting.
   void add_silent() {
     std::map<std::string, Signature> signatures;  // by function
     for (const auto& [setting, name] : way_.names) {

@@ -1,6 +1,6 @@
 #pragma once
-// Whether a value reaches the connection that is judged. flatline knows neither its host nor its
-// path, so these functions mostly find reasons for doubt.
+// Tests whether a configured value applies to the connection whose timeouts are checked. flatline
+// knows neither its host nor its path, so these functions mostly find reasons for doubt.
 
 #include <optional>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// YAML and JSON as their parsers see them.
+// Parses YAML and JSON configurations into a tree of scalars, lists and mappings.
 
 #include <cstddef>
 #include <cstdint>

@@ -1,5 +1,5 @@
 #pragma once
-// Arithmetic on the curves of a Tolerance.
+// Evaluates and combines curves of the chance of a false alarm by the length of a node's silence.
 
 #include <vector>
 

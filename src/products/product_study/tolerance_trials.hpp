@@ -1,5 +1,6 @@
 #pragma once
-// Short runs on a quiet network. Each run interrupts one node once.
+// Tests whether a node's silence of a given length causes a false alarm. Each trial is a short
+// simulation on a quiet network that interrupts one node once.
 
 #include <atomic>
 #include <cstdint>

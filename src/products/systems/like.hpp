@@ -1,5 +1,5 @@
 #pragma once
-// The keys "like" and "variants", which list only the differences from another product.
+// Resolves "like" and "variants" in a product's file, which list only differences from another.
 
 #include <string>
 

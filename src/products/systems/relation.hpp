@@ -1,5 +1,5 @@
 #pragma once
-// The contents of the files in scenarios/layers.
+// Holds the rules from scenarios/layers on how timeouts of dependent products must fit together.
 
 #include <cstddef>
 #include <cstdint>

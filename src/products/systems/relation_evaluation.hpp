@@ -1,5 +1,6 @@
 #pragma once
-// Evaluates the formulas, conditions and texts of a relation for given layers.
+// Evaluates a relation: a rule from scenarios/layers on how the timeouts of products interact, such
+// as those of a proxy and its server. A layer is one product as the user has configured it.
 
 #include <cstddef>
 #include <map>
@@ -15,7 +16,7 @@ namespace flatline::systems {
 struct Doubts {
   std::string unknown;     ///< The first value that a template hides.
   bool is_guess = false;   ///< A default was used for something whose files are missing.
-  std::string least = {};  ///< A fact for which the least of several possible values was used.
+  std::string least = {};  ///< A product's property for which the least possible value was used.
 };
 
 /// One relation, with a layer in each of its roles.
@@ -34,7 +35,7 @@ class RelationContext {
 
   /// Replaces the system in the first role for all later evaluations.
   void set_first_system(const System& system) { systems_.front() = system; }
-  /// Sets the mean end of each step in seconds, and the doubts about those ends.
+  /// Sets the mean time in seconds at which each step of a recovery ends, and the doubts on them.
   void set_step_ends(std::vector<double> ends_s, Doubts doubts);
 
   double value(const Formula& formula, Doubts& doubts) const;

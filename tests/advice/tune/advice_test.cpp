@@ -1,4 +1,4 @@
-// The words of an answer, from figures that are made up here. No setting is searched.
+// Tests how `tune` words its recommendation, from made-up results. No setting is searched.
 
 #include "flatline/tune/advice.hpp"
 

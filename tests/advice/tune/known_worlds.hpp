@@ -1,5 +1,5 @@
 #pragma once
-// Questions to `tune` whose right answer follows from formulas.
+// Defines test scenarios ("worlds") for `tune` whose right timeout follows from formulas.
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
-// What `tune` answers where trouble is rare, shared by many nodes or long. With FLATLINE_TELL it
-// prints a line for each answer, and FLATLINE_WORLDS="bad hour" asks only in worlds of such a name.
+// Tests `tune` against formulas where faults are rare, shared by many nodes or long. FLATLINE_TELL
+// prints a line for each answer; FLATLINE_WORLDS="bad hour" runs only scenarios of such a name.
 
 #include "known_worlds.hpp"
 

@@ -1,4 +1,5 @@
-// Against libm in long double: a unit in the last place of a double is 2^-52 of the value at most.
+// Tests the portable elementary functions against libm in long double. A unit in the last place of
+// a double is 2^-52 of the value at most.
 
 #include "flatline/base/portable.hpp"
 

@@ -1,4 +1,5 @@
-// News and suspicions against plain lists that are searched and sorted at every step.
+// Tests the gossip protocol's queues of updates ("news") and of suspected members against plain
+// lists that are searched and sorted at every step.
 
 #include "protocol/news.hpp"
 

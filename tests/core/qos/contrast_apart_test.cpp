@@ -1,5 +1,5 @@
-// How often equal settings are wrongly called different if they met different troubles, with equal
-// or unequal exposure.
+// Tests the statistical comparison of false-alarm rates: how often equal settings are wrongly
+// called different if they met different random faults, in equal or unequal observed time.
 #include <algorithm>
 #include <cmath>
 #include <vector>

@@ -1,4 +1,4 @@
-// Sums that compute single points, against sums that compute all.
+// Tests that single points of a cumulative sum, computed alone, equal those of the whole sum.
 
 #include "qos/cumulative.hpp"
 

@@ -1,4 +1,4 @@
-// Searches and sums over draws give what the draws give one by one, whatever the instruction set.
+// Tests vectorised searches and sums of random numbers against single draws, per instruction set.
 
 #include <array>
 #include <cmath>

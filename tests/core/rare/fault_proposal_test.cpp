@@ -1,4 +1,5 @@
-// The proposals for faults and joint failures, and the mixture of all proposals in a whole run.
+// Tests the weights of importance sampling: of the proposal distributions for faults and joint
+// failures, and of the mixture of all proposals in a whole run.
 
 #include "rare/fault_proposal.hpp"
 

@@ -1,5 +1,5 @@
-// The mathematical parts of the estimate, against closed formulas. A relative tolerance of 1e-3
-// covers the tables of the samplers.
+// Tests the distributions behind the estimate of rare false alarms against closed formulas. A
+// relative tolerance of 1e-3 covers the tables of the samplers.
 
 #include <array>
 #include <cmath>

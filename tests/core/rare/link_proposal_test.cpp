@@ -1,5 +1,5 @@
-// The proposals for links and for attempts. Every second episode is forced, so the weight of an
-// episode with the likelihood ratio R is 2 / (1 + R).
+// Tests the weights of importance sampling for lost or late messages and failed checks. Every
+// second episode is forced, so one with the likelihood ratio R has the weight 2 / (1 + R).
 
 #include "rare/link_proposal.hpp"
 

@@ -1,5 +1,5 @@
-// The stream engine passes over calm time and still gives the event engine's tally, and a sample
-// gives the detection times that all heartbeats give.
+// Tests that the fast (stream) simulator, which skips uneventful time, counts what the event-driven
+// one does, and that a sample of heartbeats gives the detection times that all give.
 
 #include <map>
 #include <string>

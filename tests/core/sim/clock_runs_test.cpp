@@ -1,5 +1,5 @@
-// Pairs with wrong clocks take their heartbeats in runs, too. Both engines must book what judging
-// them one by one does.
+// Tests that both engines give the same tallies when clocks drift, jump or tick coarsely. Judging
+// consecutive heartbeats as one batch (a "run") must equal judging the heartbeats one by one.
 
 #include <string>
 #include <vector>
@@ -59,7 +59,7 @@ TEST_CASE("both engines give the same tallies in long runs with wrong clocks", "
     const scenario::Scenario scenario = world_with_wrong_clocks(seed);
     const Duration interval = scenario.push.interval;
     std::vector<JudgedSetting> settings = troubled(some_detectors(interval, seed), interval, seed);
-    // Rows enough to share a curve, and one that reads the sender's stamps.
+    // Adds enough fixed timeouts to be tallied together, and nfd_s, which reads the sender's times.
     for (std::int64_t i = 0; i < 18; ++i) {
       settings.push_back(
           judged("fixed_timeout", {{"timeout", format_duration(interval * (3 + i) / 2)}}));

@@ -1,4 +1,4 @@
-// Both engines give the same tallies over tcp, for pushed heartbeats and for pings.
+// Tests that the stream and event simulators agree over TCP, for pushed heartbeats and for pings.
 
 #include "core/sim/engines.hpp"
 #include "detect/ping_counter.hpp"

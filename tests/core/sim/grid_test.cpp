@@ -1,6 +1,6 @@
-// Grids of timeouts and phi thresholds over long runs. The lowest settings err often, so the marks
-// in vector lanes and the booking of short mistakes do most of the work. They must book what
-// judging each heartbeat by itself does, with every instruction set.
+// Tests that the vectorised simulator counts what judging each heartbeat by itself does, with every
+// instruction set, for grids of timeouts and phi thresholds over long runs. The lowest settings err
+// often, so the code that marks and counts short false alarms does most of the work.
 
 #include <array>
 #include <string>

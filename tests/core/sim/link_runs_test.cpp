@@ -1,5 +1,5 @@
-// The stream engine takes most heartbeats in runs on every kind of link, and gives the tallies of
-// the event engine all the same.
+// Tests that the fast (stream) simulator handles most heartbeats in batches ("runs") on every kind
+// of network link, and still counts what the event-driven simulator does.
 
 #include <functional>
 #include <string>

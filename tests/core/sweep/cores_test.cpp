@@ -1,4 +1,4 @@
-// Nested loops that share a number of threads.
+// Tests nested parallel loops that share a limited number of threads.
 
 #include "sweep/cores.hpp"
 

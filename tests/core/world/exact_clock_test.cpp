@@ -1,4 +1,4 @@
-// The quick formulas of clocks against plain divisions and a plain search.
+// Tests the fast time conversions of simulated clocks against plain divisions and a plain search.
 
 #include <algorithm>
 #include <array>

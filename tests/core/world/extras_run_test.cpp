@@ -1,5 +1,5 @@
-// On links with extra features, a run gives the same result as sending each message by itself, with
-// every instruction set.
+// Tests that sending a batch ("run") of messages over a simulated link with extra features, such as
+// a queue, gives the same result as sending each by itself, with every instruction set.
 
 #include <algorithm>
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The patterns by which the lines of a log are read.
+// Tests the patterns that find the log lines in which a node is declared down or up.
 
 #include <string>
 #include <vector>

@@ -1,4 +1,4 @@
-// What people paste or export after an incident, in samples written for these tests.
+// Tests reading the logs that people paste or export after an incident, on made-up samples.
 
 #include <map>
 #include <vector>

@@ -1,4 +1,4 @@
-// Logs of pauses beyond plain garbage collection logs, in samples written for these tests.
+// Tests reading logs of process pauses beyond plain garbage collection logs, on made-up samples.
 
 #include "logs/trace/pause_files.hpp"
 

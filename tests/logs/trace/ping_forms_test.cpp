@@ -1,4 +1,4 @@
-// The output of ping in other languages and of other systems, in samples written for these tests.
+// Tests reading the output of ping in various languages and operating systems, on made-up samples.
 
 #include <vector>
 

@@ -1,4 +1,4 @@
-// Time stamps of many tools and locales: each is the same instant, or says what it leaves open.
+// Tests that timestamps of many tools and locales parse to one instant, or report what they omit.
 
 #include "trace/time/stamps.hpp"
 

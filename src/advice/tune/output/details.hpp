@@ -1,5 +1,6 @@
 #pragma once
-// What an advice says beyond its figures: what it assumes, and what only a page shows.
+// Adds details to the recommendation of `tune`: its assumptions and, for the web page, results
+// under worse conditions, a chart of a false alarm and the scenario.
 
 #include <vector>
 

@@ -1,5 +1,5 @@
 #pragma once
-// Which figures the answer for a scenario shows, and what the reader must know about them.
+// Selects the node states whose results `tune` reports for a scenario, and adds caveats on them.
 
 #include "tune/search/tuner.hpp"
 

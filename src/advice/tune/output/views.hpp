@@ -1,5 +1,5 @@
 #pragma once
-// The views of an advice: sentences, the page, and data for scripts.
+// Renders the recommendation of `tune` as sentences, as a web page, and as data for scripts.
 
 #include <string>
 #include <vector>

@@ -1,6 +1,7 @@
 #pragma once
-// Which step of a ladder to take. The steps and their figures do not depend on the targets, and the
-// first step that is patient enough is taken. So a stricter limit never gives a shorter timeout.
+// Picks the setting that `tune` recommends from a "ladder": settings from short to long timeouts.
+// They and their results do not depend on the targets, and the first that waits long enough is
+// taken. So a stricter limit on false alarms never gives a shorter timeout.
 
 #include <functional>
 #include <optional>

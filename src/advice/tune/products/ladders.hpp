@@ -1,5 +1,6 @@
 #pragma once
-// The ladders on which `tune` chooses, and the steps that an answer shows beside the chosen one.
+// Builds the lists of settings from short to long timeouts ("ladders") from which `tune` chooses,
+// and selects the settings that are shown beside the chosen one.
 
 #include <memory>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// What is settled about a request before any setting is tried.
+// Validates a request to `tune` before the search, and drops a recording that cannot answer it.
 
 #include "flatline/tune/tune.hpp"
 

@@ -1,5 +1,5 @@
 #pragma once
-// What is asked of a setting, and what makes one better than another.
+// Holds the user's targets for false alarms and detection time, by which `tune` ranks settings.
 
 #include <cstddef>
 #include <optional>

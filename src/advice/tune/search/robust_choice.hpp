@@ -1,5 +1,6 @@
 #pragma once
-// Headroom, groups and incidents for the setting that `tune` finds in a scenario.
+// Tests how robust the setting is that `tune` finds in a scenario: whether it tolerates worse
+// faults (headroom), which group of nodes fares worst, and which faults hit many nodes at once.
 
 #include "conclusion/doubts.hpp"
 #include "tune/search/narrower.hpp"

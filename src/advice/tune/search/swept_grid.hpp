@@ -1,5 +1,5 @@
 #pragma once
-// The grid of a scenario, measured and judged as `flatline sweep` does it.
+// Measures and judges a scenario's grid of detector settings for `tune`, as `flatline sweep` does.
 
 #include <cstddef>
 #include <map>

@@ -1,5 +1,6 @@
 #pragma once
-// The verdict of a whole answer, which may differ from the standing of its chosen setting.
+// Decides whether `tune` reports the user's targets as met. That overall verdict may differ from
+// the verdict on the chosen setting alone.
 
 #include "tune/trials/setting_evaluator.hpp"
 

@@ -1,5 +1,6 @@
 #pragma once
-// Settings tried with the estimate of `rare`, by the path that a sweep with --down-to takes.
+// Evaluates settings for `tune` whose false alarms are too rare to count. It estimates their rates
+// by importance sampling (the module `rare`), as a sweep with --down-to does.
 
 #include <cstdint>
 #include <string>

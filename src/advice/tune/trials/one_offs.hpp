@@ -1,5 +1,6 @@
 #pragma once
-// One-off faults in trials by occurrence. They have no rate, so these trials leave them out.
+// Removes faults that happen only once from the simulations in which `tune` weights each fault by
+// its rate, because they have none. Also names those that would cause a false alarm.
 
 #include <string>
 

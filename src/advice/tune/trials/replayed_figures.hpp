@@ -1,5 +1,6 @@
 #pragma once
-// What a replay of recorded heartbeats tells of a setting, in place of the model that was fitted.
+// Takes a setting's detection times and tolerated pauses from a replay of recorded heartbeats, in
+// place of the model that was fitted to them.
 
 #include "flatline/study/tolerance.hpp"
 #include "recordings/replayed_crashes.hpp"

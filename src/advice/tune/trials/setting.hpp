@@ -1,5 +1,5 @@
 #pragma once
-// A setting of a scenario as the complete list of its keys, and the axes that write to them.
+// Lists all parameters of a detector's setting, and finds the axes of a sweep that vary them.
 
 #include <cstddef>
 #include <string>

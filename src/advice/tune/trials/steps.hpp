@@ -1,5 +1,6 @@
 #pragma once
-// Settings that can be tried: those of a product, and those along a detector's dial in a scenario.
+// Builds the candidate settings ("steps") that `tune` tries: those of a product, or the values of a
+// detector's main parameter ("dial") in a scenario.
 
 #include <memory>
 #include <optional>

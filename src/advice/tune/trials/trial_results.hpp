@@ -1,6 +1,6 @@
 #pragma once
-// The results of the settings of one site under one condition: the sum of the frequent part and of
-// the occurrences of rare faults.
+// Computes the false-alarm rates of the settings that `tune` simulates together under one
+// condition: adds the results for frequent faults to those for single occurrences of rare faults.
 
 #include <vector>
 

@@ -1,6 +1,6 @@
 #pragma once
-// The worlds in which settings are tried: one for the frequent part, and short ones with one
-// occurrence of a rare fault each.
+// Builds the simulations ("worlds") in which `tune` tries detector settings: one for the frequent
+// faults, and short ones with one occurrence of a rare fault each.
 
 #include <cstdint>
 #include <utility>

@@ -1,5 +1,6 @@
 #pragma once
-// What the links between the members of a team do to a message, for each two kinds of nodes.
+// Tabulates message loss and delay between each two kinds of nodes in a cluster whose members watch
+// each other (a "team"), for the estimator of rare false alarms.
 
 #include <optional>
 #include <vector>

@@ -1,5 +1,6 @@
 #pragma once
-// The steering of one short run of a team. Faults and bursts strike only where it lists them.
+// Injects faults and loss bursts into one short simulation of a cluster whose members watch each
+// other (a "team"). Only those that the script lists occur.
 
 #include <cstdint>
 #include <deque>

@@ -1,5 +1,5 @@
 #pragma once
-// The members of a stored scenario. A missing one reads as null.
+// Reads fields from the JSON of a stored scenario. A missing field reads as null.
 
 #include <nlohmann/json.hpp>
 #include <string>

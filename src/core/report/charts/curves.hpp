@@ -1,5 +1,6 @@
 #pragma once
-// What the curves of a grid show: which panels, lines and points, on which axes.
+// Selects the panels, lines, points and axes for a sweep's charts of detection time and false
+// alarms.
 
 #include <cmath>
 #include <cstddef>

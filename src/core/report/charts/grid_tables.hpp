@@ -1,5 +1,5 @@
 #pragma once
-// The panels of the curves as tables, with a column for each line.
+// Shows a sweep's charts as HTML or SVG tables: a table for each panel, a column for each line.
 
 #include <optional>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// The rules that choose one setting among many.
+// Chooses which setting of a sweep to recommend, by its targets, detection time and false alarms.
 
 #include <vector>
 

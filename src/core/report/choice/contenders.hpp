@@ -1,5 +1,5 @@
 #pragma once
-// A contender is a detector or a protocol that the scenario lists.
+// Finds the best setting of each detector or protocol that the scenario lists (a "contender").
 
 #include <vector>
 

@@ -1,5 +1,5 @@
 #pragma once
-// What a grid has not tried next to its choice.
+// Finds untried parameter values next to a sweep's recommended setting, where a better one may lie.
 
 #include <optional>
 

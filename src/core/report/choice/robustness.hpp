@@ -1,6 +1,6 @@
 #pragma once
-// What further simulations show about a choice: how it takes worse faults, and whom its false
-// alarms strike. The module `conclusion` finds all this.
+// Holds the results of stress tests of the recommended setting: how it tolerates worse faults, and
+// which nodes its false alarms strike. The module `conclusion` runs these simulations.
 
 #include <map>
 #include <optional>

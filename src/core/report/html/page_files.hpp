@@ -1,5 +1,5 @@
 #pragma once
-// A page and its charts as the files of a folder.
+// Writes the HTML report and its charts into a folder, as report.html and SVG files.
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// The page of a results folder, with one of its false alarms and the story of a run.
+// Writes the HTML report of a results folder, with an example false alarm and a run's timeline.
 
 #include <optional>
 #include <string>

@@ -1,4 +1,4 @@
-// What a row of cells.csv measures without the faults that happen only once.
+// Gives the measures of a result row (cells.csv) without the faults that happen only once.
 #pragma once
 
 #include <string>

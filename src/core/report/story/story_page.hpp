@@ -1,4 +1,5 @@
-// The charts and the HTML of a story, for its own page and for that of a results folder.
+// Renders the timeline of one simulated run (its "story") as charts and HTML, for a page of its own
+// and for the report of a results folder.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// A conclusion for scripts.
+// Writes the recommendation of a sweep as JSON for scripts.
 
 #include <string>
 
@@ -9,7 +9,7 @@ namespace flatline::report {
 
 inline constexpr const char* kConclusionFile = "conclusion.json";
 
-/// The choice, its margins, and what the grid leaves open beside it. It ends in a line break.
+/// Returns the chosen setting, its margins and the untried ranges. The text ends in a line break.
 std::string conclusion_json(const Conclusion& conclusion);
 
 }  // namespace flatline::report

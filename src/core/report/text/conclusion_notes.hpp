@@ -1,5 +1,5 @@
 #pragma once
-// The cautions that go with a conclusion, and the facts of its run.
+// Writes the caveats that accompany a recommended setting, and the facts of what was simulated.
 
 #include "report/text/conclusion_words.hpp"
 

@@ -1,5 +1,5 @@
 #pragma once
-// A conclusion in words, for the page and the terminal alike.
+// Phrases the recommended setting, its reasons and its caveats, for HTML and the terminal alike.
 
 #include <cstdint>
 #include <string>

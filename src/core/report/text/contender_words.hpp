@@ -1,4 +1,5 @@
 #pragma once
+// Explains in sentences why each of the other detectors or protocols was not recommended.
 
 #include <vector>
 

@@ -1,5 +1,5 @@
 #pragma once
-// What a conclusion does not know, in words: its faults are guesses, and its grid has gaps.
+// Phrases two caveats of a recommendation: fault rates are guesses, and some values were not tried.
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// The rows of cells.csv on a terminal.
+// Prints the table of results (cells.csv) as plain text that fits the width of a terminal.
 
 #include <cstddef>
 

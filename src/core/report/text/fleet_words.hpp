@@ -1,5 +1,6 @@
 #pragma once
-// The figures of a fleet: so many nodes that their sum is what an operator sees.
+// Phrases the total false alarms and traffic of a "fleet": a cluster with so many nodes that their
+// sum is what an operator sees.
 
 #include <string>
 

@@ -1,5 +1,5 @@
 #pragma once
-// The measures of a grid in words.
+// Formats a sweep's detection times, false alarm rates and traffic for sentences and table cells.
 
 #include <string>
 #include <string_view>

@@ -1,4 +1,4 @@
-// What to do if a conclusion proves nothing.
+// Suggests what to try next, such as a longer run, if no setting is proved to meet the targets.
 #pragma once
 
 #include <string>

@@ -1,5 +1,6 @@
 #pragma once
-// Headroom, groups and incidents in sentences, for `sweep` and `tune` alike. Each is empty if there
+// Phrases, for `sweep` and `tune`, how a setting tolerates worse faults (headroom), how groups of
+// nodes fare, and which faults hit many nodes at once (incidents). Each sentence is empty if there
 // is nothing to say.
 
 #include <string>

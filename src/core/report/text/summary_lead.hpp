@@ -1,4 +1,5 @@
 #pragma once
+// Writes the opening lines of the text summary: the recommended setting and its figures.
 
 #include <cstddef>
 #include <string>

@@ -1,5 +1,6 @@
 #pragma once
-// The detection times of a team come from simulated crashes. This says how many it has and needs.
+// Computes how many simulated crashes it takes to bound the detection time of a cluster whose
+// members watch each other (a "team"), and how much longer the run must be to have them.
 
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/scenario/target.hpp"

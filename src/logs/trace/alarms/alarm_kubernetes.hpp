@@ -22,7 +22,7 @@ enum class NodeEvent : std::uint8_t {
   restarted,
   ready,
   alive,  ///< Any other report of its state.
-  stays,
+  stays,  ///< The node is uncordoned, or its shutdown or removal is called off.
   removed,
 };
 
@@ -51,7 +51,7 @@ class KubernetesReader {
   void take_event(std::string_view reason, std::string_view node, std::string_view message,
                   std::string_view component, std::int64_t first_ns, std::int64_t last_ns,
                   std::int64_t count);
-  /// All signs, once everything was taken.
+  /// Returns the events ("signs") of all nodes. Call finish() after the last object was taken.
   SignCollector finish();
 
   /// The other results of finish(): form, remarks and doubts.

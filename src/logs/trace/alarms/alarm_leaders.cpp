@@ -31,7 +31,7 @@ class LeaderTracker {
     if (sign.sign == Sign::leads) elected(sign, view);
   }
 
-  // The signs that the changes imply.
+  // Returns the events ("signs") that the changes imply, such as "the former leader is down".
   std::vector<NodeSign> finish(AlarmLog& log) {
     std::vector<NodeSign> out;
     for (const Change& change : changes_) {
@@ -139,14 +139,15 @@ class LeaderTracker {
     handover_ns_.reset();
   }
 
-  const std::vector<bool>& is_named_;
+  const std::vector<bool>& is_named_;  // by observer: whether the observer's own name is known
   std::uint32_t unnamed_;
   std::map<std::uint32_t, View> views_;               // by observer
   std::uint32_t leader_ = 0;                          // the latest that any observer knows
   bool has_stopped_ = false, has_restarted_ = false;  // of the leader, since its election
   std::optional<std::int64_t> handover_ns_;
   std::vector<Change> changes_;
-  std::map<std::pair<std::uint32_t, std::uint32_t>, std::size_t> last_to_;  // by term, else by node
+  // The index in changes_ of the latest change, by (0, term) or, without a term, (new leader, 0).
+  std::map<std::pair<std::uint32_t, std::uint32_t>, std::size_t> last_to_;
   std::vector<NodeSign> lives_;  // an observer that logs the new leader is alive
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// What a series of Prometheus says, by its name and its labels.
+// Infers from a Prometheus series' name and labels what it says of a node, such as up or down.
 
 #include <cstdint>
 #include <map>

@@ -1,5 +1,5 @@
 #pragma once
-// One parsed pattern of alarm_words.hpp.
+// Matches log lines against one pattern of alarm_words.hpp, such as "{node} is DOWN".
 
 #include <string>
 #include <string_view>

@@ -1,5 +1,6 @@
 #pragma once
-// What the readers of tables of alarms share. Each reads one file into a SignsRead of its own.
+// Reads tables of outages or node states as events ("signs") such as "down" and "up". Each reader
+// reads one file into a SignsRead of its own.
 
 #include <optional>
 #include <string_view>

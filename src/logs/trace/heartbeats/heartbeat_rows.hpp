@@ -15,7 +15,7 @@ Result<std::unique_ptr<FieldRows>> open_log_lines(LineReader lines);
 /// Whether a line looks like that of a log: an optional prefix, a timestamp, and then text instead
 /// of another field of a table.
 bool is_log_line(std::string_view line);
-/// Whether lines that make no table of this shape are sentences with a time, which may stand late.
+/// Whether the lines are log messages with a timestamp after some text, and not a table of `shape`.
 bool has_times_within(std::span<const std::string_view> lines, const TableShape& shape);
 /// Whether a line holds a time and nothing else, as date prints it.
 bool is_time_alone(std::string_view line);

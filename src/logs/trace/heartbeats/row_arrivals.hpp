@@ -1,5 +1,5 @@
 #pragma once
-// Arrivals from rows of fields: of tables, logs and JSON.
+// Reads the arrival times of heartbeats from the rows of tables, logs and JSON.
 
 #include "trace/heartbeats/numbering.hpp"
 #include "trace/heartbeats/outcomes.hpp"

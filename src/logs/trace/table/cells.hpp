@@ -1,5 +1,5 @@
 #pragma once
-// What a single cell of a table says.
+// Parses one cell of a table as a missing value, a success or failure, a number or a duration.
 
 #include <cstdint>
 #include <optional>

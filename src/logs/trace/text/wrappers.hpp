@@ -1,5 +1,5 @@
 #pragma once
-// What other programs put around a program's own lines, and the only code that removes it.
+// Strips what docker, journald and the like add around a log line. No other code does that.
 
 #include <cstddef>
 #include <string>

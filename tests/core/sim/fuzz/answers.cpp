@@ -1,4 +1,5 @@
-// The lines that a user's program answers. The first byte says where the bytes are cut.
+// Fuzzes the parser of the lines with which an external detector (--program) answers heartbeats.
+// The first byte sets the size of the chunks in which the parser gets the rest of the input.
 
 #include <array>
 #include <string>
@@ -22,7 +23,7 @@ const std::array<std::vector<GivenBeat>, 2>& pairs() {
   return kPairs;
 }
 
-// The waits, or the refusal with its line.
+// Parses `text` in chunks of `piece` bytes. Returns the parsed waits, or the error with its line.
 std::string outcome_of(std::string_view text, std::size_t piece) {
   flatline::sim::Transcript transcript({1, 2}, 1000);
   std::array<Duration, 2> waits{};

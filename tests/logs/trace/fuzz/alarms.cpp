@@ -1,4 +1,4 @@
-// Logs, events, metrics and tables of what clusters have called dead; and patterns.
+// Fuzzes the readers of node-down alarms in logs, events, metrics and tables, and their patterns.
 
 #include "flatline/trace/alarms.hpp"
 

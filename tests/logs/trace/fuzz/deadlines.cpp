@@ -1,4 +1,4 @@
-// Files of deadlines, as a detector of somebody's own writes them.
+// Fuzzes the reader of the files of heartbeat deadlines that a user's own failure detector writes.
 
 #include "flatline/trace/deadlines.hpp"
 

@@ -1,5 +1,5 @@
-// Tables of outages, changes, states and pauses: any rows below each kind of header, and single
-// cells.
+// Fuzzes the readers of tables of outages, state changes, node states and pauses, with any rows
+// below each kind of header, and with single cells.
 
 #include "flatline/trace/observe.hpp"
 #include "support/fuzz.hpp"

@@ -1,4 +1,4 @@
-// Any bytes as the configuration of every product.
+// Fuzzes the configuration readers of every supported product with arbitrary bytes.
 
 #include <algorithm>
 #include <array>
