@@ -130,7 +130,7 @@ if(NOT FLATLINE_CORE_ONLY)
   flatline_module(advice/tune            USES base random world qos oracle scenario sim rare results sweep report study
                                               story conclusion systems product_study trace recordings
                                          PRIVATE ${json} ${fmt} COLD -Og)
-  target_include_directories(flatline_tune PRIVATE ${PROJECT_SOURCE_DIR}/src/logs)  # for the shared headers of recordings
+  target_include_directories(flatline_tune PRIVATE src/logs src/products)  # for the shared headers of recordings and systems
   flatline_module(advice/check           USES base qos scenario sweep report study conclusion config systems product_study
                                               trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
   target_include_directories(flatline_check PRIVATE ${PROJECT_SOURCE_DIR}/src/products)  # for the shared headers of config
