@@ -120,6 +120,7 @@ class FaultWriter {
     const auto add_struck = [&](const auto& shape, const auto& kind) {
       for (const auto& fault : kind) put_rest(shape, fault, struck_node(fault.target));
     };
+    static_assert(std::tuple_size_v<decltype(kFaults)> == 8, "write each kind, in list_of's order");
     add_ways(kHoldUp, faults.hold_ups);
     add_ways(kRouteChange, faults.route_changes);
     add_struck(kOverload, faults.overloads);

@@ -81,7 +81,7 @@ class EveryFault(ProgramTest):
                 self.assertEqual(row["mistakes_by_delay"], "0")
             with self.subTest(kind=kind, place="sim/retrace.cpp and explain/alarm.cpp"):
                 self.assertIn(kind, {event["event"] for event in self.rows("explain", "alarm", self.out, "1")})
-            with self.subTest(kind=kind, place="sim/membership/ledger.cpp"):
+            with self.subTest(kind=kind, place="kinds_of_nodes() in world/network.cpp, and sim/membership"):
                 row = self.simulate(kind, TEAM, duration="10h")
                 self.assertLess(int(row["mistakes_by_delay"]), int(row["mistakes"]))
 
