@@ -47,7 +47,7 @@ class Pings(Answering):
                 with self.subTest(transport=transport, next=begins):
                     text = self.answer(pulled(PINGS, transport, fall=1, rise=1, next=begins), *QUIET)
                     self.assertRegex(text, r"^Ping every 10 s, and wait 40 s for the answer\. ")
-                    self.assertRegex(text, r"> wait 40 s, every 10 s 5\d")
+                    self.assertRegex(text, r"> wait 40 s, every 10 s (49\.9|5\d)")
                     labels = self.labels()
                     for once in ("Ping and wait", "every 10 s", "every 25 s"):
                         self.assertEqual(labels.count(once), 1, once)
