@@ -9,6 +9,8 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Union
 
+import differences
+
 TABLES = ("cells.csv", "detection.csv", "mistakes.csv")
 KEY = ("cell", "label", "state")
 
@@ -63,9 +65,9 @@ def compare_recording(programs: Sequence[str], path: Path) -> Finding:
         for i, program in enumerate(programs):
             out = Path(folder, str(i))
             run(program, "fit", path, "--out", out)
-            fits.append((out / "fit.json").read_text(encoding="utf-8"))
-        if fits[0] != fits[1]:
-            return ["fit.json"]
+            fits.append(json.loads((out / "fit.json").read_text(encoding="utf-8")))
+        if found := differences.of_json(fits[0], fits[1], {"version"}):  # Two releases always differ in that field.
+            return [f"fit.json: {found[0]}"]
     detectors = ["--detector", "fixed_timeout:timeout=200ms", "--detector", "phi_normal:threshold=3"]
     said = [json.loads(run(program, "replay", path, *detectors, "--format", "json").stdout or "[]")
             for program in programs]
