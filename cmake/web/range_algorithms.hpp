@@ -71,9 +71,11 @@ auto lower_bound(Range&& range, const Value& value, Less less = {}, Part part = 
   });
 }
 
-template <typename Range, typename Value>
-auto upper_bound(Range&& range, const Value& value) {
-  return std::upper_bound(std::begin(range), std::end(range), value);
+template <typename Range, typename Value, typename Less = std::less<>, typename Part = identity>
+auto upper_bound(Range&& range, const Value& value, Less less = {}, Part part = {}) {
+  return std::partition_point(std::begin(range), std::end(range), [&](const auto& one) {
+    return !std::invoke(less, value, std::invoke(part, one));
+  });
 }
 
 template <typename Range, typename Out, typename Test>

@@ -99,7 +99,8 @@ SequentialDraws TeamWorld::draws_of(std::uint32_t run) const {
 // Members probe each other in passes, and the place in a pass matters in a small team.
 SimInstant TeamWorld::settled_at(SequentialDraws& draws) const {
   constexpr std::int64_t kMostPaces = 10;
-  return SimInstant{} + warm_up + draws.within(pace * std::min(std::ssize(members), kMostPaces));
+  return SimInstant{} + warm_up +
+         draws.within(pace * std::min<std::int64_t>(std::ssize(members), kMostPaces));
 }
 
 // The factors were measured on a core with 2 GHz.
