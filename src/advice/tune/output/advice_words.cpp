@@ -53,10 +53,16 @@ report::Estimate for_report(const qos::Estimate& estimate, double factor = 1) {
   return {scale(estimate.mean), scale(estimate.lo), scale(estimate.hi)};
 }
 
+// The first limit on false alarms, or null.
+const scenario::Target* first_rate_limit(const Advice& advice) {
+  const auto limit = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
+  return limit == advice.targets.end() ? nullptr : &*limit;
+}
+
 // Turns a monthly rate per node into a rate per second, of all nodes if the limit counts them all.
 double sweep_factor(const Advice& advice) {
-  const auto limit = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
-  const bool is_of_all = limit != advice.targets.end() && limit->of_cluster();
+  const scenario::Target* limit = first_rate_limit(advice);
+  const bool is_of_all = limit != nullptr && limit->of_cluster();
   return report::kOnceAMonth * (is_of_all ? static_cast<double>(advice.nodes) : 1);
 }
 
@@ -187,10 +193,8 @@ void add_rate_columns(const Advice& advice, const Candidates& rows, report::Page
 
 RateWords::RateWords(const Advice& advice)
     : is_assumed_(advice.basis == Basis::assumed || advice.basis == Basis::count) {
-  const auto rate = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
-  const scenario::Target* unit = rate != advice.targets.end() ? &*rate
-                                 : advice.seen                ? &advice.seen->count
-                                                              : nullptr;
+  const scenario::Target* rate = first_rate_limit(advice);
+  const scenario::Target* unit = rate == nullptr && advice.seen ? &advice.seen->count : rate;
   const systems::System* system = advice.system();
   if (system != nullptr) alarms_ = system->alarms_name();
   if (system == nullptr && advice.basis == Basis::scenario && unit != nullptr &&
@@ -208,7 +212,7 @@ RateWords::RateWords(const Advice& advice)
     period_ = period.text;
     times_ = period.factor / monthly_per(*unit, advice.nodes);
   }
-  if (rate != advice.targets.end()) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
+  if (rate != nullptr) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
   if (has_rates_of_sweep(advice)) sweep_factor_ = sweep_factor(advice);
   // The length of the record does not limit a rate that rests on the user's count.
   if (advice.evidence && !advice.seen) rarest_ = advice.evidence->rarest_per_hour * kHoursOfMonth;
@@ -277,7 +281,7 @@ std::string RateWords::limit() const {
 std::string limit_clause(const Advice& advice) {
   const std::string typed = RateWords(advice).limit();
   if (typed.empty()) return "";
-  const auto limit = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
+  const scenario::Target* limit = first_rate_limit(advice);
   const double per_second = limit->most * monthly_per(*limit, advice.nodes) * sweep_factor(advice);
   return "; your limit is " + (has_rates_of_sweep(advice) ? report::limit_said(per_second) : typed);
 }

@@ -8,7 +8,6 @@
 
 #include "flatline/rare/estimate.hpp"
 #include "flatline/tune/advice_words.hpp"
-#include "report/adapter/one_offs.hpp"
 #include "report/choice/robustness.hpp"
 #include "report/text/traffic_words.hpp"
 #include "tune/output/views.hpp"
