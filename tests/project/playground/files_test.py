@@ -91,7 +91,7 @@ class Files(PageTest):
         for name, content in (("empty.log", ""), ("noise.bin", random.Random(1).randbytes(5000)),
                               ("cut.json", '{"nodes": {"a": 1},\n "watch": <b>'),
                               ("cut.csv.gz", gzip.compress(table(300).encode())[:30]),
-                              ("<img src=x>.csv", table(3000).replace("\n1500,", "\n1500,<b>x</b>,"))):
+                              ("<img src=x>.csv", "seq,sent_s,received_s\n0,0.0,0.1\n1,1.0,<b>x</b>\n2,2.0,2.1\n")):
             with self.subTest(name):
                 self.visit()
                 self.drop(self.write(name, content))
