@@ -40,7 +40,9 @@ std::optional<double> verdict_time_in(InterruptionTrials& trials, double work_s)
     const auto outcome = trials.run(Victim::watched, trial, length);
     has_alarm = outcome.has_alarm;
     // A monitor that never trusts the node gives no verdict, however long the interruption is.
-    if (has_alarm && !outcome.onset_s && trials.run(Victim::watched, trial, 0).has_alarm) break;
+    // A team without a leader looks the same, but elects one in the warm-up of a longer trial.
+    const bool is_untrusted = has_alarm && outcome.alarms == 0 && !trials.runs_all_nodes();
+    if (is_untrusted && trials.run(Victim::watched, trial, 0).has_alarm) break;
     // Ignore an alarm that also comes without the interruption, unless that keeps happening.
     if (outcome.onset_s &&
         (!trials.run(Victim::watched, trial, 0).has_alarm || ++unprovoked == kMostUnprovoked))

@@ -77,6 +77,18 @@ class OneVerdict(AnswerTest):
                 self.assertEqual((answer["verdict"], checked.code), (verdict, code))
 
 
+class Elections(AnswerTest):
+    @slow
+    def test_a_timeout_of_many_heartbeats_survives_a_pause_of_nearly_its_length(self):
+        # The first election comes late. The tolerance covers one interval and the random part of the timeout.
+        for product, interval, key, seconds in (
+                ("mongodb", "heartbeatIntervalMillis=2000", "electionTimeoutMillis", 35),
+                ("etcd", "heartbeat-interval=100", "election-timeout", 5)):
+            with self.subTest(product):
+                answer = self.tuned(product, *sets(interval), "--axis", f"{key}={1000 * seconds}", "--within", "5m")
+                self.assertAlmostEqual(answer["survives_s"], seconds, delta=0.1 * seconds)
+
+
 class Useless(AnswerTest):
     def test_a_setting_that_always_suspects_has_no_detection_time(self):
         self.write("s.json", json.dumps({
