@@ -192,7 +192,8 @@ class Usage(ProgramTest):
             text = os.read(ours, 10000).decode()
             os.close(ours)
             self.assertEqual(process.returncode, 4)
-            self.assertEqual("\033[" in text, coloured, (environment, text))
+            # A slow run shows its progress and erases that line again, which is no colour.
+            self.assertEqual("\033[" in text.replace("\r\033[K", ""), coloured, (environment, text))
         self.assertNotIn("\033", self.flatline("run", "absent.json").err)  # a pipe is no terminal
 
 
