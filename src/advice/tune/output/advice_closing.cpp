@@ -163,9 +163,8 @@ void AdviceWriter::close_on_question() {
     say(out_.closing, fmt::format("Your count is read as that of each node. For all {} together: "
                                   " --seen \"{} per cluster\"",
                                   advice_.nodes, advice_.seen->text));
-  const auto rate = std::ranges::find_if(advice_.targets, &scenario::Target::is_rate);
-  if (rate != advice_.targets.end() && !rate->says_whose && advice_.nodes >= kMany &&
-      !advice_.record)
+  const scenario::Target* rate = first_rate_limit(advice_);
+  if (rate != nullptr && !rate->says_whose && advice_.nodes >= kMany && !advice_.record)
     say(out_.closing,
         fmt::format("The limit is that of each node. For all {}, add \"per cluster\" to it.",
                     advice_.nodes),

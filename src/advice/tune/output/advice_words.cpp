@@ -53,12 +53,6 @@ report::Estimate for_report(const qos::Estimate& estimate, double factor = 1) {
   return {scale(estimate.mean), scale(estimate.lo), scale(estimate.hi)};
 }
 
-// The first limit on false alarms, or null.
-const scenario::Target* first_rate_limit(const Advice& advice) {
-  const auto limit = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
-  return limit == advice.targets.end() ? nullptr : &*limit;
-}
-
 // Turns a monthly rate per node into a rate per second, of all nodes if the limit counts them all.
 double sweep_factor(const Advice& advice) {
   const scenario::Target* limit = first_rate_limit(advice);

@@ -1,6 +1,7 @@
 #pragma once
 // Renders the recommendation of `tune` as sentences, as a web page, and as data for scripts.
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,12 @@ struct Sentences {
 };
 
 Sentences sentences_of(const Advice& advice);
+
+/// The first limit on false alarms, or null.
+inline const scenario::Target* first_rate_limit(const Advice& advice) {
+  const auto limit = std::ranges::find_if(advice.targets, &scenario::Target::is_rate);
+  return limit == advice.targets.end() ? nullptr : &*limit;
+}
 
 /// Follows a rate: "; your limit is once a month". Empty without a limit on false alarms.
 std::string limit_clause(const Advice& advice);
