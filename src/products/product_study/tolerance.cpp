@@ -40,9 +40,7 @@ std::optional<double> verdict_time_in(InterruptionTrials& trials, double work_s)
     const auto outcome = trials.run(Victim::watched, trial, length);
     has_alarm = outcome.has_alarm;
     // A monitor that never trusts the node gives no verdict, however long the interruption is.
-    // A team without a leader looks the same, but elects one in the warm-up of a longer trial.
-    const bool is_untrusted = has_alarm && outcome.alarms == 0 && !trials.runs_all_nodes();
-    if (is_untrusted && trials.run(Victim::watched, trial, 0).has_alarm) break;
+    if (outcome.is_never_trusted && trials.run(Victim::watched, trial, 0).has_alarm) break;
     // Ignore an alarm that also comes without the interruption, unless that keeps happening.
     if (outcome.onset_s &&
         (!trials.run(Victim::watched, trial, 0).has_alarm || ++unprovoked == kMostUnprovoked))
@@ -112,7 +110,9 @@ struct Bisection {
     constexpr double kJustBefore = 0.002, kFurther = 7;
     const double half = (low.length_s + high.length_s) / 2;
     const double onset = high.outcome.onset_s.value_or(0);
-    if (low.outcome.has_alarm || onset <= low.length_s) return at(half);
+    // A stopped monitor raises its alarm when it wakes, so that moment tells nothing.
+    const bool alarms_on_waking = victim == Victim::monitor && !trials.runs_all_nodes();
+    if (alarms_on_waking || low.outcome.has_alarm || onset <= low.length_s) return at(half);
     if (onset < high.length_s * (1 - kJustBefore)) {
       const double until = onset * (1 + kJustBefore / 4);
       return high.outcome.alarms == 1 ? End{until, high.outcome} : at(until);

@@ -314,6 +314,8 @@ InterruptionTrials::Outcome InterruptionTrials::outcome_of(const qos::Tally& tal
                              batch.unknown_ns == tally.common.front().both_up_ns;
   outcome.has_alarm =
       !quiet_.team && batch.mistakes == 0 && (batch.suspected_ns > 0 || is_unanswered);
+  // With gossip, the news of a node may still arrive in the warm-up of a longer trial.
+  outcome.is_never_trusted = outcome.has_alarm && !runs_all_nodes();
   // A pairwise state is the view of a single monitor, so one monitor is chosen as the witness.
   std::optional<NodeId> witness;
   if (runs_all_nodes() && is_of_pairs(state_) && victim == Victim::watched) {

@@ -30,6 +30,7 @@ class InterruptionTrials {
     bool has_alarm = false;
     std::int64_t alarms = 0;        ///< False alarms about any node.
     std::optional<double> onset_s;  ///< From the start of the interruption to the alarm.
+    bool is_never_trusted = false;  ///< The monitor did not trust the node even before that.
   };
 
   InterruptionTrials(const scenario::Scenario& scenario, const std::string& state,

@@ -170,6 +170,19 @@ TEST_CASE("the monthly rate is the integral over the lengths of the stops") {
         Approx(1).margin(0.1));
 }
 
+TEST_CASE("a monitor that judges on waking errs as the phase of the heartbeat says, to 3 points") {
+  const auto stopped_for = [](const std::string& length) {
+    return scenario_of(
+        R"({"push": {"from": "a", "to": "b/0", "interval": "25s", "on_monitor_wake": "timers"}})",
+        R"(, "detectors": [{"fixed_timeout": {"timeout": "45s"}}])" + stalls("b/0", length));
+  };
+  const Tolerance curve = study::tolerance_of(stopped_for(R"("1s")"), "", Interruption::stop);
+  for (const int seconds : {20, 25, 30, 35, 40, 45}) {
+    const double monthly = curve.monthly(stopped_for('"' + std::to_string(seconds) + "s\""));
+    CHECK(monthly / 30 == Approx((seconds - 20) / 25.0).margin(0.03));
+  }
+}
+
 TEST_CASE("stops that the curve does not cover stay in the scenario") {
   Scenario scenario = pushed(kFiveSeconds, R"(, "faults": [
       {"stall": {"nodes": "a", "mean_time_between": "1d", "length": "9s"}},
@@ -195,8 +208,11 @@ TEST_CASE("the rate agrees with a full simulation where monitors stop or one nod
 
 TEST_CASE("the rate of every product agrees with a full simulation", "[exhaustive]") {
   for (const std::string& name : flatline::systems::System::names()) {
-    const study::Loaded loaded = study::load(name, {});
-    if (loaded.scenario.world.faults.random_stalls.empty()) continue;
+    study::Loaded loaded = study::load(name, {});
+    auto& stops = loaded.scenario.world.faults.random_stalls;
+    if (stops.empty()) continue;
+    // The broker's own stops cause no alarm and give no ratio, so the clients stop instead.
+    if (name == "mqtt") stops.erase(stops.begin());
     INFO(name);
     check_rate(loaded.scenario, loaded.system->dial().state, loaded.scenario.team ? 6000 : 3000,
                0.15);
