@@ -110,7 +110,8 @@ struct Bisection {
     constexpr double kJustBefore = 0.002, kFurther = 7;
     const double half = (low.length_s + high.length_s) / 2;
     const double onset = high.outcome.onset_s.value_or(0);
-    // A stopped monitor raises its alarm when it wakes, so that moment tells nothing.
+    // A stopped monitor raises its alarm when it wakes, so that moment tells nothing. In a team,
+    // the other members raise the alarm while the monitor is still stopped.
     const bool alarms_on_waking = victim == Victim::monitor && !trials.runs_all_nodes();
     if (alarms_on_waking || low.outcome.has_alarm || onset <= low.length_s) return at(half);
     if (onset < high.length_s * (1 - kJustBefore)) {

@@ -30,7 +30,8 @@ class InterruptionTrials {
     bool has_alarm = false;
     std::int64_t alarms = 0;        ///< False alarms about any node.
     std::optional<double> onset_s;  ///< From the start of the interruption to the alarm.
-    bool is_never_trusted = false;  ///< The monitor did not trust the node even before that.
+    /// The monitor did not trust the node before the interruption. False if runs_all_nodes().
+    bool is_never_trusted = false;
   };
 
   InterruptionTrials(const scenario::Scenario& scenario, const std::string& state,

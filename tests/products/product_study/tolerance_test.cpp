@@ -170,7 +170,7 @@ TEST_CASE("the monthly rate is the integral over the lengths of the stops") {
         Approx(1).margin(0.1));
 }
 
-TEST_CASE("a monitor that judges on waking errs as the phase of the heartbeat says, to 3 points") {
+TEST_CASE("the alarms from a monitor's own stops agree with their formula") {
   const auto stopped_for = [](const std::string& length) {
     return scenario_of(
         R"({"push": {"from": "a", "to": "b/0", "interval": "25s", "on_monitor_wake": "timers"}})",
@@ -181,6 +181,10 @@ TEST_CASE("a monitor that judges on waking errs as the phase of the heartbeat sa
     const double monthly = curve.monthly(stopped_for('"' + std::to_string(seconds) + "s\""));
     CHECK(monthly / 30 == Approx((seconds - 20) / 25.0).margin(0.03));
   }
+  // Most stops are short, so the foot of the curve decides the rate. The tolerance is 15 %.
+  const double rate = 30 * (5.0 / 25) * (std::exp(-20.0 / 5) - std::exp(-45.0 / 5));
+  CHECK(curve.monthly(stopped_for(R"({"exponential": {"mean": "5s"}})")) ==
+        Approx(rate).epsilon(0.15));
 }
 
 TEST_CASE("stops that the curve does not cover stay in the scenario") {
