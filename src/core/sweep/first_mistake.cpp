@@ -26,7 +26,7 @@ std::optional<qos::Mistake> first_mistake(const World& world) {
   for (double beats = kFirstSearch; beats <= kLongestSearch; beats *= 4) {
     const double seconds = std::min(beats / each_second, world.scenario.duration.seconds());
     part.duration = std::max(push.interval, Duration{static_cast<std::int64_t>(seconds * 1e9)});
-    const sim::PreparedWorld prepared(part, world.warm_up, 1);
+    const sim::PreparedWorld prepared(part, world.warm_up, 1, /*times_detection=*/false);
     const qos::Tally tally =
         sim::run_stream(prepared, {world.cells.front().judged}, {0, 0, push.from.size()}, nullptr);
     const std::vector<qos::Mistake> found = tally.first_mistakes.of(0);
