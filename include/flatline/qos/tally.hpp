@@ -144,6 +144,7 @@ struct RowTally {
   std::int64_t upwards_max_ns = 0;
   std::array<std::int64_t, kCauses> causes{};
   Notice notice;
+  std::int64_t lasting = 0;  ///< Mistakes that never ended, because a team had split for good.
 };
 
 /// What all rows of a run share, per batch.

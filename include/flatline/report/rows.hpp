@@ -48,9 +48,11 @@ enum class Measure : std::size_t {
   link_share,
   gray_detected,
   gray_missed,
+  lasting_share,
+  unforeseen_crashes,
 };
 
-inline constexpr std::array<std::string_view, 27> kMeasureColumns{{
+inline constexpr std::array<std::string_view, 29> kMeasureColumns{{
     "detection_time_mean_s",
     "detection_time_p50_s",
     "detection_time_p90_s",
@@ -78,6 +80,8 @@ inline constexpr std::array<std::string_view, 27> kMeasureColumns{{
     "link_share",
     "gray_detected",
     "gray_missed",
+    "lasting_mistake_share",
+    "unforeseen_crashes",
 }};
 
 /// The measure of that column. REQUIRES: it is one of kMeasureColumns.
@@ -149,6 +153,8 @@ struct Row {
   }
   /// Healthy nodes are surely suspected most of the time.
   [[nodiscard]] bool mostly_suspects() const { return of(Measure::query_accuracy).hi < 0.5; }
+  /// Some false alarms never ended: the team has split for good.
+  [[nodiscard]] bool splits() const { return of(Measure::lasting_share).mean > 0; }
   /// More than one mistake in ten heartbeats: a setting that suspects healthy nodes all the time,
   /// as a timeout below the interval does between any two heartbeats. Or one that errs seldom only
   /// because it hardly ever trusts again. Nobody should run it.

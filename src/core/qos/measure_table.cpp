@@ -137,13 +137,14 @@ constexpr std::array kMeasures{
                 "those of M with this cause"},
     MeasureInfo{
         "mistakes_by_restart", true,
-        "false alarms after a crash and restart of the sender, before its first heartbeat arrived",
+        "false alarms after a crash and restart of the sender, before its first heartbeat arrived; "
+        "in a team also those by crashes of the members that it needs",
         "false alarms by a restart", "count", "those of M with this cause"},
     MeasureInfo{"mistakes_by_hold_up", true, "false alarms after the link had held up a heartbeat",
                 "false alarms by a link that held messages up", "count",
                 "those of M with this cause"},
     MeasureInfo{"mistakes_by_overload", true,
-                "false alarms while the sender or the monitor was overloaded",
+                "false alarms while the sender or the monitor was overloaded, or in a team still behind",
                 "false alarms by overload", "count", "those of M with this cause"},
     MeasureInfo{"mistakes_by_clock", true, "false alarms after the monitor's wall clock was set",
                 "false alarms by a clock that was set", "count", "those of M with this cause"},
@@ -153,6 +154,15 @@ constexpr std::array kMeasures{
                 "false alarms by delay", "count", "those of M with this cause"},
     MeasureInfo{"mistakes_by_combination", true, "false alarms with several of these causes",
                 "false alarms by several causes at once", "count", "those of M with this cause"},
+    MeasureInfo{"lasting_mistake_share", false,
+                "share of the false alarms that never ended, because a team had split for good",
+                "false alarms that never ended", "share",
+                "those of M that still stood long after the faults were over / M"},
+    MeasureInfo{"unforeseen_crashes", true,
+                "crashes of a team's run that took too long to fit its crash experiments; if there "
+                "are any, the detection times are those of the run",
+                "crashes that contradict the crash experiments", "count",
+                "crashes that took longer than every experiment, if chance cannot explain so many"},
 };
 
 }  // namespace

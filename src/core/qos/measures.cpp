@@ -333,6 +333,10 @@ std::vector<Estimate> Measurer::measure(std::size_t row_index, const DetectionSh
   out.push_back(failed_probes(tally, node_reach_));
   add_leaders(out, tally, node_reach_);
   for (const std::int64_t n : row.causes) out.push_back(count(n));
+  out.push_back(tally.team == Team::probes && alarms > 0
+                    ? exact(number(row.lasting) / number(alarms))
+                    : Estimate());
+  out.push_back(count(0));  // Only a caller that has crash experiments can find unforeseen crashes.
   return out;
 }
 

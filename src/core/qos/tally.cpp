@@ -84,6 +84,7 @@ void Tally::merge(const Tally& other) {
       rows[i].batches[other.first_batch + b].merge(other.rows[i].batches[b]);
     }
     rows[i].notice = other.rows[i].notice;
+    rows[i].lasting += other.rows[i].lasting;
     rows[i].detection_max_ns = std::max(rows[i].detection_max_ns, other.rows[i].detection_max_ns);
     const std::vector<CurveBatch>& upwards = other.rows[i].upwards;
     if (!upwards.empty()) rows[i].upwards.resize(all_batches);

@@ -182,6 +182,7 @@ void exchange(Go& go, RowTally& row) {
   for (std::int64_t& cause : row.causes) go(cause);
   go(row.notice.sooner_ns);
   go(row.notice.after_ns);
+  go(row.lasting);
 }
 
 template <typename Go>

@@ -14,9 +14,12 @@ inline constexpr std::uint64_t kFirstWithOneOffs = 6;
 
 inline constexpr const char* kOneOffMistakes = "one_off_mistakes";
 /// These measures, "mistakes" and its causes stand a second time, from a run without such faults.
-inline constexpr std::array<std::string_view, 5> kRecurringMeasures{
-    "mistake_rate_per_hour", "false_alarms_per_node_month", "false_alarms_per_cluster_week",
-    "mistakes_per_heartbeat", "query_accuracy"};
+inline constexpr std::array<std::string_view, 6> kRecurringMeasures{"mistake_rate_per_hour",
+                                                                    "false_alarms_per_node_month",
+                                                                    "false_alarms_per_cluster_week",
+                                                                    "mistakes_per_heartbeat",
+                                                                    "query_accuracy",
+                                                                    "lasting_mistake_share"};
 
 inline std::string recurring_column(std::string_view measure) {
   return "recurring_" + std::string(measure);

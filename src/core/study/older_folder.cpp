@@ -15,6 +15,7 @@
 #include "results/one_off_columns.hpp"
 #include "scenario/places.hpp"
 #include "study/add_ons.hpp"
+#include "sweep/cells_in_memory.hpp"
 
 namespace flatline::study {
 namespace {
@@ -103,14 +104,8 @@ void write_tables(const std::string& path, const sweep::Plan& plan, const KnownP
   results::Manifest manifest = manifest_for(plan, {begun->engine, begun->command, missing});
   manifest.version = begun->version;
   manifest.edition = known.edition;
-  results::FinishedFiles files = sweep::earlier_files(plan, folder, missing);
-  static_assert(results::kEdition == 10, "do editions 6 to 10 still have today's columns?");
-  if (known.edition < results::kFirstWithOneOffs) {
-    manifest.swept.reset();
-  } else {
-    files.tables = sweep::stored_files(plan, folder, missing).tables;
-  }
-  (void)folder.preview(files, manifest);
+  if (known.edition < results::kFirstWithOneOffs) manifest.swept.reset();
+  (void)folder.preview(sweep::files_of_edition(known.edition, plan, folder, missing), manifest);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "sweep/estimated.hpp"
@@ -18,5 +19,10 @@ std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& o
 /// cells_table() with the detection times of `crashes`. Without them, a team has only its own.
 results::Table cells_with(const Plan& plan, const World& world, const qos::Tally& tally,
                           std::optional<qos::Tally> crashes = std::nullopt);
+
+/// The tables of the worlds that an earlier edition has stored, with the columns of that edition.
+results::FinishedFiles files_of_edition(std::uint64_t edition, const Plan& plan,
+                                        const results::ResultsFolder& folder,
+                                        const std::vector<std::size_t>& missing);
 
 }  // namespace flatline::sweep

@@ -129,7 +129,7 @@ void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& m
   // An estimate leaves one-off faults out already.
   const bool has_estimate = estimated && estimated->why_counted(row, measures).empty();
   for (const std::string_view name : results::kRecurringMeasures) {
-    const bool stays = has_estimate && name != "query_accuracy";
+    const bool stays = has_estimate && name != "query_accuracy" && name != "lasting_mistake_share";
     const qos::Estimate& measure = (stays ? measures : recurring)[qos::measure_index(name)];
     for (const auto& value : {measure.mean, measure.lo, measure.hi})
       cells.push_back(results::cell_of(value));

@@ -13,6 +13,7 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/slice.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "results/one_off_columns.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/estimated.hpp"
@@ -69,6 +70,31 @@ bool fits(const std::string& header, const std::string& rows) {
   return results::read_csv(header + rows.substr(0, rows.find('\n') + 1)).ok();
 }
 
+// The measures that edition 11 has added stand last, so that all earlier columns keep their places.
+bool is_added(const std::string& column) {
+  static_assert(results::kEdition == 11, "name the measures that the new edition adds");
+  return column.find("lasting_mistake_share") != std::string::npos || column == "unforeseen_crashes";
+}
+
+// Gives a row all its cells, and moves the added ones to its end. `added` has their places.
+template <typename Cell>
+void put_in_order(std::vector<Cell>& row, std::size_t columns, const std::vector<std::size_t>& added) {
+  row.resize(columns);
+  for (std::size_t i = 0; i < added.size(); ++i) {
+    const auto from = row.begin() + static_cast<std::ptrdiff_t>(added[i] - i);
+    std::rotate(from, from + 1, row.end());
+  }
+}
+
+std::vector<std::size_t> added_in(const std::vector<std::string>& columns) {
+  std::vector<std::size_t> places;
+  for (std::size_t c = 0; c < columns.size(); ++c) {
+    if (is_added(columns[c])) places.push_back(c);
+  }
+  return places;
+}
+
+// In the order in which the cells of a row are made.
 std::vector<std::string> columns_of_cells(const Plan& plan, bool with_one_offs) {
   std::vector<std::string> columns = parameter_columns(plan);
   for (const qos::MeasureInfo& measure : qos::measures()) {
@@ -207,7 +233,8 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
     split.emplace(plan, world, tally, *recurring);
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
   const scenario::Scenario& scenario = world.scenario;
-  const std::size_t columns = cell_columns(plan).size();
+  const std::vector<std::string> columns = columns_of_cells(plan, summary_of(plan).has_one_offs);
+  const std::vector<std::size_t> added = added_in(columns);
   std::vector<std::vector<results::Cell>> parameters = parameter_rows(plan, world);
   std::vector<std::string> keys;
   std::string cells, detection;
@@ -222,7 +249,7 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
         measurer.measure(tallied, plan.with_detection ? kDetectionPoints : 0, estimated);
     add_measures(row, measured.measures, world, tally, tallied, estimated);
     if (split) split->add_cells(tallied, measured.measures, estimated, row);
-    row.resize(columns);
+    put_in_order(row, columns.size(), added);
     results::append_csv_row(cells, row);
     append_detection(detection, keys.emplace_back(row_key(row)), measured.distribution);
   }
@@ -233,7 +260,9 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
 }  // namespace
 
 std::vector<std::string> cell_columns(const Plan& plan) {
-  return columns_of_cells(plan, summary_of(plan).has_one_offs);
+  std::vector<std::string> columns = columns_of_cells(plan, summary_of(plan).has_one_offs);
+  put_in_order(columns, columns.size(), added_in(columns));
+  return columns;
 }
 
 std::string cell_lines(const Plan& plan, const World& world, const Sum& sum,
@@ -246,11 +275,13 @@ results::Table cells_with(const Plan& plan, const World& world, const qos::Tally
   const WorldMeasurer measurer(world, tally, std::move(crashes));
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
   results::Table table{cell_columns(plan), parameter_rows(plan, world)};
+  const std::vector<std::size_t> added =
+      added_in(columns_of_cells(plan, summary_of(plan).has_one_offs));
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
     const std::size_t tallied = judged[r].tallied;
     add_measures(table.rows[r], measurer.measure(tallied, 0, std::nullopt).measures, world, tally,
                  tallied, std::nullopt);
-    table.rows[r].resize(table.columns.size());
+    put_in_order(table.rows[r], table.columns.size(), added);
   }
   return table;
 }
@@ -305,10 +336,18 @@ results::FinishedFiles files_of_parts(const Plan& plan, const results::ResultsFo
 
 }  // namespace
 
+results::FinishedFiles files_of_edition(std::uint64_t edition, const Plan& plan,
+                                        const results::ResultsFolder& folder,
+                                        const std::vector<std::size_t>& missing) {
+  std::vector<std::string> columns = columns_of_cells(
+      plan, edition >= results::kFirstWithOneOffs && summary_of(plan).has_one_offs);
+  std::erase_if(columns, is_added);
+  return files_of_parts(plan, folder, missing, columns);
+}
+
 results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFolder& folder,
                                      const std::vector<std::size_t>& missing) {
-  // Up to edition 5, one-off faults had no columns.
-  return files_of_parts(plan, folder, missing, columns_of_cells(plan, false));
+  return files_of_edition(results::kFirstWithOneOffs - 1, plan, folder, missing);
 }
 
 results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFolder& folder,

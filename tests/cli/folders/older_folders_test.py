@@ -11,7 +11,12 @@ from tiers import slow
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 10  # of today's numbers
+EDITION = 11  # of today's numbers
+
+
+def earlier_columns(header):
+    """The first line of today's cells.csv up to the measures of edition 11."""
+    return header.partition(",lasting_mistake_share")[0]
 
 
 class Older(ProgramTest):
@@ -131,7 +136,7 @@ class Third(ProgramTest):
                              for folder in ("finished", "half-done/earlier-3", "new"))
         # The shard had finished the first and the last of six worlds. Today there are only two.
         self.assertEqual(kept, [before[0], before[1], before[6]])
-        self.assertEqual((now[0], len(now)), (before[0], len(before)))
+        self.assertEqual((earlier_columns(now[0]), len(now)), (before[0], len(before)))
         self.succeed("report", "half-done/earlier-3")
 
 
@@ -210,14 +215,27 @@ class Sixth(ProgramTest):
         self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
         before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
                              for folder in ("finished", f"half-done/earlier-{self.edition}", "new"))
-        self.assertEqual((kept, now[0]), (before[:3], before[0]))
-        self.assertNotEqual(now[1], before[1])
+        self.assertEqual((kept, earlier_columns(now[0])), (before[:3], before[0]))
         self.succeed("report", f"half-done/earlier-{self.edition}")
 
 
 class Seventh(Sixth):
     """Folders of edition 7, with other episodes over TCP."""
     edition = 7
+
+
+class Tenth(Sixth):
+    """Folders of edition 10, whose products crashed their members."""
+    edition = 10
+
+    def test_a_product_goes_on_with_the_crashes_that_it_had(self):
+        with tarfile.open(DATA / "folders-edition-10.tar.gz") as left:
+            left.extractall(self.folder)
+        done = self.succeed("sweep", "etcd", "--set", "duration=10m", "--axis", "election-timeout=1000,2000", "--out",
+                            "etcd")
+        self.assertIn("assumed other faults", flowing(done.err + done.out))
+        self.assertNotIn("timing_only", (self.folder / "etcd/scenario.json").read_text())
+        self.assertEqual(len((self.folder / "etcd/earlier-10/cells.csv").read_text().splitlines()), 3)
 
 
 class Eighth(ProgramTest):
