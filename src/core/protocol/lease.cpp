@@ -39,7 +39,8 @@ struct LeaseTeam final : Team {
 
 class Grantor final : public NodeProgram {
  public:
-  explicit Grantor(const LeaseTeam& team) : team_(&team), grants_(team.settings.holders.size()) {}
+  explicit Grantor(const LeaseTeam& team)
+      : team_(&team), grants_(team.settings.holders.size(), team.settings.grantors.size() == 1) {}
 
   void on_start(Context& context) override {
     // Nobody knows how old the last grant is, so it counts as new.

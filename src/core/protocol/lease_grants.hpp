@@ -30,7 +30,9 @@ struct LeaseRequest {
 
 class Grants {
  public:
-  explicit Grants(std::size_t holders) : heard_(holders) {}
+  /// `is_alone`: there is no other grantor, so whoever gets a grant has the lease.
+  explicit Grants(std::size_t holders, bool is_alone = true)
+      : is_alone_(is_alone), heard_(holders) {}
 
   enum class Outcome : std::uint8_t {
     granted,  ///< The holder has the lease until `end`.
@@ -50,16 +52,15 @@ class Grants {
       if (owner_ == by) owner_ = {};
       return Outcome::outdated;
     }
-    if (owner_ == by) {
-      if (request.term < term_) return Outcome::refused;
-    } else {
-      if (owner_ != Asker() && now < end_) return Outcome::refused;
-      // Who renews has this term from a majority: nobody else ever will.
-      const bool renews = request.kind == LeaseRequest::Kind::renew;
-      if (request.term < term_ || (request.term == term_ && !renews)) return Outcome::refused;
-    }
+    if (owner_ != by && owner_ != Asker() && now < end_) return Outcome::refused;
+    // Who renews has this term from a majority: nobody else ever will. A later term that only a
+    // minority has granted must not shut the holder out, or this grantor would be lost for good.
+    const bool renews = request.kind == LeaseRequest::Kind::renew;
+    if (request.term < (renews ? won_term_ : owner_ == by ? term_ : term_ + 1))
+      return Outcome::refused;
     owner_ = by;
-    if (request.kind == LeaseRequest::Kind::renew) served_ = holder;
+    if (renews) served_ = holder;
+    if (renews || is_alone_) won_term_ = request.term;
     term_ = request.term;
     end_ = end;
     return Outcome::granted;
@@ -72,7 +73,7 @@ class Grants {
 
   /// As it lies on the disk; how long the lease lasts does not.
   void save(std::vector<std::byte>& disk) const {
-    const Saved saved{owner_, served_, term_};
+    const Saved saved{owner_, served_, term_, won_term_};
     disk.resize(sizeof saved);
     std::memcpy(disk.data(), &saved, sizeof saved);
   }
@@ -83,6 +84,7 @@ class Grants {
     owner_ = saved.owner;
     served_ = saved.served;
     term_ = saved.term;
+    won_term_ = saved.won_term;
     end_ = end;
   }
 
@@ -94,12 +96,14 @@ class Grants {
 
   struct Saved {
     Asker owner;
-    std::uint32_t served = kNobody, term = 0;
+    std::uint32_t served = kNobody, term = 0, won_term = 0;
   };
 
+  bool is_alone_;
   Asker owner_;
   std::uint32_t served_ = kNobody;
   std::uint32_t term_ = 0;
+  std::uint32_t won_term_ = 0;  // the latest term that is known to have had a majority
   LocalInstant end_{};
   std::vector<Heard> heard_;  // of each holder: its newest request
 };
