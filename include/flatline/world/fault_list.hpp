@@ -43,6 +43,7 @@ struct FaultIn {
   Part<Repeat> repeat = nullptr;
   Part<Duration> mean_time_between = nullptr;
   Part<Variation> variation = nullptr;
+  bool is_timing_only = false;  ///< It never strikes.
 
   // How long it lasts: one of these two. Crashes and steps of clocks have neither.
   Part<random::Distribution> length = nullptr;

@@ -78,6 +78,7 @@ struct RandomCrashes {
   Variation variation = {};
   std::optional<random::Distribution> slow_start = {};  ///< As ScheduledCrash's.
   bool closes = false;                                  ///< The same.
+  bool is_timing_only = false;  ///< It never strikes, and only names the victims of experiments.
 };
 
 /// What happens to the beats that came due during a stall: the last goes out at once, none does, or

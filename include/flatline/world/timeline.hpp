@@ -24,7 +24,7 @@ struct Interval {
   SimInstant end{};
   OnWake on_wake = OnWake::send;  ///< Stalls only.
   std::uint64_t index = 0;        ///< Its number in its source, from 0.
-  Duration by{};                  ///< Steps of clocks only.
+  Duration by{};                  ///< A step of a clock, or the slow start of a listed crash.
 
   /// What comes after the last.
   static constexpr Interval never() {

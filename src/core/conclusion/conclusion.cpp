@@ -44,7 +44,7 @@ namespace {
 void describe_faults(const scenario::Scenario& world, report::Source& source) {
   for (const auto& fault : list_of(world.world.faults)) {
     const std::string kind = scenario::facts_of_kind(fault.kind).stored.many;
-    if (!holds(source.faults, kind)) source.faults.push_back(kind);
+    if (!fault.is_timing_only && !holds(source.faults, kind)) source.faults.push_back(kind);
   }
   for (const rare::ScriptedFaults& faults : rare::one_offs_in(world)) {
     report::OneOffs& out = source.one_offs.emplace_back();

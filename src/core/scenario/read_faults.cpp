@@ -243,14 +243,16 @@ class FaultReader {
 
   void read_crash(Fields& fields) {
     const world::FaultTarget target = this->target(fields);
-    const When when = this->when(fields, Length::none, {"recover_after", "stagger"}, {"down"});
+    const When when =
+        this->when(fields, Length::none, {"recover_after", "stagger"}, {"down", "timing_only"});
     if (when.timing == Timing::scheduled) schedule_crashes(fields, target, when);
     if (when.timing != Timing::random) return;
     const auto down = fields.value<Distribution>("down");
     if (!fields.has("down")) fields.missing("down", "a duration or a distribution");
     faults_.random_crashes.push_back(
         {numbered(target), when.mean_time_between, down.value_or(Distribution{}), when.variation,
-         fields.value<Distribution>("slow_start"), fields.value<bool>("notice").value_or(false)});
+         fields.value<Distribution>("slow_start"), fields.value<bool>("notice").value_or(false),
+         fields.value<bool>("timing_only").value_or(false)});
   }
 
   void read_stall(Fields& fields) {

@@ -76,6 +76,7 @@ class FaultWriter {
       add(node, "down", law_node(crashes.down));
       if (crashes.slow_start) add(node, "slow_start", law_node(*crashes.slow_start));
       if (crashes.closes) add(node, "notice", node_of({}, kNotice, true));
+      if (crashes.is_timing_only) add(node, "timing_only", boolean_node(true));
       put("crash", std::move(node));
     }
   }

@@ -111,6 +111,10 @@ inline constexpr auto kCrash = shape<ByHand>(
     row("slow_start", Takes::law,
         "For how long after each recovery the node neither sends nor receives; a duration for a "
         "crash at a set time."),
+    row("timing_only", Takes::boolean,
+        "Whether this random crash never happens in a run, and only tells the crash experiments of "
+        "a team which members to crash.",
+        key::if_absent("false")),
     kNotice);
 
 inline constexpr auto kStall = shape<ByHand>(

@@ -292,6 +292,7 @@ Pieces size_pieces(const world::Faults& faults, const world::FaultIn<const world
 Pieces fault_pieces(const scenario::Scenario& scenario) {
   constexpr std::size_t kMostFaults = 5;
   auto faults = world::list_of(scenario.world.faults);
+  std::erase_if(faults, [](const auto& fault) { return fault.is_timing_only; });
   if (faults.empty()) return {};
   // list_of() begins with the crashes at set times, in their order.
   const std::vector<world::ScheduledCrash>& crashes = scenario.world.faults.scheduled_crashes;

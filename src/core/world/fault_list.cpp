@@ -30,6 +30,7 @@ void bind_times(FaultIn<Of>& out, Timing& timing) {
     out.mean_time_between = &timing.mean_time_between;
     out.variation = &timing.variation;
   }
+  if constexpr (requires { timing.is_timing_only; }) out.is_timing_only = timing.is_timing_only;
   if constexpr (requires { timing.length.ns; }) {
     out.set_length = &timing.length;
   } else if constexpr (requires { timing.length; }) {

@@ -106,7 +106,9 @@ std::optional<Interval> IntervalSource::next() {
   while (follow_->after && follow_->after->end != SimInstant::never()) {
     Interval following = *follow_->after;
     following.start = following.end;
-    following.end += Duration{follow_->length(follow_->lengths.bits(following.index))};
+    following.end += following.by.ns > 0
+                         ? following.by
+                         : Duration{follow_->length(follow_->lengths.bits(following.index))};
     follow_->after = next_strike();
     if (follow_->after) following.end = std::min(following.end, follow_->after->start);
     if (following.start < following.end) return following;

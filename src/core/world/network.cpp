@@ -80,6 +80,7 @@ std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const 
   auto path = std::make_unique<Path>();
   LinkLaw law = links_->law(from, to);
   const auto* of_messages = dynamic_cast<const MessageSteering*>(truth_->steering());
+  const bool is_steered = of_messages != nullptr && of_messages->steers_messages();
   path->remembers = (truth_->steering() != nullptr && of_messages == nullptr) ||
                     law.duplicate > 0 || law.order == Order::fifo || law.correlation_time.ns > 0 ||
                     law.record || law.queue.bytes_per_second > 0 ||
@@ -87,11 +88,10 @@ std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const 
                     !truth_->route_shifts(from, to).empty() || !truth_->backlogs(from, to).empty();
   if (law.bursts) {
     law.loss = law.bursts->law.loss_good;
-    if (!path->remembers && truth_->steering() == nullptr) path->bursts = std::move(law.bursts);
+    if (!path->remembers && !is_steered) path->bursts = std::move(law.bursts);
     path->remembers = true;
   }
-  if (!path->remembers && of_messages != nullptr && of_messages->steers_messages())
-    path->remembers = path->is_only_steered = true;
+  if (!path->remembers && is_steered) path->remembers = path->is_only_steered = true;
   path->delay = std::move(law.delay);
   path->shift = law.shift;
   path->may_lose = law.loss > 0;

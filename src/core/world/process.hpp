@@ -20,6 +20,8 @@ struct Process {
   random::Sampler length;
   OnWake on_wake = OnWake::send;
   double mean_gap_s = 0;  // at random: from an end to the next start
+  std::optional<random::Sampler> slow_start;  // of a crash
+  double drains_in = 0;  // of an overload: its backlog lasts so many times its length
 
   // From one start to the next, on average; nothing if the process ends by itself.
   [[nodiscard]] std::optional<double> cycle_s() const;

@@ -61,10 +61,6 @@ Roster roster_of(const std::vector<Fault>& faults) {
 }  // namespace
 
 struct FaultLaws {
-  struct Crashes {
-    Process process;
-    std::optional<random::Sampler> slow_start;
-  };
   struct RouteChanges {
     Cut cut;
     Process process;
@@ -74,8 +70,7 @@ struct FaultLaws {
     Cut cut;
     Process process;
   };
-  std::vector<Crashes> crashes;
-  std::vector<Process> stalls, overloads, gray_failures, clock_steps;
+  std::vector<Process> crashes, stalls, overloads, gray_failures, clock_steps;
   std::vector<Cut> scheduled_partitions;
   std::vector<BetweenSides> partitions, hold_ups;
   std::vector<RouteChanges> route_changes;
@@ -87,9 +82,8 @@ struct FaultLaws {
   explicit FaultLaws(const Model& model) : clocks(clock_laws(model)) {
     const Faults& faults = model.faults;
     for (const RandomCrashes& each : faults.random_crashes) {
-      Crashes& law = crashes.emplace_back();
-      law.process = random_process(each.mean_time_between, each.variation, each.down);
-      if (each.slow_start) law.slow_start = compiled(*each.slow_start);
+      crashes.push_back(random_process(each.mean_time_between, each.variation, each.down));
+      if (each.slow_start) crashes.back().slow_start = compiled(*each.slow_start);
     }
     for (const RandomStalls& each : faults.random_stalls) {
       stalls.push_back(random_process(each.mean_time_between, each.variation, each.length));
@@ -110,6 +104,7 @@ struct FaultLaws {
     }
     for (const Overload& each : faults.overloads) {
       overloads.push_back(process_of(each.strikes, each.strikes.length));
+      overloads.back().drains_in = each.growth / each.drain;
     }
     for (const GrayFailure& each : faults.gray_failures) {
       gray_failures.push_back(process_of(each.strikes, each.strikes.length));
@@ -192,6 +187,13 @@ std::vector<IntervalSource> Truth::crash_sources(NodeId node, bool slow_starts) 
     const ScheduledCrash& crash = model_->faults.scheduled_crashes[line.fault];
     if (slow_starts && crash.slow_start.ns == 0) continue;
     IntervalSource source = scheduled(crash.at, crash.recover_after, crash.repeat, OnWake::send);
+    if (steering_ != nullptr && crash.recover_after) {
+      Process process =
+          scheduled_process(crash.at, crash.repeat, Distribution::constant(*crash.recover_after));
+      process.slow_start = compiled(Distribution::constant(crash.slow_start));
+      if (process.cycle_s())
+        source = source_of(process, "scheduled crash/" + std::to_string(line.fault));
+    }
     if (slow_starts) {
       source =
           std::move(source).followed_by(compiled(Distribution::constant(crash.slow_start)), {});
@@ -199,14 +201,14 @@ std::vector<IntervalSource> Truth::crash_sources(NodeId node, bool slow_starts) 
     sources.push_back(std::move(source));
   }
   for (const Roster::Line& line : laws_->crashed.of(node)) {
-    const auto& [process, slow_start] = laws_->crashes[line.fault];
-    if (slow_starts && !slow_start) continue;
-    const std::string stream =
-        stream_of(model_->faults.random_crashes[line.fault].target, line, model_->cluster);
+    const RandomCrashes& fault = model_->faults.random_crashes[line.fault];
+    const Process& process = laws_->crashes[line.fault];
+    if (fault.is_timing_only || (slow_starts && !process.slow_start)) continue;
+    const std::string stream = stream_of(fault.target, line, model_->cluster);
     IntervalSource source = source_of(process, stream);
     if (slow_starts) {
       const random::Stream lengths = streams_.stream(stream + "/slow_start");
-      source = std::move(source).followed_by(*slow_start, lengths);
+      source = std::move(source).followed_by(*process.slow_start, lengths);
     }
     sources.push_back(std::move(source));
   }

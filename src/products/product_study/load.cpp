@@ -102,9 +102,27 @@ Loaded with_product(LoadedScenario loaded, std::optional<systems::System> system
           std::move(loaded.options), std::move(system)};
 }
 
+// A product's crash that only serves for timing happens once a user changes it, by --set or --axis.
+scenario::Document with_asked_crashes(scenario::Document document,
+                                      const std::vector<std::string>& changes) {
+  constexpr std::string_view kCrash = "/crash/";
+  for (const std::string& text : changes) {
+    const auto places = document.places(text.substr(0, text.find('=')));
+    for (const std::string& place : places.ok() ? places.value() : std::vector<std::string>()) {
+      const std::size_t at = place.find(kCrash);
+      if (at == std::string::npos || place.ends_with("/notice") || place.ends_with("/timing_only"))
+        continue;
+      document = document.without(place.substr(0, at + kCrash.size()) + "timing_only");
+    }
+  }
+  return document;
+}
+
 Loaded loaded(scenario::Document document, const scenario::ReadOptions& options,
               const Overrides& overrides, std::optional<systems::System> system) {
   if (system) {
+    document = with_asked_crashes(std::move(document), overrides.set);
+    document = with_asked_crashes(std::move(document), overrides.axes);
     for (const std::string& setting : overrides.set)
       document = with_setting(std::move(document), setting, overrides.where, *system);
   } else {

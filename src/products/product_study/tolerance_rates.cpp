@@ -114,8 +114,10 @@ std::vector<double> monthly_of_each(const Role& role, const world::Faults& fault
 // once a month.
 std::vector<double> leading_shares(const Role& leading, const world::Faults& faults) {
   std::vector<double> shares = monthly_of_each(leading, faults);
-  for (const world::RandomCrashes& crashes : faults.random_crashes)
+  for (const world::RandomCrashes& crashes : faults.random_crashes) {
+    if (crashes.is_timing_only) continue;
     add_to_each(shares, leading, crashes.target.nodes, times_a_month(crashes, crashes.down));
+  }
   double sum = 0;
   for (double& share : shares) sum += share = 1 / (share + 1);
   for (double& share : shares) share /= sum;

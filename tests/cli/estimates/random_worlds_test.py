@@ -23,7 +23,7 @@ LEFT_OUT = {
     "evidence", "stretches", "load", "packet_bytes", "sfd",  # The estimate refuses them.
     "gossip", "swim", "memberlist", "raft", "lease", "quorum", "controller", "vrrp", "totem",  # See random_teams.py.
     "round_trip",  # It is read as a delay.
-    "times", "recover_after", "stagger", "slow_start",  # They have no rate.
+    "times", "recover_after", "stagger", "slow_start", "timing_only",  # They have no rate.
     "$schema", "why", "expect", "targets", "sweep", "warm_up", "replications", "detection_times", "sample_nodes",
     "unit", "count"}  # They change nothing that happens to a node.
 PARTS = ("link", "link_rule", "loss", "gilbert_elliott", "alternating", "queue", "tcp", "zones", "clock_rule",

@@ -365,6 +365,7 @@ CASES |= {
        for key in ("sender_stalls", "monitor_stalls")},
     "crash.stagger": (struck("crash"), struck("crash", stagger="7s")),
     "crash.slow_start": (struck("crash"), struck("crash", slow_start="15s")),
+    "crash.timing_only": tuple(scenario(faults=[{"crash": {**CRASH, "timing_only": only}}]) for only in (False, True)),
     "route_change.extra": (struck("route_change"), struck("route_change", extra="600ms")),
     "overload.length": (struck("overload"), struck("overload", length="10s")),
     "overload.growth": (struck("overload"), struck("overload", growth=0.1)),

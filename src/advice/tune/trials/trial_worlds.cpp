@@ -265,6 +265,9 @@ std::vector<TrialWorld> trial_worlds(const Site& site, std::size_t place,
   const Site recurring = options.is_of_product ? site : without_one_offs(site);
   for (sweep::World& world : worlds_of(recurring, place, lines, node_seconds, number)) {
     break_ties(world.scenario);
+    // These trials have no crash experiments, so only crashes that happen can time a team.
+    for (world::RandomCrashes& crashes : world.scenario.world.faults.random_crashes)
+      crashes.is_timing_only = false;
     const double most = node_seconds * met->share;
     if (world.scenario.team)
       outlast(world.scenario.world.faults, split_options_of(world, most, options).patience);

@@ -31,6 +31,7 @@ double expected_crashes(const scenario::Scenario& scenario) {
   const auto mean_s = [](const auto& of) { return random::compile(of).value().mean_seconds(); };
   double crashes = 0;
   for (const world::RandomCrashes& fault : scenario.world.faults.random_crashes) {
+    if (fault.is_timing_only) continue;
     double nodes = count_among(timed, fault.target.nodes);
     for (const world::Place& place : fault.target.places) nodes += count_among(timed, place.nodes);
     const double up_s = fault.variation.between ? mean_s(*fault.variation.between)
