@@ -111,8 +111,8 @@ class WorldEstimate {
   // If a timeout has too few false alarms for a figure, the longer ones need no episodes.
   void bound_longer_timeouts() {
     const auto is_too_rare = [&](const sim::JudgedRow& row) {
-      const auto& [rate, doubt] = rates_[row.tallied];
-      return doubt.empty() && !rate.monthly.mean && rate.monthly.hi;
+      const VouchedRate& own = rates_[row.tallied];
+      return own.doubt.empty() && !own.rate.monthly.mean && own.rate.monthly.hi;
     };
     const TimeoutOrder& order = grouping_.order();
     for (auto s = order.descending.rbegin(); s != order.descending.rend(); ++s) {
@@ -143,7 +143,7 @@ class WorldEstimate {
 
   void add_doubts(const sim::JudgedRow& row) {
     constexpr double kMayBeMissed = 0.2;  // a share of the estimate
-    auto& [rate, doubt] = rates_[row.tallied];
+    auto& [rate, doubt, lasting_share] = rates_[row.tallied];
     const double tolerated =
         std::max(kLowest * task_.down_to, kMayBeMissed * rate.monthly.mean.value_or(0));
     // This doubt replaces an earlier one, because it explains why too few false alarms were found.
@@ -208,7 +208,7 @@ std::optional<std::vector<Rate>> estimate(const Scenario& scenario,
   if (!found) return std::nullopt;
   std::vector<Rate> rates;
   rates.reserve(found->size());
-  for (const auto& [rate, doubt] : *found) rates.push_back(doubt.empty() ? rate : Rate{});
+  for (const VouchedRate& one : *found) rates.push_back(one.doubt.empty() ? one.rate : Rate{});
   return rates;
 }
 

@@ -147,6 +147,8 @@ void FaultLister::ask(const world::Truth& truth, NodeId node, std::optional<Node
     asked_.kind = static_cast<world::FaultKind>(kind);
     switch (asked_.kind) {
       case world::FaultKind::crash:
+        if (!to) std::ignore = truth.crashes(node);
+        break;
       case world::FaultKind::gray_failure:
         break;  // steady_part() has removed these.
       case world::FaultKind::stall:

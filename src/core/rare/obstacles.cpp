@@ -119,7 +119,7 @@ std::string obstacle_in(const scenario::Scenario& scenario) {
   found.push_back(phase_obstacle(steady));
   // A new kind of fault stops the compiler here. Refuse it if steering cannot force all its rare
   // values. If its effect outlasts it, treat it like overloads or, over TCP, like partitions in
-  // groups.cpp, teams/fault_bands.cpp and occurrences/analytic_bound.cpp, or rates will be too low.
+  // groups.cpp, teams/team_faults.cpp and occurrences/analytic_bound.cpp, or rates will be too low.
   const auto& [set_crashes, crashes, set_stalls, stalls, set_partitions, partitions, route_changes,
                hold_ups, overloads, gray_failures, clock_steps] = steady.world.faults;
   for (const world::RouteChange& change : route_changes) {

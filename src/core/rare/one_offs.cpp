@@ -19,6 +19,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
 #include "rare/scripted.hpp"
+#include "rare/tails.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "scenario/fault_facts.hpp"
 #include "scenario/node_sample.hpp"
@@ -359,14 +360,36 @@ std::vector<std::vector<std::string>> tripped_in_trials(const Scenario& scenario
   return names_by_row(scenario, settings, trials, warm_up, patience, scenario.duration);
 }
 
-Scenario steady_part(Scenario scenario) {
+Scenario recurring_part(Scenario scenario) {
   keep_only(scenario.world.faults, [&](std::size_t, const Fault& fault) {
-    return !is_failure(fault) && !is_one_off(fault, scenario.duration);
+    return (fault.kind == FaultKind::crash || !is_failure(fault)) && !fault.is_timing_only &&
+           !is_one_off(fault, scenario.duration);
   });
   for (const Fault& fault : list_of(scenario.world.faults)) {
     if (fault.at) fault.repeat->times = 0;
   }
   return scenario;
+}
+
+Scenario steady_part(Scenario scenario) {
+  scenario = recurring_part(std::move(scenario));
+  scenario.world.faults.scheduled_crashes.clear();
+  scenario.world.faults.random_crashes.clear();
+  return scenario;
+}
+
+bool restarts_may_alarm(const Scenario& scenario, double wait_s, double share) {
+  const world::Faults faults = recurring_part(scenario).world.faults;
+  const Duration wait = time_of(std::isnan(wait_s) ? 0 : wait_s) + scenario.push.interval;
+  const auto at_set_times = [&](const world::ScheduledCrash& crash) {
+    return crash.slow_start.ns > 0 || crash.recover_after <= wait;
+  };
+  const auto at_random = [&](const world::RandomCrashes& crash) {
+    return (crash.slow_start && random::compile(*crash.slow_start).value().max_ns() > 0) ||
+           Tails(random::compile(crash.down).value()).above(wait).share < 1 - share;
+  };
+  return std::ranges::any_of(faults.scheduled_crashes, at_set_times) ||
+         std::ranges::any_of(faults.random_crashes, at_random);
 }
 
 Duration last_set_time(const Scenario& scenario) {

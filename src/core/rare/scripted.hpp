@@ -27,6 +27,12 @@ std::vector<ScriptedFaults> one_offs_in(const scenario::Scenario& scenario);
 /// All other faults keep their random streams.
 scenario::Scenario without_one_offs(scenario::Scenario scenario);
 
+/// As steady_part(), but with the crashes that recur.
+scenario::Scenario recurring_part(scenario::Scenario scenario);
+/// Whether a node that recurring crashes strike can return so soon, or so slowly, that a monitor
+/// with this wait gives it up after its return. More than `share` of the crashes must be so short.
+bool restarts_may_alarm(const scenario::Scenario& scenario, double wait_s, double share = 1e-3);
+
 /// tripped_by() for a counted run, with any way to watch: the faults that cause a false alarm in
 /// short runs without other faults. REQUIRES: no setting is a program.
 std::vector<std::vector<std::string>> tripped_in_trials(

@@ -15,6 +15,7 @@ struct VouchedRate {
   Rate rate;
   /// Why the estimate may have missed false alarms, as a clause. Empty if it vouches for the rate.
   std::string doubt;
+  double lasting_share = 0;  ///< Of the false alarms that split a team for good.
 };
 
 /// How well a caller has to know a rate.

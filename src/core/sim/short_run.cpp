@@ -29,8 +29,16 @@ void ShortRun::run_until(SimInstant until) {
   parts_->engine.advance(until, nullptr, nullptr);
 }
 
-void ShortRun::crash(NodeId node) {
-  parts_->engine.crash_for_good(node);
+void ShortRun::crash(NodeId node, bool is_timed) {
+  parts_->engine.crash_now(node, is_timed);
+}
+
+void ShortRun::restart(NodeId node) {
+  parts_->engine.restart_now(node);
+}
+
+void ShortRun::skip(SimInstant at, Duration time) {
+  parts_->engine.ledger().skip(at, time);
 }
 
 qos::Tally ShortRun::finish() {
@@ -42,8 +50,12 @@ std::optional<NodeId> ShortRun::leader() const {
   return parts_->has_team() ? parts_->engine.ledger().leader() : std::nullopt;
 }
 
-bool ShortRun::is_anybody_suspected() const {
-  return parts_->has_team() && parts_->engine.ledger().is_anybody_suspected();
+bool ShortRun::is_up(NodeId node) const {
+  return !parts_->has_team() || parts_->engine.ledger().is_up(node);
+}
+
+bool ShortRun::is_settled() const {
+  return !parts_->has_team() || parts_->engine.ledger().is_settled();
 }
 
 bool ShortRun::is_detected(NodeId node, State state) const {

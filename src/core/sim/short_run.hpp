@@ -9,6 +9,9 @@
 
 namespace flatline::sim {
 
+/// A team takes back a false alarm within this time after a fault, unless it has split for good.
+Duration time_to_recover(const scenario::Scenario& scenario);
+
 class ShortRun {
  public:
   /// `number` selects the random streams, and `steering` may be null. REQUIRES: needs_events(), and
@@ -18,14 +21,22 @@ class ShortRun {
   ~ShortRun();
 
   void run_until(SimInstant until);
-  /// The node crashes now, and stays down.
-  void crash(NodeId node);
+  /// The node crashes now. Only a crash that `is_timed` adds to a team's detection times.
+  /// REQUIRES: is_up().
+  void crash(NodeId node, bool is_timed = true);
+  /// REQUIRES: crash() has taken the node down.
+  void restart(NodeId node);
+  /// The script has left out this much time just before `at`. Detection times include it.
+  /// REQUIRES: a team.
+  void skip(SimInstant at, Duration time);
   /// Ends the run now. Call it once.
   qos::Tally finish();
 
-  // The current beliefs of a team. Without a team, nobody leads, is suspected or is detected here.
+  // The current state of a team. Without a team, nobody leads, is down or is detected here.
   [[nodiscard]] std::optional<NodeId> leader() const;
-  [[nodiscard]] bool is_anybody_suspected() const;
+  [[nodiscard]] bool is_up(NodeId node) const;
+  /// Whether all members are at work and trusted, and follow one leader if the team has leaders.
+  [[nodiscard]] bool is_settled() const;
   /// Whether the crashed node has reached this state, in the eyes of all who must agree for it.
   [[nodiscard]] bool is_detected(NodeId node, State state) const;
 

@@ -4,6 +4,7 @@
 // is the latest fault of this kind that struck the pair.
 
 #include <algorithm>
+#include <iterator>
 
 #include "flatline/base/holds.hpp"
 #include "story/retelling.hpp"
@@ -16,11 +17,11 @@ using qos::Cause;
 using world::FaultKind;
 
 // Whether a fault of this kind can give that cause, if it strikes the node or else its monitor.
-bool explains(FaultKind kind, bool strikes_node, Cause cause) {
+bool explains(FaultKind kind, bool strikes_node, Cause cause, bool is_team) {
   const bool is_any = cause == Cause::combination;
   switch (kind) {
     case FaultKind::crash:
-      return strikes_node && (is_any || cause == Cause::restart);
+      return (strikes_node || is_team) && (is_any || cause == Cause::restart);
     case FaultKind::stall:
       return is_any || cause == Cause::host_stall ||
              cause == (strikes_node ? Cause::sender_stall : Cause::monitor_stall);
@@ -96,7 +97,13 @@ std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInst
   const auto nearness = [&](const Incident& incident) {
     return std::tuple(std::min(incident.end, at), at - incident.start, incident.kind);
   };
-  for (const NodeId node : {alarm.node, alarm.by}) {
+  std::vector nodes{alarm.node, alarm.by};
+  // The fault may have struck the members that the node needs: voters, grantors or servers.
+  if (world.team && world.team->whom() != protocol::TeamSettings::Watched::each_other) {
+    std::ranges::copy_if(world.team->members, std::back_inserter(nodes),
+                         [&](NodeId node) { return !holds(world.team->watched, node); });
+  }
+  for (const NodeId node : nodes) {
     for (const std::uint32_t number : faults_->tracks_of(node)) {
       const world::FaultTrack& track = faults_->tracks()[number];
       const world::Occurrence* const latest = track.latest(at);
@@ -107,7 +114,8 @@ std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInst
           (track.kind == FaultKind::stall ? node == alarm.node
                                           : track.kind == FaultKind::partition &&
                                                 faults_->separates(number, alarm.node, alarm.by));
-      if (!is_silenced && !explains(track.kind, node == alarm.node, alarm.cause)) continue;
+      if (!is_silenced && !explains(track.kind, node == alarm.node, alarm.cause, !!world.team))
+        continue;
       if (track.sides != nullptr && !has_hearsay &&
           !faults_->separates(number, alarm.node, alarm.by))
         continue;

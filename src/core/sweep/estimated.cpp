@@ -16,6 +16,8 @@
 #include "flatline/results/judged_state.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "rare/scripted.hpp"
+#include "rare/teams/team_estimate.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 #include "world/link_rules.hpp"
@@ -45,6 +47,13 @@ bool starts_calm(const world::Model& model) {
   return any_link_rule(model, alternates) || std::ranges::any_of(faults, [](const auto& fault) {
            return fault.at || fault.variation->between;
          });
+}
+
+// Whether a run is shorter than the period of a fault that strikes in it, and so has it too often.
+bool is_shorter_than_a_period(const scenario::Scenario& scenario) {
+  return std::ranges::any_of(list_of(scenario.world.faults), [&](const auto& fault) {
+    return fault.at && fault.repeat->every > scenario.duration;
+  });
 }
 
 // Whether a count depends on phases that a run keeps from start to end, so that it is only one case
@@ -132,6 +141,10 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
   const std::vector<sim::JudgedRow> rows = judged_rows(world);
   out.rates_.assign(tallied_rows(rows), {{}, "the estimate cannot serve a program"});
   out.tripped_by_.resize(out.rates_.size());
+  const std::size_t set_crashes = world.scenario.world.faults.scheduled_crashes.size();
+  out.omits_crashes_ =
+      !rare::is_coupled(world.scenario) ||
+      rare::recurring_part(world.scenario).world.faults.scheduled_crashes.size() < set_crashes;
   if (settings.empty()) return out;
   const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
   rare::Task task{out.down_to_, go_on, {}, goals_of(estimated, wanted)};
@@ -152,7 +165,7 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
 
 std::vector<std::string> Estimated::one_offs(std::size_t row, const qos::Tally& tally) const {
   std::vector<std::string> faults = tripped_by_[row];
-  if (tally.rows[row].causes[static_cast<std::size_t>(qos::Cause::restart)] > 0)
+  if (omits_crashes_ && tally.rows[row].causes[static_cast<std::size_t>(qos::Cause::restart)] > 0)
     faults.emplace_back(results::kRestart);
   return faults;
 }
@@ -165,8 +178,11 @@ bool Estimated::disagrees(std::size_t row, const qos::Tally& tally, const qos::E
   const qos::Estimate& estimate = rates_[row].rate.monthly;
   if (!estimate.hi || !counted.hi) return false;
   const double apart = keeps_phases(*world_, row >= tally.pair_rows) ? kApartByPhases : kApart;
-  if (*counted.hi * apart < estimate.lo.value_or(0)) return !starts_calm(world_->scenario.world);
+  // A team that has split raises few new false alarms.
+  if (*counted.hi * apart < estimate.lo.value_or(0))
+    return !starts_calm(world_->scenario.world) && tally.rows[row].lasting == 0;
   if (counted.lo.value_or(0) <= apart * *estimate.hi || !one_offs(row, tally).empty()) return false;
+  if (is_shorter_than_a_period(world_->scenario)) return false;
   const std::vector<qos::RowBatch>& batches = tally.rows[row].batches;
   const auto struck =
       std::ranges::count_if(batches, [](const qos::RowBatch& batch) { return batch.mistakes > 0; });
@@ -197,6 +213,8 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   const auto set = [&](std::string_view name, const qos::Estimate& to) {
     measures[qos::measure_index(name)] = to;
   };
+  if (const double share = rates_[row].lasting_share; share > 0)
+    set("lasting_mistake_share", {share, std::nullopt, std::nullopt});
   set("mistake_rate_per_hour", hourly);
   set("false_alarms_per_node_month", monthly);
   set("false_alarms_per_cluster_week",
@@ -209,7 +227,7 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
 
 std::string Estimated::why_counted(std::size_t row,
                                    const std::vector<qos::Estimate>& measures) const {
-  const auto& [rate, doubt] = rates_[row];
+  const auto& [rate, doubt, lasting_share] = rates_[row];
   const qos::Estimate& shown = monthly_of(measures);
   if (!doubt.empty() || shown.mean == rate.monthly.mean) return doubt;
   return std::string("the ordinary run had far ") +

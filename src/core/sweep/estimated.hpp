@@ -58,6 +58,7 @@ class Estimated {
 
   const World* world_ = nullptr;
   double down_to_ = 0;
+  bool omits_crashes_ = true;  // The estimate leaves out some crashes of the scenario.
   std::vector<rare::VouchedRate> rates_;
   std::vector<std::vector<std::string>> tripped_by_;
 };

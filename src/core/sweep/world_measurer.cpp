@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "base/time_units.hpp"
+#include "flatline/base/plain_math.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "rare/teams/team_estimate.hpp"
@@ -31,6 +32,26 @@ std::int64_t crashes_in(const qos::Tally& of_team) {
   qos::Wide crashes = 0;
   for (const qos::CommonBatch& batch : of_team.of_nodes) crashes += batch.span_ns;
   return static_cast<std::int64_t>(crashes);
+}
+
+// How many crashes of the run took clearly longer than every experiment. That is 0 if chance
+// explains them: k of n crashes are the slowest of n + N with a probability below (n / (n + N))^k.
+std::int64_t unforeseen_crashes(const qos::Tally& run, const qos::Tally& experiments,
+                                std::size_t row) {
+  constexpr double kClearly = 1.1, kUnlikely = 0.01;
+  const double longest = kClearly * static_cast<double>(experiments.rows[row].detection_max_ns);
+  qos::DetectionHistogram times;
+  for (const qos::RowBatch& batch : run.rows[row].batches) times.merge(batch.detection);
+  const std::vector<qos::DetectionHistogram::Point> points = times.cumulative();
+  const auto beyond = std::ranges::find_if(
+      points, [&](const auto& point) { return static_cast<double>(point.edge) > longest; });
+  if (beyond == points.end()) return 0;
+  // A row of pairs has a time for each witness of a crash.
+  const auto own = static_cast<double>(crashes_in(run));
+  const auto all = static_cast<double>(points.back().below);
+  const double slow = (all - static_cast<double>(beyond->below)) / std::max(1.0, all / own);
+  const double share = own / (own + static_cast<double>(crashes_in(experiments)));
+  return slow * plain_log(share) < plain_log(kUnlikely) ? std::llround(std::ceil(slow)) : 0;
 }
 
 // Small whole numbers in the proportion of the strata's weights, because a tally holds integers.
@@ -182,8 +203,11 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
     // The experiments wait only so long, and the run may have reached a slower state.
     const bool is_reached =
         timed.measures[qos::measure_index("detection_time_max_s")].mean.has_value();
-    if (is_reached) std::copy_n(timed.measures.begin(), kOfDetection, out.measures.begin());
-    if (is_reached && points > 0) out.distribution = std::move(timed.distribution);
+    const std::int64_t unforeseen = is_reached ? unforeseen_crashes(*tally_, *crashes_, row) : 0;
+    out.measures[qos::measure_index("unforeseen_crashes")].mean = static_cast<double>(unforeseen);
+    const bool holds = is_reached && unforeseen == 0;
+    if (holds) std::copy_n(timed.measures.begin(), kOfDetection, out.measures.begin());
+    if (holds && points > 0) out.distribution = std::move(timed.distribution);
   }
   if (row >= tally_->pair_rows) sim::allow_for_ping_phases(scenario_, out.measures);
   if (!strata_.empty()) blend_strata(out.measures, row);

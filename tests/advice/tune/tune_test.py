@@ -249,7 +249,8 @@ class Tune(ProgramTest):
     def test_members_have_to_crash_only_where_no_estimate_serves(self):
         scenario = small(nodes={"member": 3}, watch={"raft": {"members": "member"}}, link={}, duration="1m")
         del scenario["detectors"]
-        self.assertIn("within 1.82 s", self.succeed("tune", self.write("s.json", scenario), "--within", "9s").out)
+        told = self.succeed("tune", self.write("s.json", scenario), "--within", "9s").out
+        self.assertRegex(told, r"within 1\.8[0-3] s")  # Two neighbouring bins of the histogram.
         self.write("s.json", {**scenario, "evidence": {"record": "30m"}})
         self.refuse(3, ["tune", "s.json", "--within", "9s"], 'add a "crash" to "faults"')
 

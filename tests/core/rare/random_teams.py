@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""Holds the estimates of random teams against long counts.
+"""Holds the estimates and the crash experiments of random teams against long counts.
 
     random_teams.py PROGRAM FIRST_SEED LAST_SEED [FOLDER]
 
-The faults are frequent enough for a count of some seconds, which FOLDER keeps for the next time.
+The seed picks the protocol in turn. The faults are frequent enough for a count of some seconds, which FOLDER keeps for
+the next time.
 """
 
 import csv
@@ -15,14 +16,15 @@ import sys
 import tempfile
 from pathlib import Path
 
-RATE = "false_alarms_per_node_month"
+RATE, P99 = "false_alarms_per_node_month", "detection_time_p99_s"
 FEWEST = 12  # counted false alarms of a row that is compared
 MESSAGES = 2.5e7  # of one count
+KINDS = ["swim", "raft", "lease", "memberlist", "session", "vrrp", "counters", "raft", "lease", "totem", "cassandra",
+         "quorum", "controller"]
 
 
-def random_watch(draw, size):
+def random_watch(draw, kind, size):
     """The protocol, further keys, the usual loss, and about how many messages it sends in a second."""
-    kind = draw.choice(["swim", "swim", "memberlist", "counters", "cassandra", "raft", "raft", "session", "lease"])
     members = ["a", "b"]
     if kind == "swim":
         watch = {"members": members, "suspicion": draw.choice(["0s", "2s", "4s", "6s"]),
@@ -45,26 +47,56 @@ def random_watch(draw, size):
         watch = {"members": members, "product": product, "heartbeat_interval": "250ms", "pre_vote": draw.random() < 0.5,
                  "election_timeout": draw.choice(["1250ms", "2s"])}
         return {"raft": watch}, {}, [0, 0.02, 0.1], 12 * size
+    if kind == "vrrp":
+        return {"vrrp": {"members": members, "preempt": draw.random() < 0.5}}, {}, [0, 0.002, 0.03], size
+    if kind == "totem":
+        return {"totem": {"members": members}}, {}, [0, 0.002], 10 * size
+    if kind == "quorum":
+        product = draw.choice(["sentinel", "sentinel", "redis_cluster", "orleans"])
+        sides = {"monitors": "b", "of": "a"} if product == "sentinel" else {"monitors": members, "of": members}
+        return {"quorum": {"product": product, **sides, "timeout": "4s"}}, {}, [0, 0.002], 3 * size * size
+    if kind == "controller":
+        watch = {"controller": "a", "nodes": "b", "interval": "2s", "grace": "6s", "check_every": "1s",
+                 "evict": {"toleration": "10s"}}
+        return {"controller": watch}, {}, [0, 0.002], 2 * size
     if kind == "session":
         watch = {"clients": "b", "servers": "a", "timeout": "4s", "tick": "500ms"}
-        return {"session": watch}, {}, [0, 0.002], 3 * size
-    return {"lease": {"holders": "b", "grantors": "a", "ttl": "6s"}}, {}, [0, 0.002], 3 * size
+        return {"session": watch}, {}, [0, 0.002], 4 * size
+    return {"lease": {"holders": "b", "grantors": "a", "ttl": "6s"}}, {}, [0, 0.002], 2 * size
 
 
-def random_team(seed):
-    draw = random.Random(seed)
-    size = draw.choice([5, 6, 9, 14])
-    watch, more, losses, messages = random_watch(draw, size)
-    few = 1 if "session" in watch or "lease" in watch else draw.choice([1, 2])
-    if "raft" in watch:
-        messages, size = messages / size * (3 if size < 9 else 5), 3 if size < 9 else 5
-
+def random_faults(draw, can_split):
     def length(median_s):
         return draw.choice([{"lognormal": {"median": f"{median_s}s", "sigma": 1.1}},
                             {"exponential": {"mean": f"{2 * median_s}s"}}])
 
+    def fault(kind, share, gaps, **keys):
+        return [{kind: {**keys, "mean_time_between": draw.choice(gaps)}}] if draw.random() < share else []
+
+    groups = ["a", "b", ["a", "b"]]
+    start = {"slow_start": "1s..8s"} if draw.random() < 0.25 else {}
+    # A partition can split SWIM for good, and the count is then no steady rate.
+    return (fault("stall", 0.6, ["10m", "1h"], nodes=draw.choice(groups[1:]), length=length(0.8))
+            + fault("stall", 0.4, ["5m", "20m"], nodes="b/0", length=length(3))
+            + fault("stall", 0.25, ["3h", "12h"], nodes=draw.choice(groups), length=length(60))
+            + fault("overload", 0.2, ["4h"], nodes=draw.choice(groups), length="3s..15s",
+                    drain=draw.choice([0.1, 0.5]))
+            + fault("partition", 0 if can_split else 0.3, ["1h"], a="a", b="b", length=length(draw.choice([1.5, 30])))
+            + fault("crash", 0.75, ["40m", "2h"], nodes=draw.choice([["a", "b"], ["a", "b"], "b"]),
+                    down=draw.choice(["2m", "5m", "1m..4m"]), **start))
+
+
+def random_team(seed):
+    draw, kind = random.Random(seed), KINDS[seed % len(KINDS)]
+    few, size = draw.choice([1, 2]), draw.choice([5, 6, 9, 14])
+    if kind in ("raft", "vrrp", "totem", "quorum"):
+        few, size = 1, draw.choice([4, 6] if kind == "quorum" else [3, 5])
+    if kind in ("lease", "session", "controller"):
+        few = 1 if kind == "controller" else draw.choice([1, 3])
+        size = few + (draw.choice([2, 3]) if kind == "lease" else size - 1)
+    watch, more, losses, messages = random_watch(draw, kind, size)
     link = {"delay": {"lognormal": {"median": "3ms", "sigma": 0.6}}, "loss": draw.choice(losses)}
-    extra = draw.choice(["", "", "", "bursts", "jitter", "tcp", "bad member"])
+    extra = draw.choice(["", "", "", "", "bursts", "jitter", "tcp", "bad link"])
     if extra == "bursts":
         bursts = {"good_mean": "20m", "bad_mean": "2s", "loss_good": link["loss"], "loss_bad": 0.9}
         link["loss"] = {"gilbert_elliott": bursts}
@@ -72,16 +104,12 @@ def random_team(seed):
         link["delay"] = {"lognormal": {"median": "20ms", "sigma": 1.1}}
     if extra == "tcp":
         link["transport"] = "tcp"
-    if extra == "bad member":
+    if extra == "bad link":
         more["links"] = [{"from": "a/0", "to": "b", "loss": 0.1, "both_ways": True}]
-    faults = [{"stall": {"nodes": draw.choice(["b", ["a", "b"]]), "mean_time_between": draw.choice(["10m", "1h"]),
-                         "length": length(0.8)}}] if draw.random() < 0.6 else []
-    # A partition can split SWIM without suspicion for good, and the count is then no steady rate.
-    if draw.random() < 0.3 and watch.get("swim", {}).get("suspicion") != "0s":
-        faults.append({"partition": {"a": "a", "b": "b", "mean_time_between": "1h", "length": length(1.5)}})
-    slower = 4 if extra in ("bursts", "tcp") else 1
+    slower = 3 if extra in ("bursts", "tcp") else 1
     return {"name": f"team-{seed}", "nodes": {"a": few, "b": size - few}, "watch": watch, "link": link,
-            "faults": faults, "replications": 10, "duration": f"{int(MESSAGES / messages / slower / 10)}s", **more}
+            "faults": random_faults(draw, kind in ("swim", "memberlist")), "replications": 2,
+            "duration": f"{int(MESSAGES / messages / slower / 2)}s", **more}
 
 
 def rows_of(program, scenario):
@@ -93,7 +121,7 @@ def rows_of(program, scenario):
 
 
 def compare(program, seed, kept=None):
-    """For each row with enough counted alarms: whether the two intervals overlap, and a line on it."""
+    """For each figure that the count knows: whether the two intervals overlap, and a line on it."""
     scenario = random_team(seed)
     file = Path(kept or "/nonexistent", f"{seed}.json")
     counts = json.loads(file.read_text()) if file.exists() else rows_of(program, scenario)
@@ -101,11 +129,17 @@ def compare(program, seed, kept=None):
         file.write_text(json.dumps(counts))
     estimates = rows_of(program, {**scenario, "duration": "10s", "replications": 1, "down_to": "1/year"})
     for count, estimate in zip(counts, estimates):
-        if int(count["mistakes"]) >= FEWEST:
-            true, found = ([float(row[RATE + end] or 0) for end in ("", "_lo", "_hi")] for row in (count, estimate))
-            holds = found[1] <= true[2] and true[1] <= found[2] and "counted" not in estimate["estimated"]
-            said = " against ".join("{:.3g} ({:.3g} to {:.3g})".format(*rate) for rate in (found, true))
-            yield holds, f"{seed} {count['kind']} {count['state']}: {said}"
+        has_rate = int(count["mistakes"]) >= FEWEST and not float(count["lasting_mistake_share"] or 0)
+        # With enough crashes of its own, a long run has no crash experiments.
+        own_mean = count["crash_detection_time_mean_s"]
+        has_time = own_mean and abs(float(own_mean) - float(count["detection_time_mean_s"])) < 1e-6
+        for measure in [RATE] * has_rate + [P99] * bool(has_time):
+            ends = (("", 0), ("_lo", 0), ("_hi", "inf"))
+            true, found = ([float(row[measure + end] or absent) for end, absent in ends] for row in (count, estimate))
+            is_estimated = measure == P99 or "counted" not in estimate["estimated"]
+            said = " against ".join("{:.3g} ({:.3g} to {:.3g})".format(*one) for one in (found, true))
+            yield (is_estimated and found[1] <= true[2] and true[1] <= found[2],
+                   f"{seed} {count['kind']} {count['state']} {'rate' if measure == RATE else 'p99'}: {said}")
 
 
 if __name__ == "__main__":

@@ -1,154 +1,316 @@
-// Short runs of a team in which members crash for good. They tell how long the team waits, and they
-// give detection times where the ordinary run has too few crashes.
+// Crashes members of a team on purpose. In a calm cluster that tells how long the team waits. Amid
+// the scenario's faults it gives detection times where the ordinary run has too few crashes.
 
 #include <algorithm>
+#include <array>
+#include <cmath>
+#include <iterator>
 #include <map>
 #include <utility>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/random/kept_laws.hpp"
-#include "flatline/rare/one_offs.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "rare/episodes.hpp"
+#include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
-#include "rare/teams/team_world.hpp"
+#include "rare/teams/team_faults.hpp"
 #include "sim/short_run.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
 
-using Victims = std::vector<NodeId>;
-
-// A team that has not elected a leader or noticed a crash after so many paces never will.
+// A calm team that has not elected a leader or noticed a crash after so many paces never will.
 constexpr std::int64_t kMostPaces = 5000;
-constexpr std::uint32_t kFirstTrials = 3, kTrialsWithoutCrash = 30;
 // In crashes. With few more than kCrashesForBound, the upper bound is just the slowest crash. So
 // the trials continue beyond kEnough, up to kMost, while their work is below kCheapNs.
 constexpr std::uint32_t kEnough = 450, kMost = 2000;
 constexpr double kCheapNs = 6e7;
 
-// The members that crash together, and how often they do.
-struct CrashPlan {
-  std::vector<Victims> sets;
-  std::vector<double> weights;
-  double sum = 0;
-
-  void add(const TeamWorld& team, Victims nodes, double weight) {
-    std::erase_if(nodes, [&](NodeId node) { return !holds(team.members, node); });
-    const auto is_watched = [&](NodeId node) { return holds(team.watched, node); };
-    if (std::ranges::none_of(nodes, is_watched) || nodes.size() == team.members.size()) return;
-    sets.push_back(std::move(nodes));
-    weights.push_back(weight);
-    sum += weight;
-  }
+// Members that crash together.
+struct Victims {
+  std::vector<NodeId> nodes;
+  double weight = 0;
+  std::optional<random::Sampler> down = {};  // Empty: they stay down until they are detected.
 };
 
 // The crashes that the scenario's faults name. Without any, each watched member crashes alone.
-CrashPlan crash_plan(const TeamWorld& team, const world::Faults& faults) {
-  CrashPlan plan;
+std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faults) {
+  std::vector<Victims> plan;
+  const auto add = [&](Victims one) {
+    std::erase_if(one.nodes, [&](NodeId node) { return !holds(team.members, node); });
+    const auto is_watched = [&](NodeId node) { return holds(team.watched, node); };
+    if (std::ranges::any_of(one.nodes, is_watched) && one.nodes.size() < team.members.size())
+      plan.push_back(std::move(one));
+  };
   for (const world::RandomCrashes& fault : faults.random_crashes) {
-    const double between_s = fault.variation.between
-                                 ? random::compile(*fault.variation.between).value().mean_seconds()
-                                 : fault.mean_time_between.seconds();
-    const double in_run = team.scenario.duration.seconds() / std::max(between_s, 1e-9);
-    for (const NodeId node : fault.target.nodes) plan.add(team, {node}, in_run);
-    for (const world::Place& place : fault.target.places) plan.add(team, place.nodes, in_run);
+    const world::Process process =
+        world::random_process(fault.mean_time_between, fault.variation, fault.down);
+    const double in_run = team.scenario.duration.seconds() / std::max(process.mean_gap_s, 1e-9);
+    const auto down = fault.is_timing_only ? std::nullopt : std::optional(process.length);
+    for (const NodeId node : fault.target.nodes) add({{node}, in_run, down});
+    for (const world::Place& place : fault.target.places) add({place.nodes, in_run, down});
   }
-  std::map<Duration, Victims> by_instant;
+  std::map<Duration, std::vector<NodeId>> by_instant;
   for (const world::ScheduledCrash& fault : faults.scheduled_crashes) {
     if (!holds(by_instant[fault.at], fault.node)) by_instant[fault.at].push_back(fault.node);
   }
-  for (const auto& [at, nodes] : by_instant) plan.add(team, nodes, 1);
-  for (std::size_t i = 0, n = plan.sets.empty() ? team.watched.size() : 0; i < n; ++i)
-    plan.add(team, {team.watched[i]}, 1);
+  for (const auto& [at, nodes] : by_instant) add({nodes, 1});
+  for (std::size_t i = 0, n = plan.empty() ? team.watched.size() : 0; i < n; ++i)
+    plan.push_back({{team.watched[i]}, 1});
   return plan;
 }
 
-class CrashTrials {
- public:
-  CrashTrials(TeamWorld& team, const OpenEndedWorld& world, CrashPlan plan)
-      : team_(team), world_(world), plan_(std::move(plan)), awaited_(team.rows) {
-    if (team.has_leader()) wait_for_elections();
+// Runs from `now` on until each of the `open` rows has detected all victims, or until `limit`. It
+// leaves the rows that have not, and returns the instant of the last detection.
+SimInstant await(sim::ShortRun& run, const std::vector<NodeId>& victims, Duration pace,
+                 SimInstant now, SimInstant limit, std::vector<sim::JudgedRow>& open) {
+  SimInstant last = now;
+  while (now < limit && !open.empty()) {
+    run.run_until(now = std::min(now + pace, limit));
+    const auto is_done = [&](const sim::JudgedRow& row) {
+      return std::ranges::all_of(victims,
+                                 [&](NodeId one) { return run.is_detected(one, row.state); });
+    };
+    if (std::erase_if(open, is_done) > 0) last = now;
+  }
+  return last;
+}
+
+// What a few crashes in a calm cluster show. They wait long, and so reach every state that they
+// can.
+struct CalmCrashes {
+  CalmCrashes(TeamWorld& team, const OpenEndedWorld& world, double budget_ns) {
+    constexpr std::uint32_t kElections = 8, kCrashes = 3;
+    // Timers that began together need a few more elections' time to drift apart.
+    for (std::uint32_t number = 0; team.has_leader() && number < kElections; ++number) {
+      TeamScript script(nullptr, team.draws_of(number));
+      sim::ShortRun run(world.prepared, team.settings, number, &script);
+      std::int64_t paces = 1;
+      for (; paces < kMostPaces && !run.leader(); ++paces)
+        run.run_until(SimInstant{} + team.pace * paces);
+      team.warm_up = std::max(team.warm_up, team.pace * (3 * paces + 10));
+    }
+    // Equal members that neither probe nor gossip have to find each other first, as in a ring. No
+    // verdict shows when they have, but it takes them about as long as to get over a crash.
+    const bool gathers = team.family == Family::other &&
+                         team.scenario.team->whom() == protocol::TeamSettings::Watched::each_other;
+    constexpr std::int64_t kPacesToGather = 100;
+    for (std::uint32_t number = 0; number < kCrashes && work < budget_ns; ++number) {
+      SequentialDraws draws = team.draws_of(number);
+      TeamScript script(nullptr, draws);
+      sim::ShortRun run(world.prepared, team.settings, number, &script);
+      const SimInstant crash = team.settled_at(draws) + team.pace * (gathers ? kPacesToGather : 0);
+      run.run_until(crash);
+      if (team.has_leader() && !run.leader()) continue;
+      const NodeId victim = run.leader().value_or(team.watched[draws.below(team.watched.size())]);
+      run.crash(victim);
+      std::vector<sim::JudgedRow> open = team.rows;
+      patience = std::max(
+          patience,
+          await(run, {victim}, team.pace, crash, crash + team.pace * kMostPaces, open) - crash);
+      for (const sim::JudgedRow& row : team.rows) {
+        const auto is_same = [&](const sim::JudgedRow& other) { return other.state == row.state; };
+        if (std::ranges::none_of(open, is_same) && std::ranges::none_of(reached, is_same))
+          reached.push_back(row);
+      }
+      work += team.work_of(run.finish());
+    }
+    if (gathers) team.warm_up += patience * 2;
   }
 
-  // The first trials wait long, and so show which states a crash can reach at all.
+  Duration patience{};
+  std::vector<sim::JudgedRow> reached;
+  double work = 0;
+};
+
+// Each experiment meets the other faults as they are at a random instant of an endless run. Where a
+// member leads, one cluster has many experiments, so that each finds it with a past.
+class CrashExperiments {
+ public:
+  CrashExperiments(const TeamWorld& team, const OpenEndedWorld& world, const CalmCrashes& calm,
+                   std::vector<Victims> plan)
+      : team_(team),
+        world_(world),
+        calm_(calm),
+        faults_(team, world, nullptr, calm.patience, kNegligible),
+        plan_(std::move(plan)),
+        usual_wait_(calm.patience * 3 / 2 + team.pace * 5) {}
+
+  // Other faults may end a leader's term more often than crashes do, and so decide who leads. Up to
+  // `most` of them then come before each experiment.
+  void give_past(double most) {
+    double crashes = 0, others = 0;
+    for (std::size_t b = 0; b < faults_.bands().size(); ++b) {
+      const LengthBand& band = faults_.bands()[b];
+      const bool is_crash = faults_.fault_of(b).is_crash();
+      past_rates_.push_back(!is_crash && band.inner.above > calm_.patience / 2 ? band.per_second
+                                                                               : 0);
+      others += past_rates_.back();
+      crashes += is_crash ? band.per_second / static_cast<double>(team_.members.size()) : 0;
+    }
+    past_ = others < most * crashes ? others / crashes : most;
+  }
+
   qos::Tally run(std::uint32_t number) {
     // The faults may name only members that never lead.
-    if (number == kTrialsWithoutCrash && crashes_ == 0) plan_ = crash_plan(team_, {});
+    if (number == kClustersWithoutCrash && crashes_ == 0) plan_ = crash_plan(team_, {});
     SequentialDraws draws = team_.draws_of(number);
-    sim::ShortRun run(world_.prepared, team_.settings, number, nullptr);
-    const SimInstant crash = team_.settled_at(draws);
-    run.run_until(crash);
-    Victims victims = victims_in(run, draws);
-    for (const NodeId node : victims) run.crash(node);
-    std::erase_if(victims, [&](NodeId node) {
-      return team_.has_leader() ? node != leader_ : !holds(team_.watched, node);
-    });
-    if (!victims.empty()) wait(run, crash, victims);
+    TeamScript script(nullptr, draws);
+    const std::vector<Slot> slots = slots_in(script, draws);
+    sim::ShortRun run(world_.prepared, team_.settings, number, &script);
+    std::vector<sim::JudgedRow> never;
+    SimInstant free{};
+    for (const Slot& slot : slots) {
+      if (slot.crash < free || !never.empty()) continue;
+      run.run_until(slot.crash);
+      free = experiment(run, slot, draws, never) + team_.pace * kPacesToReturn;
+    }
     qos::Tally tally = run.finish();
-    if (!victims.empty() && ++crashes_ == kFirstTrials)
-      std::erase_if(awaited_, [&](const auto& row) { return !holds(reached_, row.state); });
+    work_ += team_.work_of(tally) + script.work();
+    // Leaving out the crashes that outlasted the wait would make the others look like all.
+    for (const sim::JudgedRow& row : never) {
+      for (qos::RowBatch& batch : tally.rows[row.tallied].batches) {
+        batch.never_ns += batch.censored;
+        batch.unseen_ns -= batch.censored;
+      }
+    }
     return tally;
   }
 
   [[nodiscard]] std::uint32_t crashes() const { return crashes_; }
-  [[nodiscard]] const std::vector<sim::JudgedRow>& awaited() const { return awaited_; }
-  [[nodiscard]] bool takes_several() const {
-    return std::ranges::any_of(plan_.sets, [](const Victims& set) { return set.size() > 1; });
-  }
-  [[nodiscard]] Duration longest() const { return longest_; }
+  [[nodiscard]] double work() const { return work_; }
+  static constexpr std::uint32_t kClustersWithoutCrash = 10;
 
  private:
-  // Timers that began together need a few more elections' time to drift apart.
-  void wait_for_elections() {
-    constexpr std::uint32_t kTrials = 8;
-    for (std::uint32_t number = 0; number < kTrials; ++number) {
-      sim::ShortRun run(world_.prepared, team_.settings, number, nullptr);
-      std::int64_t paces = 1;
-      for (; paces < kMostPaces && !run.leader(); ++paces)
-        run.run_until(SimInstant{} + team_.pace * paces);
-      team_.warm_up = std::max(team_.warm_up, team_.pace * (3 * paces + 10));
+  static constexpr double kNegligible = 1e-10;  // occurrences a second: one in 300 years
+  static constexpr std::int64_t kPacesToReturn = 10;
+
+  struct Slot {
+    SimInstant crash{}, over{};  // `over`: of the other faults
+    bool is_timed = true;
+    std::vector<CalmCut> cuts;  // from the crash on
+  };
+
+  // The faults that are not brief: those that a crash meets, and those that come while they last.
+  Strikes long_faults(SequentialDraws& draws) const {
+    const SimInstant usual = SimInstant{} + usual_wait_;
+    Strikes out = faults_.around(nullptr, usual, false, draws);
+    SimInstant over{};
+    for (const Strike& one : out) over = std::max(over, faults_.over(one));
+    over = std::min(over, SimInstant{} + faults_.longest_lead({})) + usual_wait_;
+    if (out.empty()) return out;
+    std::ranges::copy_if(faults_.around(nullptr, over, false, draws), std::back_inserter(out),
+                         [&](const Strike& one) { return one.when.start >= usual; });
+    return out;
+  }
+
+  std::vector<Slot> slots_in(TeamScript& script, SequentialDraws& draws) const {
+    // The intervals need at least 20 independent clusters.
+    const std::size_t count = team_.has_leader() ? 1 + kEnough / qos::BatchPlan::kBatches : 1;
+    std::vector<Slot> slots;
+    for (SimInstant start = team_.settled_at(draws); slots.size() < count;) {
+      start = faults_.play_past(past_rates_, static_cast<std::size_t>(past_ + draws.uniform()),
+                                start, std::array{&script}, draws);
+      // The members of a new cluster began together, so its first crash only gives it a past.
+      Slot& slot = slots.emplace_back();
+      slot.is_timed = !team_.has_leader() || slots.size() > 1;
+      Strikes others = slot.is_timed ? long_faults(draws) : Strikes();
+      slot.cuts = faults_.cut_calm(others, faults_.longest());
+      Duration busy{};
+      for (const Strike& other : others) busy = std::max(busy, faults_.over(other) - SimInstant{});
+      const Strikes brief = faults_.around(nullptr, SimInstant{} + busy + usual_wait_, true, draws);
+      others.insert(others.end(), brief.begin(), brief.end());
+      const SimInstant crash = slot.crash = start + lead_in(others);
+      slot.over = crash + busy;
+      for (const Strike& other : others) faults_.play(other, crash, script);
+      // Nobody has to wait for the end of a long fault if no experiment follows.
+      if (busy > usual_wait_ * 4 || !team_.has_room_at(crash)) break;
+      start = crash + busy + usual_wait_ + team_.pace * kPacesToReturn + draws.within(team_.pace);
     }
+    return slots;
   }
 
   // If the team has a leader, only a crash that includes the leader has a detection time.
-  Victims victims_in(const sim::ShortRun& run, SequentialDraws& draws) {
-    leader_ = run.leader();
-    std::vector<double> weights = plan_.weights;
+  const Victims* pick(const sim::ShortRun& run, SequentialDraws& draws) const {
+    const std::optional<NodeId> leader = run.leader();
+    std::vector<double> weights;
     double sum = 0;
-    for (std::size_t s = 0; s < weights.size(); ++s) {
-      if (team_.has_leader() && !(leader_ && holds(plan_.sets[s], *leader_))) weights[s] = 0;
-      sum += weights[s];
+    for (const Victims& one : plan_) {
+      const bool counts = !team_.has_leader() || (leader && holds(one.nodes, *leader));
+      sum += weights.emplace_back(counts ? one.weight : 0);
     }
-    return sum > 0 ? plan_.sets[draws.pick(weights, sum)] : Victims();
+    return sum > 0 ? &plan_[draws.pick(weights, sum)] : nullptr;
   }
 
-  void wait(sim::ShortRun& run, SimInstant crash, const Victims& victims) {
-    constexpr std::int64_t kTimesAsLong = 30;
-    const std::int64_t most =
-        crashes_ < kFirstTrials ? kMostPaces : kTimesAsLong * (longest_.ns / team_.pace.ns + 1);
-    std::vector<sim::JudgedRow> open = awaited_;
-    for (std::int64_t paces = 1; paces <= most && !open.empty(); ++paces) {
-      run.run_until(crash + team_.pace * paces);
-      std::erase_if(open, [&](const sim::JudgedRow& row) {
-        const auto is_detected = [&](NodeId node) { return run.is_detected(node, row.state); };
-        if (!std::ranges::all_of(victims, is_detected)) return false;
-        if (!holds(reached_, row.state)) reached_.push_back(row.state);
-        longest_ = std::max(longest_, team_.pace * paces);
-        return true;
+  // Returns when the victims are back. If they stay down, `never` gets the rows that missed them.
+  SimInstant experiment(sim::ShortRun& run, const Slot& slot, SequentialDraws& draws,
+                        std::vector<sim::JudgedRow>& never) {
+    constexpr std::int64_t kPatiences = 30, kShortestDown = 3;
+    const Victims* const picked = slot.is_timed ? pick(run, draws) : nullptr;
+    // A leader that the scenario's crashes spare makes way for another.
+    std::vector<NodeId> victims = picked != nullptr ? picked->nodes : std::vector<NodeId>();
+    if (picked == nullptr && run.leader()) victims = {*run.leader()};
+    std::erase_if(victims, [&](NodeId node) { return !run.is_up(node); });
+    std::vector<NodeId> awaited = victims;
+    std::erase_if(awaited, [&](NodeId node) {
+      return team_.has_leader() ? node != run.leader() : !holds(team_.watched, node);
+    });
+    if (awaited.empty()) return slot.crash;
+    for (const NodeId node : victims) run.crash(node, picked != nullptr);
+    crashes_ += picked != nullptr ? 1 : 0;
+    for (const auto& [end, skipped] : slot.cuts)
+      run.skip(slot.crash + (end - SimInstant{}), skipped);
+    SimInstant limit =
+        std::min(slot.over, slot.crash + time_of(team_.pace.seconds() * kLongestTrial)) +
+        calm_.patience * kPatiences;
+    // As in a long run, a crash ends in time even if it is not detected. But one that ends before a
+    // calm team can detect it would tell nothing.
+    const Duration shortest = calm_.patience * kShortestDown;
+    bool ends =
+        picked != nullptr && picked->down && picked->down->mean_seconds() > shortest.seconds();
+    if (ends) {
+      const Duration down = std::max(shortest, Duration{(*picked->down)(draws.bits())});
+      const SimInstant back =
+          slot.crash + (in_trial(SimInstant{} + down, slot.cuts) - SimInstant{});
+      ends = back < limit;
+      limit = std::min(back, limit);
+    }
+    std::vector<sim::JudgedRow> open = calm_.reached;
+    const SimInstant last = await(run, awaited, team_.pace, slot.crash, limit, open);
+    if (!open.empty() && !ends) {
+      // A pair also sees nothing if its monitor is among the victims.
+      std::ranges::copy_if(open, std::back_inserter(never), [&](const sim::JudgedRow& row) {
+        return victims.size() == 1 || row.state > State::dead;
       });
+      return limit + kLongestTime;
     }
+    for (const NodeId node : victims) run.restart(node);
+    return open.empty() ? last : limit;
   }
 
-  TeamWorld& team_;
+  const TeamWorld& team_;
   const OpenEndedWorld& world_;
-  CrashPlan plan_;
-  std::vector<sim::JudgedRow> awaited_;
-  std::vector<State> reached_;
-  std::optional<NodeId> leader_;
-  Duration longest_{};
+  const CalmCrashes& calm_;
+  TeamFaults faults_;
+  std::vector<Victims> plan_;
+  Duration usual_wait_;
+  std::vector<double> past_rates_;  // by band
+  double past_ = 0;                 // faults before each experiment, on average
   std::uint32_t crashes_ = 0;
+  double work_ = calm_.work;
 };
+
+// Whether the scenario may treat members differently, so that some lead longer than others.
+bool is_uneven(const TeamWorld& team) {
+  const world::Model& model = team.scenario.world;
+  const auto spares_some = [&](const auto& fault) {
+    if (fault.kind == world::FaultKind::crash) return false;
+    return fault.target != nullptr ? fault.target->nodes.size() < team.members.size() : true;
+  };
+  return std::ranges::any_of(list_of(model.faults), spares_some);
+}
 
 // Detectors report their verdicts only later, so ever longer runs are tried until all detect.
 std::optional<Duration> patience_of_detectors(const TeamWorld& team, const OpenEndedWorld& calm) {
@@ -176,11 +338,9 @@ std::optional<Duration> patience_of_detectors(const TeamWorld& team, const OpenE
 }  // namespace
 
 std::optional<Duration> measure_patience(TeamWorld& team, const OpenEndedWorld& calm) {
-  constexpr std::uint32_t kTrials = 3;
   if (!team.scenario.team) return patience_of_detectors(team, calm);
-  CrashTrials trials(team, calm, crash_plan(team, {}));
-  for (std::uint32_t number = 0; number < kTrials; ++number) trials.run(number);
-  return trials.longest().ns > 0 ? std::optional(trials.longest()) : std::nullopt;
+  const Duration patience = CalmCrashes(team, calm, HUGE_VAL).patience;
+  return patience.ns > 0 ? std::optional(patience) : std::nullopt;
 }
 
 double expected_crashes_ns(const scenario::Scenario& scenario) {
@@ -193,35 +353,29 @@ std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
                                             const std::vector<scenario::JudgedSetting>& settings,
                                             double budget_ns) {
   const random::KeptLaws kept;
-  TeamWorld team(scenario, settings);
-  // Every trial begins at 0, so a fault at a set time would strike all of them or none.
-  scenario::Scenario steady = steady_part(scenario);
-  const auto faults = list_of(steady.world.faults);
-  for (auto fault = faults.rbegin(); fault != faults.rend(); ++fault) {
-    if (fault->at) fault->remove();
+  const scenario::Scenario recurring = recurring_part(scenario);
+  TeamWorld team(recurring, settings);
+  const OpenEndedWorld world(recurring);
+  const CalmCrashes calm(team, world, budget_ns / 4);
+  if (calm.reached.empty()) return std::nullopt;
+  CrashExperiments experiments(team, world, calm, crash_plan(team, scenario.world.faults));
+  // A fault of the past costs about as much as a calm crash. It gets only what the budget can
+  // spare.
+  if (team.has_leader() && is_uneven(team)) {
+    experiments.give_past(std::clamp(budget_ns / kEnough / calm.work - 1, 0.0,
+                                     static_cast<double>(team.members.size())));
   }
-  const OpenEndedWorld world(std::move(steady));
-  CrashTrials trials(team, world, crash_plan(team, scenario.world.faults));
   qos::Tally all;
-  double work = 0;
-  for (std::uint32_t number = 0; work < budget_ns && trials.crashes() < kMost; ++number) {
-    if ((trials.crashes() >= kEnough && work > kCheapNs) || trials.awaited().empty()) break;
-    if (number == 2 * kTrialsWithoutCrash && trials.crashes() == 0) break;
-    qos::Tally one = trials.run(number);
-    work += team.work_of(one);
+  for (std::uint32_t number = 0; number == 0 || experiments.work() < budget_ns; ++number) {
+    const std::uint32_t crashes = experiments.crashes();
+    if (crashes >= kMost || (crashes >= kEnough && experiments.work() > kCheapNs)) break;
+    if (number == 2 * CrashExperiments::kClustersWithoutCrash && crashes == 0) break;
+    qos::Tally one = experiments.run(number);
     one.first_batch = number % one.all_batches;
     one.first_mistakes = {};
     all.merge(one);
   }
-  if (trials.crashes() == 0) return std::nullopt;
-  // Leaving out the crashes that outlasted the wait would make the others look like all. But a
-  // pair also sees nothing if its monitor is among the victims.
-  for (const sim::JudgedRow& row : trials.awaited()) {
-    if (row.tallied < all.pair_rows && trials.takes_several()) continue;
-    for (qos::RowBatch& batch : all.rows[row.tallied].batches)
-      batch.never_ns += std::exchange(batch.unseen_ns, 0);
-  }
-  return all;
+  return experiments.crashes() > 0 ? std::optional(std::move(all)) : std::nullopt;
 }
 
 }  // namespace flatline::rare

@@ -8,16 +8,17 @@
 #include <variant>
 
 #include "base/time_units.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/base/plain_math.hpp"
 #include "flatline/qos/scaled.hpp"
-#include "flatline/rare/one_offs.hpp"
-#include "flatline/world/fault_list.hpp"
 #include "flatline/world/network.hpp"
 #include "rare/group_estimate.hpp"
-#include "rare/teams/fault_bands.hpp"
+#include "rare/scripted.hpp"
+#include "rare/teams/fault_trials.hpp"
+#include "rare/teams/team_crashes.hpp"
+#include "rare/teams/team_past.hpp"
 #include "rare/teams/team_strata.hpp"
 #include "rare/teams/tilts.hpp"
-#include "sim/short_run.hpp"
-#include "world/own_cuts.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -48,19 +49,6 @@ bool has_timing_noise(const Scenario& scenario) {
   return std::visit(has_jitter, scenario.watch) || !scenario.world.clocks.empty();
 }
 
-// A leader stays until it fails. If faults spare some members, one of those may lead for good.
-bool leader_may_settle(const TeamWorld& team) {
-  const world::Model& model = team.scenario.world;
-  const auto spares_some = [&](const auto& fault) {
-    return fault.target == nullptr
-               ? !world::cuts_each(model.faults, fault.sides) ||
-                     fault.sides->a.size() < team.members.size()
-               : fault.target->places.empty() && fault.target->nodes.size() < team.members.size();
-  };
-  return team.family == Family::raft &&
-         (!model.links.empty() || std::ranges::any_of(list_of(model.faults), spares_some));
-}
-
 // Whether a forced silence leaves the detectors as they were, so that the next trial can follow it.
 // Cassandra's detector ignores long gaps.
 bool is_forgetful(const TeamWorld& team) {
@@ -74,51 +62,78 @@ class TeamEstimate {
   TeamEstimate(const TeamWorld& team, const OpenEndedWorld& calm, Duration patience,
                const Task& task)
       : team_(team),
-        calm_(calm),
         patience_(patience),
         task_(task),
         links_(team),
-        struck_(without_bursts(team.scenario)),
-        faults_(team, links_, struck_, patience),
+        struck_(without_harmless_crashes(team, patience, kLowest * task.down_to)),
         // An occurrence can cost each watched node one false alarm.
-        bands_(faults_.bands(kLowest * kLowest * task.down_to / units::kSecondsPerMonth)),
+        faults_(team, struck_, &links_, patience,
+                kLowest * kLowest * task.down_to / units::kSecondsPerMonth),
+        past_(team, faults_),
         in_a_row_(is_forgetful(team) ? kInARow : 1),
         count_length_(std::max(patience * 4, team.pace * kCountedPaces)) {
     if (can_tilt(team, links_)) tilts_.emplace(team, links_, calm, patience);
     strata_.is_quiet = links_.is_harmless() && !has_timing_noise(team.scenario) &&
                        team.family != Family::push_gossip && team.family != Family::exchange_gossip;
+    strata_.only_counts_loss = !strata_.is_quiet && !tilts_;
     strata_.all = {{1 / count_length_.seconds()}, {}};
-    for (const LengthBand& band : bands_) {
-      strata_.all.push_back(
-          {band.per_second, band.fault,
-           faults_.faults()[band.fault].silences && band.inner.above < patience / 2});
+    const std::vector<LengthBand>& bands = faults_.bands();
+    for (std::size_t b = 0; b < bands.size(); ++b) {
+      // The harm of a crash need not grow with its length, so each of its bands stands alone.
+      strata_.all.push_back({bands[b].per_second,
+                             faults_.fault_of(b).is_crash() ? ~b : bands[b].fault,
+                             bands[b].is_brief});
     }
-    for (TeamStratum& stratum : strata_.all)
-      stratum.rows.resize(std::max(kStates.size(), team.rows.size()));
+    strata_.alarms.resize(std::max(kStates.size(), team.rows.size()));
+    for (TeamStratum& stratum : strata_.all) stratum.rows.resize(strata_.alarms.size());
+    spent_.resize(strata_.all.size());
+    is_harmful_.resize(bands.size());
+    std::vector<NodeId> monitors = team.members;
+    if (team.scenario.team)
+      std::erase_if(monitors,
+                    [&](NodeId node) { return holds(team.scenario.team->watched, node); });
+    watched_up_ = share_up(struck_.scenario.world, team.watched);
+    monitors_up_ = share_up(struck_.scenario.world, monitors);
   }
 
   std::optional<std::vector<VouchedRate>> run() {
+    std::vector<VouchedRate> out(strata_.alarms.size());
+    if (drains_too_slowly()) {
+      for (VouchedRate& one : out) one.doubt = "an overload drains too slowly for a trial";
+      return out;
+    }
     if (!begin()) return std::nullopt;
     while (const std::optional<std::size_t> next = next_stratum()) {
-      const TeamStratum& stratum = strata_.all[*next];
-      const double affordable = stratum.runs > 0 ? budget_ / 8 * stratum.runs / stratum.work : 2;
-      if (!add_runs(*next, std::min(4 + stratum.runs / 2.0, affordable))) return std::nullopt;
+      const auto [runs, work, number] = spent_[*next];
+      if (!add_runs(*next,
+                    std::min(4 + runs / 2.0, work > 0 ? usual_budget_ / 8 * runs / work : 2)))
+        return std::nullopt;
     }
-    std::vector<VouchedRate> out(strata_.all.front().rows.size());
-    const double lowest = kLowest * task_.down_to,
-                 kept = leader_may_settle(team_) ? 0 : share_kept_by_etcd();
+    const double lowest = kLowest * task_.down_to, kept = share_kept_by_loss();
     for (const sim::JudgedRow& row : team_.rows) {
-      Rate& rate = out[row.tallied].rate = rate_of(row).rate;
-      if (rate.monthly.lo) *rate.monthly.lo *= kept;
-      if (*rate.monthly.hi < lowest) rate = {{std::nullopt, std::nullopt, lowest}};
+      auto [rate, stratum, forced_share, lasting_share] = rate_of(row);
+      if (rate.monthly.lo) *rate.monthly.lo *= plain_exp(forced_share * plain_log(kept));
+      out[row.tallied] = *rate.monthly.hi < lowest
+                             ? VouchedRate{{{std::nullopt, std::nullopt, lowest}}, {}}
+                             : VouchedRate{rate, {}, lasting_share};
     }
     return out;
   }
 
  private:
-  static constexpr std::size_t kInARow = 12;
+  static constexpr std::size_t kInARow = 12, kFirstBand = TeamStrata::kFirstBand;
   static constexpr double kWorkOfStep = 1e7;  // about that of a run of episodes
   static constexpr std::int64_t kCountedPaces = 200;
+
+  [[nodiscard]] bool drains_too_slowly() const {
+    for (std::size_t b = 0; b < faults_.bands().size(); ++b) {
+      const Duration length = std::min(faults_.bands()[b].inner.above, faults_.longest());
+      const double drains_s = length.seconds() * faults_.fault_of(b).process.drains_in;
+      if (faults_.bands()[b].per_second > 0 && drains_s > kLongestTrial * team_.pace.seconds())
+        return true;
+    }
+    return false;
+  }
 
   // Sets the budget, and gives each stratum its first trials, for about a quarter of it at most.
   bool begin() {
@@ -128,7 +143,8 @@ class TeamEstimate {
                             (team_.warm_up + count_length_).seconds();
     budget_ = std::clamp(kTrialsInBudget * of_trial / static_cast<double>(in_a_row_),
                          team_.scenario.team ? kUsualBudget : 3 * kUsualBudget, kMostBudget);
-    const double wanted = kForced + kOfBand * static_cast<double>(bands_.size());
+    const std::vector<LengthBand>& bands = faults_.bands();
+    const double wanted = kForced + kOfBand * static_cast<double>(bands.size());
     // The bounds allow for what few trials may hide, so a loose bound needs fewer to begin with.
     const bool is_unseen = std::ranges::all_of(team_.rows, [&](const sim::JudgedRow& row) {
       return !goal_of(row).is_wanted || goal_of(row).precision == Precision::side_unseen;
@@ -136,51 +152,83 @@ class TeamEstimate {
     const double part =
         (is_unseen ? kPartIfUnseen : 1) *
         std::min(1 / static_cast<double>(in_a_row_), budget_ / 4 / of_trial / wanted);
-    if (!add_runs(TeamStrata::kCounted, kCounts * part)) return false;
-    if (tilts_ && !tilts_->empty() && !add_runs(TeamStrata::kForced, kForced * part)) return false;
-    for (std::size_t b = 0; b < bands_.size(); ++b) {
-      const bool is_long = bands_[b].outer.above > patience_ * 2;
-      if ((!is_long || bands_[b].per_second > 0) &&
-          !add_runs(kFirstBand + b, (is_long ? 2 : kOfBand) * part))
+    // The trials of crashes are many and long. Only a wide interval gets this larger budget.
+    constexpr double kForCrashes = 3;
+    usual_budget_ = budget_;
+    if (!struck_.scenario.world.faults.random_crashes.empty())
+      budget_ = std::min(kForCrashes * budget_, kMostBudget);
+    const double budget_s = usual_budget_ / of_trial * (team_.warm_up + patience_ * 2).seconds();
+    // Most trials miss the leader, but they have to find each fault that can end its term.
+    const double first = team_.has_past()
+                             ? std::max(kOfBand, 3 * static_cast<double>(team_.members.size()))
+                             : kOfBand;
+    for (std::size_t b = 0; b < bands.size(); ++b) {
+      const bool is_long = bands[b].outer.above > patience_ * 2;
+      // No band gets more than its part of a quarter of the budget, however long its trials are.
+      const double affordable = budget_s / 4 / static_cast<double>(bands.size()) /
+                                (faults_.span_of(b, faults_.longest()) + patience_).seconds();
+      const double runs = (is_long && !team_.has_past() ? 2 : first) * part;
+      if ((!is_long || bands[b].per_second > 0) &&
+          !add_runs(kFirstBand + b, std::min(runs, affordable)))
         return false;
     }
-    return true;
+    // These clusters had no past. That matters to all but brief faults.
+    for (std::size_t s = 0; team_.has_past() && s < strata_.all.size(); ++s) {
+      if (strata_.all[s].is_brief) continue;
+      strata_.all[s].forget();
+      spent_[s].runs = spent_[s].work = 0;
+    }
+    if (team_.has_past()) past_.begin(budget_s);
+    if (!add_runs(TeamStrata::kCounted, (team_.has_past() ? kCounts / 2 : kCounts) * part))
+      return false;
+    return !tilts_ || tilts_->empty() || add_runs(TeamStrata::kForced, kForced * part);
   }
 
-  [[nodiscard]] TrialYields count(std::uint32_t number) const {
-    TeamScript script(links_, team_.draws_of(number));
-    sim::ShortRun run(calm_.prepared, team_.settings, number,
-                      script.steers_messages() ? &script : nullptr);
-    const SimInstant start = SimInstant{} + team_.warm_up + patience_;
-    run.run_until(start + count_length_);
-    const qos::Tally tally = run.finish();
-    TrialYields out{{{}}, team_.work_of(tally)};
-    for (const sim::JudgedRow& row : team_.rows) {
-      for (const qos::Mistake& one : tally.first_mistakes.of(row.tallied)) {
-        if (one.start >= start) out.trials.front().push_back({row.tallied, one.cause, 1});
-      }
-    }
-    return out;
+  [[nodiscard]] Life life_for(std::size_t band) const {
+    Life life = past_.life_for(band);
+    // Detectors forget their peers when they restart, so no trial can follow a crash.
+    if (!team_.scenario.team && !faults_.fault_of(band).is_crash() &&
+        faults_.bands()[band].outer.above <= patience_ * 2)
+      life.trials = in_a_row_;
+    life.is_harmful = is_harmful_;
+    life.has_noise = std::ranges::any_of(team_.rows, [&](const sim::JudgedRow& row) {
+      return is_main(row) && strata_.all[TeamStrata::kCounted].rows[row.tallied].hits > 0;
+    });
+    return life;
+  }
+
+  // Loss can end terms too. So a team with a past has ever more stretches of calm in each cluster.
+  [[nodiscard]] Life calm_life() const {
+    if (strata_.is_quiet) return {};
+    Life life = past_.past();
+    const double affordable = 3 * past_.longest_past_s() / count_length_.seconds();
+    life.trials = static_cast<std::size_t>(
+        std::max(1.0, std::min(affordable, 2 + 2 * spent_[TeamStrata::kCounted].runs)));
+    return life;
   }
 
   bool add_runs(std::size_t s, double wanted) {
     constexpr std::uint32_t kRunsOfStratum = 1 << 20;
-    TeamStratum& stratum = strata_.all[s];
-    const bool has_noise = std::ranges::any_of(team_.rows, [&](const sim::JudgedRow& row) {
-      return is_main(row) && strata_.all[TeamStrata::kCounted].rows[row.tallied].hits > 0;
-    });
+    const Life life = s < kFirstBand ? calm_life() : life_for(s - kFirstBand);
     std::vector<TrialYields> found(static_cast<std::size_t>(std::ceil(wanted)));
     const auto job = [&](std::size_t i) {
-      const auto number = static_cast<std::uint32_t>((s + 1) * kRunsOfStratum + stratum.runs + i);
-      found[i] = s == TeamStrata::kCounted ? count(number)
-                 : s == TeamStrata::kForced
-                     ? tilts_->run(number, in_a_row_)
-                     : faults_.run(bands_[s - kFirstBand], number, in_a_row_, has_noise);
+      const auto number = static_cast<std::uint32_t>((s + 1) * kRunsOfStratum + spent_[s].next + i);
+      found[i] = s == TeamStrata::kCounted
+                     ? count_calm(team_, struck_, links_, faults_, life, count_length_, number)
+                 : s == TeamStrata::kForced ? tilts_->run(number, in_a_row_)
+                                            : live(team_, struck_, links_, faults_, life, number);
     };
     if (task_.for_each) task_.for_each(found.size(), job);
     for (std::size_t i = 0; !task_.for_each && i < found.size(); ++i) job(i);
     for (const TrialYields& yields : found) {
-      stratum.add(yields);
+      strata_.add(yields, s);
+      past_.learn(yields);
+      for (const TrialYields::Trial& trial : yields.trials) {
+        if (trial.band && !trial.alarms.empty()) is_harmful_[*trial.band] = true;
+      }
+      ++spent_[s].next;
+      ++spent_[s].runs;
+      spent_[s].work += yields.work;
       work_ += yields.work;
     }
     bool goes_on = true;
@@ -196,8 +244,15 @@ class TeamEstimate {
     const double watched = team_.watched_by(row);
     TeamRate out = rate_of_row(strata_, row.tallied, team_.scenario.team ? 0 : first->tallied,
                                watched / team_.watched_by({0, State::first}));
-    out.rate.monthly = qos::times(out.rate.monthly, units::kSecondsPerMonth / watched);
+    out.rate.monthly =
+        qos::times(out.rate.monthly, units::kSecondsPerMonth / (watched * up_share(row)));
     return out;
+  }
+
+  // Rates are per time in which the node, and for a pair also its monitor, is up.
+  [[nodiscard]] double up_share(const sim::JudgedRow& row) const {
+    if (team_.has_leader()) return 1;
+    return row.state > State::dead ? watched_up_ : watched_up_ * monitors_up_;
   }
 
   [[nodiscard]] RowGoal goal_of(const sim::JudgedRow& row) const {
@@ -210,20 +265,21 @@ class TeamEstimate {
   // The share of the budget up to which this interval asks for more trials.
   [[nodiscard]] double budget_share_for(const sim::JudgedRow& row,
                                         const qos::Estimate& rate) const {
-    constexpr double kSmoothRatio = 1.25, kRough = 3, kForSmooth = 0.2, kForLimit = 0.4,
-                     kForTight = 0.9, kUsualLimit = 1;
+    constexpr double kSmoothRatio = 1.25, kRough = 3, kForLimit = 0.4, kForTight = 0.9,
+                     kUsualLimit = 1;
+    const double for_smooth = 0.2 * usual_budget_ / budget_;
     const RowGoal goal = goal_of(row);
     const double lo = rate.lo.value_or(0), hi = *rate.hi;
     if (!goal.is_wanted || hi < kLowest * task_.down_to || hi <= kSmoothRatio * lo) return 0;
     if (goal.precision >= Precision::side)
       return lo < goal.limit && hi >= goal.limit ? kForLimit : 0;
     if (goal.precision == Precision::rough)
-      return hi > kRough * lo && hi >= task_.down_to ? kForSmooth : 0;
+      return hi > kRough * lo && hi >= task_.down_to ? for_smooth : 0;
     // Where settings share the trials, those that may keep the usual limit come first.
     const bool straddles = lo < kUsualLimit && hi >= kUsualLimit;
     if (straddles || !is_tight(rate, task_.down_to))
-      return !goal.is_main ? kForSmooth / 2 : straddles && rate.mean < kUsualLimit ? 1 : kForTight;
-    return goal.is_main ? kForSmooth : 0;
+      return !goal.is_main ? for_smooth / 2 : straddles && rate.mean < kUsualLimit ? 1 : kForTight;
+    return goal.is_main ? for_smooth : 0;
   }
 
   // The widest interval among those with the largest claim decides.
@@ -231,7 +287,7 @@ class TeamEstimate {
     std::optional<std::size_t> next;
     std::tuple<double, bool, double> most{work_ / budget_, true, HUGE_VAL};
     for (const sim::JudgedRow& row : team_.rows) {
-      const auto [rate, stratum] = rate_of(row);
+      const auto [rate, stratum, forced_share, lasting_share] = rate_of(row);
       const std::tuple own(
           budget_share_for(row, rate.monthly), is_main(row),
           (*rate.monthly.hi - rate.monthly.lo.value_or(0)) / (*rate.monthly.hi + task_.down_to));
@@ -242,10 +298,16 @@ class TeamEstimate {
     return next;
   }
 
+  // Forced trials of loss begin with a new cluster, but loss gives a cluster a past too. This is
+  // how much of their rate a long run keeps at least. If links differ, a leader with good links may
+  // stay.
+  //
   // A follower of etcd keeps its random timeout until the next election. A short timeout ends its
   // own term sooner, so a long run has fewer false alarms than trials with fresh timeouts. If r is
   // the rate for the shortest timeout among the followers, the ratio is 1 / (E[r] x E[1 / r]).
-  [[nodiscard]] double share_kept_by_etcd() const {
+  [[nodiscard]] double share_kept_by_loss() const {
+    constexpr double kNextToNothing = 1e-3;
+    if (team_.has_past() && !team_.scenario.world.links.empty()) return kNextToNothing;
     const auto* raft = std::get_if<protocol::RaftSettings>(&team_.scenario.watch);
     if (raft == nullptr || raft->product != protocol::RaftSettings::Product::etcd) return 1;
     const std::int64_t ticks = raft->election_timeout.ns / team_.pace.ns;
@@ -260,8 +322,8 @@ class TeamEstimate {
     for (std::int64_t tick = 1; tick < 2 * ticks; ++tick, by_loss *= loss) {
       if (tick < ticks) continue;
       double rate = by_loss + 1e-200;
-      for (const TeamFault& fault : faults_.faults())
-        rate += fault.per_second * fault.lengths.above(team_.pace * (tick - 1)).share;
+      for (const LengthBand& band : faults_.bands())
+        rate += band.outer.above >= team_.pace * (tick - 1) ? band.per_second : 0;
       const double share = none_below(tick - ticks) - none_below(tick - ticks + 1);
       mean += share * rate;
       mean_inverse += share / rate;
@@ -269,21 +331,27 @@ class TeamEstimate {
     return 1 / (mean * mean_inverse);
   }
 
-  static constexpr std::size_t kFirstBand = TeamStrata::kForced + 1;
+  // What the runs that were made for a stratum took. Other strata may have trials in them too.
+  struct Spent {
+    double runs = 0, work = 0;
+    std::size_t next = 0;  // the number of its next run
+  };
 
   const TeamWorld& team_;
-  const OpenEndedWorld& calm_;
   Duration patience_;
   const Task& task_;
   TeamLinks links_;
   OpenEndedWorld struck_;
-  FaultBands faults_;
-  std::vector<LengthBand> bands_;
+  TeamFaults faults_;
+  TeamPast past_;
   std::optional<Tilts> tilts_;
   std::size_t in_a_row_;
   Duration count_length_;
   TeamStrata strata_;
-  double work_ = 0, reported_work_ = 0, budget_ = kMostBudget;
+  std::vector<Spent> spent_;                 // by stratum
+  std::vector<bool> is_harmful_;             // by band
+  double watched_up_ = 1, monitors_up_ = 1;  // shares of the time
+  double work_ = 0, reported_work_ = 0, budget_ = kMostBudget, usual_budget_ = kMostBudget;
 };
 
 }  // namespace
@@ -300,12 +368,15 @@ bool only_counts_loss(const Scenario& scenario) {
 std::optional<std::vector<VouchedRate>> estimate_team(
     const Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
     const Task& task) {
-  const Scenario steady = steady_part(scenario);
+  const Scenario steady = recurring_part(scenario);
   TeamWorld team(steady, settings);
   const auto in_doubt = [&](const char* why) {
     return std::vector<VouchedRate>(std::max(kStates.size(), team.rows.size()), {{}, why});
   };
   if (has_too_many_kinds(steady)) return in_doubt("the members have too many kinds of links");
+  if (has_crashes_in_step(steady))
+    return in_doubt(
+        "a crash keeps a fixed timetable beside another one, and a trial draws each phase anew");
   const OpenEndedWorld calm(without_faults(without_bursts(steady)));
   const std::optional<Duration> patience = measure_patience(team, calm);
   if (!patience) return in_doubt("a trial could not show how long a crash goes unnoticed");

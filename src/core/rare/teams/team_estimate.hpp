@@ -4,7 +4,7 @@
 //
 //   rate = rate without faults + sum over faults of occurrences a second * alarms per occurrence
 //
-// fault_bands.hpp describes the sum. The rate without faults comes from loss and from the
+// fault_trials.hpp describes the sum. The rate without faults comes from loss and from the
 // protocol's own chance. It is counted in plain trials, and also forced where tilts.hpp knows how.
 // Each of these parts is a stratum, and further trials go where they narrow an interval most.
 
@@ -36,8 +36,8 @@ Duration patience_of_team(const scenario::Scenario& steady,
 
 /// A time of 99 % has an upper bound only from this many crashes on: 0.99^368 < 0.025.
 inline constexpr std::int64_t kCrashesForBound = 368;
-/// The tally of short runs with one lasting crash each. They stop early once their events would
-/// take about `budget_ns`, and the tally is empty if that allows for none. REQUIRES: a team.
+/// The tally of members that crash amid the scenario's recurring faults. The experiments stop early
+/// once their events would take about `budget_ns`. Empty if none is detected. REQUIRES: a team.
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
                                             const std::vector<scenario::JudgedSetting>& settings,
                                             double budget_ns);

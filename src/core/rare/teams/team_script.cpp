@@ -9,10 +9,13 @@ namespace flatline::rare {
 
 void TeamScript::add_fault(const std::string& stream, const world::Interval& interval) {
   faults_[stream].push_back(interval);
+  ++strikes_;
 }
 
 void TeamScript::add_burst(NodeId from, NodeId to, const world::Interval& interval) {
-  bursts_.push_back({from, to, interval});
+  ++strikes_;
+  bursts_.emplace(interval.start, Burst{from, to, interval.end});
+  longest_burst_ = std::max(longest_burst_, interval.end - interval.start);
 }
 
 std::vector<world::Interval> TeamScript::intervals(const std::string& stream,
@@ -26,13 +29,13 @@ world::LinkSteering* TeamScript::link(NodeId from, NodeId to) {
 }
 
 bool TeamScript::steers_messages() const {
-  return !bursts_.empty() || links_.has_brief_contacts();
+  return !bursts_.empty() || (links_ != nullptr && links_->has_brief_contacts());
 }
 
 std::optional<world::Transmission> TeamScript::transmit(NodeId from, NodeId to, SimInstant at) {
   const double loss = loss_of(from, to, at);
   // Outside of bursts the network draws, so that a run and its twin lose the same messages.
-  if (loss == links_.of(from, to).loss && last_contact_ == nullptr) return std::nullopt;
+  if (loss == links_->of(from, to).loss && last_contact_ == nullptr) return std::nullopt;
   const bool is_lost = draws_.hits(loss);
   note_fate(is_lost);
   return world::Transmission{is_lost};
@@ -42,17 +45,20 @@ std::optional<world::Transmission> TeamScript::transmit(NodeId from, NodeId to, 
 // fates so far: it tends to the share d of bad time as b' = d + (b - d) exp(-t / good - t / bad).
 double TeamScript::loss_of(NodeId from, NodeId to, SimInstant at) {
   last_contact_ = nullptr;
-  const TeamLinks::Link& link = links_.of(from, to);
+  const TeamLinks::Link& link = links_->of(from, to);
   if (!link.bursts) return link.loss;
   const world::GilbertElliott& bursts = link.bursts->law;
   if (!link.has_brief_contacts) {
-    const auto strikes = [&](const Burst& one) {
-      if (at < one.when.start || at >= one.when.end) return false;
+    const auto strikes = [&](const auto& entry) {
+      const Burst& one = entry.second;
+      if (at >= one.end) return false;
       return bursts.shared.empty()
                  ? one.from == from && one.to == to
-                 : bursts.shared == links_.of(one.from, one.to).bursts->law.shared;
+                 : bursts.shared == links_->of(one.from, one.to).bursts->law.shared;
     };
-    return std::ranges::any_of(bursts_, strikes) ? bursts.loss_bad : link.loss;
+    return std::any_of(bursts_.lower_bound(at - longest_burst_), bursts_.upper_bound(at), strikes)
+               ? bursts.loss_bad
+               : link.loss;
   }
   Contact& contact = contacts_[{from, to}];
   const double good_s = link.bursts->good.mean_seconds(), bad_s = link.bursts->bad.mean_seconds();

@@ -20,22 +20,32 @@ struct WeightedAlarm {
   std::size_t row = 0;
   qos::Cause cause{};
   double weight = 0;
+  bool lasts = false;  ///< The team has split for good.
 };
-/// The false alarms of one run. Where the warm-up is costly, a run holds several trials in a row.
+/// The false alarms of one cluster, which may have several trials in a row.
 struct TrialYields {
-  std::vector<std::vector<WeightedAlarm>> trials;
+  struct Trial {
+    std::vector<WeightedAlarm> alarms;
+    std::optional<std::size_t> band = {};  ///< Of its fault, if it has one.
+    bool is_alone = false;                 ///< No other fault can explain what happened.
+    bool changes_leader = false;
+    double most_weight = 1;  ///< Of a false alarm in a time that stands for a longer one.
+  };
+  std::vector<Trial> trials;
   double work = 0;
 };
 
 class TeamScript : public world::MessageSteering {
  public:
-  /// REQUIRES: `links` outlives this.
-  TeamScript(const TeamLinks& links, SequentialDraws draws) : links_(links), draws_(draws) {}
+  /// Without `links`, the network draws all losses. REQUIRES: they outlive this.
+  TeamScript(const TeamLinks* links, SequentialDraws draws) : links_(links), draws_(draws) {}
 
-  /// REQUIRES: the intervals of a stream come in the order of their start.
   void add_fault(const std::string& stream, const world::Interval& interval);
   /// It also strikes all links that share their bursts with this one.
   void add_burst(NodeId from, NodeId to, const world::Interval& interval);
+
+  /// About how many nanoseconds its faults add to a run.
+  [[nodiscard]] double work() const { return 500 * strikes_; }
 
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring& fault) override;
@@ -50,7 +60,7 @@ class TeamScript : public world::MessageSteering {
   /// Tells the link what became of the message of the last loss_of().
   void note_fate(bool is_lost);
 
-  const TeamLinks& links() const { return links_; }
+  const TeamLinks& links() const { return *links_; }
   SequentialDraws& draws() { return draws_; }
 
  private:
@@ -71,7 +81,7 @@ class TeamScript : public world::MessageSteering {
   };
   struct Burst {
     NodeId from{}, to{};
-    world::Interval when;
+    SimInstant end{};
   };
   // A link with brief contacts: the probability of a burst at its last message, given all fates.
   struct Contact {
@@ -80,10 +90,12 @@ class TeamScript : public world::MessageSteering {
     const world::GilbertElliott* bursts = nullptr;
   };
 
-  const TeamLinks& links_;
+  const TeamLinks* links_;
   SequentialDraws draws_;
   std::map<std::string, std::vector<world::Interval>> faults_;
-  std::vector<Burst> bursts_;
+  std::multimap<SimInstant, Burst> bursts_;  // by start
+  Duration longest_burst_{};
+  double strikes_ = 0;
   std::deque<Way> ways_;
   std::map<std::pair<NodeId, NodeId>, Contact> contacts_;
   Contact* last_contact_ = nullptr;

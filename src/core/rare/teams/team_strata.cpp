@@ -29,11 +29,13 @@ double variance_of_mean(const TeamStratum& stratum, const Sums& own) {
 class RowSum {
  public:
   RowSum(const TeamStrata& strata, std::size_t row, double at_once)
-      : all_(strata.all),
+      : strata_(strata),
+        all_(strata.all),
         row_(row),
         at_once_(at_once),
         variances_(all_.size()),
-        unseen_(all_.size()) {}
+        unseen_(all_.size()),
+        weights_(all_.size()) {}
 
   // Counting and forcing estimate the same rate. The count wins where it is the more precise one,
   // and where it shows more than the forced trials allow.
@@ -71,6 +73,7 @@ class RowSum {
     // Likelihood ratios are skewed, so a sample of them mostly shows too little of their variance.
     if (taken == TeamStrata::kForced) variances_[taken] *= 2;
     unseen_[taken] += hidden;
+    of_forced_ = taken == TeamStrata::kForced ? mean_ : 0;
   }
 
   // The bands [first, end) of one fault, from the longest down.
@@ -90,10 +93,13 @@ class RowSum {
         continue;
       }
       harmless_trials += band.trials;
-      if (shortest_seen == end ? band.is_brief : b < shortest_seen) chance /= kFall;
+      if (band.trials > 0 && (shortest_seen == end ? band.is_brief : b < shortest_seen))
+        chance /= kFall;
       if (harmless_trials == band.trials || kUnseen < chance * harmless_trials) bounding = b;
       if (harmless_trials > 0) chance = std::min(chance, kUnseen / harmless_trials);
-      unseen_[bounding] += band.scale * chance * size;
+      const double weight =
+          strata_.only_counts_loss && band.trials > 0 ? band.most_weights / band.trials : 1;
+      unseen_[bounding] += band.scale * chance * size * weight;
     }
   }
 
@@ -104,13 +110,16 @@ class RowSum {
     for (std::size_t s = 0; s < all_.size(); ++s) {
       const double square = unseen_[s] * unseen_[s];
       hidden += square;
-      const double gain = (kSquaredDeviations * variances_[s] + square) / (all_[s].work + 1);
+      const bool is_for_count = s == TeamStrata::kForced && wants_count_;
+      const double work = all_[s].work + (is_for_count ? all_[TeamStrata::kCounted].work : 0);
+      const double gain = (kSquaredDeviations * variances_[s] + square) / (work + 1);
       if (gain > most) out.least_known = s;
       most = std::max(most, gain);
     }
     if (wants_count_ && out.least_known == TeamStrata::kForced)
       out.least_known = TeamStrata::kCounted;
-    const double variance = std::accumulate(variances_.begin(), variances_.end(), 0.0);
+    const double variance = std::max(std::accumulate(variances_.begin(), variances_.end(), 0.0),
+                                     variance_between_clusters());
     qos::Estimate& rate = out.rate.monthly;
     if (mean_ <= 0) {
       rate.hi = std::sqrt(hidden + kSquaredDeviations * variance);
@@ -118,6 +127,8 @@ class RowSum {
     }
     rate = interval_around(mean_, variance);
     rate.hi = mean_ + std::sqrt(hidden + (*rate.hi - mean_) * (*rate.hi - mean_));
+    out.forced_share = std::min(1.0, of_forced_ / mean_);
+    out.lasting_share = std::clamp(lasting_ / mean_, 0.0, 1.0);
     double caused = 0;
     for (const double part : by_cause_) caused += std::max(0.0, part);
     for (std::size_t c = 0; c < qos::kCauses; ++c)
@@ -130,31 +141,55 @@ class RowSum {
     const TeamStratum& stratum = all_[s];
     const Sums& own = stratum.rows[row_];
     mean_ += own.sum * stratum.scale / stratum.trials;
+    weights_[s] = stratum.scale / stratum.trials;
+    lasting_ += own.lasting * weights_[s];
     variances_[s] = variance_of_mean(stratum, own);
     for (std::size_t c = 0; c < qos::kCauses; ++c)
       by_cause_[c] += own.by_cause[c] * stratum.scale / stratum.trials;
   }
 
+  // The sum of the squares by which the clusters move the mean.
+  [[nodiscard]] double variance_between_clusters() const {
+    std::vector<double> moves(strata_.clusters);
+    for (const auto& [cluster, s, trials] : strata_.trials)
+      moves[cluster] -= weights_[s] * trials * all_[s].rows[row_].sum / all_[s].trials;
+    for (const auto& [cluster, s, sum] : strata_.alarms[row_]) moves[cluster] += weights_[s] * sum;
+    return std::inner_product(moves.begin(), moves.end(), moves.begin(), 0.0);
+  }
+
+  const TeamStrata& strata_;
   const std::vector<TeamStratum>& all_;
   std::size_t row_;
-  double at_once_, mean_ = 0;
+  double at_once_, mean_ = 0, of_forced_ = 0, lasting_ = 0;
   bool wants_count_ = false;
-  std::vector<double> variances_, unseen_;  // by stratum
+  std::vector<double> variances_, unseen_, weights_;  // by stratum
   std::array<double, qos::kCauses> by_cause_{};
 };
 
 }  // namespace
 
-void TeamStratum::add(const TrialYields& yields) {
-  ++runs;
-  work += yields.work;
-  for (const std::vector<WeightedAlarm>& alarms : yields.trials) {
-    trials += 1;
-    std::vector<double> sums(alarms.empty() ? 0 : rows.size()), peaks(sums.size());
-    for (const auto& [row, cause, weight] : alarms) {
+void TeamStrata::add(const TrialYields& yields, std::size_t stratum) {
+  // A cluster with a single trial adds nothing to the variance of its stratum.
+  const bool is_shared = yields.trials.size() > 1;
+  const auto note = [&](std::vector<Part>& parts, std::size_t s, double sum) {
+    if (!is_shared) return;
+    if (parts.empty() || parts.back().cluster != clusters || parts.back().stratum != s)
+      parts.push_back({clusters, s, 0});
+    parts.back().sum += sum;
+  };
+  for (const TrialYields::Trial& trial : yields.trials) {
+    const std::size_t s = trial.band ? kFirstBand + *trial.band : stratum;
+    std::vector<Sums>& rows = all[s].rows;
+    all[s].trials += 1;
+    all[s].most_weights += trial.most_weight;
+    all[s].work += yields.work / static_cast<double>(yields.trials.size());
+    note(trials, s, 1);
+    std::vector<double> sums(trial.alarms.empty() ? 0 : rows.size()), peaks(sums.size());
+    for (const auto& [row, cause, weight, lasts] : trial.alarms) {
       sums[row] += weight;
       peaks[row] = std::max(peaks[row], weight);
       rows[row].by_cause[static_cast<std::size_t>(cause)] += weight;
+      rows[row].lasting += lasts ? weight : 0;
     }
     for (std::size_t row = 0; row < sums.size(); ++row) {
       Sums& own = rows[row];
@@ -163,8 +198,10 @@ void TeamStratum::add(const TrialYields& yields) {
       own.hits += sums[row] != 0 ? 1 : 0;
       own.peaks += peaks[row];
       own.peak_squares += peaks[row] * peaks[row];
+      if (sums[row] != 0) note(alarms[row], s, sums[row]);
     }
   }
+  clusters += is_shared ? 1 : 0;
 }
 
 TeamRate rate_of_row(const TeamStrata& strata, std::size_t row, std::size_t first_row,
@@ -172,7 +209,7 @@ TeamRate rate_of_row(const TeamStrata& strata, std::size_t row, std::size_t firs
   RowSum sum(strata, row, at_once);
   sum.add_calm(first_row, strata.is_quiet);
   const std::vector<TeamStratum>& all = strata.all;
-  for (std::size_t first = TeamStrata::kForced + 1, end = first; first < all.size(); first = end) {
+  for (std::size_t first = TeamStrata::kFirstBand, end = first; first < all.size(); first = end) {
     while (end < all.size() && all[end].fault == all[first].fault) ++end;
     sum.add_bands(first, end);
   }

@@ -7,6 +7,8 @@
 //   alarms, the chance is taken to fall at least to a third from each band to the next.
 // - Without faults, a false alarm of any row begins with a suspicion. So it has about the weight of
 //   the suspicions that the trials did force.
+//
+// The trials of one cluster share its past, so the variance is also taken between whole clusters.
 
 #include <array>
 #include <cstddef>
@@ -24,31 +26,53 @@ struct TeamStratum {
   struct Sums {
     double sum = 0, squares = 0, hits = 0;
     double peaks = 0, peak_squares = 0;  ///< Of the heaviest alarm of each trial.
+    double lasting = 0;                  ///< The part of `sum` that never ended.
     std::array<double, qos::kCauses> by_cause{};
   };
 
-  void add(const TrialYields& yields);
+  /// Drops the trials. REQUIRES: each had a cluster of its own.
+  void forget() {
+    trials = work = most_weights = 0;
+    rows.assign(rows.size(), {});
+  }
 
   /// What one unit of a yield adds in a second. For a band: its occurrences a second.
   double scale = 1;
-  std::optional<std::size_t> fault = {};  ///< Only for a band. A fault's bands ascend.
-  bool is_brief = false;                  ///< A band far shorter than any wait.
+  /// Only for a band. Bands with one number ascend, and so does their harm.
+  std::optional<std::size_t> fault = {};
+  bool is_brief = false;  ///< A band far shorter than any wait.
   double trials = 0, work = 0;
-  std::uint32_t runs = 0;
+  double most_weights = 0;  ///< The sum over the trials.
   std::vector<Sums> rows = {};
 };
 
 /// The first stratum counts plain trials, and the second has the forced ones. Bands follow.
 struct TeamStrata {
-  static constexpr std::size_t kCounted = 0, kForced = 1;
+  static constexpr std::size_t kCounted = 0, kForced = 1, kFirstBand = 2;
+  /// What the trials of one stratum gave in one cluster.
+  struct Part {
+    std::size_t cluster = 0, stratum = 0;
+    double sum = 0;
+  };
+
+  /// Adds a cluster. Its trials without a band belong to `stratum`.
+  void add(const TrialYields& yields, std::size_t stratum);
+
   std::vector<TeamStratum> all;
   bool is_quiet = false;  ///< Without a fault, nothing is left to chance.
+  /// Nothing bounds what loss does while a fault lasts, but the part of it that trials simulate.
+  bool only_counts_loss = false;
+  std::size_t clusters = 0;
+  std::vector<Part> trials;               ///< Their number.
+  std::vector<std::vector<Part>> alarms;  ///< By row.
 };
 
 /// The false alarms of the whole team in a second.
 struct TeamRate {
   Rate rate;
   std::size_t least_known = 0;  ///< The stratum in which work narrows the interval most.
+  double forced_share = 0;      ///< Of the rate, that comes from forced loss.
+  double lasting_share = 0;
 };
 
 /// `first_row` has the suspicions with which the alarms of `row` begin. `at_once` is how many

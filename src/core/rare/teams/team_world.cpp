@@ -17,7 +17,7 @@ namespace {
 using Watched = protocol::TeamSettings::Watched;
 
 scenario::Scenario without_end(scenario::Scenario scenario) {
-  constexpr std::int64_t kPaces = 1'000'000;
+  constexpr std::int64_t kPaces = 50 * kLongestTrial;
   scenario.duration = std::min(scenario.push.interval, kLongestTime / 4 / kPaces) * kPaces;
   // With so many replications a tally has one batch, which is quickest to make.
   scenario.replications = qos::BatchPlan::kBatches;
@@ -125,6 +125,15 @@ double TeamWorld::watched_by(const sim::JudgedRow& row) const {
 bool TeamWorld::has_leader() const {
   return scenario.team &&
          (scenario.team->whom() == Watched::leader || scenario.team->whom() == Watched::holder);
+}
+
+bool TeamWorld::has_past() const {
+  const auto* session = std::get_if<protocol::SessionSettings>(&scenario.watch);
+  return has_leader() || (session != nullptr && session->servers.size() > 1);
+}
+
+bool TeamWorld::has_room_at(SimInstant start) const {
+  return start.ns / pace.ns < kLongestTrial && start.ns < kLongestTime.ns / 16;
 }
 
 }  // namespace flatline::rare

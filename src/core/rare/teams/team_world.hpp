@@ -16,6 +16,9 @@ namespace flatline::rare {
 enum class Family : std::uint8_t { probes, push_gossip, exchange_gossip, raft, other };
 Family family_of(const scenario::Scenario& scenario);
 
+/// No fault of a trial is felt for more paces. A run has room for a trial with many such faults.
+inline constexpr std::int64_t kLongestTrial = 200'000;
+
 /// A scenario that lasts longer than any short run.
 class OpenEndedWorld {
  public:
@@ -40,6 +43,11 @@ struct TeamWorld {
   /// How many pairs or nodes a row watches at once.
   [[nodiscard]] double watched_by(const sim::JudgedRow& row) const;
   [[nodiscard]] bool has_leader() const;
+  /// Whether faults change the team for long: who leads, or which server a client uses. Any other
+  /// team is as good as new once it has recovered.
+  [[nodiscard]] bool has_past() const;
+  /// Whether a further fault that begins at this instant still fits into a run.
+  [[nodiscard]] bool has_room_at(SimInstant start) const;
 
   const scenario::Scenario& scenario;
   const std::vector<scenario::JudgedSetting>& settings;
@@ -62,7 +70,7 @@ inline Duration reach_of(const TeamWorld& team, Duration patience) {
 
 /// The longest time from a crash to its detection by any row, in a few trials. A silence of that
 /// length is enough for a false alarm. Empty if no crash is detected. It sets the warm-up where a
-/// leader has to be elected first.
+/// leader has to be elected first, or the members have to find each other.
 std::optional<Duration> measure_patience(TeamWorld& team, const OpenEndedWorld& calm);
 
 }  // namespace flatline::rare

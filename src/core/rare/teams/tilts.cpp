@@ -123,7 +123,7 @@ class Tilts::Script final : public TeamScript {
   };
 
   Script(const Tilts& of, std::uint32_t number, std::size_t count)
-      : TeamScript(of.links_, of.team_.draws_of(number)), of_(of) {
+      : TeamScript(&of.links_, of.team_.draws_of(number)), of_(of) {
     // A trial that began a patience earlier can have caused the same alarm, so F needs that past.
     // Members that probe have no past but the few slots since their start.
     const bool probes = of.team_.family == Family::probes;
@@ -348,7 +348,7 @@ TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
   for (std::int64_t slot = script.first_slot; team_.family == Family::probes && slot < last.end;
        ++slot) {
     run_to(slot);
-    script.is_forgotten.push_back(!run.is_anybody_suspected());
+    script.is_forgotten.push_back(run.is_settled());
     if (slot > last.unforced && script.is_forgotten.back()) last.end = slot;
   }
   run_to(last.end);
@@ -365,7 +365,7 @@ TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
   std::ranges::sort(alarms);
   // TCP decides later packets of a message early.
   if (!alarms.empty()) std::ranges::stable_sort(script.events, {}, &TiltEvent::at);
-  TrialYields out{std::vector<std::vector<WeightedAlarm>>(count), 2 * team_.work_of(tally)};
+  TrialYields out{std::vector<TrialYields::Trial>(count), 2 * team_.work_of(tally)};
   auto alarm = alarms.begin();
   for (std::size_t t = 0; t < count; ++t) {
     // The filter leaves out the previous trial, whose messages were forced.
@@ -374,7 +374,8 @@ TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
       const auto& [at, row, cause] = *alarm;
       if (script.slot_of(at) >= script.trials[t].end) break;
       if (script.slot_of(at) >= script.trials[t].first)
-        out.trials[t].push_back({row, cause, 1 / (filter.sum_at(at) * team_.pace.seconds())});
+        out.trials[t].alarms.push_back(
+            {row, cause, 1 / (filter.sum_at(at) * team_.pace.seconds())});
     }
   }
   return out;

@@ -45,11 +45,15 @@ class EventEngine final : private protocol::Context {
   bool run_heard_until(SimInstant until, const std::atomic<bool>* stop);
   /// REQUIRES: a team.
   [[nodiscard]] const Ledger& ledger() const { return *ledger_; }
+  [[nodiscard]] Ledger& ledger() { return *ledger_; }
 
   // The steps of run(), for a caller that learns only on the way when to end.
   bool advance(SimInstant until, const std::atomic<bool>* stop, const std::atomic<bool>* enough);
-  /// At the instant that advance() has reached. REQUIRES: the scenario has no crashes.
-  void crash_for_good(NodeId node);
+  /// At the instant that advance() has reached. The node misses the scenario's crashes until its
+  /// restart. REQUIRES: it is up.
+  void crash_now(NodeId node, bool is_timed);
+  /// REQUIRES: crash_now() has taken the node down.
+  void restart_now(NodeId node);
   /// Ends the run at that instant.
   void finish();
 
@@ -99,7 +103,7 @@ class EventEngine final : private protocol::Context {
   static inline engine::Event expiry_of(const Node& node, std::uint64_t timer, SimInstant at);
   inline void queue_timer(Node& node, std::uint64_t timer);
   void hold_beats(Node& node) const;
-  void crash(std::uint32_t node);
+  void crash(std::uint32_t node, bool is_timed);
   void recover(std::uint32_t node);
   void stall(std::uint32_t node);
   void wake(std::uint32_t node);

@@ -39,10 +39,14 @@ void EventEngine::next_gray(std::uint32_t place) {
 void EventEngine::handle_fault(std::uint32_t place, Fault fault) {
   switch (fault) {
     case Fault::crash:
-      crash(place);
+      if (!nodes_[place].up) return next_crash(place);
+      // The crashes of a steered run are not as frequent or as long as the scenario's.
+      crash(place, stage_->truth.steering() == nullptr);
+      schedule_fault(place, Fault::recover, nodes_[place].background->crash_now.end);
       break;
     case Fault::recover:
       recover(place);
+      next_crash(place);
       break;
     case Fault::stall:
       stall(place);
@@ -59,7 +63,7 @@ void EventEngine::handle_fault(std::uint32_t place, Fault fault) {
   }
 }
 
-void EventEngine::crash(std::uint32_t place) {
+void EventEngine::crash(std::uint32_t place, bool is_timed) {
   Node& node = nodes_[place];
   if (listener_ != nullptr) listener_->node("crash", node.id, clock_);
   if (hearsay_) {
@@ -70,20 +74,23 @@ void EventEngine::crash(std::uint32_t place) {
     if (route.account != nullptr) route.account->monitored_crashed(clock_);
   }
   for (const auto& account : node.watched) account->monitor_crashed(clock_);
-  if (ledger_) ledger_->crash(node.id, clock_);
+  if (ledger_) ledger_->crash(node.id, clock_, is_timed);
   node.up = false;
   node.background->overdue.clear();
   node.timers.fill({});
   node.background->timers.fill({});
   for (Message* const message : node.background->inbox) release(message);
   node.background->inbox.clear();
-  schedule_fault(place, Fault::recover, node.background->crash_now.end);
 }
 
-void EventEngine::crash_for_good(NodeId node) {
+void EventEngine::crash_now(NodeId node, bool is_timed) {
   clock_ = reached_;
-  node_of(node).background->crash_now = {clock_, SimInstant::never()};
-  crash(stage_->addresses[node.value].place);
+  crash(stage_->addresses[node.value].place, is_timed);
+}
+
+void EventEngine::restart_now(NodeId node) {
+  clock_ = reached_;
+  recover(stage_->addresses[node.value].place);
 }
 
 void EventEngine::recover(std::uint32_t place) {
@@ -103,7 +110,6 @@ void EventEngine::recover(std::uint32_t place) {
   } else {
     start_program(place);
   }
-  next_crash(place);
 }
 
 void EventEngine::stall(std::uint32_t place) {

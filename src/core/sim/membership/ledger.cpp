@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/chronicle.hpp"
+#include "sim/short_run.hpp"
 
 namespace flatline::sim {
 
@@ -36,7 +37,8 @@ Ledger::Ledger(const scenario::Scenario& scenario, const world::Truth& truth, Bo
       faults_(scenario.world, truth),
       books_(&books),
       listener_(listener),
-      pace_(scenario.team->pace()) {
+      pace_(scenario.team->pace()),
+      to_recover_(time_to_recover(scenario)) {
   const protocol::TeamSettings& team = *scenario.team;
   const world::Model& model = scenario.world;
   for (std::uint32_t i = 0; i < members_.size(); ++i) {
@@ -50,6 +52,7 @@ Ledger::Ledger(const scenario::Scenario& scenario, const world::Truth& truth, Bo
   for (const NodeId node : scenario.push.from)
     member(node).watched = whom_ == Watched::each_other || !member(node).watches;
   for (const Member& each : members_) count_up(each, true);
+  find_supporters(scenario);
   const auto loses = [](const world::LinkRule& rule) {
     return rule.loss && (rule.loss->bursts || rule.loss->probability > 0);
   };
@@ -63,6 +66,7 @@ void Ledger::take(NodeId node, const protocol::Fact& fact, SimInstant now) {
     case protocol::Fact::Kind::believes:
       return hold(by, about, fact.belief, now);
     case protocol::Fact::Kind::probe_failed:
+      members_[about].unanswered = now;
       if (members_[about].up && books_->measured(now))
         ++books_->tally().of_nodes[books_->batch_of(now)].failed_probes;
       return;
@@ -158,7 +162,7 @@ void Ledger::turn(std::size_t row, Held& held, Member& about, bool holds, SimIns
   } else {
     held = {true, false, {}, by, now};
     if (about.up && about.watched && changes_mind && books_->measured(now))
-      begin_mistake(row, held, about);
+      begin_mistake(row, held, cause_of(member(by), about, now));
   }
   if (books_->chronicle() != nullptr) [[unlikely]]
     chronicle_turn(row, held, about, now, changes_mind);
@@ -181,9 +185,9 @@ void Ledger::turn(std::size_t row, Held& held, Member& about, bool holds, SimIns
   }
 }
 
-void Ledger::begin_mistake(std::size_t row, Held& held, Member& about) {
+void Ledger::begin_mistake(std::size_t row, Held& held, qos::Cause cause) {
   held.mistake = true;
-  held.cause = cause_of(member(held.by), about, held.since);
+  held.cause = cause;
   qos::RowTally& tally = books_->row(row);
   ++tally.batches[books_->batch_of(held.since)].mistakes;
   ++tally.causes[static_cast<std::size_t>(held.cause)];
@@ -245,7 +249,10 @@ void Ledger::count_up(const Member& member, bool is_up) {
 // Pairs of which both are up, and nodes that somebody watches.
 void Ledger::count_time(SimInstant now) {
   const qos::Wide pairs = qos::Wide{watching_} * watched_ - both_;
-  const std::uint32_t nodes = watching_ > 1 ? watched_ : watching_ * (watched_ - both_);
+  // A team has one seat of a leader, also while nobody or two hold it.
+  const std::uint32_t nodes = has_leaders()   ? 1
+                              : watching_ > 1 ? watched_
+                                              : watching_ * (watched_ - both_);
   books_->split(counted_until_, now, [&](std::size_t batch, std::int64_t ns) {
     books_->tally().common[batch].both_up_ns += ns * pairs;
     books_->tally().of_nodes[batch].both_up_ns += qos::Wide{ns} * nodes;
@@ -277,7 +284,7 @@ void Ledger::close_mistakes(Member& about, SimInstant now, bool trusts) {
     close_mistake(kLevels + state, about.held[state], about, now, trusts);
 }
 
-void Ledger::crash(NodeId node, SimInstant now) {
+void Ledger::crash(NodeId node, SimInstant now, bool is_timed) {
   count_time(now);
   Member& dead = member(node);
   const std::uint32_t number = number_of_[node.value];
@@ -304,6 +311,7 @@ void Ledger::crash(NodeId node, SimInstant now) {
   dead.opinions.clear();
   dead.holds.clear();
   dead.up = false;
+  dead.is_timed = is_timed;
   dead.since = now;
   dead.witnesses = watching_;
   down_.push_back(number);
@@ -343,6 +351,7 @@ void Ledger::recover(NodeId node, SimInstant now) {
 void Ledger::stall(NodeId node, SimInstant now, SimInstant end) {
   Member& stalled = member(node);
   stalled.stalled_until = std::max(stalled.stalled_until, end);
+  longest_stall_ = std::max(longest_stall_, std::min(end, SimInstant{} + kLongestTime) - now);
   stalled.stalled = true;
   if (stalled.leads) count_leaders(now);
 }
@@ -359,18 +368,28 @@ void Ledger::finish(SimInstant end) {
   count_time(end);
   count_leaders(end);
   for (const std::uint32_t number : down_) settle_crash(members_[number], false);
-  close_opinions(end);
+  // A mistake has come to stay if it has outlasted the longest fault by the time to recover. Only
+  // equal members can split for good, because they stop talking to those whom they hold dead.
+  const Duration longest = std::max(longest_stall_, faults_.longest_until(end));
+  const SimInstant lasting_since = whom_ == Watched::each_other
+                                       ? end - std::min(longest + to_recover_, kLongestTime)
+                                       : SimInstant::before_all();
+  close_opinions(end, lasting_since);
   for (Member& each : members_) {
-    for (std::size_t state = 0; state < kStatesOfNode; ++state)
-      close_mistake(kLevels + state, each.held[state], each, end, false);
+    for (std::size_t state = 0; state < kStatesOfNode; ++state) {
+      Held& held = each.held[state];
+      books_->row(kLevels + state).lasting += held.mistake && held.since < lasting_since ? 1 : 0;
+      close_mistake(kLevels + state, held, each, end, false);
+    }
   }
 }
 
 // After a partition millions may be left, so the batches that they fill whole are booked together.
-void Ledger::close_opinions(SimInstant end) {
+void Ledger::close_opinions(SimInstant end, SimInstant lasting_since) {
   std::vector<std::array<std::int64_t, kLevels>> begun(books_->batches().per_replication());
   const auto close = [&](std::size_t level, Held& held, const Member& about) {
     if (!held.holds || !about.up || !about.watched) return;
+    books_->row(level).lasting += held.mistake && held.since < lasting_since ? 1 : 0;
     if (held.mistake && held.since <= books_->tally().first_mistakes.keeps_until(level))
       end_mistake(level, held, about, end, false);
     const SimInstant from = std::max({held.since, about.since, about.watched_since, SimInstant{0}});
@@ -396,7 +415,7 @@ void Ledger::close_opinions(SimInstant end) {
 
 // The node works again, or the run is over: who knew by now, and since when.
 void Ledger::settle_crash(Member& dead, bool recovered) {
-  if (!dead.watched || !books_->measured(dead.since)) return;
+  if (!dead.watched || !dead.is_timed || !books_->measured(dead.since)) return;
   for (Member& witness : members_) {
     if (witness.up) settle_pair(dead, witness, recovered);
   }
@@ -407,7 +426,8 @@ void Ledger::settle_crash(Member& dead, bool recovered) {
 }
 
 void Ledger::settle_pair(const Member& dead, Member& witness, bool recovered) {
-  if (!dead.watched || !books_->measured(dead.since) || !is_witness(witness, dead)) return;
+  if (!dead.watched || !dead.is_timed || !books_->measured(dead.since)) return;
+  if (!is_witness(witness, dead)) return;
   const std::uint32_t number = number_of_[dead.id.value];
   const Opinion* const opinion = witness.opinions.find(number);
   ++books_->tally().common[books_->batch_of(dead.since)].span_ns;
@@ -419,7 +439,9 @@ void Ledger::book_crash(std::size_t row, const Held* held, SimInstant crash, boo
   qos::RowTally& tally = books_->row(row);
   qos::RowBatch& batch = tally.batches[books_->batch_of(crash)];
   const bool is_detected = held != nullptr && held->holds;
-  const std::int64_t time = is_detected ? std::max<std::int64_t>(0, (held->since - crash).ns) : 0;
+  std::int64_t time = is_detected ? std::max<std::int64_t>(0, (held->since - crash).ns) : 0;
+  for (const auto& [at, skipped] : skips_)
+    time += is_detected && crash < at && at <= held->since ? skipped.ns : 0;
   qos::kCrashCounts.count(batch, is_detected, time, recovered);
   if (!is_detected) {
     ++batch.unseen_ns;
@@ -431,49 +453,6 @@ void Ledger::book_crash(std::size_t row, const Held* held, SimInstant crash, boo
     batch.detection.add_interval(time, time + 1);
     tally.detection_max_ns = std::max(tally.detection_max_ns, time);
   }
-}
-
-// What one has found the others mostly have from him, and so is the reason.
-qos::Cause Ledger::cause_of(const Member& by, Member& about, SimInstant now) {
-  // The reason of the first suspicion is that of all that follows from it.
-  const Duration recent = 2 * pace_;
-  if (about.blamed_at != SimInstant::before_all() &&
-      (about.suspects > 0 || now - about.blamed_at <= recent))
-    return about.blamed;
-  return find_cause(by, about, now, recent);
-}
-
-// What struck one of the two since the probe that failed can have begun.
-[[gnu::noinline]] qos::Cause Ledger::find_cause(const Member& by, Member& about, SimInstant now,
-                                                Duration recent) {
-  const SimInstant from = now - 2 * recent;
-  // A leader that has resigned is asked about later, when another one leads.
-  SimInstant earliest = now;
-  if (has_leaders()) {
-    for (const Member& each : members_) earliest = std::min(earliest, each.resigned.value_or(now));
-  }
-  faults_.look_at(from, now, earliest - 2 * recent);
-  qos::Causes causes;
-  const auto cut_off = [&](const Member& from_whom) {
-    return &from_whom != &about &&
-           (faults_.cut(from_whom.id, about.id) || faults_.cut(about.id, from_whom.id));
-  };
-  // Who leads needs the others, and not only the one that takes its place.
-  causes.add(
-      qos::Cause::partition,
-      cut_off(by) || (has_leaders() && std::any_of(members_.begin(), members_.end(), cut_off)));
-  if (about.stalled_until >= from) {
-    causes.add(faults_.host_stalled(about.id) ? qos::Cause::host_stall : qos::Cause::sender_stall);
-  }
-  causes.add(qos::Cause::monitor_stall, by.stalled_until >= from);
-  causes.add(qos::Cause::restart, about.restarted >= from);
-  causes.add(qos::Cause::hold_up, faults_.held_up(about.id, by.id));
-  causes.add(qos::Cause::overload, faults_.overloaded(about.id) || faults_.overloaded(by.id));
-  // What remains was lost, or slow.
-  if (causes.name() == qos::Cause::delay) causes.add(qos::Cause::loss, loses_);
-  about.blamed_at = now;
-  about.blamed = causes.name();
-  return about.blamed;
 }
 
 }  // namespace flatline::sim

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "flatline/base/huge_pages.hpp"
@@ -37,7 +38,8 @@ class Ledger {
   /// Begins to fetch what a change of this member's beliefs reads first.
   void expect(NodeId node) { prefetch_all(std::span(&member(node), 1)); }
   void take(NodeId member, const protocol::Fact& fact, SimInstant now);
-  void crash(NodeId node, SimInstant now);
+  /// Only a crash that `is_timed` adds to the detection times.
+  void crash(NodeId node, SimInstant now, bool is_timed);
   void recover(NodeId node, SimInstant now);
   void stall(NodeId node, SimInstant now, SimInstant end);
   void wake(NodeId node, SimInstant now);
@@ -47,11 +49,14 @@ class Ledger {
     ++sent_;
     delivered_ += delivered ? 1 : 0;
   }
+  /// The run has left out this much time just before `at`. Detection times include it.
+  void skip(SimInstant at, Duration time) { skips_.emplace_back(at, time); }
   void drop_listener() { listener_ = nullptr; }
   /// The member that leads in the latest term.
   [[nodiscard]] std::optional<NodeId> leader() const;
-  [[nodiscard]] bool is_anybody_suspected() const;
-  /// See ShortRun::is_detected().
+  // See ShortRun.
+  [[nodiscard]] bool is_up(NodeId node) const { return members_[number_of_[node.value]].up; }
+  [[nodiscard]] bool is_settled() const;
   [[nodiscard]] bool is_detected(NodeId node, State state) const;
   /// What has no end yet ends here.
   void finish(SimInstant end);
@@ -94,7 +99,9 @@ class Ledger {
     std::vector<bool> holds;
     Opinions opinions;
     SimInstant restarted = SimInstant::before_all(), stalled_until = SimInstant::before_all();
-    bool leads = false, stalled = false;
+    bool leads = false, stalled = false, is_timed = true;
+    qos::Cause resigned_for{};
+    SimInstant unanswered = SimInstant::before_all();  // when a probe of it last failed
     // When it gave up leading though it lives, if nobody has led since.
     std::optional<SimInstant> resigned;
     std::uint64_t term = 0;  // in which it leads, or last led
@@ -126,11 +133,11 @@ class Ledger {
                SimInstant now, bool changes_mind);
   void weigh(Member& about, SimInstant now, bool changes_mind, NodeId by);
   void weigh_all(SimInstant now);
-  void begin_mistake(std::size_t row, Held& held, Member& about);
+  void begin_mistake(std::size_t row, Held& held, qos::Cause cause);
   void end_mistake(std::size_t row, Held& held, const Member& about, SimInstant now, bool trusts);
   void close_mistake(std::size_t row, Held& held, const Member& about, SimInstant now, bool trusts);
   void close_mistakes(Member& about, SimInstant now, bool trusts);
-  void close_opinions(SimInstant end);
+  void close_opinions(SimInstant end, SimInstant lasting_since);
   void settle_crash(Member& dead, bool recovered);
   void settle_pair(const Member& dead, Member& witness, bool recovered);
   void book_crash(std::size_t row, const Held* held, SimInstant crash, bool recovered);
@@ -149,8 +156,11 @@ class Ledger {
   void count_leaders(SimInstant now);
 
   void begin_batch(SimInstant now);
+
+  // In ledger_causes.cpp.
+  void find_supporters(const scenario::Scenario& scenario);
   qos::Cause cause_of(const Member& by, Member& about, SimInstant now);
-  qos::Cause find_cause(const Member& by, Member& about, SimInstant now, Duration recent);
+  qos::Cause find_cause(const Member& by, const Member& about, SimInstant from);
 
   using Watched = protocol::TeamSettings::Watched;
 
@@ -160,10 +170,13 @@ class Ledger {
   std::vector<std::uint32_t> number_of_;  // by NodeId
   std::vector<std::uint32_t> down_;       // members
   std::vector<Begun> begun_;
+  std::vector<std::pair<SimInstant, Duration>> skips_;
   RecentFaults faults_;
   Books* books_;
   Listener* listener_;
-  Duration pace_;
+  Duration pace_, to_recover_, longest_stall_{};
+  std::vector<NodeId> supporters_;  // whom a watched member needs: voters, grantors or servers
+  std::size_t too_many_away_ = 0;
   bool loses_ = false;
   // Members that are up: those that watch, those that are watched, and those that do both.
   std::uint32_t watching_ = 0, watched_ = 0, both_ = 0;

@@ -18,7 +18,10 @@ void Ledger::lead(Member& member, const protocol::Fact& fact, SimInstant now) {
     member.watched = true;
   } else {
     const bool makes_way = fact.about != member.id;
-    if (!makes_way && !held(member, State::replaced).holds) member.resigned = now;
+    if (!makes_way && !held(member, State::replaced).holds) {
+      member.resigned = now;
+      member.resigned_for = cause_of(member, member, now);
+    }
     close_mistakes(member, now, true);
     held(member, State::replaced).holds = false;
     member.watched = false;
@@ -41,8 +44,16 @@ std::optional<NodeId> Ledger::leader() const {
   return latest != nullptr ? std::optional(latest->id) : std::nullopt;
 }
 
-bool Ledger::is_anybody_suspected() const {
-  return std::ranges::any_of(members_, [](const Member& each) { return each.suspects > 0; });
+// Members keep their opinion of a former leader, so only the present one has to be trusted.
+bool Ledger::is_settled() const {
+  constexpr std::size_t kActed = static_cast<std::size_t>(State::acted) - kLevels;
+  if (has_leaders() && leading_ != 1) return false;
+  const std::uint32_t head = some_follow_ ? number_of_[leader().value_or(NodeId{}).value] : kNobody;
+  return std::ranges::all_of(members_, [&](const Member& each) {
+    if (!each.up || each.stalled || each.resigned) return false;
+    if (has_leaders() && !each.leads) return !some_follow_ || each.follows == head;
+    return each.suspects == 0 && (has_leaders() || !each.held[kActed].holds);
+  });
 }
 
 bool Ledger::is_detected(NodeId node, State state) const {
@@ -90,7 +101,7 @@ void Ledger::find_replaced(SimInstant now, NodeId by) {
     if (replaced.holds == (next != nullptr)) continue;
     turn(kRow, replaced, each, next != nullptr, now, true, by);
     if (listener_ != nullptr) listener_->verdict(each.id, by, kRow, next != nullptr, now);
-    if (next == nullptr || each.up || !books_->measured(each.since)) continue;
+    if (next == nullptr || each.up || !each.is_timed || !books_->measured(each.since)) continue;
     qos::CommonBatch& batch = books_->tally().of_nodes[books_->batch_of(each.since)];
     ++batch.replaced;
     batch.replaced_late += next->term > each.term + 1 ? 1 : 0;
@@ -104,7 +115,7 @@ void Ledger::replace_living(Member& former, SimInstant now, NodeId by) {
   if (!books_->measured(since)) return;
   constexpr auto kRow = static_cast<std::size_t>(State::replaced);
   Held replaced{true, false, {}, by, since};
-  begin_mistake(kRow, replaced, former);
+  begin_mistake(kRow, replaced, former.resigned_for);
   if (Chronicle* const chronicle = books_->chronicle(); chronicle != nullptr)
     chronicle->suspicions.push_back(
         {since, now, former.id, by, kRow, Merit::mistaken, replaced.cause, true});

@@ -1,14 +1,19 @@
 #pragma once
-// Which faults have recently struck the members of a team. Each timeline is walked once in a run,
-// however many mistakes ask for it.
+// Which faults have recently struck the members of a team, or still have an effect. Each timeline
+// is walked once in a run, however many mistakes ask for it.
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
+#include "flatline/base/holds.hpp"
+#include "flatline/world/extra_delay.hpp"
 #include "flatline/world/network.hpp"
 #include "flatline/world/timeline.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::sim {
 
@@ -18,27 +23,67 @@ class RecentFaults {
   RecentFaults(const world::Model& model, const world::Truth& truth)
       : model_(&model), truth_(&truth) {}
 
-  /// Later queries are about the time [from, to]. REQUIRES: no later query is about a time before
-  /// `earliest`.
-  void look_at(SimInstant from, SimInstant to, SimInstant earliest) {
+  /// Later queries are about the time [from, to]. REQUIRES: `to` never goes back.
+  void look_at(SimInstant from, SimInstant to) {
     from_ = from;
     to_ = to;
-    earliest_ = earliest;
   }
 
   bool cut(NodeId from, NodeId to) { return strikes(way(from, to).partitions); }
   bool held_up(NodeId from, NodeId to) { return strikes(way(from, to).hold_ups); }
-  bool host_stalled(NodeId node) { return strikes(host_stalls_, node, &world::Truth::host_stalls); }
+  bool rerouted(NodeId from, NodeId to) {
+    return std::ranges::any_of(way(from, to).shifts,
+                               [&](world::RouteShift& shift) { return shift.at(to_).ns > 0; });
+  }
+  bool host_stalled(NodeId node) {
+    const auto [at, is_new] = host_stalls_.try_emplace(node);
+    if (is_new) at->second = Trail(truth_->host_stalls(node));
+    return strikes(at->second);
+  }
   bool overloaded(NodeId node) {
-    return !model_->faults.overloads.empty() && strikes(overloads_, node, &world::Truth::overloads);
+    if (model_->faults.overloads.empty()) return false;
+    const auto [at, is_new] = overloads_.try_emplace(node);
+    if (is_new) at->second = Trail(truth_->overloads(node), drains_in(node));
+    return strikes(at->second);
+  }
+  /// The longest effect up to `end` of a fault on a link or of an overload that was asked for.
+  Duration longest_until(SimInstant end) {
+    look_at(end, end);
+    for (auto& [kinds, one] : ways_) {
+      strikes(one.partitions);
+      strikes(one.hold_ups);
+    }
+    for (auto& [node, trail] : overloads_) strikes(trail);
+    return longest_;
   }
 
  private:
-  struct Way {
-    world::TimelineView partitions, hold_ups;
-  };
-  using OfNodes = std::map<NodeId, world::TimelineView>;
+  // A timeline whose faults are felt for `lingers` times their length after their end.
+  struct Trail {
+    Trail() = default;
+    explicit Trail(world::Timeline faults, double times = 0, Duration at_most = kLongestTime)
+        : timeline(std::move(faults)), next(timeline.next()), lingers(times), most(at_most) {}
 
+    world::Timeline timeline;
+    std::optional<world::Interval> next;
+    double lingers = 0;
+    Duration most{};
+    SimInstant since{}, until = SimInstant::before_all();  // of the latest effect
+  };
+  struct Way {
+    Trail partitions, hold_ups;
+    std::vector<world::RouteShift> shifts;
+  };
+
+  [[nodiscard]] double drains_in(NodeId node) const {
+    double most = 0;
+    for (const world::Overload& fault : model_->faults.overloads) {
+      const auto has_node = [&](const world::Place& place) { return holds(place.nodes, node); };
+      if (holds(fault.target.nodes, node) || std::ranges::any_of(fault.target.places, has_node))
+        most = std::max(most, fault.growth / fault.drain);
+    }
+    return most;
+  }
   // A node that is cut off at times of its own is a kind by itself.
   void sort_nodes() {
     kind_of_ = world::kinds_of_nodes(*model_);
@@ -48,30 +93,37 @@ class RecentFaults {
     }
   }
   Way& way(NodeId from, NodeId to) {
+    // After a partition, TCP backs off for up to as long again, but for two minutes at most.
+    constexpr Duration kLongestBackoff = minutes(2);
     if (kind_of_.empty()) sort_nodes();
     const auto [at, is_new] = ways_.try_emplace({kind_of_[from.value], kind_of_[to.value]});
     if (is_new) {
-      at->second = {world::TimelineView(truth_->partitions(from, to)),
-                    world::TimelineView(truth_->hold_ups(from, to))};
+      at->second = {
+          Trail(truth_->partitions(from, to), world::has_tcp(*model_) ? 1 : 0, kLongestBackoff),
+          Trail(truth_->hold_ups(from, to)), truth_->route_shifts(from, to)};
     }
     return at->second;
   }
-  bool strikes(OfNodes& views, NodeId node, world::Timeline (world::Truth::*make)(NodeId) const) {
-    const auto [at, is_new] = views.try_emplace(node);
-    if (is_new) at->second = world::TimelineView((truth_->*make)(node));
-    return strikes(at->second);
-  }
-  bool strikes(world::TimelineView& view) const {
-    view.forget_before(earliest_);
-    return !view.free_of(from_, to_);
+  bool strikes(Trail& trail) {
+    for (; trail.next && trail.next->start <= to_; trail.next = trail.timeline.next()) {
+      const Duration length = trail.next->end - trail.next->start;
+      const double after = std::min(static_cast<double>(length.ns) * trail.lingers,
+                                    static_cast<double>(trail.most.ns));
+      if (trail.until < trail.next->start) trail.since = trail.until = trail.next->start;
+      trail.until = std::min(trail.until, SimInstant{} + kLongestTime) +
+                    std::min(length + Duration{static_cast<std::int64_t>(after)}, kLongestTime);
+      longest_ = std::max(longest_, trail.until - trail.since);
+    }
+    return trail.until >= from_;
   }
 
   const world::Model* model_;
   const world::Truth* truth_;
-  SimInstant from_{}, to_{}, earliest_{};
+  SimInstant from_{}, to_{};
+  Duration longest_{};
   std::vector<std::size_t> kind_of_;                         // by NodeId; filled at the first query
   std::map<std::pair<std::size_t, std::size_t>, Way> ways_;  // by the kinds of both ends
-  OfNodes host_stalls_, overloads_;
+  std::map<NodeId, Trail> host_stalls_, overloads_;
 };
 
 }  // namespace flatline::sim
