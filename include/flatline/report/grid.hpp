@@ -53,6 +53,8 @@ struct GridPoint {
   bool is_fast_enough = true;  ///< The measured times are within all limits on them.
   bool seems_quiet = true, is_surely_quiet = true;  ///< So are the rates, and their upper bounds.
   bool outlasts = true;  ///< It is known that no one-off fault trips it. Restarts do not count.
+  bool splits = false;   ///< See Row::splits(). One-off faults count too.
+  bool has_unforeseen_crashes = false;  ///< So `time` is that of the run's own crashes.
 };
 
 /// A value of a parameter.

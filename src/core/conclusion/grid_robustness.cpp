@@ -17,6 +17,7 @@
 #include "detect/program.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/rates.hpp"
+#include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/grid_gap.hpp"
@@ -180,6 +181,10 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
     if (c.grid.conditions.size() <= kMostWorlds) worlds.push_back(std::move(world));
   }
   out.counts_loss = worst.scenario.down_to && rare::only_counts_loss(worst.scenario);
+  // A short crash makes a false alarm only if the wait ends just after the restart, which is rare.
+  constexpr double kManyShort = 0.25;
+  out.omits_restarts = best.is_estimated && !rare::is_coupled(worst.scenario) &&
+                       rare::restarts_may_alarm(worst.scenario, best.time.mean, kManyShort);
   out.lost_in_a_row = *std::ranges::min_element(lost);
   const auto add_groups = [&] {
     out.groups = find_once(effort, &Findings::groups,

@@ -63,6 +63,9 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   // A setting that hardly ever trusts a node raises few new alarms, so its rate proves nothing.
   if (target.is_rate() && row.mostly_suspects()) return out;
   out.standing = standing_of(target, out.measured, out.rarest);
+  // A team that has split raises few new alarms too, so its count is only a lower bound.
+  if (target.is_rate() && row.splits() && !row.is_estimated())
+    out.standing = std::max(out.standing, Standing::undecided);
   const auto value = out.measured.mean ? out.measured.mean : out.measured.hi;
   out.excess = value.value_or(kInfinite) / target.most;
   return out;

@@ -11,6 +11,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/random/exponential_times.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "rare/scripted.hpp"
 #include "scenario/fault_facts.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 
@@ -56,10 +57,17 @@ double mean_seconds(const Distribution& distribution) {
   return sim::DurationStatistics(distribution).mean_s();
 }
 
-// A name for all faults of a kind, and their causes. Crashes and gray failures get neither.
+// Whether recurring crashes are a cause of false alarms like any other fault: in a team whose
+// members need each other's roles, or return too slowly.
+bool crashes_do_harm(const scenario::Scenario& scenario) {
+  return scenario.team && (scenario.team->whom() != protocol::TeamSettings::Watched::each_other ||
+                           rare::restarts_may_alarm(scenario, 0));
+}
+
+// A name for all faults of a kind, and their causes. Gray failures get neither.
 Worsening worsening_of_kind(FaultKind kind) {
   const qos::FaultFacts& facts = scenario::facts_of_kind(kind);
-  if (kind == FaultKind::crash || facts.cause_count == 0) return {};
+  if (facts.cause_count == 0) return {};
   return {facts.noun.many, Aspect::rate, facts.causes(), std::nullopt, 0};
 }
 
@@ -112,13 +120,18 @@ void add_fault(const ListedFault& fault, Worsening what, std::vector<Scaler>& ou
 
 void add_faults(scenario::Scenario& scenario, std::vector<Scaler>& out) {
   std::vector<ListedFault> faults = list_of(scenario.world.faults);
+  const bool has_crashes = crashes_do_harm(scenario);
   std::erase_if(faults, [&](const ListedFault& fault) {
+    if (fault.kind == FaultKind::crash) return !has_crashes || fault.at || fault.is_timing_only;
     return worsening_of_kind(fault.kind).causes.empty() || !recurs(fault, scenario.duration);
   });
   std::map<FaultKind, std::set<std::string>> struck;
   for (const ListedFault& fault : faults)
     struck[fault.kind].insert(struck_by(scenario.world.cluster, fault));
-  for (const ListedFault& fault : faults) {
+  for (ListedFault& fault : faults) {
+    for (world::RandomCrashes& crashes : scenario.world.faults.random_crashes) {
+      if (&crashes.target == fault.target) fault.length = &crashes.down;
+    }
     Worsening what = worsening_of_kind(fault.kind);
     if (const std::size_t count = struck[fault.kind].size(); count > 1 && count <= kMostOfOneKind)
       what.name += " of " + struck_by(scenario.world.cluster, fault);
@@ -191,8 +204,11 @@ void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::strin
   world::Model model = scenario.world;
   for (const ListedFault& fault : list_of(model.faults)) {
     const std::string kind = worsening_of_kind(fault.kind).name;
-    if (!kind.empty() && !recurs(fault, scenario.duration) && fault.repeat->every.ns > 0 &&
-        fault.repeat->times > 1)
+    if (fault.kind == FaultKind::crash) {
+      if (fault.at && fault.repeat->every.ns > 0 && crashes_do_harm(scenario))
+        add("crashes at set times");
+    } else if (!kind.empty() && !recurs(fault, scenario.duration) && fault.repeat->every.ns > 0 &&
+               fault.repeat->times > 1)
       add(kind + " with \"times\"");
   }
   model.links.push_back(model.default_link);

@@ -47,8 +47,9 @@ GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   for (const auto holds : {&GridPoint::outlasts, &GridPoint::is_fast_enough,
                            &GridPoint::seems_quiet, &GridPoint::is_surely_quiet})
     out.*holds = a.*holds && b.*holds;
-  out.always_suspects = a.always_suspects || b.always_suspects;
-  out.misses_crashes = a.misses_crashes || b.misses_crashes;
+  for (const auto holds : {&GridPoint::always_suspects, &GridPoint::misses_crashes,
+                           &GridPoint::splits, &GridPoint::has_unforeseen_crashes})
+    out.*holds = a.*holds || b.*holds;
   return out;
 }
 

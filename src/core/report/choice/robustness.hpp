@@ -75,7 +75,8 @@ struct Robustness {
   std::vector<std::string> without_margin;    ///< The recurring faults that cannot be made worse.
   std::optional<GridPoint> without_headroom;  ///< The choice without headroom, if that is another.
   bool counts_loss = false;                   ///< The estimate of its team cannot force loss.
-  std::vector<GridPoint> worse_line;          ///< The choice and its neighbours in a worse world.
+  bool omits_restarts = false;  ///< The estimate leaves out crashes that can cause false alarms.
+  std::vector<GridPoint> worse_line;  ///< The choice and its neighbours in a worse world.
   /// By cell: the settings that headroom has picked for the contenders that lost.
   std::map<std::int64_t, RivalHeadroom> rivals;
   /// By cell: what Choice::set would be for the best setting of each contender.

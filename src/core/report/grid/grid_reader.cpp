@@ -183,6 +183,9 @@ class GridReader {
     if (!asked_.limits.empty()) point.counted = asked_.judge(rows);
     const auto rate_at = results::judged_state(states, rate_state_);
     const auto time_at = results::judged_state(states, time_state_);
+    point.splits = rate_at && rows[*rate_at].splits();
+    point.has_unforeseen_crashes =
+        time_at && rows[*time_at].of(Measure::unforeseen_crashes).mean > 0;
     Tripped tripped;
     bool is_changed = false;
     for (std::size_t r = 0; r < rows.size(); ++r) {

@@ -98,6 +98,30 @@ void add_only_counted(const Conclusion& c, std::vector<Remark>& out) {
                      (count == 1 ? "its rate is" : "their rates are") + because(*first)});
 }
 
+// What the figures of the choice cannot show by themselves.
+void add_crashes_and_splits(const Conclusion& c, std::vector<Remark>& out) {
+  const auto& best = c.choice.best;
+  const std::size_t splitting = count_points(c.grid, [](const GridPoint& p) { return p.splits; });
+  if (splitting > 0) {
+    const bool is_own = !best || best->splits;
+    out.push_back(
+        {is_own ? Priority::essential : Priority::useful,
+         (best && is_own ? "With this setting" : "With " + plural(splitting, "setting")) +
+             " the team can split for good, so that a healthy node stays dead." +
+             (c.grid.is_estimated
+                  ? ""
+                  : " A split team raises few new false alarms, so the count is too low.")});
+  }
+  if (best && best->has_unforeseen_crashes)
+    out.push_back({Priority::essential,
+                   "Crashes in the run took longer than all crash experiments, so the detection "
+                   "time is that of the run's own crashes."});
+  if (robustness_of(c).omits_restarts)
+    out.push_back({Priority::essential,
+                   "The estimate leaves out crashes, although a restart can cause a " +
+                       alarm_word(c.grid) + " here. A long run without down_to counts those."});
+}
+
 // A single setting that always suspects is usual in a grid. A whole detector is a mistake.
 void add_useless_detectors(const Grid& grid, std::vector<Remark>& out) {
   std::map<std::uint32_t, const GridPoint*> useless;
@@ -166,6 +190,7 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
   add_useless_detectors(grid, out);
   add_two_states(c, out);
   add_only_counted(c, out);
+  add_crashes_and_splits(c, out);
   add_one_off_notes(c, out);
   if (Remark tie = deadline_tie_remark(c); !tie.text.empty()) out.push_back(std::move(tie));
   if (std::string text = exit_code_sentence(c); !text.empty())

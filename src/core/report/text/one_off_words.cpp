@@ -81,10 +81,13 @@ void add_one_offs_in_time(const Conclusion& c, std::vector<Remark>& out) {
         (faults.spans.empty() || touched > notable * duration.value().seconds()))
       names.push_back(faults.name);
   }
-  if (!names.empty())
-    out.push_back(
-        {Priority::essential, "Detection times cover a crash at any moment, also during " +
-                                  joined(names, " and ") + "."});
+  if (names.empty()) return;
+  const std::string faults = joined(names, " and ");
+  out.push_back({Priority::essential,
+                 facts_about(c.grid).has_roles
+                     ? "Detection times may leave out a crash during " + faults +
+                           ". To time one, add a crash at that moment."
+                     : "Detection times cover a crash at any moment, also during " + faults + "."});
 }
 
 }  // namespace

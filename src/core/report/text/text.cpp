@@ -35,6 +35,7 @@ struct Shape {
   bool has_trips = false;     // by faults that the rates leave out
   bool has_one_offs = false;  // their false alarms have a column
   bool has_two_verdicts = false;  // with them and without
+  bool has_splits = false;    // false alarms that never ended
   std::string estimated;      // "down to 1/year"
   std::size_t counted = 0;    // rows for which the estimate cannot vouch
   std::set<std::string> states;
@@ -193,6 +194,7 @@ class Sample {
       shape_.has_two_verdicts = shape_.has_two_verdicts || row.recurring->targets != row.targets;
     }
     if (row.mostly_suspects()) shape_.distrusting.try_emplace(row.label, row);
+    shape_.has_splits = shape_.has_splits || row.splits();
     shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
     if (row.is_estimated()) shape_.estimated = row.estimated;
     shape_.counted += row.counted_because.empty() ? 0U : 1U;
@@ -250,6 +252,8 @@ std::string notes_on(const Shape& shape) {
   // A table of disconnects has no column P_A.
   std::string out = shape.facts.disconnects() ? "" : distrust_text(shape);
   if (shape.has_together) out += states_text(shape.states);
+  if (shape.has_splits)
+    out += "The team can split for good: a healthy node stayed dead. Counts are then too low.\n";
   if (shape.has_one_offs) out += "Rates and \"seen\" leave out the faults that happen once.\n";
   if (shape.has_assumed)
     out += "assumed: the record behind this scenario is too short to know so rare a rate.\n";
