@@ -59,7 +59,7 @@ class Grantor final : public NodeProgram {
     const bool granted = outcome == Grants::Outcome::granted;
     if (granted) watch_end(context);
     post(context, from,
-         LeaseAnswer{request.process, request.number, grants_.term(),
+         LeaseAnswer{request.process, request.number, grants_.highest_term(),
                      granted ? LeaseAnswer::Says::granted : LeaseAnswer::Says::refused,
                      grants_.served()});
   }
@@ -109,7 +109,10 @@ class Holder final : public NodeProgram {
       return answer.process == process_ && each.number == answer.number;
     });
     if (request == open_.end()) return;
-    const bool granted = answer.says == LeaseAnswer::Says::granted;
+    // A grantor that knows a later term only prolongs an unbroken lease: in a gap, that term may
+    // have served.
+    const bool granted =
+        answer.says == LeaseAnswer::Says::granted && (leads_ || answer.term <= request->term);
     (granted ? request->granted : request->refused) |= bit_of(from);
     const int grantors = static_cast<int>(team_->settings.grantors.size());
     if (std::popcount(request->granted) >= majority()) {
@@ -182,10 +185,10 @@ class Holder final : public NodeProgram {
     if (end <= context.now()) return;
     end_ = end;
     context.set_timer(kEnd, end_);
-    if (leads_ && term_ == request.term) return;
+    if (leads_ && term_ >= request.term) return;
     const bool begins = !leads_;
     leads_ = true;
-    term_ = request.term;
+    term_ = std::max(term_, request.term);
     if (serves_ || team_->settings.promotion.ns == 0) serve(context);
     if (!begins) return;
     if (!serves_) context.set_timer(kServe, context.now() + team_->settings.promotion);

@@ -1,6 +1,7 @@
 #pragma once
 // What one grantor of a lease has promised, and to whom it may promise it next.
 
+#include <algorithm>
 #include <compare>
 #include <cstddef>
 #include <cstdint>
@@ -56,24 +57,27 @@ class Grants {
     // Who renews has this term from a majority: nobody else ever will. A later term that only a
     // minority has granted must not shut the holder out, or this grantor would be lost for good.
     const bool renews = request.kind == LeaseRequest::Kind::renew;
-    if (request.term < (renews ? won_term_ : owner_ == by ? term_ : term_ + 1))
+    const bool repeats = owner_ == by && term_ == highest_term_;
+    if (request.term < (renews ? won_term_ : highest_term_ + (repeats ? 0 : 1)))
       return Outcome::refused;
     owner_ = by;
     if (renews) served_ = holder;
     if (renews || is_alone_) won_term_ = request.term;
     term_ = request.term;
+    highest_term_ = std::max(highest_term_, term_);
     end_ = end;
     return Outcome::granted;
   }
 
   [[nodiscard]] std::uint32_t term() const { return term_; }
+  [[nodiscard]] std::uint32_t highest_term() const { return highest_term_; }
   [[nodiscard]] Asker owner() const { return owner_; }
   /// The holder that was the last to renew a lease; or kNobody.
   [[nodiscard]] std::uint32_t served() const { return served_; }
 
   /// As it lies on the disk; how long the lease lasts does not.
   void save(std::vector<std::byte>& disk) const {
-    const Saved saved{owner_, served_, term_, won_term_};
+    const Saved saved{owner_, served_, term_, won_term_, highest_term_};
     disk.resize(sizeof saved);
     std::memcpy(disk.data(), &saved, sizeof saved);
   }
@@ -85,6 +89,7 @@ class Grants {
     served_ = saved.served;
     term_ = saved.term;
     won_term_ = saved.won_term;
+    highest_term_ = saved.highest_term;
     end_ = end;
   }
 
@@ -96,14 +101,15 @@ class Grants {
 
   struct Saved {
     Asker owner;
-    std::uint32_t served = kNobody, term = 0, won_term = 0;
+    std::uint32_t served = kNobody, term = 0, won_term = 0, highest_term = 0;
   };
 
   bool is_alone_;
   Asker owner_;
   std::uint32_t served_ = kNobody;
   std::uint32_t term_ = 0;
-  std::uint32_t won_term_ = 0;  // the latest term that is known to have had a majority
+  std::uint32_t won_term_ = 0;      // the latest term that is known to have had a majority
+  std::uint32_t highest_term_ = 0;  // of all grants, so that no term is granted twice
   LocalInstant end_{};
   std::vector<Heard> heard_;  // of each holder: its newest request
 };
