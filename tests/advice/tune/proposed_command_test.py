@@ -21,13 +21,18 @@ class Proposed(ProgramTest):
     @slow
     def test_the_proposed_command_lists_values_that_tune_cannot_search(self):
         stall = {"nodes": "member", "mean_time_between": "1m", "length": {"uniform": ["1s", "2s"]}}
-        self.write("s.json", {
+        scenario = {
             "duration": "1h", "nodes": {"member": 3}, "link": {"delay": "1ms"},
             "watch": {"raft": {"members": "member", "heartbeat_interval": "50ms", "election_timeout": "300ms"}},
-            "faults": [{"stall": stall}, {"crash": {"nodes": "member", "mean_time_between": "10m", "down": "30s"}}]})
+            "faults": [{"stall": stall}, {"crash": {"nodes": "member", "mean_time_between": "10m", "down": "30s"}}]}
+        self.write("s.json", scenario)
         command = self.proposed("--axis", "election_timeout=300ms,1s", "--set", "delay=2ms", "--at-most", "1/d")
         self.assertEqual(" ".join(command), "tune s.json --set delay=2ms --at-most 1/day "
                                             "--axis election_timeout=1s,1.5s,2.3s,3.5s,5.3s,8s")
+        # Crashes that wait for a member that is down take about as long with any timeout. Without them, the
+        # shortest timeout that is quiet enough wins.
+        scenario["faults"][1]["crash"]["timing_only"] = True
+        self.write("s.json", scenario)
         self.assertRegex(self.succeed(*command).out, r"^Use raft with election_timeout (1\.5|2\.3|3\.5) s")
 
 

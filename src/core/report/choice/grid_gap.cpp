@@ -80,10 +80,13 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
   const std::optional<std::size_t> dial = grid.detectors[best.detector].dial;
   if (!dial) return std::nullopt;
   const auto [below, above] = neighbours_of(grid, best, *dial);
-  // A larger value of most dials makes a detector slower.
-  const bool rises = below != nullptr   ? below->time.mean <= best.time.mean
-                     : above != nullptr ? above->time.mean >= best.time.mean
-                                        : true;
+  // A larger value of most dials makes a detector slower. Where crashes wait for other faults, the
+  // times differ by little more than their noise, which must not turn the direction.
+  const auto is_slower = [](const GridPoint& one, const GridPoint& other) {
+    return std::fmin(one.time.lo, one.time.mean) > std::fmax(other.time.hi, other.time.mean);
+  };
+  const bool rises =
+      below != nullptr ? !is_slower(*below, best) : above == nullptr || !is_slower(best, *above);
   const double most = quiet_limit(c), within = time_limit(grid, c.asked);
   const bool wants_faster = is_proved(c.choice) && !std::isnan(most);
   const GridPoint* const next = wants_faster == rises ? below : above;
