@@ -3,7 +3,7 @@
 
 import json
 
-from program import ProgramTest, digest, flowing, main
+from program import ProgramTest, flowing, main
 from tiers import slow
 
 RATE, P99 = "false_alarms_per_node_month", "detection_time_p99_s"
@@ -110,16 +110,6 @@ class Estimates(TeamTest):
         row = self.row(team, "acted", "--down-to", "1/year")
         self.assertAlmostEqual(row[RATE], 1, delta=0.25)
 
-    @slow
-    def test_any_number_of_jobs_and_shards_give_the_same_bytes(self):
-        self.write("s.json", lease(pauses("app/0", "1h", "5s..30s"), crashes(["app", "store"], "1d", "2m"),
-                                   down_to="1/year", sweep={"ttl": ["10s", "15s"]}))
-        self.succeed("sweep", "s.json", "-j1", "--out", "one")
-        for shard in ("1/2", "2/2"):
-            self.succeed("sweep", "s.json", "-j3", "--shard", shard, "--out", "shared")
-        self.succeed("merge", "shared")
-        self.assertEqual(digest(self.folder / "one"), digest(self.folder / "shared"))
-
     def test_headroom_makes_the_crashes_of_a_store_worse(self):
         scenario = lease(crashes("store", "40d", "1m"), down_to="1/year")
         self.assertIn("meets the targets", self.summary(scenario, "--at-most", "1/month"))
@@ -147,6 +137,13 @@ class CrashExperiments(TeamTest):
     def test_a_crash_of_the_leader_meets_another_crash(self):
         # One of two followers is down for 6.3 % of the time, and is back after an even share of 2 min.
         self.check(self.row(raft(crashes("n", "1h", "2m")), "replaced"), P99, 105)
+
+    def test_a_state_that_the_team_skips_is_not_called_never_detected(self):
+        # The crash outlasts the experiment's wait. A run of 10 days counts 25.8 s.
+        watch = {"raft": {"members": "n", "heartbeat_interval": "50ms", "election_timeout": "300ms"}}
+        row = self.row(world({"n": 3}, watch, pauses("n", "1m", "1s..2s"), crashes("n", "10m", "30s")), "first")
+        self.assertEqual(row["never_detected"], 0)
+        self.check(row, P99, 25.8)
 
     def test_a_crash_waits_for_a_member_that_is_down_for_a_day(self):
         # One of two followers is down for 9.5 % of the time, and is back after an even share of the day.

@@ -59,6 +59,17 @@ class Shards(ProgramTest):
                 shutil.rmtree(self.folder / "out")
             shutil.rmtree(self.folder / "whole")
 
+    def test_the_estimate_of_a_team_has_the_same_bytes_in_shards(self):
+        faults = [{"stall": {"nodes": "app/0", "mean_time_between": "1h", "length": "5s..30s"}},
+                  {"crash": {"nodes": ["app", "store"], "mean_time_between": "1d", "down": "2m"}}]
+        self.whole({"nodes": {"app": 2, "store": 1}, "link": {"delay": "2ms"}, "faults": faults, "duration": "20m",
+                    "watch": {"lease": {"holders": "app", "grantors": "store", "ttl": "15s"}},
+                    "down_to": "1/year", "sweep": {"ttl": ["10s", "15s"]}})
+        for number in (2, 1):
+            self.shard(number, 2)
+        self.succeed("merge", "out")
+        self.check_same()
+
     def test_more_shards_than_work_are_no_trouble(self):
         self.whole(small(duration="10m", sweep={"loss": [0, 0.1, 0.2]}))
         for number in range(1, 11):

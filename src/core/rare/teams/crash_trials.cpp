@@ -268,14 +268,11 @@ class CrashExperiments {
     // As in a long run, a crash ends in time even if it is not detected. But one that ends before a
     // calm team can detect it would tell nothing.
     const Duration shortest = calm_.patience * kShortestDown;
-    bool ends =
-        picked != nullptr && picked->down && picked->down->mean_seconds() > shortest.seconds();
-    if (ends) {
+    const bool ends = picked != nullptr && picked->down;
+    if (ends && picked->down->mean_seconds() > shortest.seconds()) {
       const Duration down = std::max(shortest, Duration{(*picked->down)(draws.bits())});
-      const SimInstant back =
-          slot.crash + (in_trial(SimInstant{} + down, slot.cuts) - SimInstant{});
-      ends = back < limit;
-      limit = std::min(back, limit);
+      limit =
+          std::min(limit, slot.crash + (in_trial(SimInstant{} + down, slot.cuts) - SimInstant{}));
     }
     std::vector<sim::JudgedRow> open = calm_.reached;
     const SimInstant last = await(run, awaited, team_.pace, slot.crash, limit, open);
