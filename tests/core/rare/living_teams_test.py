@@ -163,8 +163,8 @@ class CrashExperiments(TeamTest):
         away = {"stall": {"nodes": "store", "at": "5m", "length": "10m"}}
         text = self.summary(lease(away))
         self.assertIn("Detection times may leave out a crash during the stall at 5 min", text)
-        both = lease(away, {"crash": {"node": "app/0", "at": "299s"}}, {"crash": {"node": "app/1", "at": "10s",
-                                                                                   "recover_after": "1m"}})
+        both = lease(away, {"crash": {"node": "app/0", "at": "299s"}},
+                     {"crash": {"node": "app/1", "at": "10s", "recover_after": "1m"}})
         row = self.row(both, "replaced")
         self.assertEqual(row["unforeseen_crashes"], 1)
         self.assertGreater(row["detection_time_max_s"], 600)
