@@ -63,7 +63,7 @@ std::vector<std::pair<std::int64_t, double>> worse_rates(const report::Conclusio
     Stress stress = found.hardest;
     if (grid.is_of_cluster) stress.group.reset();
     if (!apply_stress(world, stress, found.headroom.asked, {})) return {};
-    const auto rows = rerun(world, {{grid.state, rare::Precision::rough}}, budget_of(effort));
+    const auto rows = rerun(world, {{grid.state, rare::Precision::rough}}, effort);
     for (std::size_t i = 0; rows && i < points.size(); ++i) {
       const report::Row& row = row_in_state(rows->cells[i], grid.state);
       const double rate = grid.is_of_cluster
@@ -152,7 +152,7 @@ std::optional<report::TimeoutTie> find_timeout_tie(sweep::World world, const std
   prepare_rerun(world, {});
   constexpr double kMostNs = 5e8, kNearlyAsGood = 0.9;
   if (ordinary_ns(world) > kMostNs) return std::nullopt;
-  const auto rows = rerun(world, {{state, rare::Precision::rough}}, budget_of(effort));
+  const auto rows = rerun(world, {{state, rare::Precision::rough}}, effort);
   std::optional<report::TimeoutTie> out;
   const auto rate_of = [&](std::size_t cell) {
     return row_in_state(rows->cells[cell], state).of(report::Measure::mistake_rate);

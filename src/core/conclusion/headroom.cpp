@@ -169,7 +169,7 @@ class HeadroomSearch {
     // Faults that overlap leave no gap, so no setting holds.
     const bool has_gaps = apply_stress(world, stress, factor, judging);
     if (has_gaps && ordinary_ns(world) <= kMostRerunNs)
-      found = rerun(world, wanted_for(judging, world.scenario), budget_of(effort_));
+      found = rerun(world, wanted_for(judging, world.scenario), effort_);
     for (std::size_t i = 0; i < batch.size(); ++i) {
       Tried& own = tried_[batch[i]];
       own.holds = found.has_value();
@@ -273,7 +273,8 @@ bool is_fragile(const std::vector<sweep::World>& worlds, const Judging& judging,
   const Contest alone{{Contest::Setting{}},
                       [&](const Numbers&) { return worlds; },
                       [](const Numbers& left) { return left; }};
-  const Effort silent{effort.jobs, effort.stop};
+  Effort silent{effort.jobs, effort.stop};
+  silent.rerun_ns = effort.rerun_ns / static_cast<double>(stresses_in(worlds, judging).size());
   HeadroomSearch search(alone, judging, silent);
   return !search.best_at(report::kUsualHeadroom) && search.tried().front().load > 1;
 }

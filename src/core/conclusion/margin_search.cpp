@@ -21,6 +21,12 @@ constexpr std::array kFactors{1.0, 1.05, 1.1, 1.2, 1.3, 1.4, 1.5,           1.6,
                               5.0, 5.5,  6.0, 7.0, 8.0, 9.0, kLargestFactor};
 using Loads = std::array<double, kFactors.size()>;  // by step; 0 where it is not known
 
+std::size_t step_up_to(double factor) {
+  constexpr double kRounding = 1 + 1e-9;
+  return static_cast<std::size_t>(std::ranges::upper_bound(kFactors, kRounding * factor) -
+                                  kFactors.begin() - 1);
+}
+
 // The fault's part of the load at one factor, and its shape there.
 struct Anchor {
   double shape = 0, own = 0;
@@ -84,8 +90,7 @@ std::size_t step_between(std::size_t holds, std::size_t fails, const Loads& load
     return std::clamp(static_cast<std::size_t>(next), holds + least, fails - least);
   }
   if (fails + 1 < kFactors.size() || kFactors[holds] >= kWideFactor) return (holds + fails) / 2;
-  const auto wide = std::upper_bound(kFactors.begin(), kFactors.end(), kWideFactor) + 1;
-  return static_cast<std::size_t>(wide - kFactors.begin());
+  return step_up_to(kWideFactor) + 2;
 }
 
 }  // namespace
@@ -97,13 +102,17 @@ double guessed_factor(const LoadGrowth& growth) {
 void search_margin(const LoadGrowth& growth, const std::function<ProbeResult(double)>& probe,
                    report::Margin& margin) {
   using End = report::Margin::End;
+  using Shown = ProbeResult::Outcome;
   // A trial whose load is this near to the limit lets the forecast place the last step.
   constexpr double kNearBelow = 0.85, kNearAbove = 1.25;
   constexpr int kGuidedTrials = 3;
   Forecast forecast(growth);
-  std::size_t holds = 0, fails = kFactors.size();
+  // The search narrows the steps between `holds` and `fails`, where the choice is no longer met.
+  std::size_t holds = step_up_to(margin.factor), fails = kFactors.size();
+  std::size_t crosses = fails;  // the first step at which the choice is known to miss a target
+  std::size_t doubted = 0;      // the last step that has shown nothing
   Loads loads{growth.of_others + growth.own};
-  bool is_guided = true, is_found = true;
+  bool is_guided = true;
   for (int trial = 0; holds + 1 < fails; ++trial) {
     const std::size_t guess = forecast.last_step();
     // A forecast that a trial has refuted tells nothing.
@@ -111,33 +120,35 @@ void search_margin(const LoadGrowth& growth, const std::function<ProbeResult(dou
     const std::size_t step =
         follows ? std::max(guess, holds + 1) : step_between(holds, fails, loads);
     const ProbeResult found = probe(kFactors[step]);
-    // An undecided trial has used its whole budget. The search goes on only if it was the first.
-    if (found.outcome == ProbeResult::Outcome::unknown && trial > 0) {
-      is_found = false;
-      break;
-    }
-    loads[step] = std::fmax(found.load, 0);
-    const bool has_held = found.outcome == ProbeResult::Outcome::holds;
+    const bool has_held = found.outcome == Shown::holds;
     (has_held ? holds : fails) = step;
-    if (!has_held) is_found = found.outcome == ProbeResult::Outcome::fails;
-    // The answer can only be "at least" now, and trials near an unknown one cost as much as it.
-    if (has_held && !is_found && kFactors[holds] >= kWideFactor) break;
+    if (found.outcome == Shown::fails) crosses = step;
+    if (!has_held && found.outcome != Shown::fails) doubted = std::max(doubted, step);
+    // Such a trial has used its whole budget. The search goes on only if it was the first.
+    if (found.outcome == Shown::unknown && trial > 0) break;
+    loads[step] = std::fmax(found.load, 0);
+    // The answer can only be "at least" now, and the exact value of a wide margin is worth little.
+    if (kFactors[holds] >= kWideFactor && doubted >= step_up_to(kNearFactor * kFactors[holds]))
+      break;
     // Without a load, or where the detection time fails, only bisection helps.
     is_guided = is_guided && (has_held ? found.load <= 1 : found.load > 1);
     if (!is_guided) continue;
     forecast.add(kFactors[step], found.load);
     const std::size_t last = forecast.last_step();
-    if (has_held && found.load >= kNearBelow && last == step && step + 1 < kFactors.size()) {
-      is_found = true;
-      break;
-    }
+    if (has_held && found.load >= kNearBelow && last == step) break;
     if (!has_held && found.load <= kNearAbove && last < step && last + 2 >= step) {
       holds = std::max(holds, last);
       break;
     }
   }
-  margin.factor = kFactors[holds];
-  margin.end = holds + 1 == kFactors.size() ? End::beyond : is_found ? End::found : End::unknown;
+  const std::size_t near = step_up_to(kNearFactor * kFactors[holds]);
+  if (near > std::max(holds, doubted) && near < crosses &&
+      probe(kFactors[near]).outcome == Shown::fails)
+    crosses = near;
+  margin.factor = std::max(margin.factor, kFactors[holds]);
+  margin.end = holds + 1 == kFactors.size() ? End::beyond
+               : crosses <= near            ? End::found
+                                            : End::unknown;
 }
 
 }  // namespace flatline::study

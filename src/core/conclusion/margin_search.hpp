@@ -11,12 +11,16 @@ namespace flatline::study {
 inline constexpr double kLargestFactor = 10;
 /// From this factor on a margin is wide, and its exact value is worth little work.
 inline constexpr double kWideFactor = 4;
+/// A margin is found if the choice fails at most this many times beyond it. The gap is that between
+/// an estimate and the end of its interval, and one step of the factors.
+inline constexpr double kNearFactor = 1.6;
 
 /// What the chosen setting does in a worse world.
 struct ProbeResult {
   enum class Outcome : std::uint8_t {
     holds,
     fails,
+    undecided,   ///< The estimate keeps the limit, but its interval does not.
     impossible,  ///< This factor gives no valid scenario, but a smaller one may.
     unknown      ///< It takes too long to find out.
   };
@@ -36,7 +40,7 @@ struct LoadGrowth {
 /// The largest round factor at which `growth` expects the choice to hold.
 double guessed_factor(const LoadGrowth& growth);
 
-/// Fills in the factor and the end of a margin.
+/// Raises the factor of a margin from what is known to hold, and fills in its end.
 void search_margin(const LoadGrowth& growth, const std::function<ProbeResult(double factor)>& probe,
                    report::Margin& margin);
 

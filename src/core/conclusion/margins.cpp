@@ -4,7 +4,6 @@
 // that hardly matter share one trial, and each other fault gets a search (margin_search.cpp).
 #include <algorithm>
 #include <cmath>
-#include <mutex>
 #include <tuple>
 #include <utility>
 
@@ -55,35 +54,45 @@ std::vector<Worsening> worsenings_in(const std::vector<sweep::World>& worlds) {
 class MarginFinder {
  public:
   MarginFinder(const report::Conclusion& c, std::vector<sweep::World> worlds,
-               const Judging& judging, const Effort& effort)
+               const Judging& judging, const Effort& effort, double budget_ns)
       : grid_(c.grid),
         best_(*c.choice.best),
         all_(worsenings_in(worlds)),
         interval_s_(worlds.front().scenario.push.interval.seconds()),
         silence_s_(std::max(best_.time.mean / 2, best_.time.mean - interval_s_ / 2)),
         load_(load_of(best_, judging)),
-        cores_(std::max(1U, effort.jobs) - 1),
-        prober_(std::move(worlds), judging, load_, spread_of(best_), effort.stop, cores_),
+        headroom_(robustness_of(c).headroom.value_or(report::Headroom{}).factor.value_or(1)),
+        prober_(std::move(worlds), judging, load_, effort, budget_ns),
         effort_(effort) {}
 
   std::vector<Margin> find() {
-    std::vector<std::function<void()>> jobs;
+    std::vector<std::pair<double, std::size_t>> searches;  // with the guess of each
     std::vector<std::size_t> minor_faults;
     for (std::size_t i = 0; i < all_.size(); ++i) {
-      margins_.push_back({all_[i].name, all_[i].aspect});
-      const double guess = guessed_factor(growth_of(all_[i]));
-      if (follows_from_share(all_[i])) {
-        margins_[i].factor = guess;
-        margins_[i].end = guess < kLargestFactor ? Margin::End::found : Margin::End::beyond;
-      } else if (guess == kLargestFactor && !is_silence_length(all_[i]) &&
-                 all_[i].aspect != Margin::Aspect::level) {
+      const Worsening& one = all_[i];
+      // The headroom has been proved with all of these faults worse at once.
+      Margin& margin = margins_.emplace_back(Margin{one.name, one.aspect});
+      if (one.recurs()) margin.factor = headroom_;
+      const LoadGrowth growth = growth_of(one);
+      const double guess = guessed_factor(growth);
+      const bool is_tight =
+          (growth.of_others + growth.own * kNearFactor * guess) * prober_.ceiling() >
+          spread_of(best_);
+      if (follows_from_share(one) && guess >= margin.factor &&
+          (is_tight || guess == kLargestFactor)) {
+        margin.factor = guess;
+        margin.end = guess < kLargestFactor ? Margin::End::found : Margin::End::beyond;
+      } else if (guess == kLargestFactor && !is_silence_length(one) &&
+                 one.aspect != Margin::Aspect::level) {
         minor_faults.push_back(i);
       } else {
-        jobs.emplace_back([this, i] { search(i); });
+        searches.emplace_back(guess, i);
       }
     }
-    if (!minor_faults.empty()) jobs.insert(jobs.begin(), [&] { try_together(minor_faults); });
-    cores_.for_each(jobs.size(), [&](std::size_t job) { jobs[job](); });
+    // The searches share one budget, so the margins that should be tightest come first.
+    std::ranges::sort(searches);
+    for (const auto& [guess, i] : searches) search(i);
+    try_together(minor_faults);
     const auto place = [](const Margin& margin) {
       return std::tuple(margin.end == Margin::End::unknown && margin.factor == 1, margin.factor);
     };
@@ -172,7 +181,8 @@ class MarginFinder {
   // margin.
   void search(std::size_t i) {
     using Conditions = Prober::Conditions;
-    const auto search_under = [&](Conditions conditions) {
+    const auto search_under = [&, known = margins_[i].factor](Conditions conditions) {
+      margins_[i].factor = known;
       search_margin(
           growth_of(all_[i]),
           [&](double factor) { return prober_.probe({all_[i]}, factor, conditions); }, margins_[i]);
@@ -182,7 +192,6 @@ class MarginFinder {
         prober_.probe({all_[i]}, margins_[i].factor, Conditions::others).outcome !=
             ProbeResult::Outcome::holds)
       search_under(Conditions::all);
-    const std::lock_guard lock(reporting_);
     if (effort_.on_progress) effort_.on_progress(++found_ / static_cast<double>(all_.size()));
   }
 
@@ -194,9 +203,11 @@ class MarginFinder {
     for (const std::size_t i : minor_faults) together.push_back(all_[i]);
     const bool holds = minor_faults.size() > 1 && prober_.probe(together, kLargestFactor).outcome ==
                                                       ProbeResult::Outcome::holds;
-    if (!holds)
-      return cores_.for_each(minor_faults.size(), [&](std::size_t i) { search(minor_faults[i]); });
     for (const std::size_t i : minor_faults) {
+      if (!holds) {
+        search(i);
+        continue;
+      }
       margins_[i].factor = kLargestFactor;
       margins_[i].end = Margin::End::beyond;
     }
@@ -208,10 +219,9 @@ class MarginFinder {
   double interval_s_;
   double silence_s_;  // about the shortest silence that makes a false alarm
   double load_;
-  sweep::Cores cores_;
+  double headroom_;
   Prober prober_;
   const Effort& effort_;
-  std::mutex reporting_;
   double found_ = 0;             // margins
   std::vector<Margin> margins_;  // by worsening
 };
@@ -220,9 +230,10 @@ class MarginFinder {
 
 std::vector<Margin> margins_of(const report::Conclusion& conclusion,
                                std::vector<sweep::World> worlds, const Judging& judging,
-                               const Effort& effort) {
+                               const Effort& effort, double budget_ns) {
   const random::KeptLaws kept;
-  std::vector<Margin> margins = MarginFinder(conclusion, std::move(worlds), judging, effort).find();
+  std::vector<Margin> margins =
+      MarginFinder(conclusion, std::move(worlds), judging, effort, budget_ns).find();
   for (const std::string& faults : robustness_of(conclusion).without_margin) {
     margins.push_back({faults, Margin::Aspect::rate});
     margins.push_back({faults, Margin::Aspect::length});

@@ -101,7 +101,7 @@ std::vector<report::GroupRate> group_rates(const std::vector<sweep::World>& worl
       watch_only(world.scenario, group);
       prepare_rerun(world, judging);
       if (constexpr double kMostNs = 3e9; ordinary_ns(world) > kMostNs) return {};
-      const std::optional<RerunResult> found = rerun(world, {{state}}, budget_of(effort));
+      const std::optional<RerunResult> found = rerun(world, {{state}}, effort);
       if (!found) return {};
       const std::vector<report::Row>& rows = found->cells.front();
       report::GroupRate own{names_of_group(whole.scenario, group),

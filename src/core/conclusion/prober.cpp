@@ -12,55 +12,29 @@
 namespace flatline::study {
 namespace {
 
-// Limits on the expected CPU time of one trial. They follow from counts, so no clock decides.
-constexpr double kMostOrdinaryNs = 6e8, kMostEstimateNs = 2.5e9;
 // Another sweep has noise of its own, so a margin leaves this much of the limit unused.
 constexpr double kUsedOfLimit = 0.95;
 
-// The calls of rare::GoOn after which an estimate is given up. An easy one takes about 40. A wide
-// margin matters less than a tight one, and a step with pings takes longer.
-int estimate_step_limit(const sweep::World& world, double factor) {
-  constexpr int kOfTight = 1300, kOfWide = 400;
-  const bool asks = world.scenario.push.asks.has_value();
-  if (factor < kWideFactor) return asks ? kOfTight / 2 : kOfTight;
-  if (asks) return kOfWide / 4;
-  return world.scenario.team ? kOfWide / 2 : kOfWide;
-}
-
 }  // namespace
 
-Prober::Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, double spread,
-               const std::atomic<bool>* stop, sweep::Cores& cores)
+Prober::Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, Effort effort,
+               double budget_ns)
     : worlds_(std::move(worlds)),
       judging_(judging),
+      effort_(std::move(effort)),
       ceiling_(std::fmax(kUsedOfLimit, std::sqrt(load))),
-      spread_(spread),
-      stop_(stop),
-      cores_(&cores) {
-  double ordinary = 0, estimates = 0;
+      budget_ns_(budget_ns) {
   for (sweep::World& world : worlds_) {
     prepare_rerun(world, judging);
     is_memoryless_ = is_memoryless_ && is_memoryless_in(world);
-    ordinary += ordinary_ns(world);
-    if (world.scenario.down_to) estimates += rare::expected_ns(world.scenario, 1);
-  }
-  is_affordable_ = ordinary <= kMostOrdinaryNs && estimates <= kMostEstimateNs;
-}
-
-double Prober::planned_ns() const {
-  double sum = 0;
-  for (const sweep::World& world : worlds_) {
-    if (!is_affordable_) break;
-    sum += ordinary_ns(world);
+    planned_ns_ += ordinary_ns(world);
     if (world.scenario.down_to)
-      sum += sweep::planned_estimate_ns(world, rare::Precision::side_unseen);
+      planned_ns_ += sweep::planned_estimate_ns(world, rare::Precision::side_unseen);
   }
-  return sum;
 }
 
 ProbeResult Prober::probe(const std::vector<Worsening>& worse, double factor,
-                          Conditions conditions) const {
-  if (!is_affordable_) return {};
+                          Conditions conditions) {
   ProbeResult all{ProbeResult::Outcome::holds, report::kAbsent};
   const std::size_t end = conditions == Conditions::worst ? 1 : worlds_.size();
   for (std::size_t w = conditions == Conditions::others ? 1 : 0; w < end; ++w) {
@@ -69,31 +43,35 @@ ProbeResult Prober::probe(const std::vector<Worsening>& worse, double factor,
     if (!std::ranges::all_of(worse, apply) ||
         (world.scenario.down_to && !rare::obstacle_in(world.scenario).empty()))
       return {ProbeResult::Outcome::impossible, report::kAbsent};
-    const ProbeResult one = judge(world, estimate_step_limit(world, factor));
+    const ProbeResult one = judge(world);
     if (one.outcome != ProbeResult::Outcome::holds) return one;
     all.load = std::fmax(all.load, one.load);
   }
   return all;
 }
 
-ProbeResult Prober::judge(const sweep::World& world, int steps) const {
-  const auto found = rerun(world, wanted_for(judging_, world.scenario, ceiling_ / spread_),
-                           {stop_, cores_, steps}, judging_);
+// A setting fails only if an estimate itself exceeds its limit. A wide interval proves nothing.
+ProbeResult Prober::judge(const sweep::World& world) {
+  using Shown = ProbeResult::Outcome;
+  effort_.rerun_ns = (budget_ns_ - used_ns_) / 2;
+  if (planned_ns_ > effort_.rerun_ns * static_cast<double>(worlds_.size())) return {};
+  const auto found =
+      rerun(world, wanted_for(judging_, world.scenario, ceiling_), effort_, judging_, &used_ns_);
   if (!found) return {};
-  if (found->is_estimate_skipped) return {ProbeResult::Outcome::fails, report::kAbsent};
   const std::vector<report::Row>& rows = found->cells.front();
   const LotJudge row_judge(rows, judging_);
-  bool is_met = true;
+  bool is_met = true, fails = false;
   double load = report::kAbsent;
   for (std::size_t t = 0; t < judging_.targets.size(); ++t) {
+    const scenario::Target& target = judging_.targets[t];
+    if (target.is_rate() && found->is_estimate_skipped) continue;
     const TargetJudged judged = row_judge.judge({0, rows.size()}, t);
     is_met = is_met && judged.standing == Standing::met;
-    if (!judging_.targets[t].is_rate() || !judged.measured.hi) continue;
-    // In a sweep the setting shares its estimate with others, which may leave a wider interval.
-    const double most = std::max(*judged.measured.hi, spread_ * judged.measured.mean.value_or(0));
-    load = std::fmax(load, most / judging_.targets[t].most / ceiling_);
+    fails = fails || judged.standing == Standing::missed || judged.measured.mean > target.most;
+    if (target.is_rate() && judged.measured.hi)
+      load = std::fmax(load, *judged.measured.hi / target.most / ceiling_);
   }
-  return {is_met && !(load > 1) ? ProbeResult::Outcome::holds : ProbeResult::Outcome::fails, load};
+  return {fails ? Shown::fails : is_met && !(load > 1) ? Shown::holds : Shown::undecided, load};
 }
 
 }  // namespace flatline::study

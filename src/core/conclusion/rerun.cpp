@@ -113,8 +113,11 @@ void prepare_rerun(sweep::World& world, const Judging& judging) {
   });
   world.scenario = rare::without_one_offs(std::move(world.scenario));
   move_tied_deadlines(world);
+  const bool needs_no_time =
+      !judging.targets.empty() && std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
   // A team gets its detection times from crash experiments.
-  if (!needs_tail && (world.scenario.team || is_memoryless_in(world))) shorten_run(world);
+  if (needs_no_time || (!needs_tail && (world.scenario.team || is_memoryless_in(world))))
+    shorten_run(world);
 }
 
 std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
@@ -129,21 +132,24 @@ std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
 }
 
 std::optional<RerunResult> rerun(const sweep::World& world,
-                                 const std::vector<sweep::WantedRate>& wanted, RerunBudget budget,
-                                 const Judging& judging) {
+                                 const std::vector<sweep::WantedRate>& wanted, const Effort& effort,
+                                 const Judging& judging, double* work) {
   const bool estimates = world.scenario.down_to && !wanted.empty();
   if (estimates && !rare::obstacle_in(world.scenario).empty()) return std::nullopt;
   const sweep::Plan plan = sweep::plan_of({world});
   sweep::ExecuteOptions options;
   options.engine = sweep::suitable_engine(plan);
-  options.stop = budget.stop;
-  options.jobs = budget.jobs;
+  options.stop = effort.stop;
+  options.jobs = std::max(1U, effort.jobs);
   std::optional<qos::Tally> tally;
   const auto keep = [&](std::size_t, const sweep::World&, const qos::Tally& sum) { tally = sum; };
   if (sweep::execute_in_memory(std::span(&plan, 1), keep, options).outcome !=
           sweep::Outcome::finished ||
       !tally)
     return std::nullopt;
+  double unread = 0;
+  if (work == nullptr) work = &unread;
+  *work += ordinary_ns(world);
   const bool has_time_limit = !std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
   const bool needs_times = judging.targets.empty() || has_time_limit;
   const sweep::WorldMeasurer measurer(
@@ -153,12 +159,12 @@ std::optional<RerunResult> rerun(const sweep::World& world,
     const auto is_slow = [&](const auto& rows) { return fails_a_time_limit(rows, judging); };
     if (!estimates || std::ranges::all_of(counted.cells, is_slow)) return counted;
   }
-  const auto go_on = [&](double) {
-    return --budget.steps > 0 && (budget.stop == nullptr || !*budget.stop);
+  const auto go_on = [&, most = *work + effort.rerun_ns](double) {
+    return *work < most && (effort.stop == nullptr || !*effort.stop);
   };
-  sweep::Cores own(budget.jobs - 1);
+  sweep::Cores cores(options.jobs - 1);
   const std::optional<sweep::Estimated> estimated =
-      sweep::Estimated::of(world, go_on, budget.cores != nullptr ? budget.cores : &own, wanted);
+      sweep::Estimated::of(world, go_on, &cores, wanted, work);
   if (!estimated) return std::nullopt;
   return RerunResult{measured_rows(world, *tally, measurer, estimated)};
 }

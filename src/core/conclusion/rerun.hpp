@@ -2,7 +2,6 @@
 // Simulates a few settings again in a changed world, and measures them as a sweep would.
 
 #include <algorithm>
-#include <atomic>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,19 +11,6 @@
 #include "sweep/estimated.hpp"
 
 namespace flatline::study {
-
-struct RerunBudget {
-  const std::atomic<bool>* stop = nullptr;
-  sweep::Cores* cores = nullptr;  ///< For the estimate. Null: it takes `jobs` threads.
-  int steps = 0;                  ///< The calls of rare::GoOn after which an estimate is given up.
-  unsigned jobs = 1;
-};
-
-/// For reruns that come one after the other. An easy estimate takes about 40 steps.
-inline RerunBudget budget_of(const Effort& effort) {
-  constexpr int kSteps = 3000;
-  return {effort.stop, nullptr, kSteps, std::max(1U, effort.jobs)};
-}
 
 /// For each cell, a row for each state.
 using RowsOfCells = std::vector<std::vector<report::Row>>;
@@ -49,10 +35,11 @@ struct RerunResult {
 };
 
 /// Estimates the `wanted` rates if the scenario has "down_to". Returns nothing if that is
-/// impossible, or if the budget ends. `judging` supplies the time limits.
+/// impossible, or if the effort's `rerun_ns` are used up. `judging` supplies the time limits.
+/// `work`, if it is given, grows by the nanoseconds that were used.
 std::optional<RerunResult> rerun(const sweep::World& world,
-                                 const std::vector<sweep::WantedRate>& wanted, RerunBudget budget,
-                                 const Judging& judging = {});
+                                 const std::vector<sweep::WantedRate>& wanted, const Effort& effort,
+                                 const Judging& judging = {}, double* work = nullptr);
 
 /// Picks among the rows of one setting. An empty `state` means the state that a cluster acts on.
 template <typename Row, typename StateOf>

@@ -86,7 +86,7 @@ class WorldEstimate {
     Task task{
         task_.down_to,
         [&, before = done_](double done) { return task_.go_on(done_ = before + share * done); },
-        task_.for_each, std::vector<RowGoal>(own.rows.size())};
+        task_.for_each, std::vector<RowGoal>(own.rows.size()), task_.work};
     std::vector<RowEstimate> so_far(own.rows.size(), RowEstimate(0));
     for (const Subset::Row& row : own.rows) {
       so_far[row.own] = estimates_[row.among_all];

@@ -242,7 +242,9 @@ bool GroupEstimate::add_runs(std::span<const std::size_t> of_classes, double don
   };
   if (task_.for_each) task_.for_each(found.size(), job);
   for (std::size_t i = 0; !task_.for_each && i < found.size(); ++i) job(i);
+  const double before = work_;
   for (std::size_t i = 0; goes_on && i < found.size(); ++i) add_run(of_classes[i], found[i]);
+  if (task_.work != nullptr) *task_.work += work_ - before;
   return goes_on;
 }
 

@@ -39,9 +39,12 @@ using ForEach = std::function<void(std::size_t count, const std::function<void(s
 
 struct Task {
   double down_to = 0;
-  GoOn go_on;             ///< Called once for each run of episodes, or for as much work in a team.
+  GoOn go_on;             ///< Called at least once for each batch of runs.
   ForEach for_each = {};  ///< Empty: one thread does all. The result does not depend on it.
   std::vector<RowGoal> goals = {};  ///< By row of a tally, or empty.
+  /// Grows by the work that is done, in about nanoseconds. It follows from counts and changes only
+  /// between batches of runs, so `go_on` may decide by it. May be null.
+  double* work = nullptr;
 };
 
 /// The same as estimate(), which leaves a rate with a doubt empty.

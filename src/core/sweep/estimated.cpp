@@ -129,7 +129,7 @@ std::vector<std::string> estimate_columns() {
 }
 
 std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_on, Cores* cores,
-                                       const std::vector<WantedRate>& wanted) {
+                                       const std::vector<WantedRate>& wanted, double* work) {
   const auto is_program = [](const Cell& cell) { return detect::is_program(*cell.judged.info); };
   std::vector<sim::JudgedSetting> settings;
   for (const Cell& cell : world.cells) {
@@ -148,6 +148,7 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
   if (settings.empty()) return out;
   const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
   rare::Task task{out.down_to_, go_on, {}, goals_of(estimated, wanted)};
+  task.work = work;
   if (cores != nullptr)
     task.for_each = [cores](std::size_t count, const auto& job) { cores->for_each(count, job); };
   auto rates = rare::estimate_with_doubts(world.scenario, settings, task);

@@ -31,11 +31,12 @@ double planned_estimate_ns(const Plan& plan);
 /// The estimate of one world.
 class Estimated {
  public:
-  /// Without `wanted`, all rows get intervals as tight as promised.
+  /// Without `wanted`, all rows get intervals as tight as promised. `work`: as rare::Task has it.
   /// Empty if `go_on` stops the work. REQUIRES: the world's scenario has "down_to".
   static std::optional<Estimated> of(const World& world, const rare::GoOn& go_on,
                                      Cores* cores = nullptr,
-                                     const std::vector<WantedRate>& wanted = {});
+                                     const std::vector<WantedRate>& wanted = {},
+                                     double* work = nullptr);
 
   /// Puts the estimate of a row in place of the rates that were counted in `tally`. The counted
   /// rates stay if the estimate cannot vouch for the row, or if the two disagree.

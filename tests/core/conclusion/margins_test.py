@@ -84,6 +84,23 @@ class Margins(ProgramTest):
         self.assertEqual(flowing(self.succeed("report", "r", "--summary").out) + " Every row: add --all", text)
         self.assertIn('id="margins"', (self.folder / "r/report.html").read_text(encoding="utf-8"))
 
+    def test_a_wide_interval_is_no_failure(self):
+        # The run expects a sixth of a false alarm, so its upper bound passes the limit long before the rate does.
+        pauses = {"stall": {"nodes": "worker", "mean_time_between": "12d", "length": "10s"}}
+        self.write("s.json", small(nodes={"worker": 1, "monitor": 1}, link={"delay": "5ms"}, faults=[pauses],
+                                   duration="2d", targets=["false_alarms <= 70 per node-month"]))
+        text, conclusion = self.conclude()
+        (margin,) = [one for one in conclusion["margins"] if one["aspect"] == "rate"]
+        self.assertEqual(margin["end"], "unknown")
+        self.assertNotIn("holds until", text)
+
+    def test_no_margin_is_below_the_headroom(self):
+        self.write("s.json", small(link={"delay": "5ms"}, faults=[PAUSES], down_to="1/year",
+                                   sweep={"timeout": ["6s", "8s", "12s", "20s"]}))
+        _, conclusion = self.conclude("--at-most", "1/month", "--headroom", "1.75")
+        self.assertEqual(conclusion["choice"]["headroom"], 1.75)
+        self.assertEqual([one["factor"] >= 1.75 for one in conclusion["margins"]], [True, True])
+
     def test_a_choice_that_misses_has_no_margins(self):
         self.write("s.json", small(targets=["false_alarms <= 1 per node-month"]))
         self.assertEqual(self.flatline("run", "s.json", "--summary", "--out", "r").code, 10)

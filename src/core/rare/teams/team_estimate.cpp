@@ -122,7 +122,6 @@ class TeamEstimate {
 
  private:
   static constexpr std::size_t kInARow = 12, kFirstBand = TeamStrata::kFirstBand;
-  static constexpr double kWorkOfStep = 1e7;  // about that of a run of episodes
   static constexpr std::int64_t kCountedPaces = 200;
 
   [[nodiscard]] bool drains_too_slowly() const {
@@ -230,12 +229,9 @@ class TeamEstimate {
       ++spent_[s].runs;
       spent_[s].work += yields.work;
       work_ += yields.work;
+      if (task_.work != nullptr) *task_.work += yields.work;
     }
-    bool goes_on = true;
-    do {
-      goes_on = task_.go_on(std::min(1.0, work_ / budget_));
-    } while (goes_on && (reported_work_ += kWorkOfStep) < work_);
-    return goes_on;
+    return task_.go_on(std::min(1.0, work_ / budget_));
   }
 
   // The row's false alarms per month and per node or pair.
@@ -351,7 +347,7 @@ class TeamEstimate {
   std::vector<Spent> spent_;                 // by stratum
   std::vector<bool> is_harmful_;             // by band
   double watched_up_ = 1, monitors_up_ = 1;  // shares of the time
-  double work_ = 0, reported_work_ = 0, budget_ = kMostBudget, usual_budget_ = kMostBudget;
+  double work_ = 0, budget_ = kMostBudget, usual_budget_ = kMostBudget;
 };
 
 }  // namespace

@@ -75,7 +75,7 @@ Chart margins_chart(const Conclusion& conclusion) {
   const auto is_unknown = [](const Margin& margin) { return margin.end == Margin::End::unknown; };
   if (std::any_of(margins.begin(), margins.end(), is_unknown))
     chart.caption +=
-        " Hatched parts are unknown: they take too long to simulate, or cannot be tried.";
+        " Hatched parts are unknown: they are undecided, take too long, or cannot be tried.";
   constexpr double kMarginsWidth = 720;
   chart.svg = draw_margins(margins, chart, kMarginsWidth);
   chart.phone = draw_margins(margins, chart, kPhoneWidth);

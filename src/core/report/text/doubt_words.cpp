@@ -56,16 +56,17 @@ std::string format_margins(const Conclusion& c) {
       : c.choice.settings == 1     ? "The setting holds "
       : facts_about(c.grid).is_run ? name_in_sentence(c.grid, *c.choice.best) + " holds "
                                    : "The choice holds ";
-  if (found.empty())
+  const Margin& first = found.empty() ? c.doubts.margins.front() : found.front();
+  if (found.empty() && (first.factor <= 1 || first.end == Margin::End::beyond))
     return sure > 1 ? holds + "even if any one fault or loss is " + format_number(sure) +
                           " times as bad."
                     : "How much worse faults and loss may be is not fully known" + unknown;
-  std::string text = holds + "until " + with_verb(found[0]);
+  std::string text = holds + (found.empty() ? "at least until " : "until ") + with_verb(first);
   if (found.size() > 1)
     text += ", or " +
-            (found[1].trouble == found[0].trouble ? format_worse(found[1]) : with_verb(found[1]));
-  return text + (sure < found[0].factor ? ". Some margins are unknown, and may be tighter" + unknown
-                                        : ".");
+            (found[1].trouble == first.trouble ? format_worse(found[1]) : with_verb(found[1]));
+  return text +
+         (sure < first.factor ? ". Some margins are unknown, and may be tighter" + unknown : ".");
 }
 
 std::string format_gap(const Grid& grid, const GridGap& gap) {
