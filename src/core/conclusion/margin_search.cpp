@@ -125,7 +125,10 @@ void search_margin(const LoadGrowth& growth, const std::function<ProbeResult(dou
     if (found.outcome == Shown::fails) crosses = step;
     if (!has_held && found.outcome != Shown::fails) doubted = std::max(doubted, step);
     // Such a trial has used its whole budget. The search goes on only if it was the first.
-    if (found.outcome == Shown::unknown && trial > 0) break;
+    if (found.outcome == Shown::unknown && trial > 0) {
+      crosses = doubted = kFactors.size();
+      break;
+    }
     loads[step] = std::fmax(found.load, 0);
     // The answer can only be "at least" now, and the exact value of a wide margin is worth little.
     if (kFactors[holds] >= kWideFactor && doubted >= step_up_to(kNearFactor * kFactors[holds]))

@@ -73,11 +73,9 @@ class MarginFinder {
       // The headroom has been proved with all of these faults worse at once.
       Margin& margin = margins_.emplace_back(Margin{one.name, one.aspect});
       if (one.recurs()) margin.factor = headroom_;
-      const LoadGrowth growth = growth_of(one);
-      const double guess = guessed_factor(growth);
+      const double guess = guessed_factor(growth_of(one));
       const bool is_tight =
-          (growth.of_others + growth.own * kNearFactor * guess) * prober_.ceiling() >
-          spread_of(best_);
+          load_ * (1 + share_of(one.causes) * (kNearFactor * guess - 1)) > spread_of(best_);
       if (follows_from_share(one) && guess >= margin.factor &&
           (is_tight || guess == kLargestFactor)) {
         margin.factor = guess;

@@ -60,17 +60,20 @@ ProbeResult Prober::judge(const sweep::World& world) {
   if (!found) return {};
   const std::vector<report::Row>& rows = found->cells.front();
   const LotJudge row_judge(rows, judging_);
-  bool is_met = true, fails = false;
+  bool is_met = true, fails = false, is_slow = false;
   double load = report::kAbsent;
   for (std::size_t t = 0; t < judging_.targets.size(); ++t) {
     const scenario::Target& target = judging_.targets[t];
     if (target.is_rate() && found->is_estimate_skipped) continue;
     const TargetJudged judged = row_judge.judge({0, rows.size()}, t);
     is_met = is_met && judged.standing == Standing::met;
+    is_slow = is_slow || (!target.is_rate() && judged.standing != Standing::met);
     fails = fails || judged.standing == Standing::missed || judged.measured.mean > target.most;
     if (target.is_rate() && judged.measured.hi)
       load = std::fmax(load, *judged.measured.hi / target.most / ceiling_);
   }
+  // The load says nothing about where a limit on the time is passed.
+  if (is_slow) load = report::kAbsent;
   return {fails ? Shown::fails : is_met && !(load > 1) ? Shown::holds : Shown::undecided, load};
 }
 

@@ -17,6 +17,7 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/scripted.hpp"
+#include "rare/teams/team_estimate.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated.hpp"
@@ -152,8 +153,9 @@ std::optional<RerunResult> rerun(const sweep::World& world,
   *work += ordinary_ns(world);
   const bool has_time_limit = !std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
   const bool needs_times = judging.targets.empty() || has_time_limit;
-  const sweep::WorldMeasurer measurer(
-      world, *tally, needs_times ? sweep::crash_experiments(world, *tally, 1) : std::nullopt);
+  auto crashes = needs_times ? sweep::crash_experiments(world, *tally, 1) : std::nullopt;
+  if (crashes) *work += rare::expected_crashes_ns(world.scenario);
+  const sweep::WorldMeasurer measurer(world, *tally, std::move(crashes));
   if (!estimates || has_time_limit) {
     RerunResult counted{measured_rows(world, *tally, measurer, std::nullopt), estimates};
     const auto is_slow = [&](const auto& rows) { return fails_a_time_limit(rows, judging); };

@@ -18,7 +18,7 @@ constexpr std::int64_t kLeaseBytes = 40;
 struct LeaseAnswer {
   enum class Says : std::uint32_t { refused, granted, free };
   std::uint32_t process = 0, number = 0;  // of the request; free: 0
-  std::uint32_t term = 0;                 // the highest that the grantor knows
+  std::uint32_t term = 0;                 // the highest that the grantor knows; free: of the lease
   Says says = Says::refused;
   std::uint32_t served = kNobody;  // who had the lease
 };

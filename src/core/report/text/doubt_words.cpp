@@ -65,8 +65,8 @@ std::string format_margins(const Conclusion& c) {
   if (found.size() > 1)
     text += ", or " +
             (found[1].trouble == first.trouble ? format_worse(found[1]) : with_verb(found[1]));
-  return text +
-         (sure < first.factor ? ". Some margins are unknown, and may be tighter" + unknown : ".");
+  const double widest = found.size() > 1 ? found[1].factor : first.factor;
+  return text + (sure < widest ? ". Some margins are unknown, and may be tighter" + unknown : ".");
 }
 
 std::string format_gap(const Grid& grid, const GridGap& gap) {
