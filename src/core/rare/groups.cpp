@@ -45,14 +45,6 @@ double correlation_s(const world::Model& model) {
   return longest.seconds();
 }
 
-Duration longest_backoff(const world::Model& model) {
-  Duration backoff = world::Tcp{}.longest_timeout;
-  for_each_rule(model, [&](const world::LinkRule& rule) {
-    if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
-  });
-  return backoff;
-}
-
 // A cut connection stays silent until its next retry, for up to as long again as the cut lasted. If
 // monitors have to agree, such a silence from the past takes part.
 double backoff_memory_s(const Scenario& scenario) {
@@ -273,7 +265,7 @@ Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& set
   const double lingering = lingering_s(steady), of_backoff = backoff_memory_s(steady);
   // Over tcp, a retry may end one silence and begin the next. So the losses behind a false alarm
   // can begin a whole silence earlier, but no earlier than the backoff needs to reach its limit.
-  const double backoff_s = has_tcp(steady.world) ? 2 * longest_backoff(steady.world).seconds() : 0;
+  const double backoff_s = 2 * longest_backoff(steady.world).seconds();
   const std::vector<double> alarms_per_s = frequent_alarms(steady, settings);
   for (std::size_t s = 0; s < settings.size(); ++s) {
     const JudgedSetting& judged = settings[s];

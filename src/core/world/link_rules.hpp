@@ -18,6 +18,16 @@ inline bool has_tcp(const Model& model) {
                        [](const LinkRule& rule) { return rule.transport == Transport::tcp; });
 }
 
+/// The longest time for which TCP waits between two retries. 0 without TCP.
+inline Duration longest_backoff(const Model& model) {
+  if (!has_tcp(model)) return {};
+  Duration backoff = model.default_link.tcp.value_or(Tcp{}).longest_timeout;
+  for (const LinkRule& rule : model.links) {
+    if (rule.tcp) backoff = std::max(backoff, rule.tcp->longest_timeout);
+  }
+  return std::max(backoff, Tcp{}.longest_timeout);
+}
+
 /// Such a queue couples the pairs whose messages fill it.
 inline bool has_shared_queue(const Model& model) {
   return any_link_rule(model, [](const LinkRule& rule) {

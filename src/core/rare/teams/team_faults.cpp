@@ -133,8 +133,7 @@ TeamFaults::TeamFaults(const TeamWorld& team, const OpenEndedWorld& world, const
       patience_(patience),
       longest_(time_of(std::max(team.pace.seconds() * 2000, patience.seconds() * 4))),
       reconnect_(longest_reconnect(team.scenario.world)),
-      // TCP backs off for two minutes at most.
-      backoff_(world::has_tcp(team.scenario.world) ? minutes(2) : Duration{}),
+      backoff_(world::longest_backoff(team.scenario.world)),
       faults_(FaultCensus(team, world).faults) {
   if (links != nullptr && world::any_link_rule(team.scenario.world, has_bursts)) add_bursts(*links);
   for (std::size_t f = 0; f < faults_.size(); ++f) {

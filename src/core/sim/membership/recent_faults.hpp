@@ -93,13 +93,12 @@ class RecentFaults {
     }
   }
   Way& way(NodeId from, NodeId to) {
-    // After a partition, TCP backs off for up to as long again, but for two minutes at most.
-    constexpr Duration kLongestBackoff = minutes(2);
     if (kind_of_.empty()) sort_nodes();
     const auto [at, is_new] = ways_.try_emplace({kind_of_[from.value], kind_of_[to.value]});
     if (is_new) {
+      // After a partition, TCP backs off for up to as long again.
       at->second = {
-          Trail(truth_->partitions(from, to), world::has_tcp(*model_) ? 1 : 0, kLongestBackoff),
+          Trail(truth_->partitions(from, to), 1, world::longest_backoff(*model_)),
           Trail(truth_->hold_ups(from, to)), truth_->route_shifts(from, to)};
     }
     return at->second;
