@@ -8,6 +8,11 @@
 // past, the detectors fill their memory. During the window, faults and losses are forced. Only
 // false alarms that begin in the slot count. The lead before it is as long as a silence needs to
 // cause a false alarm. The shorter timeouts of a group have their slots earlier.
+//
+// A window of 1,000 gaps would make the past nearly all of the work. So where no fault can strike,
+// the episodes of a run share one long past. The run begins with a warm-up, and the detectors
+// forget all that came from the start of a window until a lead after the next rest. The remainder
+// of each past then renews a part of their memory. Runs stay independent, and give the interval.
 
 #include <algorithm>
 #include <cstddef>
@@ -28,6 +33,7 @@ struct Episodes {
   Duration interval{};         ///< Of the heartbeats.
   bool is_remembered = false;  ///< Whether a detector remembers faults that ended in the past.
   std::size_t count = 0;       ///< Episodes in one run.
+  Duration warm_up{};          ///< In whole intervals. 0 unless the episodes share their past.
 
   [[nodiscard]] Duration window() const { return lead + slot; }
   [[nodiscard]] Duration length() const { return rest + past + window(); }

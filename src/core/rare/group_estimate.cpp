@@ -72,7 +72,9 @@ double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {
                            : has_tcp(steady.world)   ? OfHeartbeat{50, 400}
                                                      : OfHeartbeat{15, 130};
   const double of_pair =
-      (each.plain * episodes.length().seconds() + each.steered * episodes.window().seconds()) /
+      (each.plain * (episodes.length().seconds() +
+                     episodes.warm_up.seconds() / static_cast<double>(episodes.count)) +
+       each.steered * episodes.window().seconds()) /
       episodes.interval.seconds();
   return (of_pair + kWorkOfEpisode) *
              static_cast<double>(episodes.count * steady.push.most_monitors()) +
@@ -106,7 +108,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
                              std::vector<scenario::JudgedSetting> settings, Task task,
                              std::vector<RowEstimate> so_far)
     : scenario_(scenario_for(steady, group)),
-      world_(scenario_, {}, kAllMistakes, false),
+      world_(scenario_, group.episodes.warm_up, kAllMistakes, false),
       classes_(classes),
       group_(group),
       settings_(std::move(settings)),

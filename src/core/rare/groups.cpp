@@ -9,6 +9,7 @@
 #include "flatline/sim/run.hpp"
 #include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
+#include "sim/verdicts/panel.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {
@@ -30,6 +31,9 @@ constexpr double kHeartbeatsOfRun = 2e5, kMostAlarmsOfRun = 1.5e6, kMostFaultsOf
 // In episodes. Longer runs share the cost of setting up, and shorter ones give more samples for the
 // variance.
 constexpr double kShortestRun = 4, kLongestRun = 125;
+// So many episodes renew a shared past. A rare false alarm of phi can rest on a rare window, and
+// the fewest episodes of a group then still meet 200 windows that have no gap in common.
+constexpr double kEpisodesOfSharedPast = 16;
 
 // A length that only one sample in 10,000 exceeds, in seconds.
 double longest_s(const random::Distribution& distribution) {
@@ -84,6 +88,16 @@ double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
   return 1.03 * static_cast<double>(beats) * scenario.push.interval.seconds() / arrive + hold_s;
 }
 
+// A fault of the past has to be forced anew in each episode. Delays that last would
+// differ more within a shared past than they really do.
+bool may_share_past(const Scenario& steady, const JudgedSetting& judged) {
+  const world::Model& model = steady.world;
+  if (sim::needs_events(steady) || steady.push.asks || !list_of(model.faults).empty() ||
+      correlation_s(model) > 0 || any_link_rule(model, has_bursts))
+    return false;
+  return judged.trust_after <= 1 && can_forget(steady, judged);
+}
+
 // How long a fault that is cut off at the end of an episode can still have an effect.
 double rest_s(const world::Model& model, const Episodes& episodes) {
   constexpr double kCorrelationTimes = 6;  // They leave a correlation of e^-6, or 0.25 %.
@@ -108,7 +122,7 @@ double rest_s(const world::Model& model, const Episodes& episodes) {
   return rest;
 }
 
-Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
+Episodes episodes_for(const Scenario& scenario, double lead_s, double memory, bool may_share,
                       std::size_t settings) {
   // A longer slot wastes less of an episode, but holds more forcing that its false alarm does not
   // need.
@@ -116,8 +130,11 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory,
   // Episodes do not last whole intervals, so they meet the heartbeats in all phases.
   constexpr double kGoldenPart = 0.6180339887;
   const Duration interval = scenario.push.interval;
-  const double past_s = memory + lead_s;
+  const double shared_s = lead_s + memory / kEpisodesOfSharedPast;
+  const bool shares = may_share && 2 * shared_s < memory;
+  const double past_s = (shares ? shared_s : memory) + lead_s;
   Episodes out;
+  if (shares) out.warm_up = interval * (time_of(memory).ns / interval.ns + 1);
   out.interval = interval;
   out.is_remembered = memory > 0;
   out.lead = time_of(lead_s);
@@ -211,6 +228,11 @@ double mean_gap_s(const world::FaultIn<const world::Faults>& fault) {
   return between ? mean_s(*between) : fault.mean_time_between->seconds();
 }
 
+bool can_forget(const Scenario& scenario, const JudgedSetting& judged) {
+  return scenario.world.clocks.empty() &&
+         sim::Panel({judged}, scenario.push.interval, 1, false).recall().has_value();
+}
+
 double faults_per_second(const Scenario& steady) {
   double of_link = 0, of_faults = 0;
   for_each_rule(steady.world, [&](const world::LinkRule& rule) {
@@ -277,8 +299,13 @@ Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& set
                           kMarginInIntervals * interval_s + later.seconds() + lingering +
                           (remembers_late_heartbeats(steady, judged, negligible) ? memory : 0);
     needs_.push_back({lead_s, std::max(memory, of_backoff), patience[s],
-                      wait_of(steady.push, judged), alarms_per_s[s]});
+                      wait_of(steady.push, judged), alarms_per_s[s],
+                      may_share_past(steady, judged)});
   }
+}
+
+double Grouping::Needs::past_s() const {
+  return may_share_past ? memory_s / kEpisodesOfSharedPast : memory_s;
 }
 
 // Heartbeats that only fill a detector's memory are cheap. So a setting joins one with a longer
@@ -292,7 +319,7 @@ bool Grouping::may_join(const Needs& own, const Needs& longest) const {
   };
   if (is_noisy(own) != is_noisy(longest)) return false;
   const double memory_in_leads = own.is_hard || is_noisy(own) ? 15 : 150;
-  const auto [less, more] = std::minmax(own.memory_s, longest.memory_s);
+  const auto [less, more] = std::minmax({own.past_s(), longest.past_s()});
   const auto steered = [](const Wait& wait) { return wait.needs_runs ? wait.length : Duration{}; };
   return own.is_hard == longest.is_hard && own.lead_s * kSpread >= longest.lead_s &&
          steered(own.wait) == steered(longest.wait) &&
@@ -304,7 +331,9 @@ Group Grouping::group_of(std::vector<std::size_t> settings) const {
   Group group{settings, {}, {}, {}, kLongestTime};
   double lead_s = 0, memory = 0;
   Duration longest{};
+  bool may_share = true;
   for (const std::size_t s : settings) {
+    may_share = may_share && needs_[s].may_share_past;
     lead_s = std::max(lead_s, needs_[s].lead_s);
     memory = std::max(memory, needs_[s].memory_s);
     longest = std::max(longest, order_.timeouts[s]);
@@ -325,7 +354,7 @@ Group Grouping::group_of(std::vector<std::size_t> settings) const {
     group.members.push_back(
         {needs_[s].patience, own.ns > 0 ? std::min(longest - own, spare) : Duration{}, longer});
   }
-  group.episodes = episodes_for(steady_, lead_s, memory, settings.size());
+  group.episodes = episodes_for(steady_, lead_s, memory, may_share, settings.size());
   return group;
 }
 

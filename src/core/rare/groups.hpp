@@ -52,6 +52,9 @@ double faults_per_second(const scenario::Scenario& steady);
 /// How much later than a plain silence a fault may cause its false alarm, in seconds.
 double lingering_s(const scenario::Scenario& scenario);
 
+/// Whether the setting's window can be put back to an earlier state, so that it forgets a trial.
+bool can_forget(const scenario::Scenario& scenario, const scenario::JudgedSetting& judged);
+
 /// For each setting, the longest time from the start of a silence to the false alarm. The time is
 /// measured in short simulations, so this works for every detector.
 std::vector<Duration> patience_of(const scenario::Scenario& steady,
@@ -77,7 +80,11 @@ class Grouping {
     Duration patience{};
     Wait wait;
     double alarms_per_s = 0;
+    bool may_share_past = false;
     bool is_hard = false;
+
+    // What the memory adds to each past.
+    [[nodiscard]] double past_s() const;
   };
   [[nodiscard]] bool may_join(const Needs& own, const Needs& longest) const;
   [[nodiscard]] Group group_of(std::vector<std::size_t> settings) const;

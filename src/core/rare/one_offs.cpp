@@ -19,6 +19,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
 #include "rare/scripted.hpp"
+#include "rare/subset.hpp"
 #include "rare/tails.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "scenario/fault_facts.hpp"
@@ -156,12 +157,16 @@ bool has_new_alarm(const qos::RowTally& with, const qos::RowTally& calm, bool is
 // Strikes some senders with the faults of a scenario, and notes the rows that this trips.
 class FaultTrials {
  public:
-  FaultTrials(const std::vector<JudgedSetting>& settings, Duration warm_up,
+  FaultTrials(const Scenario& alone, const std::vector<JudgedSetting>& settings, Duration warm_up,
               std::set<std::size_t> senders, bool is_coupled)
       : settings_(settings),
         warm_up_(warm_up),
         senders_(std::move(senders)),
-        is_coupled_(is_coupled) {}
+        is_coupled_(is_coupled),
+        open_(alone, settings, evenly(settings.size(), settings.size())) {
+    for (const Subset::Row& row : open_.rows)
+      tripped_.resize(std::max(tripped_.size(), row.among_all + 1));
+  }
 
   // Returns whether some row is still not tripped. `is_as_before`: without its faults, the scenario
   // is that of the last call.
@@ -170,14 +175,20 @@ class FaultTrials {
     const sim::PreparedWorld struck(alone, warm_up_, 0, false);
     for (const std::size_t sender : senders_) {
       const qos::Tally with = run(struck, sender, alone);
-      tripped_.resize(with.rows.size());
-      for (std::size_t row = 0; row < with.rows.size(); ++row) {
-        if (tripped_[row] || with.rows[row].batches.front().mistakes == 0) continue;
-        tripped_[row] =
-            has_new_alarm(with.rows[row], calm_run(alone, sender).rows[row], is_coupled_);
+      std::set<std::size_t> open;
+      for (const auto& [setting, state, own, row] : open_.rows) {
+        if (!tripped_[row] && with.rows[own].batches.front().mistakes > 0)
+          tripped_[row] =
+              has_new_alarm(with.rows[own], calm_run(alone, sender).rows[own], is_coupled_);
+        if (!tripped_[row]) open.insert(setting);
       }
+      if (open.empty()) return false;
+      if (open.size() == open_.settings.size()) continue;
+      // The settings that trip first err most often, and their false alarms are most of the work.
+      open_ = Subset(alone, settings_, {open.begin(), open.end()});
+      calm_runs_.clear();
     }
-    return holds(tripped_, false);
+    return true;
   }
 
   [[nodiscard]] const std::vector<bool>& tripped() const { return tripped_; }
@@ -185,8 +196,9 @@ class FaultTrials {
  private:
   [[nodiscard]] qos::Tally run(const sim::PreparedWorld& world, std::size_t sender,
                                const Scenario& alone) const {
-    return is_coupled_ ? sim::run_events(world, settings_, {0, 0, alone.push.from.size()}, nullptr)
-                       : sim::run_steered(world, settings_, {0, sender, sender + 1}, nullptr);
+    return is_coupled_
+               ? sim::run_events(world, open_.settings, {0, 0, alone.push.from.size()}, nullptr)
+               : sim::run_steered(world, open_.settings, {0, sender, sender + 1}, nullptr);
   }
 
   const qos::Tally& calm_run(const Scenario& alone, std::size_t sender) {
@@ -201,6 +213,7 @@ class FaultTrials {
   Duration warm_up_;
   std::set<std::size_t> senders_;
   bool is_coupled_;
+  Subset open_;                                  // the settings with a row that is not tripped
   std::map<std::size_t, qos::Tally> calm_runs_;  // by sender
   std::vector<bool> tripped_;
 };
@@ -248,7 +261,7 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
       is_coupled ? whole.ns / (alone.duration + warm_up).ns
                  : kFaultPhases / std::max<std::int64_t>(1, std::ssize(senders)),
       1, kFaultPhases);
-  FaultTrials trials(settings, warm_up, senders, is_coupled);
+  FaultTrials trials(alone, settings, warm_up, senders, is_coupled);
   Duration start = first - sooner;
   const auto move_to = [&](Duration time) {
     for (const Fault& fault : faults) *fault.set_time += time - start;

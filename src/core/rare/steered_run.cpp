@@ -12,12 +12,13 @@
 #include "base/time_units.hpp"
 #include "rare/fault_proposal.hpp"
 #include "rare/subset.hpp"
+#include "sim/stream/forgetful_steering.hpp"
 
 namespace flatline::rare {
 namespace {
 
 // The mixture of all proposals, for the episodes of one run.
-class SteeredRun final : public world::Steering {
+class SteeredRun final : public sim::ForgetfulSteering {
  public:
   SteeredRun(const FaultSources& sources, const Episodes& episodes, BeatGrid beats,
              const random::StreamFactory& streams)
@@ -39,7 +40,12 @@ class SteeredRun final : public world::Steering {
     SequentialDraws draws(streams.stream("steering"));
     for (std::size_t e = 0; e < episodes.count; ++e) add_episode(draws);
     add_links(streams);
+    for (std::size_t e = 1; episodes.warm_up.ns > 0 && e < episodes.count; ++e)
+      forgotten_.insert(forgotten_.end(),
+                        {episodes.window_begin(e - 1), episodes.past_begin(e) + episodes.lead});
   }
+
+  [[nodiscard]] std::span<const SimInstant> forgotten() const override { return forgotten_; }
 
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring&) override {
@@ -186,6 +192,7 @@ class SteeredRun final : public world::Steering {
   std::array<double, kLinkForcings> forcing_chances_{};
   std::array<double, kJointVariants + 1> joint_chances_{};
   std::vector<Episode> episodes_;
+  std::vector<SimInstant> forgotten_;
   LinkProposal::Run run_;
   std::deque<LinkProposal> links_;
   std::deque<AttemptProposal> attempts_;

@@ -47,7 +47,7 @@ struct WeightedAlarms {
 };
 
 /// Also adds the variance of each false alarm to its episode's proposals: its rate squared, times
-/// `urgency[row]` if that exists. REQUIRES: `world` lasts episodes.whole_run() without a warm-up,
+/// `urgency[row]` if that exists. REQUIRES: `world` lasts episodes.whole_run() after their warm-up,
 /// and lists all its mistakes.
 WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                             const std::vector<scenario::JudgedSetting>& settings,

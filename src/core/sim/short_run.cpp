@@ -41,6 +41,10 @@ void ShortRun::skip(SimInstant at, Duration time) {
   parts_->engine.ledger().skip(at, time);
 }
 
+void ShortRun::forget_since_first_call() {
+  parts_->engine.forget_since_first_call();
+}
+
 qos::Tally ShortRun::finish() {
   parts_->engine.finish();
   return std::move(parts_->tally);

@@ -29,6 +29,9 @@ class ShortRun {
   /// The script has left out this much time just before `at`. Detection times include it.
   /// REQUIRES: a team.
   void skip(SimInstant at, Duration time);
+  /// Detectors with a window of gaps forget all that came since the first call. REQUIRES: no clock
+  /// is wrong.
+  void forget_since_first_call();
   /// Ends the run now. Call it once.
   qos::Tally finish();
 

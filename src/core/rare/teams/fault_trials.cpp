@@ -44,7 +44,7 @@ class Cluster {
     sim::ShortRun run(world.prepared, team_.settings, number, &with_);
     SimInstant end{};
     for (const Trial& trial : trials_) {
-      run.run_until(trial.first);
+      begin(trial, run);
       const std::optional<NodeId> leader = run.leader();
       run.run_until(end = &trial == &trials_.back() ? trial.earliest_end : trial.end);
       for (; &trial == &trials_.back() && end < trial.latest_end && !run.is_settled();)
@@ -57,6 +57,7 @@ class Cluster {
     book(run.finish(), end, 1, out);
     if (!needs_twin_) return out;
     sim::ShortRun twin(world.prepared, team_.settings, number, &twin_);
+    for (const Trial& trial : trials_) begin(trial, twin);
     twin.run_until(end);
     book(twin.finish(), end, -1, out);
     return out;
@@ -83,6 +84,11 @@ class Cluster {
       return weight;
     }
   };
+
+  void begin(const Trial& trial, sim::ShortRun& run) const {
+    run.run_until(trial.first);
+    if (team_.forgets && trials_.size() > 1) run.forget_since_first_call();
+  }
 
   [[nodiscard]] SimInstant over_of(std::span<const Strike> strikes) const {
     SimInstant last{};
@@ -164,7 +170,8 @@ class Cluster {
         const Trial& trial = *(later - 1);
         if (later != trials_.end() && one.start >= trial.end) continue;
         out.trials[static_cast<std::size_t>(later - trials_.begin()) - 1].alarms.push_back(
-            {row.tallied, one.cause, sign * trial.weight_at(one.start),
+            {row.tallied, one.cause,
+             sign * trial.weight_at(one.start) * team_.weight_of[one.monitored.value],
              one.end == end && tally.rows[row.tallied].lasting > 0});
         // The forced trials have the false alarms of loss alone, so the twin must take them away.
         needs_twin_ =
@@ -217,7 +224,7 @@ TrialYields count_calm(const TeamWorld& team, const OpenEndedWorld& world, const
       const auto later = std::ranges::upper_bound(starts, one.start);
       if (later == starts.begin() || one.start >= *(later - 1) + stretch) continue;
       out.trials[static_cast<std::size_t>(later - starts.begin()) - 1].alarms.push_back(
-          {row.tallied, one.cause, 1});
+          {row.tallied, one.cause, team.weight_of[one.monitored.value]});
     }
   }
   return out;

@@ -62,7 +62,8 @@ scenario::Scenario without_harmless_crashes(const TeamWorld& team, Duration pati
   }
   const auto members = static_cast<double>(team.members.size());
   const double down = members * (1 - share_up(scenario.world, team.members));
-  const double more = plain_exp(2 * patience.seconds() / team.pace.seconds() / members) - 1;
+  const double more =
+      plain_exp(2 * reach_of(team, patience).seconds() / team.pace.seconds() / members) - 1;
   if (down * more < kNegligible && monthly * down * kStale < lowest) crashes.clear();
   return scenario;
 }

@@ -52,9 +52,10 @@ bool has_timing_noise(const Scenario& scenario) {
 // Whether a forced silence leaves the detectors as they were, so that the next trial can follow it.
 // Cassandra's detector ignores long gaps.
 bool is_forgetful(const TeamWorld& team) {
-  return !team.scenario.team && std::ranges::all_of(team.settings, [](const auto& one) {
+  const auto ignores_it = [](const auto& one) {
     return one.info->name == "cassandra" || detect::samples_wanted(*one.info, one.setting) == 0;
-  });
+  };
+  return team.forgets || (!team.scenario.team && std::ranges::all_of(team.settings, ignores_it));
 }
 
 class TeamEstimate {
@@ -80,9 +81,10 @@ class TeamEstimate {
     const std::vector<LengthBand>& bands = faults_.bands();
     for (std::size_t b = 0; b < bands.size(); ++b) {
       // The harm of a crash need not grow with its length, so each of its bands stands alone.
-      strata_.all.push_back({bands[b].per_second,
-                             faults_.fault_of(b).is_crash() ? ~b : bands[b].fault,
-                             bands[b].is_brief});
+      strata_.all.push_back(
+          {bands[b].per_second, faults_.fault_of(b).is_crash() ? ~b : bands[b].fault,
+           bands[b].is_brief,
+           faults_.fault_of(b).streams.size() > team.watched.size() ? team.judged_share : 1});
     }
     strata_.alarms.resize(std::max(kStates.size(), team.rows.size()));
     for (TeamStratum& stratum : strata_.all) stratum.rows.resize(strata_.alarms.size());
@@ -154,7 +156,7 @@ class TeamEstimate {
     // The trials of crashes are many and long. Only a wide interval gets this larger budget.
     constexpr double kForCrashes = 3;
     usual_budget_ = budget_;
-    if (!struck_.scenario.world.faults.random_crashes.empty())
+    if (!struck_.scenario.world.faults.random_crashes.empty() && team_.judged_share == 1)
       budget_ = std::min(kForCrashes * budget_, kMostBudget);
     const double budget_s = usual_budget_ / of_trial * (team_.warm_up + patience_ * 2).seconds();
     // Most trials miss the leader, but they have to find each fault that can end its term.
@@ -364,8 +366,12 @@ bool only_counts_loss(const Scenario& scenario) {
 std::optional<std::vector<VouchedRate>> estimate_team(
     const Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
     const Task& task) {
-  const Scenario steady = recurring_part(scenario);
+  Scenario steady = recurring_part(scenario);
+  std::vector<double> weights = watch_sample(steady);
   TeamWorld team(steady, settings);
+  team.weight_of = std::move(weights);
+  team.judged_share =
+      static_cast<double>(steady.push.from.size()) / static_cast<double>(scenario.push.from.size());
   const auto in_doubt = [&](const char* why) {
     return std::vector<VouchedRate>(std::max(kStates.size(), team.rows.size()), {{}, why});
   };

@@ -99,7 +99,8 @@ class RowSum {
       if (harmless_trials > 0) chance = std::min(chance, kUnseen / harmless_trials);
       const double weight =
           strata_.only_counts_loss && band.trials > 0 ? band.most_weights / band.trials : 1;
-      unseen_[bounding] += band.scale * chance * size * weight;
+      const double seen = shortest_seen == end ? std::min(chance, band.judged_share) : chance;
+      unseen_[bounding] += band.scale * seen * size * weight;
     }
   }
 

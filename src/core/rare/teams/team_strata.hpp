@@ -41,6 +41,9 @@ struct TeamStratum {
   /// Only for a band. Bands with one number ascend, and so does their harm.
   std::optional<std::size_t> fault = {};
   bool is_brief = false;  ///< A band far shorter than any wait.
+  /// The share of the judged nodes, if its fault strikes others. Until it has done harm, it is
+  /// taken to harm one node at most, which is among the judged ones only so often.
+  double judged_share = 1;
   double trials = 0, work = 0;
   double most_weights = 0;  ///< The sum over the trials.
   std::vector<Sums> rows = {};

@@ -8,7 +8,9 @@
 #include <variant>
 
 #include "flatline/base/holds.hpp"
+#include "flatline/rare/node_kinds.hpp"
 #include "flatline/world/network.hpp"
+#include "rare/groups.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {
@@ -64,6 +66,25 @@ Family family_of(const scenario::Scenario& scenario) {
 OpenEndedWorld::OpenEndedWorld(scenario::Scenario given)
     : scenario(without_end(std::move(given))), prepared(scenario, {}, SIZE_MAX / 2, false) {}
 
+std::vector<double> watch_sample(scenario::Scenario& scenario) {
+  constexpr std::size_t kLeastForOne = 30;  // members for each one of the sample
+  protocol::PushSettings& push = scenario.push;
+  std::vector<double> weights(scenario.world.cluster.size(), 1);
+  if (!push.gossips || !push.hearers.empty()) return weights;
+  const std::vector<std::vector<NodeId>> kinds = kinds_of_watched(scenario);
+  if (kinds.empty() || push.from.size() < kLeastForOne * kinds.size()) return weights;
+  const double each = static_cast<double>(kinds.size()) / static_cast<double>(push.from.size());
+  push.from.clear();
+  for (const std::vector<NodeId>& kind : kinds) {
+    // The others hear of a seed sooner, so it would look too quiet.
+    const NodeId one = *std::ranges::min_element(
+        kind, {}, [&](NodeId node) { return holds(push.gossips->seeds, node); });
+    push.from.push_back(one);
+    weights[one.value] = each * static_cast<double>(kind.size());
+  }
+  return weights;
+}
+
 TeamWorld::TeamWorld(const scenario::Scenario& given,
                      const std::vector<scenario::JudgedSetting>& judged)
     : scenario(given),
@@ -72,10 +93,13 @@ TeamWorld::TeamWorld(const scenario::Scenario& given,
       rows(sim::rows_of(judged, sim::has_several_monitors(given.push))),
       family(family_of(given)),
       pace(given.push.interval),
-      watched(given.push.from) {
+      watched(given.push.from),
+      weight_of(given.world.cluster.size(), 1) {
   if (given.team && given.team->whom() == Watched::some)
     std::erase_if(watched, [&](NodeId node) { return !holds(given.team->watched, node); });
   class_of = classes_in(*this);
+  forgets = !given.team &&
+            std::ranges::all_of(judged, [&](const auto& one) { return can_forget(given, one); });
   // A mean of so many gaps is within a few per cent of that of a full window. The rest of the
   // noise makes a detector trip a little more often, so the estimate errs on the safe side.
   constexpr std::int64_t kMostSamples = 150, kOfTeam = 2, kOfGossip = 10;
@@ -107,9 +131,10 @@ SimInstant TeamWorld::settled_at(SequentialDraws& draws) const {
 double TeamWorld::work_of(const qos::Tally& tally) const {
   const auto size = static_cast<double>(members.size());
   const double judges = scenario.team ? 0 : static_cast<double>(settings.size());
-  const double of_start = 20'000 + size * (3000 + (judges > 0 ? size * (3000 + 200 * judges) : 0));
+  const double judged = judges > 0 ? static_cast<double>(watched.size()) : 0;
+  const double of_start = 20'000 + size * (3000 + judged * (3000 + 200 * judges));
   const double of_message = world::has_tcp(scenario.world) ? 600 : 100;
-  const double of_byte = judges > 0 ? 5 + judges : 0.7;
+  const double of_byte = 0.7 + (4 + judges) * judged / size;
   return of_start + of_message * static_cast<double>(tally.messages) +
          of_byte * static_cast<double>(tally.bytes);
 }

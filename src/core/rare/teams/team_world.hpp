@@ -30,6 +30,11 @@ class OpenEndedWorld {
   const sim::PreparedWorld prepared;
 };
 
+/// Gossip does not depend on the verdicts of its detectors, and those are nearly all of the work.
+/// So a large cluster judges only one member of each kind. This takes the others out of the watched
+/// nodes, and returns TeamWorld::weight_of.
+std::vector<double> watch_sample(scenario::Scenario& scenario);
+
 struct TeamWorld {
   /// REQUIRES: both outlive this.
   TeamWorld(const scenario::Scenario& given, const std::vector<scenario::JudgedSetting>& judged);
@@ -56,7 +61,10 @@ struct TeamWorld {
   Family family;
   Duration pace;                      ///< Between two probes, rounds or heartbeats of a member.
   Duration warm_up{};                 ///< Until detectors have learnt, or a leader is elected.
+  bool forgets = false;               ///< Its detectors can forget one trial before the next.
   std::vector<NodeId> watched;        ///< Whose false alarms count; all members if one leads.
+  double judged_share = 1;            ///< Of the watched nodes, after watch_sample().
+  std::vector<double> weight_of;      ///< By NodeId: of a false alarm about it. The mean is 1.
   std::vector<std::size_t> class_of;  ///< By NodeId. Members of one class are sampled together.
 };
 

@@ -351,16 +351,20 @@ TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
     script.is_forgotten.push_back(run.is_settled());
     if (slot > last.unforced && script.is_forgotten.back()) last.end = slot;
   }
+  for (std::size_t t = 0; team_.forgets && count > 1 && t < count; ++t) {
+    run_to(script.trials[t].first);
+    run.forget_since_first_call();
+  }
   run_to(last.end);
   // The resignation of a leader counts as a false alarm only once another one leads.
   for (std::int64_t more = 1;
        team_.has_leader() && !run.leader() && static_cast<double>(more) < 3 * patience_slots_;)
     run_to(last.end + more++);
   const qos::Tally tally = run.finish();
-  std::vector<std::tuple<SimInstant, std::size_t, qos::Cause>> alarms;
+  std::vector<std::tuple<SimInstant, std::size_t, qos::Cause, double>> alarms;
   for (std::size_t row = 0; row < tally.rows.size(); ++row) {
     for (const qos::Mistake& one : tally.first_mistakes.of(row))
-      alarms.emplace_back(one.start, row, one.cause);
+      alarms.emplace_back(one.start, row, one.cause, team_.weight_of[one.monitored.value]);
   }
   std::ranges::sort(alarms);
   // TCP decides later packets of a message early.
@@ -371,11 +375,11 @@ TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
     // The filter leaves out the previous trial, whose messages were forced.
     Filter filter(*this, script, t == 0 ? script.first_slot : script.trials[t - 1].end);
     for (; alarm != alarms.end(); ++alarm) {
-      const auto& [at, row, cause] = *alarm;
+      const auto& [at, row, cause, weight] = *alarm;
       if (script.slot_of(at) >= script.trials[t].end) break;
       if (script.slot_of(at) >= script.trials[t].first)
         out.trials[t].alarms.push_back(
-            {row, cause, 1 / (filter.sum_at(at) * team_.pace.seconds())});
+            {row, cause, weight / (filter.sum_at(at) * team_.pace.seconds())});
     }
   }
   return out;

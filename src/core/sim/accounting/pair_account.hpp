@@ -157,6 +157,12 @@ class PairAccount {
   /// that the detectors remember.
   void pass_over(const Run& last, std::int64_t passed);
 
+  /// Copies the detectors that keep a window of gaps.
+  void keep_windows();
+  /// Puts those copies in their place, unless a node has crashed since. They go on from the last
+  /// heartbeat, and verdicts stay. REQUIRES: the monitor's clock shows true time.
+  void restore_windows();
+
   void monitored_crashed(SimInstant at);
   void monitored_recovered(SimInstant at);
   void monitor_crashed(SimInstant at);
@@ -261,6 +267,8 @@ class PairAccount {
     SimInstant batch_end{};  // of the first: a run is quickest within one batch
   };
   std::unique_ptr<Gathered> gathered_;  // once there is one
+  std::vector<std::pair<std::size_t, std::unique_ptr<detect::Family>>> kept_windows_;
+  std::pair<Incarnation, std::uint32_t> kept_in_{};  // the processes of both nodes at that time
 };
 
 }  // namespace flatline::sim

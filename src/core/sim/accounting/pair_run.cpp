@@ -79,6 +79,29 @@ void PairAccount::pass_over(const Run& last, std::int64_t passed) {
   forget();
 }
 
+void PairAccount::keep_windows() {
+  judge_gathered();
+  kept_in_ = {incarnation_, monitor_incarnation_};
+  for (std::size_t f = 0; both_work() && has_seen_ && f < verdicts_.families.size(); ++f) {
+    const detect::Family& family = *verdicts_.families[f];
+    if (family.recall().value_or(detect::Recall{}).gaps > 0)
+      kept_windows_.emplace_back(f, family.clone());
+  }
+}
+
+void PairAccount::restore_windows() {
+  judge_gathered();
+  if (!both_work() || kept_in_ != std::pair(incarnation_, monitor_incarnation_))
+    kept_windows_.clear();
+  const detect::Observation last{
+      detect::ObservationKind::heartbeat, incarnation_, newest_seq_, {heard_.sent.ns}, true};
+  for (auto& [f, family] : kept_windows_) {
+    family->resume({heard_.taken_in.ns}, last, 0);
+    verdicts_.families[f] = std::move(family);
+  }
+  kept_windows_.clear();
+}
+
 void PairAccount::run_curve(const Run& run, std::size_t c) {
   const std::size_t n = run.at.size();
   const Curve& curve = judge_.panel().curves()[c];

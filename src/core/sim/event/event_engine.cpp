@@ -291,6 +291,15 @@ void EventEngine::merge_views(SimInstant until) {
   }
 }
 
+void EventEngine::forget_since_first_call() {
+  for (const Node& node : nodes_) {
+    for (const auto& account : node.watched) {
+      account->restore_windows();
+      account->keep_windows();
+    }
+  }
+}
+
 void EventEngine::finish() {
   qos::Tally& tally = books_.tally();
   for (Node& node : nodes_) {

@@ -54,6 +54,8 @@ class EventEngine final : private protocol::Context {
   void crash_now(NodeId node, bool is_timed);
   /// REQUIRES: crash_now() has taken the node down.
   void restart_now(NodeId node);
+  /// Gives all detectors the windows that they had at the first call (PairAccount::keep_windows()).
+  void forget_since_first_call();
   /// Ends the run at that instant.
   void finish();
 

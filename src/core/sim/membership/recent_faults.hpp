@@ -97,9 +97,8 @@ class RecentFaults {
     const auto [at, is_new] = ways_.try_emplace({kind_of_[from.value], kind_of_[to.value]});
     if (is_new) {
       // After a partition, TCP backs off for up to as long again.
-      at->second = {
-          Trail(truth_->partitions(from, to), 1, world::longest_backoff(*model_)),
-          Trail(truth_->hold_ups(from, to)), truth_->route_shifts(from, to)};
+      at->second = {Trail(truth_->partitions(from, to), 1, world::longest_backoff(*model_)),
+                    Trail(truth_->hold_ups(from, to)), truth_->route_shifts(from, to)};
     }
     return at->second;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/stop_flag.hpp"
+#include "sim/stream/forgetful_steering.hpp"
 
 namespace flatline::sim {
 
@@ -75,6 +76,8 @@ StreamPair::StreamPair(Stage& stage, NodeId sender, NodeId monitor, SimInstant e
       phase_(stage.streams.stream("node/" + sender_.name + "/phase")),
       clock_(stage.truth.begin()),
       calm_finder_(stage.calm_finder(sender, monitor)) {
+  if (const auto* steering = dynamic_cast<const ForgetfulSteering*>(stage.truth.steering()))
+    forgotten_ = steering->forgotten();
   start(sender_);
 }
 
@@ -271,6 +274,14 @@ void StreamPair::wake(Process& process, world::OnWake on_wake) {
 }
 
 bool StreamPair::run_until(SimInstant until, const std::atomic<bool>* stop) {
+  for (; !forgotten_.empty() && forgotten_.front() < until; forgotten_ = forgotten_.subspan(1)) {
+    if (!advance(forgotten_.front(), stop)) return false;
+    forgotten_.size() % 2 == 0 ? account_->keep_windows() : account_->restore_windows();
+  }
+  return advance(until, stop);
+}
+
+bool StreamPair::advance(SimInstant until, const std::atomic<bool>* stop) {
   const SimInstant last = std::min(until, end_);
   for (;;) {
     if (is_set(stop)) return false;

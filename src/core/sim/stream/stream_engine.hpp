@@ -95,6 +95,7 @@ class StreamPair {
     }
   };
 
+  bool advance(SimInstant until, const std::atomic<bool>* stop);
   void handle(SimInstant fault, SimInstant arrival);
   // In stream_run.cpp: many heartbeats at once, while nothing happens but heartbeats.
   [[nodiscard]] SimInstant arrivals_before(SimInstant before) const;
@@ -176,6 +177,8 @@ class StreamPair {
   std::int64_t longest_block_ = block_of(stage_->world->scenario());
   std::int64_t to_simulate_ = 0;  // heartbeats until calm time is looked for again
   std::int64_t calm_wait_ = 1;
+
+  std::span<const SimInstant> forgotten_;  // what is left of ForgetfulSteering::forgotten()
 
   std::int64_t sent_ = 0, arrived_ = 0;  // measured
 };
