@@ -20,7 +20,7 @@ def world(**changes):
     """A value of None removes its key."""
     keys = {"name": "usual", "seed": 5, "nodes": {"db": 8, "boss": 1}, "watch": PUSH, "link": {"delay": "2ms"},
             "faults": [PAUSES], "detectors": [timeout()], "sweep": {"timeout": ["8s", "20s", "35s", "60s"]},
-            "duration": "1d", **changes}
+            "duration": "1d", "down_to": "none", **changes}
     return {key: value for key, value in keys.items() if value is not None}
 
 

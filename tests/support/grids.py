@@ -24,7 +24,7 @@ BASE = {
 
 
 def grid(name, **changes):
-    return copy.deepcopy({**BASE, "name": name, **changes})
+    return copy.deepcopy({**BASE, "name": name, "down_to": "none", **changes})
 
 
 GRIDS = {

@@ -28,6 +28,7 @@ SMALL = {
     "watch": {"push": {"from": "worker", "to": "monitor", "interval": "1s"}},
     "detectors": [{"fixed_timeout": {"timeout": "2s"}}],
     "duration": "1h",
+    "down_to": "none",
 }
 
 # The environment of a terminal on which every sentence and every row of a table has one line.

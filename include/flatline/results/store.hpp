@@ -90,6 +90,8 @@ struct Manifest {
   /// pipe.
   std::optional<std::string> input = {};
   std::optional<std::vector<std::string>> set = {}, axes = {};
+  /// "none" if false alarms are only to be counted, so that no estimate comes by itself.
+  std::optional<std::string> down_to = {};
 
   [[nodiscard]] bool has_detection() const { return !detection_sha256.empty(); }
   bool operator==(const Manifest&) const = default;

@@ -85,9 +85,10 @@ struct MadeBy {
   std::vector<std::size_t> missing = {};  ///< Worlds that are not done yet, ascending.
   /// SHA-256 by name: of the plug-ins, and of the files that are not among those of the plan.
   std::map<std::string, std::string> plugins = {}, inputs = {};
-  std::optional<std::string> product = {};  ///< As in the manifest, like these three.
+  std::optional<std::string> product = {};  ///< As in the manifest, like these four.
   std::string input = {};
   std::vector<std::string> set = {}, axes = {};
+  bool only_counts = false;
 };
 /// Whether the axes of its scenario were used: `run` leaves them out.
 bool was_swept(const results::Manifest& manifest);

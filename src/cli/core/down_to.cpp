@@ -2,6 +2,7 @@
 #include "cli/core/down_to.hpp"
 
 #include <map>
+#include <tuple>
 
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
@@ -11,6 +12,7 @@
 #include "flatline/report/text.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
+#include "flatline/scenario/node.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "sweep/estimated_plan.hpp"
 
@@ -21,7 +23,8 @@ namespace po = boost::program_options;
 void add_down_to_option(po::options_description& options) {
   options.add_options()(kDownTo, takes("RATE"),
                         "estimate false alarms down to this rate of one node, however short the "
-                        "run is: 1/year; none: only count them (default: as the scenario says)");
+                        "run is: 1/year; none: only count them (default: as the scenario says, or "
+                        "1/year for the conclusion of a sweep that needs it)");
 }
 
 std::optional<std::string> down_to_of(const po::variables_map& values) {
@@ -52,6 +55,20 @@ sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet) {
       loaded.document.with("/duration", format_duration(*shorter), "--down-to"), kFailed);
   loaded.scenario.duration = *shorter;
   return study::plan_of(loaded, axes);
+}
+
+bool only_counts(const study::LoadedScenario& loaded, bool axes) {
+  return !loaded.scenario.down_to && (!axes || loaded.document.root().find("down_to") != nullptr);
+}
+
+void note_only_counts(const std::string& folder, bool only_counts) {
+  Result<results::Manifest> read = results::read_manifest(folder);
+  if (!read) return;
+  results::Manifest& manifest = read.value();
+  if (manifest.edition != results::kEdition || manifest.down_to.has_value() == only_counts) return;
+  manifest.down_to = only_counts ? std::optional<std::string>(scenario::kNoEstimate) : std::nullopt;
+  // The rows of a folder that cannot be written are none the worse.
+  std::ignore = results::write_file(folder + "/manifest.json", to_json(manifest));
 }
 
 void count_only(scenario::Document& document, scenario::Scenario& scenario, const std::string& who,

@@ -41,12 +41,14 @@ void print_plan(const study::LoadedScenario& loaded, const sweep::Plan& plan, sw
   }
   const double heartbeats = sweep::planned_heartbeats(plan);
   const sweep::WorkSize size = size_of(plan);
-  const double seconds =
-      estimated_seconds(plan, engine, {view.summary && view.has_margins, /*is_brief=*/false, size});
+  const double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/false, size});
   std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
             << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
             << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
             << "\nengine: " << name_of(engine) << "\n";
+  if (const auto down_to = as_concluded(plan, view).base.down_to; down_to && !plan.base.down_to)
+    print_text("That time includes an estimate down to " + *down_to +
+               ", which comes by itself if the count is too short to choose.");
   if (const scenario::NodeSample* sample = plan.base.node_sample.get()) {
     std::cout << "sample: " << report::readable_count(static_cast<double>(sample->simulated))
               << " of " << report::readable_count(static_cast<double>(sample->watched))

@@ -119,11 +119,18 @@ double estimates_ns(const sweep::Plan& plan) {
 
 }  // namespace
 
-double share_before_margins(const sweep::Plan& plan) {
+sweep::Plan as_concluded(const sweep::Plan& plan, const View& view) {
+  if (!view.may_estimate) return plan;
+  return study::plan_of_own_estimate(plan, study::judging_of(plan.base, true)).value_or(plan);
+}
+
+double share_before_margins(const sweep::Plan& plan, const View& view) {
   const random::KeptLaws kept;
-  const double rows = sweep::expected_ns(plan) + estimates_ns(plan);
-  return rows /
-         std::max(1.0, rows + study::planned_robustness_ns(plan) + study::planned_margins_ns(plan));
+  const sweep::Plan whole = as_concluded(plan, view);
+  const double runs = sweep::expected_ns(plan);
+  return (runs + estimates_ns(plan)) /
+         std::max(1.0, runs + estimates_ns(whole) + study::planned_robustness_ns(whole) +
+                           study::planned_margins_ns(whole));
 }
 
 std::size_t busiest_world(const sweep::Plan& plan) {
@@ -161,7 +168,7 @@ bool allows_trial(const sweep::WorkSize& size) {
   return size.trial_ns <= kMostNs;
 }
 
-double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, Forecasting how) {
+double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const View& view, Forecasting how) {
   constexpr double kLargeTrialNs = 1e7;
   const sweep::WorkSize size = how.size ? *how.size : size_of(plan);
   if (!allows_trial(size)) return guessed_ns(plan, size) * 1e-9;
@@ -186,9 +193,10 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, Forecast
   const auto count = static_cast<double>(samples.size());
   // The trials above must not keep distributions, because each world of the sweep compiles its own.
   const random::KeptLaws kept;
-  further_ns += estimates_ns(plan) + study::planned_robustness_ns(plan) +
-                (how.with_margins ? study::planned_margins_ns(plan) : 0);
-  return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(plan)) +
+  const sweep::Plan whole = as_concluded(plan, view);
+  further_ns += estimates_ns(whole) + study::planned_robustness_ns(whole) +
+                (view.summary && view.has_margins ? study::planned_margins_ns(whole) : 0);
+  return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(whole)) +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
 }
 

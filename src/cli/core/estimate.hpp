@@ -4,6 +4,7 @@
 #include <string>
 #include <optional>
 
+#include "cli/core/view.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "sweep/work_size.hpp"
 
@@ -20,16 +21,18 @@ double guessed_ns(const sweep::Plan& plan, const sweep::WorkSize& size);
 bool allows_trial(const sweep::WorkSize& size);
 
 struct Forecasting {
-  bool with_margins = false;
   bool is_brief = false;  ///< The trials take half a second in place of two, and tell less.
   std::optional<sweep::WorkSize> size = {};  ///< size_of(plan), if the caller has it already.
 };
 
 /// Seconds of one core that a plan takes, plug-ins included.
-double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, Forecasting how = {});
+double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const View& view, Forecasting how = {});
 
 /// About which share of the time goes into the rows, if margins follow.
-double share_before_margins(const sweep::Plan& plan);
+double share_before_margins(const sweep::Plan& plan, const View& view);
+
+/// The plan with the estimate that may come by itself; else the same plan.
+sweep::Plan as_concluded(const sweep::Plan& plan, const View& view);
 
 /// "about 12 s on one core", "about 11 h on one core".
 std::string time_on_one_core(double seconds);

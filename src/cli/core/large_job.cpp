@@ -77,14 +77,14 @@ void require_memory(const sweep::WorkSize& size) {
 }
 
 void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
-                         const sweep::WorkSize& size, sweep::Engine engine, bool with_margins) {
+                         const sweep::WorkSize& size, sweep::Engine engine, const View& view) {
   constexpr double kMinute = 60;
   double most_ns = guessed_ns(plan, size);
   const auto is_small = [&] { return most_ns * 1e-9 < kLongSeconds && size.bytes < kManyBytes; };
-  if (is_small() && with_margins && allows_trial(size))
+  if (is_small() && view.summary && view.has_margins && allows_trial(size))
     most_ns += study::planned_robustness_ns(plan) + study::planned_margins_ns(plan);
   if (is_small()) return;
-  const double seconds = estimated_seconds(plan, engine, {with_margins, /*is_brief=*/true, size});
+  const double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/true, size});
   const std::string hint = fleet_hint(loaded, plan, seconds);
   if (seconds < kMinute && size.bytes < kManyBytes && hint.empty()) return;
   const std::string sentences = size_sentences(plan, size);

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "cli/core/view.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "study/loading.hpp"
 #include "sweep/work_size.hpp"
@@ -26,6 +27,6 @@ void require_memory(const sweep::WorkSize& size);
 
 /// Prints the cost of a large job. That takes about a second at most, and no time for a small one.
 void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
-                         const sweep::WorkSize& size, sweep::Engine engine, bool with_margins);
+                         const sweep::WorkSize& size, sweep::Engine engine, const View& view);
 
 }  // namespace flatline::cli

@@ -184,6 +184,12 @@ void ProgressMeter::enter(double share, std::string what) {
   what_ = std::move(what);
 }
 
+void ProgressMeter::restart_clock() {
+  begin_ = Clock::now();
+  left_ = {};
+  done_at_begin_ = shown_;
+}
+
 void ProgressMeter::begin(const std::string& what) {
   if (!quiet_ && !what.empty() && !line_.is_on_terminal()) print_remark(what);
   enter(is_step_ ? kShareOfStep : kShareOfFirstStep, what);

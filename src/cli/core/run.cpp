@@ -55,6 +55,7 @@ struct RunRequest {
   bool dry_run = false;
   bool axes = false;
   bool until_decided = false;
+  bool only_counts = false;  // once it is loaded
   bool with_detection = true;
 };
 
@@ -126,7 +127,8 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
           request.product,
           request.view.origin ? request.scenario : "",
           request.simulation.overrides.set,
-          request.simulation.overrides.axes};
+          request.simulation.overrides.axes,
+          request.only_counts};
 }
 
 void write_recording(const std::string& path, const sweep::World& world, bool quiet) {
@@ -204,6 +206,7 @@ sweep::Plan with_replications(const LoadedScenario& loaded, std::uint32_t replic
 int show_finished(const RunRequest& request, const results::ResultsFolder& folder,
                   const sweep::Plan& plan) {
   require_same_rows(folder.path(), plan, request.simulation, request.view.quiet);
+  note_only_counts(folder.path(), request.only_counts);
   return show_stored(folder, plan, request.view);
 }
 
@@ -306,7 +309,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
           folder.path(), {plan.worlds.size(), command_to_go_on(request, folder.path()),
                           FLATLINE_VERSION, name_of(engine), results::kEdition, plan.with_detection,
                           request.product, request.view.origin ? request.scenario : "",
-                          request.simulation.overrides.set, request.simulation.overrides.axes}),
+                          request.simulation.overrides.set, request.simulation.overrides.axes, request.only_counts}),
       kInputOutput);
   keep_programs(folder, request.programs);
   if (const std::string earlier = study::earlier_rows(folder.path());
@@ -316,13 +319,12 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
         "and its rows stay in " +
         earlier);
   if (!request.view.quiet && !request.shard)
-    remark_on_large_job(loaded, plan, size, engine,
-                        request.view.summary && request.view.has_margins);
+    remark_on_large_job(loaded, plan, size, engine, request.view);
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
   if (!view.quiet && !request.shard && view.summary && view.has_margins)
-    meter.enter(share_before_margins(plan), "");
+    meter.enter(share_before_margins(plan, view), "");
   auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
   meter.finish();
   if (!executed) {
@@ -362,12 +364,16 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     count_only(loaded.document, loaded.scenario, "--until-decided", request.view.quiet);
   }
   if (request.until_decided) lengthen_runs(loaded);
+  request.only_counts = only_counts(loaded, request.axes);
+  request.view.may_estimate = request.view.summary && !request.only_counts && !request.shard;
   if (!request.view.quiet) {
     print_remarks(loaded);
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
     if (request.axes) remark_on_large_grid(loaded.scenario);
+    // A conclusion says itself if its count is too short.
     const bool is_mended =
-        request.until_decided && sim::fair_duration(loaded.scenario) == loaded.scenario.duration;
+        request.view.may_estimate ||
+        (request.until_decided && sim::fair_duration(loaded.scenario) == loaded.scenario.duration);
     const std::string rare =
         is_mended || loaded.scenario.down_to ? "" : sim::too_short(loaded.scenario);
     if (!rare.empty())

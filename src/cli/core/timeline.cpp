@@ -10,6 +10,7 @@
 #include "cli/core/down_to.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "cli/core/view.hpp"
 #include "conclusion/decision.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
@@ -50,16 +51,25 @@ std::optional<Duration> time_option(const po::variables_map& values, const char*
 }
 
 // The choice that the folder's page shows. A folder without a page is concluded now.
-std::size_t chosen_cell(const std::string& folder, const sweep::Plan& plan, unsigned jobs) {
+std::size_t chosen_cell(const std::string& folder, const sweep::Plan& plan, unsigned jobs,
+                        bool quiet) {
   if (const auto text = results::read_file(folder + "/" + report::kConclusionFile)) {
     const auto stored = nlohmann::json::parse(text.value(), nullptr, false);
     const nlohmann::json::json_pointer cell("/choice/cell");
     if (stored.contains(cell) && stored[cell].is_number_unsigned() && stored[cell] < plan.cells)
       return stored[cell];
   }
-  const study::Effort effort{jobs, nullptr, {}, false, false};
+  ProgressMeter meter(quiet);
+  const study::Effort effort{jobs, &interrupted(), [&](double done) { meter.advance(done); }, false,
+                             false};
+  const study::Judging judging = study::judging_in(folder, {});
+  std::optional<study::FolderEstimate> estimate = study::FolderEstimate::of(folder, plan, judging);
+  if (estimate) complete_estimate(*estimate, folder, effort, meter, quiet);
   const report::Conclusion conclusion =
-      study::conclude(folder, &plan, study::judging_in(folder, {}), &effort);
+      estimate ? study::conclude(folder, &estimate->plan(), judging, &effort, &*estimate)
+               : study::conclude(folder, &plan, judging, &effort);
+  meter.finish();
+  if (interrupted()) fail(kInterrupted, "interrupted");
   if (!conclusion.choice.best)
     fail(kInvalid, folder + " has no choice, because none of its settings is usable; expected a " +
                        "sweep with a choice, or its scenario with --set");
@@ -106,7 +116,7 @@ std::vector<sweep::World> worlds_in(const std::string& source, const study::Over
     const sweep::Plan plan = study::repeatable_plan(source);
     const bool is_changed = !overrides.set.empty() || !overrides.seed.empty();
     if (sweep::summary_of(plan).is_swept) {
-      const std::size_t cell = chosen_cell(source, plan, jobs);
+      const std::size_t cell = chosen_cell(source, plan, jobs, quiet);
       if (!is_changed) notes.push_back(note_on_choice(plan, cell));
       return is_changed ? changed_choice(source, plan, cell, overrides)
                         : story::worlds_to_tell(plan, cell);

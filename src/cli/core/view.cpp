@@ -66,16 +66,41 @@ void take_headroom(const std::string& given, std::optional<double>& headroom) {
   headroom = factor.value();
 }
 
+void complete_estimate(study::FolderEstimate& estimate, const std::string& folder,
+                       const study::Effort& effort, ProgressMeter& meter, bool quiet) {
+  constexpr double kShareOfWait = 0.7;
+  if (estimate.is_complete()) return;
+  if (!quiet)
+    print_remark("The count is too short to choose. Estimating down to " +
+                 estimate.plan().base.down_to.value_or("") + "; Ctrl-C is safe.");
+  catch_signals();
+  meter.restart_clock();
+  meter.enter(kShareOfWait, "estimating rare false alarms");
+  estimate.complete(effort);
+  meter.finish();
+  if (!estimate.is_complete())
+    fail(kInterrupted, "interrupted; the counted tables in " + folder +
+                           " are whole, and the same command continues the estimate");
+}
+
 report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan* plan,
                                     const study::Judging& judging, View& view) {
   ProgressMeter own(view.quiet);
   ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
   study::Effort effort{view.jobs, &interrupted(), [&](double done) { meter.advance(done); },
                        view.has_margins};
+  std::optional<study::FolderEstimate> estimate;
+  if (plan != nullptr) estimate = study::FolderEstimate::of(folder, *plan, judging);
+  if (estimate) {
+    complete_estimate(*estimate, folder, effort, meter, view.quiet);
+    plan = &estimate->plan();
+    if (view.origin) view.origin->overrides.down_to = plan->base.down_to;
+  }
   std::optional<study::KeptFindings> kept;
   if (plan != nullptr) effort.findings = &kept.emplace(folder, *plan, judging).findings();
   meter.enter(view.has_margins ? 0.5 : 1, "looking for headroom");
-  report::Conclusion conclusion = study::conclude(folder, plan, judging, &effort);
+  report::Conclusion conclusion =
+      study::conclude(folder, plan, judging, &effort, estimate ? &*estimate : nullptr);
   meter.finish();
   if (plan == nullptr || interrupted()) return conclusion;
   view.story = story::story_for_page(folder, *plan, conclusion, view.jobs, &interrupted());

@@ -5,7 +5,7 @@
 #include <boost/program_options.hpp>
 #include <string>
 
-#include "conclusion/doubts.hpp"
+#include "conclusion/folder_estimate.hpp"
 #include "report/story/story_view.hpp"
 
 namespace flatline::cli {
@@ -22,7 +22,8 @@ struct View {
   bool has_margins = true;
   ProgressMeter* meter = nullptr;                   ///< Of the simulation that came before, if any.
   std::optional<std::size_t> width_of_choice = {};  ///< Set once the choice has been printed.
-  report::Story story = {};                         ///< whole_conclusion() sets it, for the page.
+  bool may_estimate = false;  ///< For forecasts: an estimate may come by itself.
+  report::Story story = {};   ///< whole_conclusion() sets it, for the page.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
@@ -39,9 +40,13 @@ void add_headroom_option(boost::program_options::options_description& options);
 /// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
 void take_headroom(const std::string& given, std::optional<double>& headroom);
 
-/// The whole conclusion of a folder. Its margins take time, so a terminal gets the choice first.
-/// The story of a run is printed before that.
-/// `plan` is null if it is unknown. Throws Failure.
+/// Says that the estimate comes by itself, and shows its progress. Throws Failure(kInterrupted).
+void complete_estimate(study::FolderEstimate& estimate, const std::string& folder,
+                       const study::Effort& effort, ProgressMeter& meter, bool quiet);
+
+/// The whole conclusion of a folder, with the estimate that it needs. Its margins take time, so a
+/// terminal gets the choice first. The story of a run is printed before that. `plan` is null if it
+/// is unknown. Throws Failure.
 report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan* plan,
                                     const study::Judging& judging, View& view);
 

@@ -125,7 +125,8 @@ int merge_command(const Command& command, const Arguments& arguments) {
                                   begun->product,
                                   begun->input,
                                   begun->set,
-                                  begun->axes},
+                                  begun->axes,
+                                  begun->only_counts},
                                  view);
   if (!quiet && was_left_out && !values.contains(kNoDetection))
     print_remark("there is no detection.csv: the work was done with --" +

@@ -222,7 +222,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   work.sha256 = work.plan.sha256(version_of(work.plan.base, plugins));
   if (option_or(values, "to") != "kubernetes") join_folder(work, values, plugins);
   if (what.shards == 0 || (!time && option_or(values, "to") == "slurm")) {
-    const double seconds = estimated_seconds(work.plan, sweep::suitable_engine(work.plan)) /
+    const double seconds = estimated_seconds(work.plan, sweep::suitable_engine(work.plan), {}) /
                            static_cast<double>(what.cpus);
     if (what.shards == 0) what.shards = shards_for(work.plan, seconds);
     if (seconds < kShort) {

@@ -208,11 +208,22 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
 }
 
 report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
-                            const Judging& judging, const Effort* effort) {
+                            const Judging& judging, const Effort* effort,
+                            const FolderEstimate* estimate) {
   report::Asked asked = asked_by(judging);
   if (const auto survival = add_on::survival_in(folder)) asked.survives = survival->text;
-  return decide(input_of(folder, plan), std::move(asked), plan,
-                value_or_fail(results::read_manifest(folder), kInputOutput), judging, effort);
+  report::GridInput input = input_of(folder, plan);
+  if (estimate != nullptr) {
+    report::Facts facts = *input.facts;
+    facts.is_beside_count = true;
+    input.facts = std::make_shared<const report::Facts>(std::move(facts));
+    input.cells = estimate->rows();
+  }
+  report::Conclusion c =
+      decide(std::move(input), std::move(asked), plan,
+             value_or_fail(results::read_manifest(folder), kInputOutput), judging, effort);
+  if (estimate != nullptr) c.meeting = estimate->meeting();
+  return c;
 }
 
 report::Conclusion conclude(const std::string& folder, const Judging& judging) {

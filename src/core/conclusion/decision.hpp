@@ -5,6 +5,7 @@
 #include <string>
 
 #include "conclusion/doubts.hpp"
+#include "conclusion/folder_estimate.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/tune/conclusion.hpp"
 
@@ -14,9 +15,11 @@ namespace flatline::study {
 report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
                             const Judging& judging, const Effort& effort);
 /// Concludes from a results folder. `plan` is null if the plan is unknown. Without `effort` nothing
-/// is simulated, so the verdicts are valid but the choice is not. Throws Failure.
+/// is simulated, so the verdicts are valid but the choice is not. A complete `estimate` takes the
+/// place of the counted rows, and `plan` is then its plan. Throws Failure.
 report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
-                            const Judging& judging, const Effort* effort);
+                            const Judging& judging, const Effort* effort,
+                            const FolderEstimate* estimate = nullptr);
 
 /// Returns the cell (setting) that is chosen once headroom is required, or once a heartbeat exactly
 /// on its deadline counts as late. Empty if the folder's tables alone decide the choice.

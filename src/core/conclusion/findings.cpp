@@ -47,8 +47,8 @@ auto fields_of(report::Incident& all) {
   return std::tie(faults, per_second, nodes, has_all_nodes);
 }
 auto fields_of(report::TimeoutTie& all) {
-  auto& [longer_s, spared] = all;
-  return std::tie(longer_s, spared);
+  auto& [longer_s, spared, is_of_choice] = all;
+  return std::tie(longer_s, spared, is_of_choice);
 }
 auto fields_of(report::Margin& all) {
   auto& [fault, aspect, factor, end] = all;
@@ -107,7 +107,8 @@ std::string input_digest(const std::string& folder, const sweep::Plan& plan, Jud
   results::Sha256 tables;
   for (const char* name : {"/cells.csv", "/mistakes.csv"})
     std::ignore = results::read_pieces(folder + name, [&](auto piece) { tables.update(piece); });
-  text << tables.hex() << ' ' << plan.sha256(FLATLINE_VERSION) << ' ' << results::kEdition << ' ';
+  text << tables.hex() << ' ' << plan.sha256(FLATLINE_VERSION) << ' ' << results::kEdition << ' '
+       << plan.base.down_to.value_or("") << ' ';
   Archive archive(text, false);
   archive.pass(judging.headroom);
   for (scenario::Target& target : judging.targets) {

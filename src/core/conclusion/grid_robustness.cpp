@@ -166,6 +166,25 @@ std::optional<report::TimeoutTie> find_timeout_tie(sweep::World world, const std
   return out;
 }
 
+// The reader cares about the choice, and else about the setting that runs today.
+std::optional<report::TimeoutTie> timeout_tie_in(const report::Conclusion& c,
+                                                 const sweep::Plan& plan, Effort effort) {
+  constexpr double kMostNs = 1e9;
+  effort.rerun_ns = kMostNs;
+  const auto find_in = [&](const GridPoint& point) {
+    const sweep::World world = sweep::world_of_cell(plan, static_cast<std::size_t>(point.cell));
+    return point.rate.has_mean() ? find_timeout_tie(world, c.grid.state, effort) : std::nullopt;
+  };
+  std::optional<report::TimeoutTie> tie = find_in(*c.choice.best);
+  const auto today =
+      std::ranges::find_if(c.grid.points, [&](const auto& point) { return is_today(c, point); });
+  if (tie || today == c.grid.points.end() || is_same_setting(c.grid, *today, *c.choice.best))
+    return tie;
+  tie = find_in(*today);
+  if (tie) tie->is_of_choice = false;
+  return tie;
+}
+
 void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
                  const Effort& effort, report::Robustness& out) {
   constexpr std::size_t kMostWorlds = 4;
@@ -201,9 +220,8 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
   sweep::Cores(effort.jobs > 1 ? 1 : 0).for_each(2, [&](std::size_t job) {
     job == 0 ? add_groups() : add_incident();
   });
-  if (effort.has_details && best.rate.has_mean() && !is_proved(c.choice) && !c.asked.survives)
-    out.tie = find_once(effort, &Findings::tie,
-                        [&] { return find_timeout_tie(worst, c.grid.state, effort); });
+  if (effort.has_details && !c.asked.survives)
+    out.tie = find_once(effort, &Findings::tie, [&] { return timeout_tie_in(c, plan, effort); });
 }
 
 }  // namespace

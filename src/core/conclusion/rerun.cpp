@@ -59,7 +59,7 @@ RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
       row.causes.push_back(static_cast<double>(count));
     if (!estimated) continue;
     row.counted_because = estimated->why_counted(judged.tallied, all);
-    const std::vector<results::Cell> cells = estimated->cells(judged.tallied, tally, all);
+    const std::vector<results::Cell> cells = estimated->cells(judged.tallied, all);
     row.estimated = results::cell_text(cells.front());
     for (const results::Cell& cell : cells) {
       if (const double* share = std::get_if<double>(&cell)) row.shares.push_back(*share);

@@ -46,6 +46,7 @@ void for_each_key(AnyManifest& m, Visit visit) {
   visit("input", Kind::text, m.input);
   visit("set", Kind::texts, m.set);
   visit("axes", Kind::texts, m.axes);
+  visit("down_to", Kind::text, m.down_to);
 }
 
 bool take(const json& value, Kind kind, std::string& member) {

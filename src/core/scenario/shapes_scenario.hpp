@@ -230,8 +230,9 @@ inline constexpr auto kScenario = shape<Scenario>(
           key::words({{"sample", false}, {"all", true}})),
     field("down_to", &Scenario::down_to,
           "A rate such as \"1/year\": run and sweep estimate the false alarms of every setting "
-          "down to that rate, however short the duration is. Absent or \"none\": they only count "
-          "the false alarms of the run."),
+          "down to that rate, however short the duration is. With \"none\" they only count. "
+          "Absent: the tables are counted, and the conclusion of a sweep gets an estimate if it "
+          "needs one."),
     Rule<Scenario>{bad_down_to},
     field("sample_nodes", &Scenario::sample_nodes,
           "For a fleet under push or pull: only so many of each group of watched nodes are "

@@ -141,6 +141,7 @@ results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
   manifest.inputs = made_by.inputs;
   manifest.swept = sweep::summary_of(plan).is_swept;
   manifest.product = made_by.product;
+  if (made_by.only_counts) manifest.down_to = scenario::kNoEstimate;
   if (!made_by.input.empty()) {
     manifest.input = made_by.input;
     manifest.set = made_by.set;

@@ -113,10 +113,24 @@ double planned_estimate_ns(const World& world, rare::Precision precision) {
 }
 
 double planned_estimate_ns(const Plan& plan) {
-  constexpr std::size_t kMostWorlds = 3;
+  // The forecast for a team is a formula. That for pairs simulates a little, so it takes few
+  // worlds.
+  constexpr std::size_t kMostWorlds = 50, kMostOfPairs = 3;
   const std::vector<std::size_t> some = evenly(plan.worlds.size(), kMostWorlds);
+  std::vector<World> of_pairs;
   double sum = 0;
-  for (const std::size_t w : some) sum += planned_estimate_ns(plan.world(w));
+  for (const std::size_t w : some) {
+    World world = plan.world(w);
+    if (rare::is_coupled(world.scenario)) {
+      sum += planned_estimate_ns(world);
+    } else {
+      of_pairs.push_back(std::move(world));
+    }
+  }
+  const std::vector<std::size_t> tried = evenly(of_pairs.size(), kMostOfPairs);
+  for (const std::size_t i : tried)
+    sum += planned_estimate_ns(of_pairs[i]) * static_cast<double>(of_pairs.size()) /
+           static_cast<double>(tried.size());
   return sum * static_cast<double>(plan.worlds.size()) / static_cast<double>(some.size());
 }
 
@@ -141,6 +155,8 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
   const std::vector<sim::JudgedRow> rows = judged_rows(world);
   out.rates_.assign(tallied_rows(rows), {{}, "the estimate cannot serve a program"});
   out.tripped_by_.resize(out.rates_.size());
+  out.is_of_pair_.resize(out.rates_.size());
+  for (const sim::JudgedRow& row : rows) out.is_of_pair_[row.tallied] = row.state <= State::dead;
   const std::size_t set_crashes = world.scenario.world.faults.scheduled_crashes.size();
   out.omits_crashes_ =
       !rare::is_coupled(world.scenario) ||
@@ -164,48 +180,54 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
   return out;
 }
 
-std::vector<std::string> Estimated::one_offs(std::size_t row, const qos::Tally& tally) const {
+std::vector<std::string> Estimated::one_offs(std::size_t row,
+                                             const std::vector<qos::Estimate>& measures) const {
   std::vector<std::string> faults = tripped_by_[row];
-  if (omits_crashes_ && tally.rows[row].causes[static_cast<std::size_t>(qos::Cause::restart)] > 0)
+  if (omits_crashes_ && measures[qos::measure_index("mistakes_by_restart")].mean > 0)
     faults.emplace_back(results::kRestart);
   return faults;
 }
 
 // Two 95 % intervals lie apart now and then, and a sweep has many rows. So the gap must be wide,
 // and a count of a few false alarms must be very unlikely too.
-bool Estimated::disagrees(std::size_t row, const qos::Tally& tally, const qos::Estimate& counted,
-                          double months) const {
+bool Estimated::disagrees(std::size_t row, const std::vector<qos::Estimate>& measures,
+                          const Exposure& exposure) const {
   constexpr double kApart = 1.25, kApartByPhases = 4;
-  const qos::Estimate& estimate = rates_[row].rate.monthly;
+  const qos::Estimate &estimate = rates_[row].rate.monthly, &counted = monthly_of(measures);
   if (!estimate.hi || !counted.hi) return false;
-  const double apart = keeps_phases(*world_, row >= tally.pair_rows) ? kApartByPhases : kApart;
+  const double apart = keeps_phases(*world_, !is_of_pair_[row]) ? kApartByPhases : kApart;
   // A team that has split raises few new false alarms.
   if (*counted.hi * apart < estimate.lo.value_or(0))
-    return !starts_calm(world_->scenario.world) && tally.rows[row].lasting == 0;
-  if (counted.lo.value_or(0) <= apart * *estimate.hi || !one_offs(row, tally).empty()) return false;
+    return !starts_calm(world_->scenario.world) &&
+           !(measures[qos::measure_index("lasting_mistake_share")].mean > 0);
+  if (counted.lo.value_or(0) <= apart * *estimate.hi || !one_offs(row, measures).empty())
+    return false;
   if (is_shorter_than_a_period(world_->scenario)) return false;
-  const std::vector<qos::RowBatch>& batches = tally.rows[row].batches;
-  const auto struck =
-      std::ranges::count_if(batches, [](const qos::RowBatch& batch) { return batch.mistakes > 0; });
-  return struck >= qos::BatchPlan::kBatches / 2 ||
-         is_too_many(static_cast<double>(struck), *estimate.hi * months);
+  return 2 * exposure.events >= qos::BatchPlan::kBatches ||
+         is_too_many(exposure.events, *estimate.hi * exposure.months);
+}
+
+Exposure exposure_in(const qos::Tally& tally, std::size_t row, const scenario::Scenario& scenario) {
+  double watched_s = 0, heartbeats = 0, events = 0;
+  for (const qos::CommonBatch& batch : row < tally.pair_rows ? tally.common : tally.of_nodes)
+    watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;
+  for (const qos::RowBatch& batch : tally.rows[row].batches) {
+    watched_s -= static_cast<double>(batch.unknown_ns) * 1e-9;
+    events += batch.mistakes > 0 ? 1 : 0;
+  }
+  for (const qos::CommonBatch& batch : tally.common)
+    heartbeats += static_cast<double>(batch.heartbeats);
+  const double at_once = watched_s / (scenario.duration.seconds() * scenario.replications);
+  return {units::kHoursPerWeek * at_once,
+          heartbeats > 0 ? watched_s / units::kSecondsPerHour / heartbeats : 0,
+          watched_s / units::kSecondsPerMonth, events};
 }
 
 void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,
-                              const qos::Tally& tally) const {
-  double watched_s = 0, heartbeats = 0;
-  for (const qos::CommonBatch& batch : row < tally.pair_rows ? tally.common : tally.of_nodes)
-    watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;
-  for (const qos::RowBatch& batch : tally.rows[row].batches)
-    watched_s -= static_cast<double>(batch.unknown_ns) * 1e-9;
-  for (const qos::CommonBatch& batch : tally.common)
-    heartbeats += static_cast<double>(batch.heartbeats);
-  const scenario::Scenario& scenario = world_->scenario;
-  const double at_once = watched_s / (scenario.duration.seconds() * scenario.replications);
+                              const Exposure& exposure) const {
   qos::Estimate monthly = rates_[row].rate.monthly;
   if (qos::Estimate counted = monthly_of(measures);
-      !rates_[row].doubt.empty() ||
-      disagrees(row, tally, counted, watched_s / units::kSecondsPerMonth)) {
+      !rates_[row].doubt.empty() || disagrees(row, measures, exposure)) {
     // Whichever of the two is wrong, the upper end must not be too low.
     if (counted.hi) counted.hi = std::max(*counted.hi, monthly.hi.value_or(0));
     monthly = counted;
@@ -219,10 +241,9 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   set("mistake_rate_per_hour", hourly);
   set("false_alarms_per_node_month", monthly);
   set("false_alarms_per_cluster_week",
-      at_once > 0 ? qos::times(hourly, units::kHoursPerWeek * at_once) : qos::Estimate{});
+      exposure.weekly > 0 ? qos::times(hourly, exposure.weekly) : qos::Estimate{});
   set("mistakes_per_heartbeat",
-      heartbeats > 0 ? qos::times(hourly, watched_s / units::kSecondsPerHour / heartbeats)
-                     : qos::Estimate{});
+      exposure.of_heartbeat > 0 ? qos::times(hourly, exposure.of_heartbeat) : qos::Estimate{});
   set("mistake_recurrence_mean_s", qos::reciprocal(qos::times(hourly, 1 / units::kSecondsPerHour)));
 }
 
@@ -235,7 +256,7 @@ std::string Estimated::why_counted(std::size_t row,
          (shown.mean > rate.monthly.mean ? "more" : "fewer") + " false alarms than the estimate";
 }
 
-std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& tally,
+std::vector<results::Cell> Estimated::cells(std::size_t row,
                                             const std::vector<qos::Estimate>& measures) const {
   const rare::Rate& rate = rates_[row].rate;
   const std::string why = why_counted(row, measures);
@@ -246,7 +267,7 @@ std::vector<results::Cell> Estimated::cells(std::size_t row, const qos::Tally& t
                    (why.empty() ? "" : std::string(results::kCountedBecause) + why));
   for (const double share : rate.shares)
     out.push_back(why.empty() && rate.monthly.mean ? results::Cell(share) : results::Cell());
-  out.emplace_back(results::tripped_by_text(one_offs(row, tally)));
+  out.emplace_back(results::tripped_by_text(one_offs(row, measures)));
   return out;
 }
 

@@ -28,6 +28,16 @@ struct WantedRate {
 double planned_estimate_ns(const World& world, rare::Precision precision = rare::Precision::tight);
 double planned_estimate_ns(const Plan& plan);
 
+/// What the ordinary run of a row adds to its measures.
+struct Exposure {
+  /// The false alarms of the cluster in a week, and those of a heartbeat, if the row has one an
+  /// hour. 0 if that is unknown.
+  double weekly = 0, of_heartbeat = 0;
+  double months = 0;  ///< In which the row could err.
+  double events = 0;  ///< The separate times at which it did.
+};
+Exposure exposure_in(const qos::Tally& tally, std::size_t row, const scenario::Scenario& scenario);
+
 /// The estimate of one world.
 class Estimated {
  public:
@@ -38,28 +48,30 @@ class Estimated {
                                      const std::vector<WantedRate>& wanted = {},
                                      double* work = nullptr);
 
-  /// Puts the estimate of a row in place of the rates that were counted in `tally`. The counted
+  /// Puts the estimate of a row in place of the rates that were counted. The counted
   /// rates stay if the estimate cannot vouch for the row, or if the two disagree.
   void replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,
-                     const qos::Tally& tally) const;
+                     const Exposure& exposure) const;
   /// Why the row has the counted rates, as a clause; empty if it has the estimate. `measures` are
   /// what replace_rates() has left.
   [[nodiscard]] std::string why_counted(std::size_t row,
                                         const std::vector<qos::Estimate>& measures) const;
   /// The row's cells of estimate_columns().
-  [[nodiscard]] std::vector<results::Cell> cells(std::size_t row, const qos::Tally& tally,
+  [[nodiscard]] std::vector<results::Cell> cells(std::size_t row,
                                                  const std::vector<qos::Estimate>& measures) const;
 
   /// The entries of its cell "tripped_by".
-  [[nodiscard]] std::vector<std::string> one_offs(std::size_t row, const qos::Tally& tally) const;
+  [[nodiscard]] std::vector<std::string> one_offs(std::size_t row,
+                                                  const std::vector<qos::Estimate>& measures) const;
 
  private:
-  [[nodiscard]] bool disagrees(std::size_t row, const qos::Tally& tally,
-                               const qos::Estimate& counted, double months) const;
+  [[nodiscard]] bool disagrees(std::size_t row, const std::vector<qos::Estimate>& measures,
+                               const Exposure& exposure) const;
 
   const World* world_ = nullptr;
   double down_to_ = 0;
-  bool omits_crashes_ = true;  // The estimate leaves out some crashes of the scenario.
+  bool omits_crashes_ = true;     // The estimate leaves out some crashes of the scenario.
+  std::vector<bool> is_of_pair_;  // by row, like the next two
   std::vector<rare::VouchedRate> rates_;
   std::vector<std::vector<std::string>> tripped_by_;
 };

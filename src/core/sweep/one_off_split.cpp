@@ -107,7 +107,7 @@ void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& m
                             const std::optional<Estimated>& estimated,
                             std::vector<results::Cell>& cells) {
   std::vector<std::string> names =
-      estimated ? estimated->one_offs(row, with_) : tripped_in_trials(row);
+      estimated ? estimated->one_offs(row, measures) : tripped_in_trials(row);
   const bool is_named = !names.empty() && names.front() != results::kRestart;
   for (const std::string& name : tripped_in_run(row)) {
     if (!holds(names, name) && (!is_named || name == results::kRestart)) names.push_back(name);

@@ -128,7 +128,7 @@ std::string evidence_of(const World& world, const qos::Estimate& rate) {
 
 // Adds the measures to the parameters of a row.
 void add_measures(std::vector<results::Cell>& row, const std::vector<qos::Estimate>& estimates,
-                  const World& world, const qos::Tally& tally, std::size_t tallied,
+                  const World& world, std::size_t tallied,
                   const std::optional<Estimated>& estimated) {
   static const std::size_t kRate = qos::measure_index("mistake_rate_per_hour");
   const std::span<const qos::MeasureInfo> measures = qos::measures();
@@ -143,7 +143,7 @@ void add_measures(std::vector<results::Cell>& row, const std::vector<qos::Estima
   }
   row.emplace_back(evidence_of(world, estimates[kRate]));
   if (!estimated) return;
-  for (results::Cell& cell : estimated->cells(tallied, tally, estimates))
+  for (results::Cell& cell : estimated->cells(tallied, estimates))
     row.push_back(std::move(cell));
 }
 
@@ -247,7 +247,7 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Ta
     const std::size_t tallied = judged[r].tallied;
     const qos::MeasuredRow measured =
         measurer.measure(tallied, plan.with_detection ? kDetectionPoints : 0, estimated);
-    add_measures(row, measured.measures, world, tally, tallied, estimated);
+    add_measures(row, measured.measures, world, tallied, estimated);
     if (split) split->add_cells(tallied, measured.measures, estimated, row);
     put_in_order(row, columns.size(), added);
     results::append_csv_row(cells, row);
@@ -279,8 +279,7 @@ results::Table cells_with(const Plan& plan, const World& world, const qos::Tally
       added_in(columns_of_cells(plan, summary_of(plan).has_one_offs));
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
     const std::size_t tallied = judged[r].tallied;
-    add_measures(table.rows[r], measurer.measure(tallied, 0, std::nullopt).measures, world, tally,
-                 tallied, std::nullopt);
+    add_measures(table.rows[r], measurer.measure(tallied, 0, std::nullopt).measures, world, tallied, std::nullopt);
     put_in_order(table.rows[r], table.columns.size(), added);
   }
   return table;

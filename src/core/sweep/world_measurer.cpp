@@ -211,7 +211,7 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
   }
   if (row >= tally_->pair_rows) sim::allow_for_ping_phases(scenario_, out.measures);
   if (!strata_.empty()) blend_strata(out.measures, row);
-  if (estimated) estimated->replace_rates(out.measures, row, *tally_);
+  if (estimated) estimated->replace_rates(out.measures, row, exposure_in(*tally_, row, scenario_));
   if (!scenario_.node_sample) return out;
   // The interval keeps its relative width: the fleet tells no more than its sample.
   out.measures[kOfCluster] = qos::times(out.measures[kOfCluster], fleet_factor_);

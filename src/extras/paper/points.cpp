@@ -252,6 +252,12 @@ class PointReader {
           probes != folder.failed_probes.end())
         point.failed_probes = per_second(probes->second);
     }
+    const auto is_unseen = [](const PaperPoint& point) { return point.mistakes == 0; };
+    if (!is_replay && rows.rows.front().estimated.empty() &&
+        std::ranges::any_of(std::span(out_.points).subspan(first), is_unseen))
+      out_.remarks.push_back(folder.path +
+                             ": some settings had no false alarm, so their curves end early. A "
+                             "sweep with --down-to 1/year gives longer curves");
     if (!is_replay) add_scenario(folder, std::span(out_.points).subspan(first));
   }
 

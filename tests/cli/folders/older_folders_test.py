@@ -174,7 +174,7 @@ class Fifth(ProgramTest):
     def test_a_finished_sweep_opens_with_the_choice_of_today(self):
         shown = self.succeed("sweep", "once.json", "--out", "finished", "--format", "csv")
         self.assertEqual(shown.out, (self.folder / "finished/cells.csv").read_text())
-        self.succeed("sweep", "once.json", "--out", "new")
+        self.succeed("sweep", "once.json", "--out", "new", "--down-to", "none")
         before, now = (self.succeed("report", folder, "--at-most", "1/day", "--summary")
                        for folder in ("finished", "new"))
         self.assertIn(EARLIER, before.err)

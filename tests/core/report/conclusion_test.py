@@ -97,7 +97,8 @@ class GivenTables(Concluding):
     def test_an_interval_that_holds_the_limit_proves_nothing(self):
         self.usual()
         text = self.summary("r", "--within", "4s", "--at-most", "1/month")
-        self.assertIn("No setting is proved to meet the targets. The nearest is timeout 4 s, every 250 ms.", text)
+        self.assertIn("No setting is proved to meet the targets: the run is too short to choose. The nearest is "
+                      "timeout 4 s, every 250 ms.", text)
 
     def test_the_next_best_is_named_even_if_it_does_not_meet_the_targets(self):
         self.usual()
@@ -134,7 +135,8 @@ class GivenTables(Concluding):
         self.table(*[(1, t, t, noisy if t < 5 else quiet) for t in (2, 3, 5, 6, 7)],
                    (1, "2", 4, noisy), (1, "4", 8, quiet), (1, "8", 16, quiet))
         text = self.summary("r", "--within", "20s", "--at-most", "1/month")
-        self.assertIn("phi_normal loses: its best setting is slower.", text)
+        self.assertIn("phi_normal may do as well between the values of its grid: its best setting takes 8 s against "
+                      "5 s.", text)
         self.assertIn("phi 4 8 s 6 a year 10 met", text)
         self.assertEqual(self.contenders(), [("fixed_timeout", 2, "fixed_timeout.timeout=5s", "met"),
                                              ("phi_normal", 6, "phi_normal.threshold=4", "met")])
@@ -179,7 +181,8 @@ class GivenTables(Concluding):
         self.table((0.5, 5, 5, quiet), (1, 6, 6, quiet))
         self.assertIn("this is the fastest.", self.summary("r"))
         self.table((0.5, 2.33, 2.33, (None, None, 900)), (1, 2.37, 2.37, (None, None, 900)))
-        self.assertRegex(self.summary("r"), "^Nearly the fastest without a false alarm: timeout 2.37 s.* within 3 %")
+        self.assertRegex(self.summary("r"), "^The run is too short to choose a setting. Nearly the fastest without a "
+                         "false alarm: timeout 2.37 s.* within 3 %")
 
     def test_a_time_without_an_upper_bound_is_not_met(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), **{P99 + "_lo": 4.9, P99 + "_hi": None})

@@ -103,7 +103,9 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "sweep/alarm_timeline.hpp", "report/story/story_view.hpp", "sim/chronicle.hpp", "story/story.hpp",
           "rare/teams/team_estimate.hpp", "sim/short_run.hpp", "world/message_steering.hpp",
           "world/fault_history.hpp", "report/text/conclusion_json.hpp", "report/text/grid_words.hpp",
-          "systems/gaps.hpp", "recordings/likely_causes.hpp", "recordings/column_options.hpp"}
+          "systems/gaps.hpp", "recordings/likely_causes.hpp", "recordings/column_options.hpp",
+          "conclusion/folder_estimate.hpp", "sweep/estimated_rows.hpp", "sim/verdicts/panel.hpp",
+          "sim/stream/forgetful_steering.hpp", "rare/teams/team_world.hpp"}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120

@@ -279,7 +279,7 @@ std::string curves_caption(const Curves& curves) {
   std::string out = "Each point is a setting. Lower and further left is better.";
   if (grid.is_estimated) {
     const std::size_t counted = only_counted(grid);
-    out += " Rates are estimated with --down-to, " +
+    out += " Rates are estimated, " +
            (counted == 0 ? "not counted."
                          : "but only counted for " + plural(counted, "setting") + ".");
   }

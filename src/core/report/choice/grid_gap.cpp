@@ -125,6 +125,21 @@ std::optional<GridGap> gap_beside_survivor(const Conclusion& c) {
              : std::optional(gap);
 }
 
+bool is_today(const Conclusion& c, const GridPoint& point) {
+  constexpr double kRounding = 1e-9;
+  const std::vector<ColumnFacts>& columns = facts_about(c.grid).columns;
+  bool has_axis = false;
+  for (std::size_t p = 0; p < columns.size(); ++p) {
+    const std::optional<GridValue>& today = columns[p].today;
+    const GridValue& own = c.grid.value_of(point, p);
+    has_axis = has_axis || today;
+    if (today && !own.text.empty() && own.text != today->text &&
+        !(std::fabs(own.number - today->number) <= kRounding * std::fabs(own.number)))
+      return false;
+  }
+  return has_axis && point.detector == 0 && !c.asked.survives;
+}
+
 bool has_shortest_interval(const Conclusion& c) {
   const Grid& grid = c.grid;
   if (!grid.interval || !c.choice.best || c.asked.preferred || std::isnan(quiet_limit(c)) ||

@@ -49,7 +49,8 @@ struct Incident {
 /// The timeout ends just when a heartbeat is due.
 struct TimeoutTie {
   double longer_s = 0;
-  double spared = 0;  ///< The share of false alarms that so much more time removes.
+  double spared = 0;         ///< The share of false alarms that so much more time removes.
+  bool is_of_choice = true;  ///< Otherwise it is the setting that the scenario has today.
 };
 
 /// Heartbeats that arrive exactly on a deadline. The tables count them as in time.

@@ -5,11 +5,13 @@
 
 #include "report/charts/fronts.hpp"
 #include "report/charts/grid_tables.hpp"
+#include "report/choice/contenders.hpp"
 #include "report/drawing/line_chart.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/story/story_page.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/next_step.hpp"
 
 namespace flatline::report {
 namespace {
@@ -162,6 +164,16 @@ struct CurveSections {
   std::string others;
 };
 
+// Where rates fall steeply, a front has only a point or two above the strip.
+bool has_no_curve(const Curves& fronts) {
+  const auto is_on_axis = [&](const GridPoint* point) {
+    return fronts.is_drawn(*point) && !fronts.is_below(*point);
+  };
+  return std::ranges::all_of(fronts.panels.front().lines, [&](const ShownLine& line) {
+    return std::ranges::count_if(line.points, is_on_axis) < 3;
+  });
+}
+
 // Adds the charts to `files`.
 CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
                              std::vector<Chart>& files) {
@@ -172,7 +184,16 @@ CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
   };
   const Chart all = curves_chart(curves, "latency_mistakes.svg", curves_heading(conclusion.grid));
   files.push_back(all);
+  const auto add_first_panel = [&] {
+    const Curves first = with_only(curves, curves.panels.front());
+    add(first, curves_chart(first, "first_panel.svg", "The first of the panels below"));
+  };
   for (const FrontChart& fronts : front_charts_of(conclusion, curves)) {
+    if (out.main.empty() && all.svg &&
+        (is_too_short(conclusion) ||
+         (has_no_curve(fronts.curves) && curves.panels.front().lines.size() > 1 &&
+          conclusion.by_condition.empty() && !compares_protocols(conclusion.grid))))
+      add_first_panel();
     files.push_back(curves_chart(fronts.curves, fronts.file, fronts.heading));
     files.back().caption.insert(0, fronts.lead + " ");
     add(fronts.curves, files.back());
@@ -182,10 +203,7 @@ CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
     add(curves, all);
     return out;
   }
-  if (out.main.empty()) {
-    const Curves first = with_only(curves, curves.panels.front());
-    add(first, curves_chart(first, "first_panel.svg", "The first of the panels below"));
-  }
+  if (out.main.empty()) add_first_panel();
   out.others += curves_html(curves, all, kPanelWidth);
   return out;
 }
@@ -228,6 +246,14 @@ std::string source_html(const Source& source) {
          false},
         "sums");
   return out;
+}
+
+std::string estimate_html(const Facts& facts) {
+  if (!facts.is_beside_count) return "";
+  const std::string file = kEstimateFile;
+  return "<p>The run was too short to count rare " + facts.alarm() +
+         "s, so this page shows estimates. Their rows are in <a href=\"" + file + "\" download>" +
+         file + "</a>, and cells.csv has the counts.</p>\n";
 }
 
 std::string question_html(const Source& source) {
@@ -355,7 +381,7 @@ ReportPage page_of(const Report& report) {
     if (remark.priority == Priority::page_only) frame.notes.push_back(remark.text);
   }
   body += question_html(source) + notes_html(frame, page.charts) +
-          section_opening("details", "Details") + folded("More charts", further) +
+          section_opening("details", "Details") + estimate_html(facts) + folded("More charts", further) +
           folded("All rows", table_html(table_of(report), "rows")) +
           folded("How to reproduce this", source_html(source)) +
           folded(source.replayed ? "The settings, as a scenario" : "The scenario, as run",

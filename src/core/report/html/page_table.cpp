@@ -117,13 +117,14 @@ std::string note_of(const Report& report, std::size_t shown) {
   if (report.conclusion.grid.is_estimated &&
       any([](const Row& row) { return !row.counted_because.empty(); }))
     out +=
-        " Some rates are only counted; the column \"estimated\" of cells.csv says which, and why.";
+        " Some rates are only counted; the column \"estimated\" of " +
+        facts_about(grid).rows_file() + " says which, and why.";
   if (any([](const Row& row) { return row.assumed; }))
     out += " \"assumed\": the record behind this scenario is too short to know so rare a rate.";
   if (const std::size_t all = report.conclusion.grid.rows; shown < all) {
     out += " Shown: " + readable_count(static_cast<double>(shown)) + " of " +
            readable_count(static_cast<double>(all)) +
-           " rows, the best ones among them; cells.csv has all.";
+           " rows, the best ones among them; " + facts_about(grid).rows_file() + " has all.";
   }
   return out;
 }

@@ -12,6 +12,9 @@
 
 namespace flatline::report {
 
+/// The page's copy of the rows of an estimate that came by itself.
+inline constexpr const char* kEstimateFile = "estimate.csv";
+
 struct ColumnFacts {
   Parameter parameter;
   std::string key;  ///< The scenario's key that the column sets, whatever its axis is called.
@@ -49,6 +52,9 @@ struct Facts {
   std::optional<std::int64_t> sample_nodes;
   double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
   double down_to = kAbsent;       ///< Per second.
+  /// The rows are those of an estimate that came by itself. cells.csv and the exit code are
+  /// counted.
+  bool is_beside_count = false;
   /// About how long one core takes for the grid with an estimate, if the answer proposes that.
   double proposal_s = 0;
   /// By cell: its rows if a heartbeat that arrives exactly on its deadline is late. The conclusion
@@ -58,6 +64,9 @@ struct Facts {
   /// Whether a false alarm closes the connection. A custom detector's suspicion also does.
   [[nodiscard]] bool disconnects() const {
     return is_connected && pull && (pull->is_ping || pull->is_counter_idle);
+  }
+  [[nodiscard]] std::string rows_file() const {
+    return is_beside_count ? kEstimateFile : "cells.csv";
   }
   [[nodiscard]] std::string alarm() const { return disconnects() ? "disconnect" : "false alarm"; }
 };

@@ -68,6 +68,7 @@ std::string conclusion_json(const Conclusion& c) {
   }
   OrderedJson all{{"choice", c.choice.best ? setting_json(c, *c.choice.best) : OrderedJson()},
                   {"contenders", contenders},
+                  {"estimated", c.choice.best && c.choice.best->is_estimated},
                   {"example_troubles", c.doubts.examples},
                   {"margins", margins},
                   {"untried", gap_json(c)}};

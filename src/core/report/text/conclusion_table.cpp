@@ -19,22 +19,6 @@
 namespace flatline::report {
 namespace {
 
-// Whether the scenario has this setting for its first detector, apart from the axes.
-bool is_today(const Conclusion& c, const GridPoint& point) {
-  constexpr double kRounding = 1e-9;
-  const std::vector<ColumnFacts>& columns = facts_about(c.grid).columns;
-  bool has_axis = false;
-  for (std::size_t p = 0; p < columns.size(); ++p) {
-    const std::optional<GridValue>& today = columns[p].today;
-    const GridValue& own = c.grid.value_of(point, p);
-    has_axis = has_axis || today;
-    if (today && !own.text.empty() && own.text != today->text &&
-        !(std::fabs(own.number - today->number) <= kRounding * std::fabs(own.number)))
-      return false;
-  }
-  return has_axis && point.detector == 0 && !c.asked.survives;
-}
-
 std::string name_in_table(const Conclusion& c, const GridPoint& point) {
   std::string name = setting_name(c.grid, point);
   // In "push (fixed_timeout): timeout 5 s", the value names the detector already.

@@ -78,6 +78,9 @@ class ConclusionWriter {
  private:
   void add_headline(const GridPoint& best) {
     out_.headline = headline(best);
+    if (is_too_short(c_))
+      out_.headline = c_.asked.limits.empty() ? "The run is too short to choose a setting"
+                                              : out_.headline + ": the run is too short to choose";
     if (lists_settings()) out_.headline = run_headline(c_).value_or(out_.headline);
     if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
       out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
@@ -174,6 +177,10 @@ class ConclusionWriter {
     if (choice_.ground == Ground::too_noisy)
       return "No setting made fewer than one " + alarm_word(grid_) + " a day" + always;
     if (choice_.ground == Ground::quietest) return "The best of these is " + name(best);
+    return seemingly_quiet(best);
+  }
+
+  [[nodiscard]] std::string seemingly_quiet(const GridPoint& best) const {
     return std::string(choice_.faster ? "Nearly the fastest" : "Fastest") +
            (best.rate.has_mean() ? " with few " + alarm_word(grid_) + "s"
                                  : " without a " + alarm_word(grid_)) +
@@ -213,6 +220,7 @@ class ConclusionWriter {
     if (lists_settings()) return "In detail: " + name(best) + ".";
     if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest)
       return "The nearest is " + name(best) + ".";
+    if (is_too_short(c_)) return seemingly_quiet(best) + ".";
     if (ground == Ground::too_noisy || (!best.time.has_mean() && c_.asked.limits.empty()))
       return "Among the quietest is " + name(best) + ".";
     return "";
@@ -258,7 +266,8 @@ class ConclusionWriter {
     // Only the margins show that a choice is fragile, and a terminal has printed the rest by then.
     if (!found.headroom) add(Priority::essential, headroom);
     add(Priority::important, incident_sentence(found));
-    add(Priority::important, tie_sentence(found));
+    add(found.tie && found.tie->is_of_choice ? Priority::important : Priority::useful,
+        tie_sentence(found));
   }
 
   void add_alternatives(const GridPoint& best) {
@@ -344,7 +353,8 @@ class ConclusionWriter {
                        " per node per month, this is " + fastest + "." + simpler + how;
     if (choice_.ground == Ground::seems_quiet)
       text = std::string(c_.input.source.replayed ? "The trace" : "The run") +
-             " is too short to prove that any setting makes at most one " + alarm_word(grid_) +
+             (is_too_short(c_) ? " cannot" : " is too short to") +
+             " prove that any setting makes at most one " + alarm_word(grid_) +
              " a node and month." + (tie.empty() ? "" : " This one is " + tie + ".");
     if (choice_.ground == Ground::quietest)
       text = "No setting stayed below one " + alarm_word(grid_) + " per node per month. Among " +

@@ -10,8 +10,10 @@
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
+#include "report/choice/grid_gap.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/text/next_step.hpp"
 
 namespace flatline::report {
 namespace {
@@ -60,22 +62,43 @@ bool is_close_call(const Conclusion& c, const Contender& rival) {
          !(rates_decide && is_quieter(best, other));
 }
 
+// Whether a value that the grid lacks may close the gap. A value beyond the edge of the grid is as
+// far away as the neighbour on the other side.
+bool is_within_a_step(const Conclusion& c, const GridPoint& other) {
+  const GridPoint& best = *c.choice.best;
+  const bool rates_decide = !c.asked.limits.empty() && std::isnan(rate_limit(c.grid, c.asked));
+  const std::vector<GridPoint> line = line_around(c.grid, other, 1, 1);
+  if (line.size() < 2) return false;
+  const auto [fastest, slowest] = std::ranges::minmax(line, is_sooner);
+  if (rates_decide) return is_quieter(best, other) && !is_quieter(best, slowest);
+  const double step = is_sooner(fastest, other) ? other.time.mean / fastest.time.mean
+                                                : slowest.time.mean / other.time.mean;
+  return is_faster(best, other) && other.time.mean < step * best.time.mean;
+}
+
 // A sentence without its full stop. Empty if the rows show no reason.
 std::string reason_to_lose(const Conclusion& c, const Contender& rival, const std::string& name) {
   const GridPoint &best = *c.choice.best, &other = rival.best;
   if (!other.time.has_mean()) return name + " has no detection time in this run";
   if (rival.headroom == RivalHeadroom::less) return name + " has no setting with that headroom";
   if (rival.headroom == RivalHeadroom::unknown)
-    return name + " loses, because its headroom is not known";
+    return name + " is not chosen, because its headroom is not known";
   if (!c.asked.limits.empty() && !is_met(other))
     return "The nearest setting of " + name + " " + shortcoming_of(c, other);
   std::vector<std::string> parts;
-  if (is_faster(best, other)) parts.emplace_back("is slower");
-  if (is_quieter(best, other)) parts.push_back("has more " + alarm_word(c.grid) + "s");
-  if (is_cheaper(best, other)) parts.emplace_back("needs more messages");
-  if (parts.empty() && rival.ground != c.choice.ground)
-    parts.emplace_back("is not proved as quiet");
-  return parts.empty() ? "" : name + " loses: its best setting " + joined(parts, " and ");
+  if (is_faster(best, other))
+    parts.push_back("takes " + time_cell(c, other) + " against " + time_cell(c, best));
+  if (is_quieter(best, other))
+    parts.push_back("has more " + alarm_word(c.grid) + "s (" + rate_cell(other) + " against " +
+                    rate_cell(best) + ")");
+  if (is_cheaper(best, other))
+    parts.push_back("needs " + messages_cell(other) + " messages a second against " +
+                    messages_cell(best));
+  if (parts.empty()) return rival.ground == c.choice.ground ? "" : name + " is not proved as quiet";
+  const std::string figures = "its best setting " + joined(parts, " and ");
+  if (is_within_a_step(c, other))
+    return name + " may do as well between the values of its grid: " + figures;
+  return name + " loses: " + figures;
 }
 
 }  // namespace
@@ -83,6 +106,7 @@ std::string reason_to_lose(const Conclusion& c, const Contender& rival, const st
 std::vector<Remark> contender_remarks(const Conclusion& c) {
   constexpr std::size_t kMostRemarks = 7;
   std::vector<Remark> out;
+  if (is_too_short(c)) return out;
   bool is_close = false;
   for (const Contender& rival : contenders_of(c)) {
     if (rival.best.detector == c.choice.best->detector) continue;

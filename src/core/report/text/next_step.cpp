@@ -17,6 +17,8 @@ namespace flatline::report {
 
 namespace {
 
+constexpr double kSame = 1.01;  // Rates that differ by less differ only by rounding.
+
 bool can_estimate(const Conclusion& c) {
   return !c.grid.is_estimated && only_counted(c.grid) == 0 && !c.input.source.replayed &&
          c.asked.can_estimate;
@@ -32,22 +34,14 @@ double limit_of_one_node(const Conclusion& c, const Limit& limit) {
   return limit.most * kOnceAWeek / watched;
 }
 
-// A round rate for --down-to that is at most this one per second, or else the lowest that it takes.
-std::string format_depth(double most) {
-  for (const double yearly : {1., .5, .2, .1, .05, .02, .01, .005, .002}) {
-    if (yearly * kOnceAYear <= most) return format_number(yearly) + "/year";
-  }
-  return "0.001/year";
-}
-
 std::string to_decide(const Conclusion& c, const GridPoint& best) {
-  constexpr double kSame = 1.01, kMostYears = 1000;
+  constexpr double kMostYears = 1000;
   const Limit& limit = c.asked.limits[best.apart.limit];
   if (!limit.is_rate() && !best.time.has_mean()) return "";
   const std::string open = "Still open: " + limit_words(c.grid, limit) + ". ";
   if (limit.is_rate() && (best.is_estimated || can_estimate(c))) {
-    const double most = kSame * limit_of_one_node(c, limit);
-    if (most >= c.grid.down_to)
+    const double most = limit_of_one_node(c, limit);
+    if (kSame * most >= c.grid.down_to)
       return open + "The limit lies within the interval: take a slower setting to be sure.";
     if (kSame * kOnceAYear / kMostYears >= c.grid.down_to)
       return open + "No estimate reaches so low a rate.";
@@ -75,6 +69,21 @@ std::string both_ends(const Conclusion& c) {
 }
 
 }  // namespace
+
+std::string format_depth(double most) {
+  for (const double yearly : {1., .5, .2, .1, .05, .02, .01, .005, .002}) {
+    if (yearly * kOnceAYear <= kSame * most) return format_number(yearly) + "/year";
+  }
+  return "0.001/year";
+}
+
+bool is_too_short(const Conclusion& c) {
+  const Ground ground = c.choice.ground;
+  return c.choice.settings > 1 && !c.grid.is_estimated && only_counted(c.grid) == 0 &&
+         !c.input.source.replayed && !facts_about(c.grid).is_run &&
+         (ground == Ground::seems_quiet ||
+          (ground == Ground::open && c.asked.limits[c.choice.best->apart.limit].is_rate()));
+}
 
 std::string format_cost(const Conclusion& c, double times) {
   constexpr double kLongSeconds = 10;
@@ -105,7 +114,8 @@ std::string next_step(const Conclusion& c) {
   if (ground == Ground::seems_quiet && can_estimate(c))
     return "Add --down-to 1/year to measure rare " + alarm_word(c.grid) + "s" + format_cost(c) +
            ".";
-  return "";
+  return is_too_short(c) ? "This scenario has no estimate, so only a longer duration can tell."
+                         : "";
 }
 
 }  // namespace flatline::report

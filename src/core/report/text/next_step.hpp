@@ -18,4 +18,11 @@ std::string format_cost(const Conclusion& conclusion, double times = 1);
 /// REQUIRES: the conclusion has a choice.
 std::string next_step(const Conclusion& conclusion);
 
+/// A round rate for --down-to that is at most this one per second, or else the lowest that it
+/// takes.
+std::string format_depth(double most);
+
+/// Whether a sweep has only counted, and seen too little to tell which setting is quiet enough.
+bool is_too_short(const Conclusion& c);
+
 }  // namespace flatline::report

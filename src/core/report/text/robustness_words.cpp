@@ -125,8 +125,9 @@ std::string incident_sentence(const Robustness& found) {
 std::string tie_sentence(const Robustness& found) {
   if (!found.tie) return "";
   constexpr double kSteps = 20, kNearlyAll = 0.95;
-  return "The timeout ends just when a heartbeat is due. " + exact_time(found.tie->longer_s) +
-         " more removes about " +
+  return std::string(found.tie->is_of_choice ? "The" : "The scenario's own") +
+         " timeout is a whole number of intervals, so it ends just when a heartbeat is due. " +
+         exact_time(found.tie->longer_s) + " more removes about " +
          readable_percent(std::min(kNearlyAll, std::round(kSteps * found.tie->spared) / kSteps)) +
          " of the false alarms.";
 }

@@ -1,0 +1,123 @@
+#!/usr/bin/env python3
+"""A sweep whose count is too short estimates by itself, and its tables and exit code stay counted."""
+
+import csv
+import json
+import signal
+import subprocess
+
+import program
+from program import WIDE, ProgramTest, flowing, main, small
+
+LOSS = 0.05
+GRID = small(link={"delay": "1ms..20ms", "loss": LOSS}, duration="20m", faults=[
+    {"partition": {"a": "worker", "b": "monitor", "at": "5m", "length": "4s"}}],
+    sweep={"interval": ["1s", "2s"], "timeout": ["2.5s", "4.5s", "6.5s", "8.5s"]})
+del GRID["down_to"]
+RATE = "false_alarms_per_node_month"
+ESTIMATING = "The count is too short to choose"
+
+
+class ByItself(ProgramTest):
+    def sweep(self, folder, *options, scenario=GRID):
+        self.write("s.json", scenario)
+        return self.flatline("sweep", "s.json", "--out", folder, "--no-margins", *options, **WIDE)
+
+    def conclusion(self, folder):
+        return json.loads((self.folder / folder / "conclusion.json").read_text())
+
+    def rows(self, path):
+        with open(self.folder / path, newline="") as file:
+            return list(csv.DictReader(file))
+
+    def test_the_conclusion_is_that_of_down_to_and_the_tables_are_those_of_the_count(self):
+        self.assertIn(ESTIMATING, self.sweep("own", "--summary").err)
+        self.sweep("asked", "--summary", "--down-to", "1/year")
+        self.assertNotIn(ESTIMATING, self.sweep("none", "--summary", "--down-to", "none").err)
+        self.assertEqual(self.conclusion("own"), self.conclusion("asked"))
+        self.assertEqual([self.conclusion(one)["estimated"] for one in ("own", "none")], [True, False])
+        self.assertEqual(self.rows("own/cells.csv"), self.rows("none/cells.csv"))
+        self.assertIn('href="estimate.csv"', (self.folder / "own/report.html").read_text())
+        for own, asked in zip(self.rows("own/estimate.csv"), self.rows("asked/cells.csv"), strict=True):
+            self.assertEqual(list(own), list(asked))
+            for column, cell in asked.items():
+                if own[column] != cell:  # A ratio of two cells has only nine digits.
+                    self.assertAlmostEqual(float(own[column]) / float(cell), 1, 6, column)
+
+    def test_the_rows_agree_with_the_formula_within_a_third(self):
+        self.sweep("own", "--summary")
+        for row in self.rows("own/estimate.csv"):
+            interval, timeout = float(row["interval_s"]), float(row["fixed_timeout.timeout_s"])
+            monthly = (1 - LOSS) * LOSS ** (timeout // interval) * 30 * 86400 / interval
+            if monthly > 0.1:
+                self.assertAlmostEqual(float(row[RATE]) / monthly, 1, delta=1 / 3, msg=row)
+
+    def test_a_pipe_and_a_run_only_count_and_a_report_keeps_to_the_latest_sweep(self):
+        self.sweep("a")
+        self.succeed("run", "s.json", "--summary", "--out", "run")
+        self.assertEqual(list(self.folder.glob("*/*estimate*")), [])
+        self.assertIn(ESTIMATING, self.succeed("report", "a", "--no-margins").err)
+        self.assertNotIn(ESTIMATING, self.succeed("report", "a", "--no-margins").err)
+        for options, is_estimated in ((["--down-to", "none"], False), ([], True)):
+            self.sweep("a", *options)
+            self.succeed("report", "a", "--no-margins")
+            self.assertEqual(self.conclusion("a")["estimated"], is_estimated)
+            self.assertEqual((self.folder / "a/estimate.csv").exists(), is_estimated)
+
+    def test_the_exit_code_follows_the_count_and_a_rare_target_deepens_the_estimate(self):
+        done = self.sweep("a", "--summary", "--at-most", "0.2/year")
+        self.assertEqual((done.code, self.conclusion("a")["choice"]["targets"]), (10, "met"))
+        self.assertIn("down to 0.2/year", done.err)
+        self.assertIn("The exit code is 10, because it follows the count", done.out)
+
+    def test_the_cache_can_be_deleted_or_damaged_and_threads_change_no_byte(self):
+        self.sweep("a", "--summary", "-j1")
+        first = (self.folder / "a/estimate.csv").read_bytes()
+        cache = self.folder / "a/.flatline-estimate"
+        for spoil in (cache.unlink, lambda: cache.write_text(cache.read_text()[:-500])):
+            spoil()
+            self.assertIn(ESTIMATING, self.sweep("a", "--summary", "-j3").err)
+            self.assertEqual((self.folder / "a/estimate.csv").read_bytes(), first)
+
+    def test_ctrl_c_leaves_the_count_whole(self):
+        self.write("s.json", {**GRID, "link": {"loss": LOSS, "transport": "tcp"}})
+        command = [program.FLATLINE, "sweep", "s.json", "--summary", "--no-margins", "--out", "a", "-j1"]
+        with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
+                              text=True) as running:
+            next(line for line in running.stderr if ESTIMATING in line)
+            running.send_signal(signal.SIGINT)
+            self.assertIn("continues the estimate", flowing(running.stderr.read()))
+        self.assertEqual(running.returncode, 130)
+        self.assertIn("already contains", self.succeed(*command[1:]).err)
+        self.succeed(*command[1:-2], "b")
+        self.assertEqual(self.rows("a/estimate.csv"), self.rows("b/estimate.csv"))
+
+    def test_without_an_estimate_the_headline_names_no_setting(self):
+        costly = {**GRID, "sweep": {"interval": [f"{ms}ms" for ms in range(1000, 1400)], "timeout": ["8s", "9s"]}}
+        for folder, options, scenario in (("a", ["--down-to", "none"], GRID), ("b", [], costly)):
+            shown = self.sweep(folder, "--summary", *options, scenario=scenario).out
+            self.assertEqual(shown.splitlines()[0], "The run is too short to choose a setting.")
+            self.assertIn("Add --down-to 1/year", shown)
+
+    def test_a_contender_loses_only_by_more_than_a_step_of_its_grid(self):
+        detectors = [{"fixed_timeout": {"timeout": "3s"}}, {"phi_exponential": {"threshold": 8, "window": 100}}]
+        for thresholds, verdict in (([1, 8], "may do as well between the values of its grid"), ([7, 8], "loses")):
+            scenario = {**GRID, "faults": [], "detectors": detectors,
+                        "sweep": {"timeout": ["6.5s"], "threshold": thresholds}}
+            self.sweep(f"from-{thresholds[0]}", "--summary", scenario=scenario)
+            page = (self.folder / f"from-{thresholds[0]}/report.html").read_text().replace("&nbsp;", " ")
+            self.assertRegex(flowing(page), rf"phi_exponential {verdict}: its best setting takes \d+ s against 6.6 s")
+
+    def test_a_timeout_of_whole_intervals_is_named_if_a_little_more_is_far_quieter(self):
+        for timeout, is_named in (("6s", True), ("6.5s", False)):
+            shown = self.sweep(timeout, "--summary", scenario={**GRID, "faults": [], "sweep": {
+                "timeout": ["2.5s", timeout]}}).out
+            self.assertEqual("is a whole number of intervals" in shown, is_named, shown)
+
+    def test_the_dry_run_includes_the_estimate(self):
+        self.assertIn("includes an estimate down to 1/year", self.sweep("a", "--summary", "--dry-run").out)
+        self.assertNotIn("estimate", self.sweep("a", "--dry-run").out)
+
+
+if __name__ == "__main__":
+    main()
