@@ -12,7 +12,6 @@
 #include "flatline/report/text.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
-#include "flatline/scenario/node.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "sweep/estimated_plan.hpp"
 
@@ -21,10 +20,10 @@ namespace flatline::cli {
 namespace po = boost::program_options;
 
 void add_down_to_option(po::options_description& options) {
-  options.add_options()(kDownTo, takes("RATE"),
-                        "estimate false alarms down to this rate of one node, however short the "
-                        "run is: 1/year; none: only count them (default: as the scenario says, or "
-                        "1/year for the conclusion of a sweep that needs it)");
+  options.add_options()(
+      kDownTo, takes("RATE"),
+      "estimate false alarms down to this rate of one node, however short the run is: 1/year; "
+      "none: only count them, also for a conclusion (default: as the scenario says)");
 }
 
 std::optional<std::string> down_to_of(const po::variables_map& values) {
@@ -55,10 +54,6 @@ sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet) {
       loaded.document.with("/duration", format_duration(*shorter), "--down-to"), kFailed);
   loaded.scenario.duration = *shorter;
   return study::plan_of(loaded, axes);
-}
-
-bool only_counts(const study::LoadedScenario& loaded, bool axes) {
-  return !loaded.scenario.down_to && (!axes || loaded.document.root().find("down_to") != nullptr);
 }
 
 void note_only_counts(const std::string& folder, bool only_counts) {

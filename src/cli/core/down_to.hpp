@@ -19,8 +19,6 @@ std::optional<std::string> down_to_of(const boost::program_options::variables_ma
 /// run that is far longer than detection times need. Throws Failure(kInvalid).
 sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet);
 
-/// Whether no estimate may come by itself: in a `run`, and with "down_to": "none".
-bool only_counts(const study::LoadedScenario& loaded, bool axes);
 /// Lets the manifest of a finished folder say what the latest command has asked for.
 void note_only_counts(const std::string& folder, bool only_counts);
 

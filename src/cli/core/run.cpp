@@ -29,6 +29,7 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/timeline.hpp"
 #include "study/add_ons.hpp"
+#include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
 
@@ -55,7 +56,7 @@ struct RunRequest {
   bool dry_run = false;
   bool axes = false;
   bool until_decided = false;
-  bool only_counts = false;  // once it is loaded
+  bool only_counts = false;  // once it is planned
   bool with_detection = true;
 };
 
@@ -323,7 +324,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
-  if (!view.quiet && !request.shard && view.summary && view.has_margins)
+  if (!view.quiet && !request.shard && view.summary && (view.has_margins || view.may_estimate))
     meter.enter(share_before_margins(plan, view), "");
   auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
   meter.finish();
@@ -364,8 +365,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     count_only(loaded.document, loaded.scenario, "--until-decided", request.view.quiet);
   }
   if (request.until_decided) lengthen_runs(loaded);
-  request.only_counts = only_counts(loaded, request.axes);
-  request.view.may_estimate = request.view.summary && !request.only_counts && !request.shard;
+  request.view.may_estimate = request.view.summary && request.axes && !request.shard;
   if (!request.view.quiet) {
     print_remarks(loaded);
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
@@ -386,6 +386,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     study::set_default_state(loaded.scenario.targets, loaded.product->verdict_state());
   sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
+  request.only_counts = request.axes ? sweep::declines_estimate(plan) : !plan.base.down_to;
   if (request.dry_run) {
     print_plan(loaded, plan, engine_of(request.simulation, plan), request.view);
     return kOk;

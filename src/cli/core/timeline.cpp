@@ -63,8 +63,7 @@ std::size_t chosen_cell(const std::string& folder, const sweep::Plan& plan, unsi
   const study::Effort effort{jobs, &interrupted(), [&](double done) { meter.advance(done); }, false,
                              false};
   const study::Judging judging = study::judging_in(folder, {});
-  std::optional<study::FolderEstimate> estimate = study::FolderEstimate::of(folder, plan, judging);
-  if (estimate) complete_estimate(*estimate, folder, effort, meter, quiet);
+  const auto estimate = own_estimate(folder, plan, judging, effort, meter, quiet);
   const report::Conclusion conclusion =
       estimate ? study::conclude(folder, &estimate->plan(), judging, &effort, &*estimate)
                : study::conclude(folder, &plan, judging, &effort);

@@ -66,21 +66,26 @@ void take_headroom(const std::string& given, std::optional<double>& headroom) {
   headroom = factor.value();
 }
 
-void complete_estimate(study::FolderEstimate& estimate, const std::string& folder,
-                       const study::Effort& effort, ProgressMeter& meter, bool quiet) {
+std::optional<study::FolderEstimate> own_estimate(const std::string& folder,
+                                                  const sweep::Plan& plan,
+                                                  const study::Judging& judging,
+                                                  const study::Effort& effort, ProgressMeter& meter,
+                                                  bool quiet) {
   constexpr double kShareOfWait = 0.7;
-  if (estimate.is_complete()) return;
+  std::optional<study::FolderEstimate> estimate = study::FolderEstimate::of(folder, plan, judging);
+  if (!estimate || estimate->is_complete()) return estimate;
   if (!quiet)
     print_remark("The count is too short to choose. Estimating down to " +
-                 estimate.plan().base.down_to.value_or("") + "; Ctrl-C is safe.");
+                 estimate->plan().base.down_to.value_or("") + "; Ctrl-C is safe.");
   catch_signals();
   meter.restart_clock();
   meter.enter(kShareOfWait, "estimating rare false alarms");
-  estimate.complete(effort);
+  estimate->complete(effort);
   meter.finish();
-  if (!estimate.is_complete())
+  if (!estimate->is_complete())
     fail(kInterrupted, "interrupted; the counted tables in " + folder +
                            " are whole, and the same command continues the estimate");
+  return estimate;
 }
 
 report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan* plan,
@@ -90,9 +95,8 @@ report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan
   study::Effort effort{view.jobs, &interrupted(), [&](double done) { meter.advance(done); },
                        view.has_margins};
   std::optional<study::FolderEstimate> estimate;
-  if (plan != nullptr) estimate = study::FolderEstimate::of(folder, *plan, judging);
+  if (plan != nullptr) estimate = own_estimate(folder, *plan, judging, effort, meter, view.quiet);
   if (estimate) {
-    complete_estimate(*estimate, folder, effort, meter, view.quiet);
     plan = &estimate->plan();
     if (view.origin) view.origin->overrides.down_to = plan->base.down_to;
   }

@@ -40,9 +40,13 @@ void add_headroom_option(boost::program_options::options_description& options);
 /// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
 void take_headroom(const std::string& given, std::optional<double>& headroom);
 
-/// Says that the estimate comes by itself, and shows its progress. Throws Failure(kInterrupted).
-void complete_estimate(study::FolderEstimate& estimate, const std::string& folder,
-                       const study::Effort& effort, ProgressMeter& meter, bool quiet);
+/// The complete estimate, if one comes by itself. The terminal says so, and shows its progress.
+/// Throws Failure.
+std::optional<study::FolderEstimate> own_estimate(const std::string& folder,
+                                                  const sweep::Plan& plan,
+                                                  const study::Judging& judging,
+                                                  const study::Effort& effort, ProgressMeter& meter,
+                                                  bool quiet);
 
 /// The whole conclusion of a folder, with the estimate that it needs. Its margins take time, so a
 /// terminal gets the choice first. The story of a run is printed before that. `plan` is null if it

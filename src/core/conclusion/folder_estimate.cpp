@@ -21,6 +21,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "report/text/next_step.hpp"
+#include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/external/programs.hpp"
@@ -30,7 +31,6 @@
 namespace flatline::study {
 namespace {
 
-constexpr const char* kCacheFile = ".flatline-estimate";
 // Nobody has asked for this wait. In nanoseconds of a core with 2 GHz.
 constexpr double kLongestNs = 3e10;
 // The forecast tries only a few settings of each world. This is what each further row adds.
@@ -49,6 +49,8 @@ std::string depth_for(const sweep::Plan& plan, const Judging& judging) {
   return report::format_depth(monthly * report::kOnceAMonth);
 }
 
+}  // namespace
+
 // Ten false alarms give a rate within a factor of two.
 bool has_few_alarms(const report::Grid& grid, const results::Table& rows) {
   constexpr double kEnough = 10;
@@ -63,11 +65,11 @@ bool has_few_alarms(const report::Grid& grid, const results::Table& rows) {
   });
 }
 
-}  // namespace
-
 std::optional<sweep::Plan> plan_of_own_estimate(const sweep::Plan& plan, const Judging& judging) {
   const double of_rows = kOfRowNs * static_cast<double>(plan.rows);
-  if (plan.base.down_to || sim::has_program(plan.base) || of_rows > kLongestNs) return std::nullopt;
+  if (plan.base.down_to || sweep::declines_estimate(plan) || sim::has_program(plan.base) ||
+      of_rows > kLongestNs)
+    return std::nullopt;
   std::optional<sweep::Plan> out = sweep::with_estimate(plan, depth_for(plan, judging));
   if (out && of_rows + sweep::planned_estimate_ns(*out) > kLongestNs) out.reset();
   return out;
@@ -100,7 +102,7 @@ std::optional<FolderEstimate> FolderEstimate::of(const std::string& folder, cons
 }
 
 void FolderEstimate::read_cache() {
-  const std::string path = folder_ + "/" + kCacheFile;
+  const std::string path = folder_ + "/" + results::kEstimateCache;
   if (results::origin_of(path) != results::Origin::own) return;
   const Result<std::string> stored = results::read_file(path);
   if (!stored || !stored.value().starts_with(key_)) return;
@@ -143,7 +145,8 @@ void FolderEstimate::complete(const Effort& effort) {
         sweep::estimated_lines(plan_, w, counted_, first_rows[w], go_on, cores).value_or("");
     go_on(1);
   });
-  std::ignore = results::OwnFiles(folder_, "estimate").replace({{kCacheFile, key_ + csv()}});
+  std::ignore =
+      results::OwnFiles(folder_, "estimate").replace({{results::kEstimateCache, key_ + csv()}});
 }
 
 std::string FolderEstimate::csv() const {

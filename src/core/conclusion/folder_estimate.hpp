@@ -16,6 +16,9 @@ namespace flatline::study {
 /// estimated, or would take too long. That forecast counts work, so it holds on every machine.
 std::optional<sweep::Plan> plan_of_own_estimate(const sweep::Plan& plan, const Judging& judging);
 
+/// Whether some setting has too few false alarms for a rate. `rows` are those of the grid.
+bool has_few_alarms(const report::Grid& grid, const results::Table& rows);
+
 class FolderEstimate {
  public:
   /// Empty if the folder gets none. `plan` is the folder's. Throws Failure.

@@ -166,10 +166,10 @@ std::optional<report::TimeoutTie> find_timeout_tie(sweep::World world, const std
   return out;
 }
 
-// The reader cares about the choice, and else about the setting that runs today.
+// The reader cares about the choice, and else about a large gain for the setting that runs today.
 std::optional<report::TimeoutTie> timeout_tie_in(const report::Conclusion& c,
                                                  const sweep::Plan& plan, Effort effort) {
-  constexpr double kMostNs = 1e9;
+  constexpr double kMostNs = 1e9, kNearlyAll = 0.85;
   effort.rerun_ns = kMostNs;
   const auto find_in = [&](const GridPoint& point) {
     const sweep::World world = sweep::world_of_cell(plan, static_cast<std::size_t>(point.cell));
@@ -181,7 +181,8 @@ std::optional<report::TimeoutTie> timeout_tie_in(const report::Conclusion& c,
   if (tie || today == c.grid.points.end() || is_same_setting(c.grid, *today, *c.choice.best))
     return tie;
   tie = find_in(*today);
-  if (tie) tie->is_of_choice = false;
+  if (!tie || tie->spared < kNearlyAll) return std::nullopt;
+  tie->is_of_choice = false;
   return tie;
 }
 

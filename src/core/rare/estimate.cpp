@@ -192,7 +192,8 @@ double planned_ns(const Scenario& scenario, const std::vector<JudgedSetting>& se
                   double down_to, Precision precision) {
   constexpr double kOfTeamIfSide = 0.6;
   if (is_coupled(scenario))
-    return expected_team_ns(scenario) * (precision >= Precision::side ? kOfTeamIfSide : 1);
+    return expected_team_ns(scenario, settings.size()) *
+           (precision >= Precision::side ? kOfTeamIfSide : 1);
   const random::KeptLaws kept;
   const Scenario steady = steady_part(scenario);
   const std::vector<SenderClass> classes = classes_of(steady);
@@ -213,7 +214,7 @@ std::optional<std::vector<Rate>> estimate(const Scenario& scenario,
 }
 
 double expected_ns(const Scenario& scenario, std::size_t settings) {
-  if (is_coupled(scenario)) return expected_team_ns(scenario);
+  if (is_coupled(scenario)) return expected_team_ns(scenario, settings);
   constexpr double kOfGroup = 2e8, kOfSetting = 1e6, kMostGroups = 6;
   const auto count = static_cast<double>(settings);
   return (kOfGroup * std::min(count, kMostGroups) + kOfSetting * count) *

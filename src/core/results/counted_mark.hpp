@@ -1,5 +1,6 @@
 #pragma once
-// How the column "estimated" marks a row whose rate is imprecise, or only counted.
+// How the column "estimated" marks a row whose rate is imprecise, or only counted, and where a
+// folder keeps its estimate.
 
 #include <string_view>
 
@@ -9,5 +10,8 @@ namespace flatline::results {
 inline constexpr std::string_view kShortOfGoal = "short of ";
 /// The reason follows, as a clause.
 inline constexpr std::string_view kCountedBecause = "; counted, because ";
+
+/// Unlike other files with this prefix, it outlives a change of the targets.
+inline constexpr const char* kEstimateCache = ".flatline-estimate";
 
 }  // namespace flatline::results

@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "counted_mark.hpp"
 #include "files.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/results/own_files.hpp"
@@ -170,7 +171,8 @@ Result<std::monostate> remove_work(const std::string& path) {
   std::vector<fs::path> left;
   for (const auto& entry : fs::directory_iterator(path, error)) {
     const std::string name = entry.path().filename().string();
-    if ((name.starts_with(kWorking) && name != kListOfFiles) || shard_of(name))
+    if ((name.starts_with(kWorking) && name != kListOfFiles && name != kEstimateCache) ||
+        shard_of(name))
       left.push_back(entry.path());
   }
   left.emplace_back(path + "/plan.json");

@@ -14,6 +14,7 @@
 #include "flatline/qos/scaled.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/results/judged_state.hpp"
+#include "flatline/sim/knowledge.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/scripted.hpp"
@@ -196,9 +197,9 @@ bool Estimated::disagrees(std::size_t row, const std::vector<qos::Estimate>& mea
   const qos::Estimate &estimate = rates_[row].rate.monthly, &counted = monthly_of(measures);
   if (!estimate.hi || !counted.hi) return false;
   const double apart = keeps_phases(*world_, !is_of_pair_[row]) ? kApartByPhases : kApart;
-  // A team that has split raises few new false alarms.
+  // A team that has split raises few new false alarms, and a short run may have met no fault.
   if (*counted.hi * apart < estimate.lo.value_or(0))
-    return !starts_calm(world_->scenario.world) &&
+    return !starts_calm(world_->scenario.world) && sim::too_short(world_->scenario).empty() &&
            !(measures[qos::measure_index("lasting_mistake_share")].mean > 0);
   if (counted.lo.value_or(0) <= apart * *estimate.hi || !one_offs(row, measures).empty())
     return false;

@@ -6,6 +6,8 @@
 
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
+#include "flatline/scenario/node.hpp"
+#include "sweep/planner.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -42,6 +44,11 @@ std::optional<Duration> shorter_duration(const Plan& plan) {
   // A run that was shortened once stays as it is.
   if (shorter * 2 > scenario.duration) return std::nullopt;
   return shorter;
+}
+
+bool declines_estimate(const Plan& plan) {
+  return !plan.base.down_to && plan.planner &&
+         plan.planner->document().root().find("down_to") != nullptr;
 }
 
 std::optional<Plan> with_estimate(Plan plan, const std::string& down_to) {

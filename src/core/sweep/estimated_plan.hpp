@@ -11,6 +11,9 @@ namespace flatline::sweep {
 /// The duration to use if the plan says "down_to", and runs far longer than detection times need.
 std::optional<Duration> shorter_duration(const Plan& plan);
 
+/// Whether its scenario says "down_to": "none", which a stored scenario no longer shows.
+bool declines_estimate(const Plan& plan);
+
 /// The plan with this "down_to", and with shorter_duration(). Its rows are those of a sweep with
 /// --down-to. Plan::resolved and the digest stay as they were, so it is not for a results folder.
 /// Nothing if a world cannot be estimated.

@@ -99,7 +99,9 @@ void add_estimate(const Estimated& estimated, const World& world, const sim::Jud
   // The count has tried the faults that come once. The estimate adds those that repeat a few times.
   std::vector<std::string> faults = estimated.one_offs(judged.tallied, measures);
   const std::string known = results::cell_text(row["tripped_by"]);
-  std::erase_if(faults, [&](const std::string& one) { return known.find(one) != known.npos; });
+  std::erase_if(faults, [&](const std::string& one) {
+    return ("; " + known + "; ").find("; " + one + "; ") != std::string::npos;
+  });
   if (!known.empty()) faults.insert(faults.begin(), known);
   const std::vector<std::string> columns = estimate_columns();
   const std::vector<results::Cell> cells = estimated.cells(judged.tallied, measures);

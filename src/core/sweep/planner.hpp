@@ -41,6 +41,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   Result<Plan> plan(bool use_axes, std::size_t cells_at_once);
   [[nodiscard]] World world(const Plan& plan, const WorldOutline& outline) const;
   [[nodiscard]] const std::vector<PlacedAxis>& axes() const { return axes_; }
+  [[nodiscard]] const scenario::Document& document() const { return document_; }
   [[nodiscard]] const PlanSummary& summary() const { return summary_; }
   [[nodiscard]] std::vector<Assignment> assignments(const WorldOutline& outline,
                                                     std::size_t cell) const;

@@ -68,7 +68,15 @@ class ByItself(ProgramTest):
         done = self.sweep("a", "--summary", "--at-most", "0.2/year")
         self.assertEqual((done.code, self.conclusion("a")["choice"]["targets"]), (10, "met"))
         self.assertIn("down to 0.2/year", done.err)
-        self.assertIn("The exit code is 10, because it follows the count", done.out)
+        self.assertIn("The exit code of the sweep is 10, because it follows the count", done.out)
+
+    def test_another_target_takes_the_cache_and_tune_names_the_same_setting(self):
+        scenario = {**GRID, "faults": [], "duration": "10d", "sweep": {"timeout": ["2.5s", "4.5s", "6.5s"]}}
+        self.sweep("a", "--summary", scenario=scenario)
+        done = self.sweep("a", "--summary", "--at-most", "18/month", scenario=scenario)
+        self.assertNotIn(ESTIMATING, done.err)
+        self.assertEqual(done.out.splitlines()[0], "Use a timeout of 4.5 s.")
+        self.assertIn("Use a timeout of 4.5 s.", self.succeed("tune", "s.json", "--at-most", "18/month").out)
 
     def test_the_cache_can_be_deleted_or_damaged_and_threads_change_no_byte(self):
         self.sweep("a", "--summary", "-j1")
@@ -105,8 +113,8 @@ class ByItself(ProgramTest):
             scenario = {**GRID, "faults": [], "detectors": detectors,
                         "sweep": {"timeout": ["6.5s"], "threshold": thresholds}}
             self.sweep(f"from-{thresholds[0]}", "--summary", scenario=scenario)
-            page = (self.folder / f"from-{thresholds[0]}/report.html").read_text().replace("&nbsp;", " ")
-            self.assertRegex(flowing(page), rf"phi_exponential {verdict}: its best setting takes \d+ s against 6.6 s")
+            page = (self.folder / f"from-{thresholds[0]}/report.html").read_text(encoding="utf-8")
+            self.assertRegex(flowing(page), rf"phi_exponential {verdict}: its best setting takes \S+ s against 6.6 s")
 
     def test_a_timeout_of_whole_intervals_is_named_if_a_little_more_is_far_quieter(self):
         for timeout, is_named in (("6s", True), ("6.5s", False)):

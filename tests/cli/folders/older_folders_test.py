@@ -54,7 +54,7 @@ class Older(ProgramTest):
         for folder in ("finished", "replayed"):
             self.assertIn(EARLIER, self.succeed("report", folder).err)
             self.assertIn(EARLIER, (self.folder / folder / "report.html").read_text())
-        self.succeed("sweep", "scenario.json", "--out", "new", "--quiet")
+        self.succeed("sweep", "scenario.json", "--out", "new", "--quiet", "--down-to", "none")
         self.assertNotIn(EARLIER, self.succeed("report", "new").err)
         compared = json.loads(self.succeed("compare", "finished", "new", "--format", "json").out)
         self.assertEqual([EARLIER in sentence for sentence in compared["sentences"]].count(True), 1)
@@ -90,7 +90,7 @@ class Older(ProgramTest):
 
     def test_a_half_done_sweep_is_simulated_again_and_keeps_its_rows(self):
         self.refuse(5, ["merge", "half-done"], EARLIER, "flatline sweep scenario.json --out half-done")
-        done = self.succeed("sweep", "scenario.json", "--out", "half-done")
+        done = self.succeed("sweep", "scenario.json", "--out", "half-done", "--down-to", "none")
         self.assertIn("stay in half-done/earlier-1", done.err)
         self.assertNotIn("resuming", done.err)
         self.check_finished("half-done", {0, 1})
@@ -98,7 +98,7 @@ class Older(ProgramTest):
     def test_shards_begin_again_together(self):
         self.refuse(5, ["merge", "shared"], "--shard 1/2")
         for shard in ("1/2", "2/2"):
-            self.succeed("sweep", "scenario.json", "--out", "shared", "--shard", shard)
+            self.succeed("sweep", "scenario.json", "--out", "shared", "--shard", shard, "--down-to", "none")
         self.succeed("merge", "shared")
         self.check_finished("shared", {0, 1, 2})
 

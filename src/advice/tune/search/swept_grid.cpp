@@ -140,13 +140,15 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   if (!best) return Decision{{}, Standing::missed, report::verdict_sentences(conclusion)};
   const auto place = place_of_cell.find(static_cast<std::size_t>(best->cell));
   if (place == place_of_cell.end()) return std::nullopt;
-  return Decision{
-      place->second,
-      best->apart.standing,
-      report::outlasting_sentences(conclusion),
-      best->apart.standing == Standing::undecided || report::is_quietest_unknown(conclusion),
-      conclusion.robustness,
-      report::opening_sentences(conclusion)};
+  const bool would_estimate =
+      has_few_alarms(conclusion.grid, table_) && plan_of_own_estimate(plan_, judging);
+  return Decision{place->second,
+                  best->apart.standing,
+                  report::outlasting_sentences(conclusion),
+                  would_estimate || best->apart.standing == Standing::undecided ||
+                      report::is_quietest_unknown(conclusion),
+                  conclusion.robustness,
+                  report::opening_sentences(conclusion)};
 }
 
 }  // namespace flatline::study

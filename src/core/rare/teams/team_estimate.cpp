@@ -367,7 +367,7 @@ std::optional<std::vector<VouchedRate>> estimate_team(
     const Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
     const Task& task) {
   Scenario steady = recurring_part(scenario);
-  std::vector<double> weights = watch_sample(steady);
+  std::vector<double> weights = watch_sample(steady, settings.size());
   TeamWorld team(steady, settings);
   team.weight_of = std::move(weights);
   team.judged_share =
@@ -391,12 +391,18 @@ Duration patience_of_team(const Scenario& steady,
   return measure_patience(team, OpenEndedWorld(without_faults(steady))).value_or(steady.duration);
 }
 
-double expected_team_ns(const Scenario& scenario) {
-  constexpr double kOfMember = 2e4, kOfPair = 3e3, kUsualShare = 0.5;  // in a trial
+double expected_team_ns(const Scenario& scenario, std::size_t settings) {
+  constexpr double kOfMember = 2e4, kUsualShare = 0.5;  // in a trial
   const auto members = static_cast<double>(scenario.push.to.size());
-  const double of_trial = members * (kOfMember + (scenario.team ? 0 : kOfPair * members));
-  return kUsualShare * std::clamp(kTrialsInBudget * of_trial,
-                                  scenario.team ? kUsualBudget : 3 * kUsualBudget, kMostBudget);
+  if (scenario.team)
+    return kUsualShare *
+           std::clamp(kTrialsInBudget * members * kOfMember, kUsualBudget, kMostBudget);
+  // Gossip mostly uses its whole budget. These are the costs of one round for a pair.
+  constexpr double kRounds = 25'000, kOfNews = 60, kOfJudging = 300, kOfSetting = 80;
+  const double of_member =
+      kOfNews * members + judged_members(scenario, settings) *
+                              (kOfJudging + kOfSetting * static_cast<double>(settings));
+  return std::clamp(kRounds * members * of_member, kUsualShare * 3 * kUsualBudget, kMostBudget);
 }
 
 }  // namespace flatline::rare

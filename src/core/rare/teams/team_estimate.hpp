@@ -28,7 +28,7 @@ std::optional<std::vector<VouchedRate>> estimate_team(
     const scenario::Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
     const Task& task);
 /// About how many nanoseconds of a core with 2 GHz that takes.
-double expected_team_ns(const scenario::Scenario& scenario);
+double expected_team_ns(const scenario::Scenario& scenario, std::size_t settings);
 
 /// How long a silence has to last, at most, to trip any of these settings.
 Duration patience_of_team(const scenario::Scenario& steady,

@@ -2,6 +2,7 @@
 #include "rare/teams/team_world.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <string>
 #include <tuple>
@@ -66,22 +67,32 @@ Family family_of(const scenario::Scenario& scenario) {
 OpenEndedWorld::OpenEndedWorld(scenario::Scenario given)
     : scenario(without_end(std::move(given))), prepared(scenario, {}, SIZE_MAX / 2, false) {}
 
-std::vector<double> watch_sample(scenario::Scenario& scenario) {
-  constexpr std::size_t kLeastForOne = 30;  // members for each one of the sample
+double judged_members(const scenario::Scenario& scenario, std::size_t settings) {
+  // Fewer verdicts in a round save little beside the gossip itself, and make the rates noisier.
+  constexpr double kVerdicts = 3000;
+  const auto all = static_cast<double>(scenario.push.from.size());
+  const double enough = kVerdicts / static_cast<double>(scenario.push.to.size() * settings + 1);
+  return scenario.push.hearers.empty() && 2 * enough < all ? std::max(1.0, enough) : all;
+}
+
+std::vector<double> watch_sample(scenario::Scenario& scenario, std::size_t settings) {
   protocol::PushSettings& push = scenario.push;
   std::vector<double> weights(scenario.world.cluster.size(), 1);
-  if (!push.gossips || !push.hearers.empty()) return weights;
-  const std::vector<std::vector<NodeId>> kinds = kinds_of_watched(scenario);
-  if (kinds.empty() || push.from.size() < kLeastForOne * kinds.size()) return weights;
-  const double each = static_cast<double>(kinds.size()) / static_cast<double>(push.from.size());
-  push.from.clear();
-  for (const std::vector<NodeId>& kind : kinds) {
+  const auto all = static_cast<double>(push.from.size());
+  const double share = push.gossips ? judged_members(scenario, settings) / all : 1;
+  if (share == 1) return weights;
+  std::vector<NodeId> sample;
+  for (std::vector<NodeId> kind : kinds_of_watched(scenario)) {
     // The others hear of a seed sooner, so it would look too quiet.
-    const NodeId one = *std::ranges::min_element(
-        kind, {}, [&](NodeId node) { return holds(push.gossips->seeds, node); });
-    push.from.push_back(one);
-    weights[one.value] = each * static_cast<double>(kind.size());
+    std::stable_partition(kind.begin(), kind.end(),
+                          [&](NodeId node) { return !holds(push.gossips->seeds, node); });
+    const auto size = static_cast<double>(kind.size());
+    const double count = std::max(1.0, std::round(share * size));
+    kind.resize(static_cast<std::size_t>(count));
+    for (const NodeId node : kind) weights[sample.emplace_back(node).value] = size / count;
   }
+  for (const NodeId node : sample) weights[node.value] *= static_cast<double>(sample.size()) / all;
+  push.from = std::move(sample);
   return weights;
 }
 

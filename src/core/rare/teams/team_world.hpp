@@ -30,10 +30,11 @@ class OpenEndedWorld {
   const sim::PreparedWorld prepared;
 };
 
-/// Gossip does not depend on the verdicts of its detectors, and those are nearly all of the work.
-/// So a large cluster judges only one member of each kind. This takes the others out of the watched
-/// nodes, and returns TeamWorld::weight_of.
-std::vector<double> watch_sample(scenario::Scenario& scenario);
+/// Gossip does not depend on the verdicts of its detectors, and in a large cluster those are nearly
+/// all of the work. So only about this many of its watched members are judged.
+double judged_members(const scenario::Scenario& scenario, std::size_t settings);
+/// Leaves only these among the watched nodes, some of each kind. Returns TeamWorld::weight_of.
+std::vector<double> watch_sample(scenario::Scenario& scenario, std::size_t settings);
 
 struct TeamWorld {
   /// REQUIRES: both outlive this.

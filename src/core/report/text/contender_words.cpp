@@ -106,7 +106,6 @@ std::string reason_to_lose(const Conclusion& c, const Contender& rival, const st
 std::vector<Remark> contender_remarks(const Conclusion& c) {
   constexpr std::size_t kMostRemarks = 7;
   std::vector<Remark> out;
-  if (is_too_short(c)) return out;
   bool is_close = false;
   for (const Contender& rival : contenders_of(c)) {
     if (rival.best.detector == c.choice.best->detector) continue;
@@ -124,7 +123,7 @@ std::vector<Remark> contender_remarks(const Conclusion& c) {
                          " is flat, because each lost heartbeat trips it at low thresholds. A "
                          "larger min_deviation would help."});
     } else if (const std::string reason = reason_to_lose(c, rival, name);
-               !reason.empty() && !rival.best.always_suspects) {
+               !reason.empty() && !rival.best.always_suspects && !is_too_short(c)) {
       out.push_back({Priority::useful, reason + "."});
     }
   }

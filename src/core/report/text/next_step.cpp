@@ -79,7 +79,7 @@ std::string format_depth(double most) {
 
 bool is_too_short(const Conclusion& c) {
   const Ground ground = c.choice.ground;
-  return c.choice.settings > 1 && !c.grid.is_estimated && only_counted(c.grid) == 0 &&
+  return c.choice.settings > 1 && c.choice.best && !c.choice.best->is_estimated &&
          !c.input.source.replayed && !facts_about(c.grid).is_run &&
          (ground == Ground::seems_quiet ||
           (ground == Ground::open && c.asked.limits[c.choice.best->apart.limit].is_rate()));
@@ -114,8 +114,7 @@ std::string next_step(const Conclusion& c) {
   if (ground == Ground::seems_quiet && can_estimate(c))
     return "Add --down-to 1/year to measure rare " + alarm_word(c.grid) + "s" + format_cost(c) +
            ".";
-  return is_too_short(c) ? "This scenario has no estimate, so only a longer duration can tell."
-                         : "";
+  return is_too_short(c) ? "A longer duration can tell." : "";
 }
 
 }  // namespace flatline::report

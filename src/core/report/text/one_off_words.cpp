@@ -11,6 +11,7 @@
 #include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/text/next_step.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/outside_kind.hpp"
 
@@ -118,8 +119,9 @@ std::string exit_code_sentence(const Conclusion& c) {
   const bool is_met = c.choice.ground == Ground::met;
   if (is_met == (c.meeting > 0)) return "";
   if (facts_about(c.grid).is_beside_count)
-    return std::string("The exit code is ") + (is_met ? "10" : "0") +
-           ", because it follows the count in cells.csv. With \"down_to\" it follows the estimate.";
+    return std::string("The exit code of the sweep is ") + (is_met ? "10" : "0") +
+           ", because it follows the count. With --down-to " + format_depth(c.grid.down_to) +
+           " it follows the estimate.";
   if (robustness_of(c).deadline_ties.change_verdict)
     return "The exit code is 0, because it follows that table.";
   return is_met ? "The exit code is 10, because it counts one-off faults. With them, no setting "
