@@ -75,7 +75,7 @@ std::optional<study::FolderEstimate> own_estimate(const std::string& folder,
   std::optional<study::FolderEstimate> estimate = study::FolderEstimate::of(folder, plan, judging);
   if (!estimate || estimate->is_complete()) return estimate;
   if (!quiet)
-    print_remark("The count is too short to choose. Estimating down to " +
+    print_remark("Some alarms are too rare to count. Estimating down to " +
                  estimate->plan().base.down_to.value_or("") + "; Ctrl-C is safe.");
   catch_signals();
   meter.restart_clock();

@@ -95,9 +95,9 @@ double planned_probe_ns(const sweep::Plan& plan, const sweep::World& world) {
 // The user waits for the choice. Margins and fragility only add remarks, so they share half of the
 // estimate's work. After a small estimate they get what a few trials of each margin need.
 double side_budget_ns(const sweep::Plan& plan) {
-  constexpr double kOfMarginNs = 8e8, kOfAllNs = 3e9;
+  constexpr double kOfMarginNs = 8e8;
   const auto margins = static_cast<double>(worsenings_of(middle_setting(plan).scenario).size());
-  return std::max(std::min(kOfMarginNs * margins, kOfAllNs),
+  return std::max(kOfMarginNs * margins,
                   plan.base.down_to ? sweep::planned_estimate_ns(plan) / 2 : 0);
 }
 

@@ -15,7 +15,7 @@ GRID = small(link={"delay": "1ms..20ms", "loss": LOSS}, duration="20m", faults=[
     sweep={"interval": ["1s", "2s"], "timeout": ["2.5s", "4.5s", "6.5s", "8.5s"]})
 del GRID["down_to"]
 RATE = "false_alarms_per_node_month"
-ESTIMATING = "The count is too short to choose"
+ESTIMATING = "too rare to count. Estimating"
 
 
 class ByItself(ProgramTest):
