@@ -54,6 +54,13 @@ struct UnlikeNodes {
   std::string option;
 };
 
+/// Of the settings that meet all targets, which one is taken.
+enum class Preference : std::uint8_t {
+  fast,   ///< A crash is noticed soonest.
+  quiet,  ///< Fewest false alarms.
+  cheap   ///< Fewest heartbeats.
+};
+
 struct Asked {
   std::vector<Limit> limits;
   /// Judges the rows of one setting. REQUIRES: it is set if there are limits.
@@ -75,6 +82,8 @@ struct Asked {
   std::function<std::string(std::int64_t)> survives;
   /// The cell that headroom has chosen. It wins if it meets the targets.
   std::optional<std::int64_t> preferred = {};
+  /// Nothing: fast, or quiet if only the time has a limit.
+  std::optional<Preference> prefer = {};
 };
 
 }  // namespace flatline::report

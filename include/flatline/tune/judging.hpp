@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "flatline/report/asked.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/scenario/target.hpp"
@@ -42,6 +43,7 @@ struct Judging {
   bool can_estimate = false;                                ///< --down-to serves the scenario.
   std::shared_ptr<const scenario::Scenario> scenario = {};  ///< Null for a trace.
   std::optional<double> headroom = {};                      ///< As Scenario::headroom.
+  std::optional<report::Preference> prefer = {};            ///< As --prefer.
 };
 /// By the targets of a scenario; `simulated`: it was, and no trace replayed.
 Judging judging_of(const scenario::Scenario& scenario, bool simulated);

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "flatline/report/asked.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/scenario/target.hpp"
 #include "flatline/study/answer.hpp"
@@ -19,12 +20,7 @@
 
 namespace flatline::study {
 
-/// Of the settings that meet all targets, which one is taken.
-enum class Preference : std::uint8_t {
-  fast,   ///< A crash is noticed soonest.
-  quiet,  ///< Fewest false alarms.
-  cheap   ///< Fewest heartbeats.
-};
+using report::Preference;
 
 /// What is lost by false alarms and by crashes that are noticed late: the least sum is wanted.
 struct Losses {
@@ -90,7 +86,7 @@ struct TuneRequest {
   std::vector<std::string> set_besides;   ///< KEY=VALUE of the scenario, set by the user.
   std::optional<std::size_t> cluster;  ///< So many nodes are watched, however many were recorded.
   double times = 1;  ///< Troubles come so many times as often as the scenario says.
-  std::vector<bool> more_often = {};  ///< Which of rare::random_faults_of(); empty: all.
+  std::vector<bool> more_often = {};  ///< Which of its random silences; empty: all.
   std::vector<Choice> choices;  ///< Without targets: these are compared, and nothing is searched.
   std::vector<detect::Value> dial_values;  ///< Of a product's dial, if only these may be chosen.
   sweep::ExecuteOptions execute;

@@ -9,6 +9,7 @@
 #include "flatline/tune/judging.hpp"
 #include "report/text/robustness_words.hpp"
 #include "scenario/node_sample.hpp"
+#include "tune/output/answer_standing.hpp"
 #include "tune/output/details.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/scenario_remarks.hpp"
@@ -16,15 +17,15 @@
 #include "tune/products/lost_heartbeats.hpp"
 #include "tune/products/pace.hpp"
 #include "tune/request/prepared.hpp"
-#include "tune/request/seen.hpp"
 #include "tune/search/chen.hpp"
 #include "tune/search/offer.hpp"
 #include "tune/search/robust_choice.hpp"
-#include "tune/search/space.hpp"
-#include "tune/search/swept_grid.hpp"
 #include "tune/search/tuner.hpp"
-#include "tune/trials/answer_standing.hpp"
-#include "tune/trials/one_offs.hpp"
+#include "tune/settings/setting_rules.hpp"
+#include "tune/settings/space.hpp"
+#include "tune/trials/frequency.hpp"
+#include "tune/trials/swept_grid.hpp"
+#include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
 namespace {
@@ -32,9 +33,10 @@ namespace {
 class Adviser {
  public:
   Adviser(const TuneRequest& request, Bar bar)
-      : request_(prepared(request)),
+      : given_(request.plans.front()),
+        request_(prepared(request)),
         question_(question_of(request_)),
-        options_(scaled_options(request.plans.front())),
+        options_(scaled_options()),
         evaluator_(request_, question_, options_, bar) {}
 
   Advice advise() {
@@ -57,7 +59,7 @@ class Adviser {
         has_alarms())
       return std::move(advice_);
     if (request_.on_draft) request_.on_draft(answer_of(advice_));
-    add_details(request_, question_, options_, steps, advice_);
+    add_details(request_, question_, options_, evaluator_, steps, advice_);
     return std::move(advice_);
   }
 
@@ -92,11 +94,10 @@ class Adviser {
   }
 
   // Scales the faults of a scenario or a fitted model to the count that the user gave.
-  TrialOptions scaled_options(const sweep::Plan& given) {
+  TrialOptions scaled_options() {
     TrialOptions out = options_for(request_, question_);
     show_states_of_targets(request_, out);
-    use_estimate(request_, out);
-    use_count(request_, given, out);
+    out.grid = estimated_grid(request_, given_, out);
     if (!request_.seen || (request_.system && !request_.evidence())) return out;
     out.troubles = frequency_of(request_, out);
     request_.times = out.troubles.times;
@@ -248,7 +249,7 @@ class Adviser {
                (request_.seen && !request_.search_interval && !request_.losses)) {
       pick_across_lines(today ? &*today : nullptr);
     } else {
-      take(with_useful_interval(best_setting(request_, question_, options_)));
+      take(with_useful_interval(best_setting(request_, given_, question_, options_)));
     }
   }
 
@@ -269,23 +270,25 @@ class Adviser {
     }
   }
 
-  // If the limit on false alarms is missed anyway, a shorter interval has to spare some for sure.
+  // If the limit on false alarms is missed anyway, another interval has to spare some for sure.
   Selection with_useful_interval(Selection searched) {
     const Shown& found = searched.all[searched.chosen];
     const Duration interval = found.step.site->interval();
     bool is_missed = false;
     for (std::size_t t = 0; t < request_.targets.size(); ++t)
       is_missed = is_missed || question_.standing_of_wish(found.figures, t) == Standing::missed;
-    if (!request_.search_interval || interval >= request_.base().push.interval ||
+    const Duration given = request_.base().push.interval;
+    if (!request_.search_interval || interval == given ||
+        (interval > given && question_.prefer == Preference::cheap) ||
         !(found.figures.monthly.mean > 0) || !is_missed ||
-        question_.standing(found.figures, 1, false) != Standing::met)
+        question_.standing(found.figures, false) != Standing::met)
       return searched;
     TuneRequest as_it_is = request_;
     as_it_is.search_interval = false;
-    Selection plain = best_setting(as_it_is, question_, options_);
+    Selection plain = best_setting(as_it_is, given_, question_, options_);
     const Shown& own = plain.all[plain.chosen];
-    if (own.step.site->interval() <= interval || own.figures.always_suspects ||
-        question_.standing(own.figures, 1, false) != Standing::met ||
+    if (own.step.site->interval() != given || own.figures.always_suspects ||
+        question_.standing(own.figures, false) != Standing::met ||
         own.figures.monthly.lo > found.figures.monthly.hi)
       return searched;
     advice_.reasons.push_back(why_not_more_often(request_));
@@ -300,22 +303,16 @@ class Adviser {
     const Space space = space_of(request_, longest, longest_time(request_, question_));
     std::vector<std::shared_ptr<const Site>> sites;
     for (const Site& site : space.sites) sites.push_back(std::make_shared<const Site>(site));
-    std::optional<std::pair<Ladder, Pick>> best;
-    std::pair<Standing, double> least;
+    std::vector<std::pair<Ladder, Pick>> picks;
+    std::vector<Candidate> found;
     for (const Line& line : space.lines) {
       Ladder ladder = ladder_of_line(request_, sites[line.site], line, today, evaluator_);
       const Pick picked = pick(request_, question_, evaluator_, ladder);
-      const Candidate one = evaluator_.candidate(ladder.steps[picked.chosen], 0);
-      Figures figures = evaluator_.figures(ladder.steps[picked.chosen]);
-      figures.monthly = one.monthly;
-      const bool is_by_alarms = one.standing != Standing::met && one.monthly.mean > 0;
-      const std::pair own{one.standing,
-                          is_by_alarms ? 1e9 + *one.monthly.mean : question_.rank(figures)};
-      if (best && own >= least) continue;
-      least = own;
-      best = {std::move(ladder), picked};
+      found.push_back(evaluator_.candidate(ladder.steps[picked.chosen], 0));
+      picks.emplace_back(std::move(ladder), picked);
     }
-    take(best->first, best->second);
+    const auto& [ladder, picked] = picks[best_among(found, question_)];
+    take(ladder, picked);
   }
 
   // The table has the nearest settings that detect crashes notably sooner or later.
@@ -333,8 +330,8 @@ class Adviser {
       const SettingEvaluator::Id id = evaluator_.add(one.step, one.figures);
       if (&one == &taken) chosen_ = id;
       if (!other_end_ && chosen_ && id != chosen_ && !question_.is_beyond() &&
-          question_.standing(taken.figures, 1, true) != Standing::met &&
-          question_.standing(one.figures, 1, true) == Standing::met)
+          question_.standing(taken.figures, true) != Standing::met &&
+          question_.standing(one.figures, true) == Standing::met)
         other_end_ = id;
       rows_.emplace_back(id, id == chosen_ || id == other_end_ ? 0
                              : one.is_beside                   ? Candidate::kAside
@@ -369,6 +366,7 @@ class Adviser {
     if (base_) ids.push_back(*base_);
     evaluator_.simulate(ids);
     if (evaluator_.basis() == Basis::assumed) evaluator_.find_tolerances(ids);
+    if (chosen_) evaluator_.settle(*chosen_);
     if (base_ && std::ranges::count(ids, *base_) == 1) {
       const auto is_slower = [&](const Row& row) {
         return evaluator_.detection_s(row.first) > evaluator_.detection_s(*base_);
@@ -435,7 +433,7 @@ class Adviser {
     if (!request_.system && !request_.record) {
       Figures figures = evaluator_.figures(*chosen_);
       const Step& step = evaluator_.step(*chosen_);
-      if (options_.down_to.empty() && !figures.is_swept)
+      if (figures.method >= Method::count && !figures.is_swept && figures.tripped_by.empty())
         figures.tripped_by = tripping_one_offs(*step.site, step.line->judged, figures.rate_state);
       advice_.robustness = std::make_shared<const report::Robustness>(
           robustness_for(request_, options_, {step, figures}, searched_, advice_.standing));
@@ -450,6 +448,7 @@ class Adviser {
                           majority->monthly};
   }
 
+  const sweep::Plan& given_;
   TuneRequest request_;
   Question question_;
   TrialOptions options_;

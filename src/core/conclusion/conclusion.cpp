@@ -180,6 +180,7 @@ report::Asked asked_by(const Judging& given) {
                      {known(measured.mean), known(measured.lo), known(measured.hi)});
   };
   out.dial_of = dial_of_kind;
+  out.prefer = given.prefer;
   out.no_crashes = given.missing;
   out.can_estimate = given.can_estimate;
   if (given.scenario) {

@@ -25,12 +25,14 @@ using Aspect = report::Margin::Aspect;
 using ListedFault = world::FaultIn<world::Faults>;
 
 constexpr double kSecondsOfMonth = 30 * 86400;
+constexpr double kMostLoss = 0.9;          // where a factor would leave no message
 constexpr std::size_t kMostOfOneKind = 3;  // More of them are taken together.
 
 // Scales one value of a scenario in place. `apply` returns false if the result is invalid.
 struct Scaler {
   Worsening what;
   std::function<bool(double factor)> apply;
+  bool is_scheduled = false;
 };
 
 bool stretch(Duration& time, double factor) {
@@ -103,12 +105,14 @@ void add_fault(const ListedFault& fault, Worsening what, std::vector<Scaler>& ou
   if (fault.silences())
     what.silence =
         fault.length != nullptr ? *fault.length : Distribution::constant(*fault.set_length);
-  out.push_back({what, [=](double factor) {
+  out.push_back({what,
+                 [=](double factor) {
                    if (fault.at) fault.repeat->times = 0;
                    return (gaps != nullptr ? stretch(*gaps, 1 / factor)
                                            : stretch(*gap, 1 / factor)) &&
                           leaves_a_gap(fault);
-                 }});
+                 },
+                 fault.at.has_value()});
   if (fault.length == nullptr && fault.set_length == nullptr) return;
   what.aspect = Aspect::length;
   out.push_back({what, [=](double factor) {
@@ -170,9 +174,10 @@ void add_link(world::LinkRule& rule, std::vector<Scaler>& out) {
   if (rule.loss->bursts) add_bursts(*rule.loss->bursts, out);
   double& steady = rule.loss->bursts ? rule.loss->bursts->loss_good : rule.loss->probability;
   if (steady <= 0 || steady >= 1) return;
-  out.push_back({{"loss", Aspect::level, {Cause::loss}, std::nullopt, 0}, [&steady](double factor) {
-                   steady *= factor;
-                   return steady < 1;
+  out.push_back({steady_loss(), [&steady](double factor) {
+                   const bool fits = steady * factor < 1;
+                   steady = fits ? steady * factor : std::max(steady, kMostLoss);
+                   return fits;
                  }});
 }
 
@@ -186,7 +191,36 @@ std::vector<Scaler> scalers_of(scenario::Scenario& scenario) {
   return out;
 }
 
+bool is_random_silence(const Scaler& scaler) {
+  return !scaler.is_scheduled && scaler.what.aspect == Aspect::rate && scaler.what.silence;
+}
+
 }  // namespace
+
+Worsening steady_loss() {
+  return {"loss", Aspect::level, {Cause::loss}, std::nullopt, 0};
+}
+
+std::vector<Worsening> random_silences_of(scenario::Scenario scenario) {
+  std::vector<Worsening> out;
+  for (const Scaler& scaler : scalers_of(scenario)) {
+    if (is_random_silence(scaler)) out.push_back(scaler.what);
+  }
+  return out;
+}
+
+void come_more_often(scenario::Scenario& scenario, double factor,
+                     const std::vector<bool>& selected) {
+  if (factor == 1) return;
+  std::size_t place = 0;
+  for (const Scaler& scaler : scalers_of(scenario)) {
+    const bool is_taken =
+        selected.empty()
+            ? !scaler.is_scheduled && scaler.what.aspect != Aspect::length
+            : is_random_silence(scaler) && place < selected.size() && selected[place++];
+    if (is_taken) scaler.apply(factor);
+  }
+}
 
 std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario) {
   scenario::Scenario copy = scenario;

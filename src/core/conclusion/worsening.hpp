@@ -30,6 +30,17 @@ struct Worsening {
 /// Crashes and faults that happen once have no rate of false alarms, and are left out.
 std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario);
 
+/// The loss of single messages, on all links.
+Worsening steady_loss();
+
+/// The rate of each fault or burst that silences nodes at random, also of those with one name.
+std::vector<Worsening> random_silences_of(scenario::Scenario scenario);
+
+/// Makes those of random_silences_of() that are `selected` `factor` times as frequent. Without a
+/// selection, it takes all random faults and the steady loss.
+void come_more_often(scenario::Scenario& scenario, double factor,
+                     const std::vector<bool>& selected);
+
 /// Adds the recurring faults that have no worsening, unless `names` has them: "recorded pauses".
 void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::string>& names);
 

@@ -255,6 +255,8 @@ double lingering_s(const Scenario& scenario) {
   // The heartbeats of an overload arrive long after it.
   for (const world::Overload& overload : model.faults.overloads)
     longest = std::max(longest, (1 + overload.growth) * longest_s(overload.strikes.length));
+  for (const world::RouteChange& change : model.faults.route_changes)
+    longest = std::max(longest, longest_s(change.extra));
   if (model.reconnect && scenario.push.timers_first)
     longest = std::max(longest, longest_s(model.reconnect->takes));
   return longest;

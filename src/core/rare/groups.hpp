@@ -49,7 +49,7 @@ double mean_gap_s(const world::FaultIn<const world::Faults>& fault);
 /// About how many occurrences of faults concern one watched node in a second.
 double faults_per_second(const scenario::Scenario& steady);
 
-/// How much later than a plain silence a fault may cause its false alarm, in seconds.
+/// How much later than a plain silence a fault may cause or prevent a false alarm, in seconds.
 double lingering_s(const scenario::Scenario& scenario);
 
 /// Whether the setting's window can be put back to an earlier state, so that it forgets a trial.

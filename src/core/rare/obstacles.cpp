@@ -1,10 +1,11 @@
 // Scenarios that the estimate refuses. Each has a source of rare false alarms that steering cannot
 // force, so the interval could miss the true rate.
 
+#include "rare/obstacles.hpp"
+
 #include <algorithm>
 
 #include "flatline/random/part.hpp"
-#include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "rare/doubts.hpp"
 #include "rare/groups.hpp"
@@ -105,36 +106,54 @@ std::string detector_obstacle(const scenario::Scenario& scenario,
   return {};
 }
 
-}  // namespace
+struct Obstacle {
+  std::string why;  // empty if there is none
+  Reach reach = Reach::nothing;
+};
 
-std::string obstacle_in(const scenario::Scenario& scenario) {
-  std::vector<std::string> found{size_obstacle(scenario)};
+std::vector<Obstacle> obstacles_in(const scenario::Scenario& scenario) {
+  std::vector<Obstacle> found{{size_obstacle(scenario)}};
   if (scenario.evidence)
-    found.emplace_back("the scenario was made from a record, which cannot show rarer faults");
+    found.push_back(
+        {"the scenario was made from a record, which cannot show rarer faults", Reach::all});
   for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
-    found.push_back(link_obstacle(rule, scenario.push.interval));
-    found.push_back(late_check_obstacle(scenario, rule));
+    found.push_back({link_obstacle(rule, scenario.push.interval), Reach::faults});
+    found.push_back({late_check_obstacle(scenario, rule), Reach::faults});
   });
   const scenario::Scenario steady = steady_part(scenario);
-  found.push_back(phase_obstacle(steady));
+  found.push_back({phase_obstacle(steady)});
   // A new kind of fault stops the compiler here. Refuse it if steering cannot force all its rare
   // values. If its effect outlasts it, treat it like overloads or, over TCP, like partitions in
-  // groups.cpp, teams/team_faults.cpp and occurrences/analytic_bound.cpp, or rates will be too low.
+  // groups.cpp and teams/team_faults.cpp, or rates will be too low.
   const auto& [set_crashes, crashes, set_stalls, stalls, set_partitions, partitions, route_changes,
                hold_ups, overloads, gray_failures, clock_steps] = steady.world.faults;
   for (const world::RouteChange& change : route_changes) {
     if (!has_no_rare_part(change.extra))
-      found.emplace_back(
-          "the extra delay of a route change has rare values, which cannot be forced");
+      found.push_back(
+          {"the extra delay of a route change has rare values, which cannot be forced"});
   }
   if (lingering_s(steady) > kMostLingering * scenario.push.interval.seconds()) {
-    found.push_back("an overload or a reconnection can delay heartbeats by more than " +
-                    std::to_string(kMostLingering) + " intervals, which is too long for a trial");
+    found.push_back(
+        {"an overload, a route change or a reconnection can delay heartbeats by more than " +
+         std::to_string(kMostLingering) + " intervals, which is too long for a trial"});
   }
   for (const scenario::DetectorEntry& entry : scenario.detectors)
-    found.push_back(detector_obstacle(scenario, entry));
-  std::erase(found, "");
-  return found.empty() ? "" : found.front();
+    found.push_back({detector_obstacle(scenario, entry)});
+  std::erase_if(found, [](const Obstacle& one) { return one.why.empty(); });
+  return found;
+}
+
+}  // namespace
+
+std::string obstacle_in(const scenario::Scenario& scenario) {
+  const std::vector<Obstacle> found = obstacles_in(scenario);
+  return found.empty() ? "" : found.front().why;
+}
+
+Reach reach_in(const scenario::Scenario& scenario) {
+  Reach reach = Reach::all;
+  for (const Obstacle& one : obstacles_in(scenario)) reach = std::max(reach, one.reach);
+  return reach;
 }
 
 }  // namespace flatline::rare

@@ -24,7 +24,8 @@ enum class Precision : std::uint8_t {
   tight_if_cheap,  ///< As `tight`, but as `side` where that would take long.
   rough,           ///< One digit is enough.
   side,            ///< The side of the limit is enough.
-  side_unseen      ///< The same, and nobody sees the figure. So its upper bound may be loose.
+  side_at_length,  ///< The same, and a team gets some seconds to tell it.
+  side_unseen      ///< As `side`, and nobody sees the figure. So its upper bound may be loose.
 };
 
 struct RowGoal {

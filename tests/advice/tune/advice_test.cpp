@@ -8,7 +8,8 @@
 
 #include "flatline/tune/advice_words.hpp"
 #include "support/catch.hpp"
-#include "tune/products/choosing.hpp"
+#include "tune/settings/setting_rules.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {

@@ -39,7 +39,7 @@ class ExactSetting(ProgramTest):
 
     def test_the_headline_names_each_chosen_key_with_all_its_digits(self):
         axes = {"timeout": ["11.500000001s"], "check_every": ["30s", "100ms"], "trust_after": [1]}
-        self.assertEqual(self.tuned(world(sweep=axes), "--prefer", "fast")["sentences"][0],
+        self.assertEqual(self.tuned(world(sweep=axes), "--survives", "1s")["sentences"][0],
                          "Set check_every to 100 ms, trust_after to 1 and timeout to 11.500000001 s.")
 
     def test_settings_that_differ_only_in_the_guard_stay_apart(self):
@@ -84,7 +84,7 @@ class ExactSetting(ProgramTest):
 
     @slow
     def test_members_have_no_rate_from_a_one_off_fault(self):
-        """The count proves the first limit, and only a trial by occurrence the second."""
+        """The count proves the first limit, and only the estimate the second."""
         faults = [{"stall": {"nodes": "worker/0", "at": "10m", "length": "1m"}},
                   {"crash": {"nodes": "worker", "mean_time_between": "1h", "down": "2m"}}]
         scenario = world(watch={"gossip": {"members": "worker", "fail_after": "9s"}}, detectors=None, faults=faults,

@@ -15,7 +15,7 @@ class FleetTune(FleetTest):
         self.assertEqual(done.code, 0, done)
         return json.loads(done.out)["targets"][0]["value"]
 
-    def test_rare_cuts_of_each_node_are_counted_by_occurrence(self):
+    def test_rare_cuts_of_each_node_have_their_rate(self):
         cuts = [{"partition": {**TUNNELS, "mean_time_between": "300d"}}]
         self.near(self.found(fleet(50, faults=cuts), "1/month"), 0.1, 0.05)
         of_server = [{"partition": {**cuts[0]["partition"], "a": "server", "b": "phone"}}]

@@ -81,7 +81,7 @@ class FollowAdvice(ProgramTest):
         if any(target["by_allowance"] for target in tuned["targets"]):
             return
         if (choice["targets"] == "undecided" or "may be quieter" in text) and "down_to" not in case.scenario:
-            # tune goes on where the count proves nothing: with the estimate, or else by occurrence.
+            # tune goes on where the count proves nothing: with the estimate, or else with a longer count.
             if self.flatline("run", file, "--down-to", "1/day", "--jobs", "1", "--out", self.new_folder()).code == 0:
                 _, choice, setting = self.sweep(file, case, "--down-to", "1/year")
             elif tuned["verdict"] != "undecided":

@@ -196,10 +196,25 @@ class OneAnswer(ProgramTest):
         self.write("s.json", checks({"fall": [6]}))
         self.assertEqual(self.tuned(*MONTHLY)[1]["sentences"][0],
                          "The setting meets the targets. Setting: wait 500 ms, fall 6, every 1 s.")
-        self.assertEqual(self.tuned(*MONTHLY, "--prefer", "fast")[1]["sentences"][0], "Set fall to 6.")
+        self.assertEqual(self.tuned(*MONTHLY, "--survives", "1s")[1]["sentences"][0], "Set fall to 6.")
         self.write("s.json", checks({"timeout": ["6s"]}, interval="10s", fall=1))
-        self.assertEqual(self.tuned(*MONTHLY, "--prefer", "fast")[1]["sentences"][0],
+        self.assertEqual(self.tuned(*MONTHLY, "--survives", "1s")[1]["sentences"][0],
                          "Set timeout to 6 s and fall to 1.")
+
+    def test_spelling_out_the_default_preference_changes_nothing(self):
+        self.write("s.json", grid(sweep={"interval": ["250ms", "1s"], "timeout": ["4900ms", "8s", "9s"]}))
+        for asked, usual in ((["--within", "10s"], "quiet"), (MONTHLY, "fast")):
+            plain, spelled = self.tuned(*asked)[1], self.tuned(*asked, "--prefer", usual)[1]
+            self.assertEqual((plain["setting"], plain["sentences"]), (spelled["setting"], spelled["sentences"]))
+
+    def test_another_preference_chooses_among_the_figures_of_the_sweep(self):
+        self.write("s.json", grid(sweep={"interval": ["250ms", "2s"], "timeout": ["4500ms", "8s"]}))
+        chosen = {}
+        for prefer in ("fast", "quiet", "cheap"):
+            setting = self.tuned(*MONTHLY, "--prefer", prefer)[1]["setting"]
+            chosen[prefer] = (setting["interval"], setting["timeout"])
+        # At 2 s only the timeout of 8 s keeps the limit, and both intervals are then too quiet to tell apart.
+        self.assertEqual(chosen, {"fast": ("250ms", "4.5s"), "quiet": ("2s", "8s"), "cheap": ("2s", "8s")})
 
     def test_a_fault_that_comes_once_is_named_beside_the_rate(self):
         self.write("s.json", {**SLOW["a fault that comes once"][0], "sweep": {"timeout": ["6500ms"]}})

@@ -246,13 +246,13 @@ class Tune(ProgramTest):
             self.assertEqual('Your count is read as that of each node. For all 30 together: '
                              '--seen "360/month per cluster"' in words, is_asked, told)
 
-    def test_members_have_to_crash_only_where_no_estimate_serves(self):
+    def test_members_need_no_crash_for_a_detection_time(self):
         scenario = small(nodes={"member": 3}, watch={"raft": {"members": "member"}}, link={}, duration="1m")
         del scenario["detectors"]
         told = self.succeed("tune", self.write("s.json", scenario), "--within", "9s").out
         self.assertRegex(told, r"within 1\.8[0-3] s")  # Two neighbouring bins of the histogram.
         self.write("s.json", {**scenario, "evidence": {"record": "30m"}})
-        self.refuse(3, ["tune", "s.json", "--within", "9s"], 'add a "crash" to "faults"')
+        self.assertRegex(self.succeed("tune", "s.json", "--within", "9s").out, r"within 1\.8[0-3] s")
 
     def test_options_that_make_no_sense_are_refused_with_what_would(self):
         path = self.write("s.json", lossy())

@@ -247,6 +247,13 @@ class DownTo(ProgramTest):
         self.write("s.json", small(down_to="1/yaer"))
         self.refuse(3, ["run", "s.json"], "s.json:", "/down_to", "yaer")
 
+    def test_the_late_heartbeats_of_a_route_change_do_not_rescue_the_next_episode(self):
+        """Each change makes one false alarm, so one a day makes 30 a month. The estimate has an error of 4 %."""
+        change = {"from": "worker", "to": "monitor", "mean_time_between": "1d", "length": "1m", "extra": "30s"}
+        self.write("s.json", small(link={"delay": "5ms"}, faults=[{"route_change": change}]))
+        (row,) = json.loads(self.succeed("run", "s.json", "--down-to", "1/year", "--format", "json", "-q").out)
+        self.assertAlmostEqual(row["false_alarms_per_node_month"] / 30, 1, delta=0.12)
+
 
 if __name__ == "__main__":
     main()

@@ -81,8 +81,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "config/switches.hpp", "config/word_kinds.hpp",
           "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
           "protocol/timer_jitter.hpp", "rare/scripted.hpp", "rare/vouched.hpp", "recordings/alarm_setting.hpp",
-          "rare/occurrences/analytic_bound.hpp", "rare/occurrences/occurrence_tally.hpp",
-          "rare/occurrences/occurrences.hpp", "rare/occurrences/random_faults.hpp", "rare/occurrences/rate_sum.hpp",
+          "rare/obstacles.hpp", "conclusion/worsening.hpp",
           "recordings/regular_alarms.hpp", "recordings/replayed_crashes.hpp",
           "recordings/left_out.hpp", "report/adapter/one_offs.hpp", "report/choice/grid_gap.hpp",
           "report/input/facts.hpp", "report/input/recurring.hpp", "report/text/conclusion_words.hpp",
@@ -106,6 +105,9 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "systems/gaps.hpp", "recordings/likely_causes.hpp", "recordings/column_options.hpp",
           "conclusion/folder_estimate.hpp", "sweep/estimated_rows.hpp", "sim/verdicts/panel.hpp",
           "sim/stream/forgetful_steering.hpp", "rare/teams/team_world.hpp"}
+
+# The folders of a module that has layers, from the lowest up. A file includes only its own folder and lower ones.
+LAYERS = {"tune": ["settings", "request", "trials", "products", "search", "output"]}
 
 LONGEST_FILE = 499
 LONGEST_LINE = 120
@@ -328,6 +330,14 @@ class House:
             self.report(path, line, "arrow", f"the commands of the core may not include {name}")
         elif not (self.root / "src" / GROUP_OF.get(room, "") / room / name.removeprefix(room + "/")).is_file():
             self.report(path, line, "arrow", f"there is no {name} in the module {room}")
+        elif room in LAYERS:
+            self.check_layers(path, line, LAYERS[room], name)
+
+    def check_layers(self, path, line, layers, name):
+        """The files beside the folders stand above all layers."""
+        own, used = path.parent.name, Path(name).parent.name
+        if used not in layers or (own != name.split("/")[0] and own not in layers[layers.index(used):]):
+            self.report(path, line, "layer", f"{own} may not include {name}; the layers are {', '.join(layers)}")
 
     def check_size(self, path):
         if "node_modules" in path.parts:

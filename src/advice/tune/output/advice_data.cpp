@@ -12,7 +12,8 @@
 #include "report/text/robustness_words.hpp"
 #include "tune/output/advice_json.hpp"
 #include "tune/output/views.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/settings/figures.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {

@@ -15,7 +15,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "tune/output/views.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {
@@ -159,9 +159,17 @@ std::string main_cause(const Candidate& one) {
 }
 
 std::string variant_sentence(const Advice& advice, const Variant& variant) {
-  return fmt::format("If {}: 99 % of crashes are detected within {}, and false alarms come {}.",
-                     variant.what, time_text(advice, variant.detection_p99.mean),
-                     RateWords(advice).phrase(variant.monthly));
+  // An assumed rate has no interval, which would hide that lost messages were only counted.
+  const RateWords rates(advice);
+  const scenario::Target* limit = first_rate_limit(advice);
+  const double most = limit != nullptr ? limit->most * monthly_per(*limit, advice.nodes) : 1;
+  const bool is_open = advice.basis == Basis::assumed && variant.monthly.mean <= most &&
+                       variant.monthly.hi > std::max(most, 2 * variant.monthly.mean.value_or(0));
+  return fmt::format(
+      "If {}: 99 % of crashes are detected within {}, and false alarms come {}.{}", variant.what,
+      time_text(advice, variant.detection_p99.mean), rates.phrase(variant.monthly),
+      is_open ? " The simulation proves only at most " + rates.bound(*variant.monthly.hi) + "."
+              : "");
 }
 
 void add_paste(const Advice& advice, report::ChartPage& page) {

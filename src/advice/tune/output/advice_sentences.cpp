@@ -12,9 +12,9 @@
 #include "report/text/robustness_words.hpp"
 #include "tune/output/advice_writer.hpp"
 #include "tune/output/reasons.hpp"
-#include "tune/products/choosing.hpp"
 #include "tune/products/pace.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/settings/setting_rules.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {
@@ -260,6 +260,14 @@ std::string AdviceWriter::caveat(const Candidate& one) const {
     return " That holds only if the files were read rightly; see the doubt below.";
   switch (advice_.basis) {
     case Basis::assumed:
+      if (!one.detection_p99.hi && is_too_slow(advice_, one))
+        return " That is probably quick enough, but too few crashes could be simulated to prove "
+               "it.";
+      if (one.monthly.hi > 2 * one.monthly.mean.value_or(0))
+        return fmt::format(
+            " That is probably enough, but for the network the simulation proves only at most {} "
+            "{}.",
+            rates_.bound(*one.monthly.hi), rates_.unit());
       return " That is too close to your limit to tell.";
     case Basis::count:
       if (advice_.unexplained) return " It is not known whether that spares a false alarm.";

@@ -22,7 +22,7 @@
 #include "report/text/grid_words.hpp"
 #include "scenario/target_period.hpp"
 #include "tune/output/views.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {
@@ -156,6 +156,18 @@ void add_simulated_columns(const Advice& advice, const Candidates& rows, report:
   });
 }
 
+// The bound that decides against a rate which looks quiet enough; empty if there is none. For a
+// count that is the upper end of today's count, scaled like the rate.
+std::string deciding_bound(const Advice& advice, const Candidate& one) {
+  const scenario::Target* limit = first_rate_limit(advice);
+  if (limit == nullptr || !one.monthly.mean || !one.monthly.hi) return "";
+  const double most = limit->most * monthly_per(*limit, advice.nodes);
+  double bound = *one.monthly.hi;
+  if (advice.basis == Basis::count && advice.base)
+    bound *= *one.monthly.mean / advice.candidates[*advice.base].monthly.mean.value_or(0);
+  return *one.monthly.mean <= most && bound > most ? RateWords(advice).bound(bound) : "";
+}
+
 void add_rate_columns(const Advice& advice, const Candidates& rows, report::PageTable& table) {
   const RateWords rates(advice);
   table.grouped_from = table.columns.size();
@@ -170,15 +182,21 @@ void add_rate_columns(const Advice& advice, const Candidates& rows, report::Page
           rows,
           fmt::format("{}{}", name_of(kind), kind == systems::Machines::rough ? " machines" : ""),
           table, [&](const Candidate& one) {
-            return rates.number(one.on_machines->at(static_cast<std::size_t>(kind)));
+            const std::string rate =
+                rates.number(one.on_machines->at(static_cast<std::size_t>(kind)));
+            const std::string bound = kind == one.machines() ? deciding_bound(advice, one) : "";
+            return bound.empty() ? rate : rate + " to " + bound;
           });
     }
     return;
   }
   if (advice.basis == Basis::scenario) return add_simulated_columns(advice, rows, table);
   add_column(rows, std::exchange(table.group, ""), table, [&](const Candidate& one) {
+    const std::string bound = deciding_bound(advice, one);
     if (advice.basis == Basis::count && one.is_now)
-      return rates.counted(*one.monthly.mean) + ", counted";
+      return rates.counted(*one.monthly.mean) + ", counted" +
+             (bound.empty() ? "" : "; up to " + bound);
+    if (!bound.empty()) return rates.number(*one.monthly.mean) + " to " + bound;
     return is_rate_unknown(advice, one) ? "not known" : rates.rough(one.monthly.mean.value_or(0));
   });
 }

@@ -5,9 +5,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
+#include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/sweep/rows.hpp"
@@ -15,10 +17,11 @@
 #include "flatline/world/fault_list.hpp"
 #include "report/text/traffic_words.hpp"
 #include "sweep/axes.hpp"
-#include "tune/products/pace.hpp"
-#include "tune/search/space.hpp"
-#include "tune/trials/setting.hpp"
-#include "tune/trials/strain.hpp"
+#include "tune/settings/setting.hpp"
+#include "tune/settings/setting_rules.hpp"
+#include "tune/settings/space.hpp"
+#include "tune/trials/trial_worlds.hpp"
+#include "tune/trials/worse_times.hpp"
 
 namespace flatline::study {
 namespace {
@@ -90,16 +93,22 @@ void add_cautions(const TuneRequest& request, Advice& advice) {
   advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());
 }
 
-// Charts a false alarm of the chosen setting, or of the next faster one that has any.
-std::optional<report::BeatChart> first_mistake(const Question& question,
-                                               const std::vector<const Step*>& steps,
+// Charts a false alarm of the chosen setting, or of the next faster one whose false alarms a short
+// search may find.
+std::optional<report::BeatChart> first_mistake(const std::vector<const Step*>& steps,
                                                const Advice& advice) {
+  constexpr double kSearchNs = 3e8, kLeastExpected = 0.3;
   for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
     const Candidate& one = advice.candidates[i];
-    if (one.monthly.mean.value_or(0) <= 0 || one.rank > Candidate::kAside) continue;
+    if (one.rank > Candidate::kAside) continue;
     const auto [site, line] = steps[i]->placed();
-    sweep::World world = worlds_of(site, 0, {line}, seconds_to_tell(question), 0).front();
-    world.cells.front().detector = 0;
+    const double node_s = kSearchNs / ns_of_node_second(site.scenario(), 1);
+    if (one.monthly.mean.value_or(0) * node_s < kLeastExpected * kMonth) continue;
+    sweep::World world{{}, site.scenario(), {}, {{0, line.setting(0)}}};
+    const double length_s = node_s / static_cast<double>(watched_at_once(world.scenario));
+    world.scenario.duration =
+        Duration{std::llround(std::min(length_s, (kLongestTime / 4).seconds()) * 1e9)};
+    world.warm_up = warm_up_for_cells(world);
     world.scenario.detectors.front().label = one.values.back().full;
     const std::string csv = sweep::first_mistake_csv(world);
     if (csv.empty()) continue;
@@ -111,16 +120,18 @@ std::optional<report::BeatChart> first_mistake(const Question& question,
   return std::nullopt;
 }
 
-// Simulates the causes of the false alarms. A record and a tolerance give only their number.
-void add_causes(const Question& question, TrialOptions options,
-                const std::vector<const Step*>& steps, Advice& advice) {
-  constexpr double kRough = 0.3;
-  options.precision = kRough;
+// A record and a tolerance give only the number of the false alarms.
+void add_causes(const TuneRequest& request, const Question& question, TrialOptions options,
+                SettingEvaluator& evaluator, const std::vector<const Step*>& steps,
+                Advice& advice) {
+  options.is_rough = true;
+  const TuneRequest simulated = as_simulated(request);
+  SettingEvaluator fitted(simulated, question, options, Bar::proof);
   for (std::size_t i = 0; i <= *advice.chosen; ++i) {
     if (advice.candidates[i].rank >= Candidate::kAside) continue;
-    const auto [site, line] = steps[i]->placed();
-    advice.candidates[i].by_cause =
-        try_out({site}, {line}, seconds_to_tell(question), 0, options).front().front().by_cause;
+    advice.candidates[i].by_cause = advice.basis == Basis::assumed
+                                        ? evaluator.assumed_causes(evaluator.add(*steps[i]))
+                                        : fitted.figures(fitted.add(*steps[i])).by_cause;
   }
 }
 
@@ -167,19 +178,17 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
 }
 
 void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
-                 const std::vector<const Step*>& steps, Advice& advice) {
+                 SettingEvaluator& evaluator, const std::vector<const Step*>& steps,
+                 Advice& advice) {
   auto [site, line] = steps[*advice.chosen]->placed();
   // The assumptions in a product's file say nothing about a cluster whose false alarms were
   // counted.
   if (!request.system || request.evidence() || advice.basis == Basis::assumed) {
     if (request.on_look) request.on_look("trying the same setting under worse conditions");
-    TrialOptions own = options;
-    if (site.scenario().team) own.precision = 0.1;
-    for (const Strain& strain : strains_of(site, line, seconds_to_tell(question), 0, own))
-      advice.strains.push_back({strain.what, strain.figures.detection_p99, strain.figures.monthly});
+    advice.strains = in_worse_times(request, question, options, *steps[*advice.chosen]);
     if (advice.basis == Basis::recording || advice.basis == Basis::assumed)
-      add_causes(question, options, steps, advice);
-    advice.first_mistake = first_mistake(question, steps, advice);
+      add_causes(request, question, options, evaluator, steps, advice);
+    advice.first_mistake = first_mistake(steps, advice);
   }
   if (line.dial) {
     for (const Step* step : steps) {

@@ -14,11 +14,7 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
 /// Adds the chosen setting's figures under worse conditions, the chart of one false alarm, and the
 /// scenario. `steps` has one step for each candidate. REQUIRES: advice.chosen.
 void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
-                 const std::vector<const Step*>& steps, Advice& advice);
-
-/// Scenario files with the line's setting: one file, or one for each host in order. `flatline run`
-/// gives the same figures from them, as exactly as their duration allows.
-std::vector<SideFile> scenario_files(const TuneRequest& request, const Site& site,
-                                     const Line& line);
+                 SettingEvaluator& evaluator, const std::vector<const Step*>& steps,
+                 Advice& advice);
 
 }  // namespace flatline::study

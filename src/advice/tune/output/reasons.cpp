@@ -6,11 +6,14 @@
 
 #include <algorithm>
 
+#include "flatline/recordings/alarm_log.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "recordings/likely_causes.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/output/spare_sentences.hpp"
+#include "tune/settings/setting_rules.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {
@@ -46,24 +49,25 @@ std::string mistaken_timeout(const Candidate& one) {
 
 }  // namespace
 
-std::optional<double> wait_for_round_trips_s(const TuneRequest& request) {
-  const auto& delay = request.base().world.default_link.delay;
-  const double round_trips = request.system->dial().round_trips;
-  // A model of a record may have whole round trips as its delays.
-  if (round_trips <= 0 || !delay || request.evidence()) return std::nullopt;
-  return report::in_digits(round_trips * 2 * random::compile(*delay).value().mean_seconds(), 3);
-}
-
-bool is_shorter(const systems::System& system, const std::optional<double>& wait_s) {
-  constexpr double kRounding = 1 - 1e-9;
-  return wait_s && std::get<Duration>(system.dial_value()).seconds() < *wait_s * kRounding;
-}
-
-bool fails_check(const systems::System& system) {
-  const auto counts = [](const systems::Conflict& one) {
-    return one.harm != systems::Harm::remark;
-  };
-  return std::ranges::any_of(systems::relations_of({{system, system.name()}}).conflicts, counts);
+std::string lost_heartbeats_sentence(const Candidate& one) {
+  if (!one.lost || one.always_suspects) return "";
+  const auto [survived, timeout, next] = *one.lost;
+  // The other side may give up by itself, and then no timeout helps.
+  const auto* dial = one.dial ? std::get_if<Duration>(&*one.dial) : nullptr;
+  const auto longer = one.system && dial != nullptr ? one.system->dialled(*dial * 2) : std::nullopt;
+  const bool is_capped = longer && longer->over_network();
+  if (survived == 0)
+    return "A single lost heartbeat can make a false alarm" +
+           (is_capped ? "." : ", unless the timeout is above " + set_time(next) + ".");
+  constexpr std::int64_t kFew = 5;  // beyond that, one more hardly matters
+  constexpr double kRounding = 1.05;
+  std::string out = "It survives " + so_many(survived, "lost heartbeat");
+  if (survived > 1) out += " in a row";
+  if (one.survives_s && *one.survives_s * kRounding < (one.interval * survived).seconds())
+    out += " if the others come on time";
+  if (next == timeout && !is_capped && survived < kFew)
+    out += fmt::format(", and {} with a slightly longer timeout", survived + 1);
+  return out + ".";
 }
 
 void add_defects(const TuneRequest& request, Advice& advice) {

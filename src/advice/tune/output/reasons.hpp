@@ -9,12 +9,6 @@
 
 namespace flatline::study {
 
-/// The shortest dial that the product's vendors allow on the request's network; nothing if they
-/// have no such rule. REQUIRES: request.system.
-std::optional<double> wait_for_round_trips_s(const TuneRequest& request);
-
-bool is_shorter(const systems::System& system, const std::optional<double>& wait_s);
-
 /// Adds what is wrong with the chosen setting and with today's. REQUIRES: advice.chosen.
 void add_defects(const TuneRequest& request, Advice& advice);
 
@@ -34,8 +28,5 @@ std::string why_no_quicker(const Advice& advice);
 
 /// For a search in which a shorter interval spared no false alarms.
 std::string why_not_more_often(const TuneRequest& request);
-
-/// Whether `check` would not pass a file with these settings, whatever the targets are.
-bool fails_check(const systems::System& system);
 
 }  // namespace flatline::study

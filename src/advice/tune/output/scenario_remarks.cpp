@@ -11,9 +11,8 @@
 #include "report/choice/robustness.hpp"
 #include "report/text/traffic_words.hpp"
 #include "tune/output/views.hpp"
-#include "tune/search/swept_grid.hpp"
-#include "tune/trials/estimated_trial.hpp"
-#include "tune/trials/one_offs.hpp"
+#include "tune/request/prepared.hpp"
+#include "tune/trials/swept_grid.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
@@ -116,8 +115,6 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   else if (!figures.tripped_by.empty())
     advice.reasons.push_back("This setting has false alarms during " + figures.tripped_by +
                              ". The rates omit such one-off faults.");
-  if (!figures.is_swept && keeps_one_offs(request.base()))
-    all.emplace_back("The rate counts each one-off fault as if it came once in every run.");
   if (searched.rests_on_tie)
     all.emplace_back(
         "This holds only because a heartbeat that comes exactly at the deadline is in time. With "
@@ -131,12 +128,15 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (searched.unlisted) all.push_back(remark_on_unlisted(*searched.unlisted, advice));
   std::erase(all, "");
   advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());
-  const scenario::Scenario& scenario = request.base();
-  if (const std::string why = rare::obstacle_in(scenario);
-      !why.empty() && !figures.is_swept && !scenario.team && !scenario.evidence)
+  const std::string why = rare::obstacle_in(request.base());
+  if (why.empty() || figures.is_swept || request.base().evidence) return;
+  if (figures.method == Method::count)
+    advice.asides.push_back("False alarms were counted. The estimate cannot serve here: " + why +
+                            ".");
+  if (figures.method == Method::estimate_and_count)
     advice.asides.push_back(
-        "False alarms were counted by occurrence, which overrates frequent faults and misses long "
-        "runs of losses. The estimate cannot serve here: " +
+        "The false alarms of faults were estimated, and those of the links were counted. The "
+        "estimate alone cannot serve here: " +
         why + ".");
 }
 

@@ -6,7 +6,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {

@@ -9,7 +9,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/study/dial.hpp"
 #include "recordings/regular_alarms.hpp"
-#include "tune/output/reasons.hpp"
+#include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -393,9 +393,24 @@ class Picker {
 
 }  // namespace
 
-bool are_few(double alarms, double node_months, std::size_t nodes) {
-  constexpr double kFew = 3;
-  return alarms < kFew || alarms * static_cast<double>(nodes) < node_months;
+std::size_t best_among(const std::vector<Candidate>& steps, const Question& question) {
+  const auto shortfall = [](const Candidate& one) {
+    return std::pair(one.standing,
+                     one.standing == Standing::met ? 0 : one.monthly.mean.value_or(0));
+  };
+  const auto least = shortfall(*std::ranges::min_element(steps, {}, shortfall));
+  std::vector<Figures> figures(steps.size());
+  std::vector<std::size_t> places;
+  std::vector<Question::Rival> rivals;
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    const Candidate& one = steps[i];
+    if (shortfall(one) != least) continue;
+    static_cast<Sight&>(figures[i]) = {one.detection_mean, one.detection_p99, one.monthly};
+    figures[i].interval = one.interval;
+    places.push_back(i);
+    rivals.push_back({&figures[i], one.detector});
+  }
+  return places[question.best_of(rivals)];
 }
 
 bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id) {

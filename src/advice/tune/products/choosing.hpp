@@ -38,9 +38,9 @@ Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator
 std::size_t pick_only(const TuneRequest& request, const Question& question,
                       SettingEvaluator& evaluator, Ladder& ladder);
 
-/// Whether the counted false alarms are too few to justify a change when no limit is given: fewer
-/// than three, or fewer than one a month on all nodes.
-bool are_few(double alarms, double node_months, std::size_t nodes);
+/// The place of the best of the steps that several ladders have given. If none meets the targets,
+/// that is the one with the fewest false alarms. REQUIRES: there is one.
+std::size_t best_among(const std::vector<Candidate>& steps, const Question& question);
 
 /// Whether the setting outlasts the silence that its product causes by itself. True if there is
 /// none.

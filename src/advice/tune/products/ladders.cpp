@@ -11,7 +11,7 @@
 #include "flatline/base/round_numbers.hpp"
 #include "flatline/study/dial.hpp"
 #include "systems/gaps.hpp"
-#include "tune/search/space.hpp"
+#include "tune/settings/space.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,5 +1,4 @@
-// Counts the lost heartbeats that a fixed timeout survives, and looks for a setting that spares
-// one.
+// Looks for a setting of a product that survives a lost heartbeat.
 
 #include "tune/products/lost_heartbeats.hpp"
 
@@ -11,11 +10,9 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/round_numbers.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/recordings/alarm_log.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/study/dial.hpp"
-#include "tune/output/reasons.hpp"
-#include "tune/output/spare_sentences.hpp"
+#include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -110,42 +107,6 @@ class SpareSearch {
 };
 
 }  // namespace
-
-std::optional<LostHeartbeats> lost_heartbeats_in(const scenario::Scenario& scenario) {
-  const protocol::PushSettings& push = scenario.push;
-  if (scenario.team || push.asks || push.gossips) return std::nullopt;
-  const scenario::JudgedSetting& judged = scenario.detectors.front();
-  if (judged.info->name != "fixed_timeout" || judged.dead_after) return std::nullopt;
-  // Jitter lengthens each gap, or moves both ends of a silence.
-  const Duration jitter{std::llround(push.jitter_ratio * static_cast<double>(push.interval.ns))};
-  const Duration gap =
-      push.interval + (push.jitter_of == protocol::JitterOf::interval ? jitter : Duration{});
-  const Duration ends = push.jitter_of == protocol::JitterOf::grid ? jitter * 2 : Duration{};
-  const Duration timeout = std::get<Duration>(*judged.setting.front());
-  const std::int64_t survived = std::max<std::int64_t>(0, ((timeout - ends).ns - 1) / gap.ns - 1);
-  return LostHeartbeats{survived, timeout, gap * (survived + 2) + ends};
-}
-
-std::string lost_heartbeats_sentence(const Candidate& one) {
-  if (!one.lost || one.always_suspects) return "";
-  const auto [survived, timeout, next] = *one.lost;
-  // The other side may give up by itself, and then no timeout helps.
-  const auto* dial = one.dial ? std::get_if<Duration>(&*one.dial) : nullptr;
-  const auto longer = one.system && dial != nullptr ? one.system->dialled(*dial * 2) : std::nullopt;
-  const bool is_capped = longer && longer->over_network();
-  if (survived == 0)
-    return "A single lost heartbeat can make a false alarm" +
-           (is_capped ? "." : ", unless the timeout is above " + set_time(next) + ".");
-  constexpr std::int64_t kFew = 5;  // beyond that, one more hardly matters
-  constexpr double kRounding = 1.05;
-  std::string out = "It survives " + so_many(survived, "lost heartbeat");
-  if (survived > 1) out += " in a row";
-  if (one.survives_s && *one.survives_s * kRounding < (one.interval * survived).seconds())
-    out += " if the others come on time";
-  if (next == timeout && !is_capped && survived < kFew)
-    out += fmt::format(", and {} with a slightly longer timeout", survived + 1);
-  return out + ".";
-}
 
 std::optional<SpareHeartbeat> with_spare_heartbeat(const TuneRequest& request,
                                                    const systems::System& today,

@@ -1,5 +1,5 @@
 #pragma once
-// How many heartbeats a fixed timeout may lose in a row, and how to keep one to spare.
+// How a product with a short timeout can still survive a lost heartbeat.
 
 #include <optional>
 #include <string>
@@ -7,9 +7,6 @@
 #include "tune/products/ladders.hpp"
 
 namespace flatline::study {
-
-/// Nothing unless the first detector is a fixed timeout on heartbeats that are pushed.
-std::optional<LostHeartbeats> lost_heartbeats_in(const scenario::Scenario& scenario);
 
 /// A setting that survives a lost heartbeat, by a shorter interval or by more frequent checks.
 struct SpareHeartbeat {

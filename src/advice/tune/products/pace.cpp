@@ -13,7 +13,7 @@
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
 #include "report/text/traffic_words.hpp"
-#include "tune/output/reasons.hpp"
+#include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -142,10 +142,6 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
   if (found == others.end() || (as_usual == best && found->interval_s < usual_s))
     return std::nullopt;
   return start_with(*found);
-}
-
-bool only_answers(const TuneRequest& request) {
-  return request.base().push.asks || (request.system && request.system->pace().is_answer);
 }
 
 std::optional<Traffic> traffic_of(const systems::System& system, std::size_t nodes) {

@@ -18,9 +18,6 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
                                                 const systems::System& today,
                                                 SettingEvaluator& evaluator);
 
-/// Whether the watched nodes only answer pings, for which they need no timer.
-bool only_answers(const TuneRequest& request);
-
 /// What the heartbeats of all nodes cost with this setting. Nothing if the product does not say.
 std::optional<Traffic> traffic_of(const systems::System& system, std::size_t nodes);
 

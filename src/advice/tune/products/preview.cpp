@@ -11,7 +11,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "tune/products/pace.hpp"
+#include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {
 namespace {

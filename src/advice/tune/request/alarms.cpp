@@ -13,7 +13,7 @@
 #include "flatline/study/product.hpp"
 #include "recordings/alarm_setting.hpp"
 #include "tune/request/set_values.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {

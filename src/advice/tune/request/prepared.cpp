@@ -4,13 +4,14 @@
 
 #include <algorithm>
 
+#include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/few_nodes.hpp"
-#include "flatline/tune/judging.hpp"
 #include "scenario/node_sample.hpp"
 #include "study/small_cluster.hpp"
-#include "tune/search/swept_grid.hpp"
-#include "tune/trials/steps.hpp"
+#include "sweep/estimated_plan.hpp"
+#include "tune/request/question.hpp"
+#include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {
@@ -56,7 +57,27 @@ void refuse_unanswered_checks(const TuneRequest& request) {
                      "link that lets answers through");
 }
 
+// Gives the plan of a scenario a "down_to" if the estimate serves it: the scenario's own, or else
+// one for its targets. A very long run is then shortened, as in a sweep.
+void plan_with_estimate(TuneRequest& request) {
+  if (request.system || request.plans.size() != 1) return;
+  const std::string down_to =
+      request.base().down_to.value_or(depth_for(question_of(request).monthly));
+  if (auto plan = sweep::with_estimate(request.plans.front(), down_to))
+    request.plans.front() = *std::move(plan);
+}
+
 }  // namespace
+
+std::string depth_for(double monthly) {
+  constexpr double kMonthsOfYear = 365.0 / 30, kRarestYearly = 0.001;
+  constexpr int kDigits = 3;
+  return format_number(std::clamp(monthly * kMonthsOfYear, kRarestYearly, 1.0), kDigits) + "/year";
+}
+
+bool is_estimated(const TuneRequest& request) {
+  return request.base().down_to && request.plans.front().not_estimable.empty();
+}
 
 TuneRequest prepared(TuneRequest request) {
   if (request.seen && request.seen->count.most <= 0)
@@ -74,12 +95,6 @@ TuneRequest prepared(TuneRequest request) {
   }
   if (!request.system) refuse_unanswered_checks(request);
   plan_with_estimate(request);
-  // Only the estimate comes with crash experiments.
-  const bool is_estimated = plan.base.down_to && (!request.seen || request.seen->lengths.empty());
-  const auto is_time = [](const scenario::Target& target) { return !target.is_rate(); };
-  const std::string missing = is_estimated ? "" : missing_crashes(request.base());
-  if (!missing.empty() && (request.losses || std::ranges::any_of(request.targets, is_time)))
-    fail(kInvalid, missing);
   return request;
 }
 

@@ -8,19 +8,13 @@
 
 #include "flatline/qos/intervals.hpp"
 #include "flatline/study/months.hpp"
-#include "tune/search/space.hpp"
+#include "report/choice/choosing.hpp"
+#include "tune/settings/space.hpp"
 
 namespace flatline::study {
 namespace {
 
 using qos::Estimate;
-
-Estimate widened(const Estimate& e, double margin) {
-  if (!e.hi) return e;
-  if (!e.mean) return {{}, e.lo, *e.hi * margin};
-  return {e.mean, std::max(0.0, *e.mean - (*e.mean - e.lo.value_or(*e.mean)) * margin),
-          *e.mean + (*e.hi - *e.mean) * margin};
-}
 
 // Adjusts a limit that is rarer than the record behind the scenario can prove.
 void ask_within_evidence(Asked& asked, double rarest, bool has_time) {
@@ -86,46 +80,23 @@ Question question_of(const TuneRequest& request) {
   if (question.prefer == Preference::cheap && !chooses_interval(request))
     question.prefer = Preference::fast;
   if (!is_beyond) question.losses = request.losses;
-  if (evidence) question.record_s = evidence->record.seconds();
   return question;
 }
 
-TrialOptions options_for(const TuneRequest& request, const Question& question) {
-  constexpr double kNegligible = 50;  // a fault this far below the limit is left out
-  TrialOptions options;
-  options.targets = &request.targets;
-  options.execute = request.execute;
-  options.nodes = static_cast<double>(request.nodes());
-  if (!request.origin.silences.empty()) {
-    options.silences = &request.origin.silences;
-    options.record_s = request.evidence()->record.seconds();
-  }
-  if (request.system) options.state = request.system->dial().state;
-  options.monthly = question.monthly;
-  options.rarest = question.monthly / kNegligible;
-  return options;
-}
-
-Standing Question::standing(const Figures& figures, double margin,
-                            std::optional<bool> of_rates) const {
+Standing Question::standing(const Figures& figures, std::optional<bool> of_rates) const {
   Standing worst = Standing::met;
   for (std::size_t t = 0; t < asked.size(); ++t) {
     if (!asked[t].decides || (of_rates && asked[t].target.is_rate() != *of_rates)) continue;
-    worst = std::max(worst, standing_of_target(figures, t, margin));
+    worst = std::max(worst, standing_of_target(figures, t));
   }
   return worst;
 }
 
-Standing Question::standing_of_target(const Figures& figures, std::size_t t, double margin) const {
+Standing Question::standing_of_target(const Figures& figures, std::size_t t) const {
   const Estimate& seen = figures.asked[t];
-  const bool is_rate = asked[t].target.is_rate();
-  // The record's uncertainty is the same in all worlds that are drawn from it. Only the rest of the
-  // interval varies between trials.
-  const double varying_share = record_s ? 1 / std::sqrt(1 + kRecords) : 1;
-  const Estimate wide = is_rate ? widened(seen, 1 + (margin - 1) * varying_share) : seen;
   // standing_of() forgives the error of a histogram, which the longest time does not have.
   if (is_hard_limit(asked[t].target) && seen.mean > asked[t].target.most) return Standing::missed;
-  return standing_of(asked[t].target, wide, asked[t].rarest);
+  return standing_of(asked[t].target, seen, asked[t].rarest);
 }
 
 Standing Question::standing_of_wish(const Figures& figures, std::size_t t) const {
@@ -187,10 +158,37 @@ double Question::rank(const Figures& figures) const {
   return 1e-9 * p99 - figures.interval.seconds();  // of equal intervals the fastest
 }
 
-double seconds_to_tell(const Question& question) {
-  constexpr double kExpected = 4000;
-  const double wanted = kExpected * kMonth / question.monthly;
-  return question.record_s ? std::min(wanted, kRecords * *question.record_s) : wanted;
+std::size_t Question::best_of(const std::vector<Rival>& rivals) const {
+  if (losses) {
+    const auto cost = [&](const Rival& one) { return rank(*one.figures); };
+    return static_cast<std::size_t>(std::ranges::min_element(rivals, {}, cost) - rivals.begin());
+  }
+  report::Grid grid;
+  for (const auto& [figures, kind] : rivals) {
+    report::GridPoint& point = grid.points.emplace_back();
+    point.index = point.detector = static_cast<std::uint32_t>(grid.detectors.size());
+    grid.detectors.emplace_back().kind = kind;
+    // Each line offers its longest wait then, so the times differ only by the size of its steps.
+    const Figures& timed = prefer == Preference::quiet ? *rivals.front().figures : *figures;
+    point.time.mean = timed.detection_p99.mean.value_or(report::kAbsent);
+    point.rate.mean = figures->monthly.mean.value_or(0) / kMonth;
+    point.messages = 1 / figures->interval.seconds();
+  }
+  report::Candidates all;
+  for (const report::GridPoint& point : grid.points) all.push_back(&point);
+  return report::preferred_of(grid, prefer, all)->index;
+}
+
+Judging judging_for(const scenario::Scenario& scenario, const Question& question) {
+  Judging judging = judging_of(scenario, true);
+  judging.targets.clear();
+  for (const Asked& asked : question.asked) judging.targets.push_back(asked.target);
+  judging.prefer = question.prefer;
+  return judging;
+}
+
+Effort effort_of(const TuneRequest& request) {
+  return {request.execute.jobs, request.execute.stop, {}, false, false};
 }
 
 }  // namespace flatline::study

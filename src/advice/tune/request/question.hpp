@@ -5,9 +5,10 @@
 #include <optional>
 #include <vector>
 
+#include "conclusion/doubts.hpp"
 #include "flatline/tune/standing.hpp"
 #include "flatline/tune/tune.hpp"
-#include "tune/trials/trial.hpp"
+#include "tune/settings/figures.hpp"
 
 namespace flatline::study {
 
@@ -28,16 +29,14 @@ struct Question {
   std::vector<Asked> asked;
   Preference prefer = Preference::fast;
   std::optional<Losses> losses;
-  double monthly = 1;              ///< The rate per node that the trials must resolve.
-  std::optional<double> record_s;  ///< Nothing is gained by simulating much longer than this.
+  double monthly = 1;  ///< The rate per node that the trials must resolve.
 
-  /// How a setting stands if its intervals are `margin` times as wide. `of_rates` selects the
-  /// targets: true for false alarms, false for detection times, and nothing for all.
-  [[nodiscard]] Standing standing(const Figures& figures, double margin = 1,
+  /// How a setting stands. `of_rates` selects the targets: true for false alarms, false for
+  /// detection times, and nothing for all.
+  [[nodiscard]] Standing standing(const Figures& figures,
                                   std::optional<bool> of_rates = std::nullopt) const;
   /// The same for one target.
-  [[nodiscard]] Standing standing_of_target(const Figures& figures, std::size_t t,
-                                            double margin = 1) const;
+  [[nodiscard]] Standing standing_of_target(const Figures& figures, std::size_t t) const;
   /// The same for the user's own limit. A record that is too short to prove the limit may still
   /// refute it.
   [[nodiscard]] Standing standing_of_wish(const Figures& figures, std::size_t t) const;
@@ -48,16 +47,21 @@ struct Question {
   /// Whether the figures by themselves are within the targets, whatever their intervals.
   [[nodiscard]] bool is_within(const Figures& figures,
                                std::optional<bool> of_rates = std::nullopt) const;
-  /// The smaller, the better.
+  /// Guides a search along one line: the smaller, the better.
   [[nodiscard]] double rank(const Figures& figures) const;
+
+  struct Rival {
+    const Figures* figures = nullptr;
+    std::string kind;  ///< Of its detector.
+  };
+  /// The place of the setting that a sweep would choose, or of the one with the least losses.
+  /// REQUIRES: there are some, and all meet the targets.
+  [[nodiscard]] std::size_t best_of(const std::vector<Rival>& rivals) const;
 };
 
 Question question_of(const TuneRequest& request);
 
-/// REQUIRES: the request outlives the result.
-TrialOptions options_for(const TuneRequest& request, const Question& question);
-
-/// The most time to simulate of the frequent part, summed over all nodes.
-double seconds_to_tell(const Question& question);
+Judging judging_for(const scenario::Scenario& scenario, const Question& question);
+Effort effort_of(const TuneRequest& request);
 
 }  // namespace flatline::study

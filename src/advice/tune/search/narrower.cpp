@@ -1,8 +1,7 @@
 // Searches for the value of a tuned parameter (dial) at which a target begins to hold. A line is a
 // list of settings that differ only in that value, and a look is one round of simulation. Each look
-// adds finer values around the best one. With importance sampling, a look is pooled with the
-// earlier estimates. By occurrence, each look replaces the figures by more precise ones, and a last
-// look confirms the winner on fresh random numbers.
+// adds finer values around the best one. A look at a value that was tried before
+// is pooled with the earlier ones.
 
 #include "tune/search/narrower.hpp"
 
@@ -14,8 +13,7 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/study/dial.hpp"
-#include "flatline/study/months.hpp"
-#include "tune/trials/estimated_trial.hpp"
+#include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
 namespace {
@@ -24,10 +22,6 @@ namespace {
 // not worth another look.
 constexpr double kFineStep = 1.015, kNarrow = 1.03;
 constexpr int kLooksToConfirm = 3;
-// By occurrence, the first look only sorts settings out, and the search chooses by intervals that
-// are wider than those which have to confirm its winner.
-constexpr double kRoughPrecision = 0.3, kChoosingMargin = 1.3;
-constexpr double kCrashesToChoose = 40;
 
 // The setting that misses the targets by the least factor.
 std::optional<Place> least_missing(const Found& found, const Question& question) {
@@ -55,7 +49,7 @@ std::optional<Place> least_missing(const Found& found, const Question& question)
         worst = std::max(worst, value / std::max(1e-12, question.asked[t].target.most));
       }
       const std::pair own{question.standing(seen), worst};
-      const bool is_in_time = question.standing(seen, 1, false) == Standing::met;
+      const bool is_in_time = question.standing(seen, false) == Standing::met;
       if (own > least || (own == least && !(is_bounded && is_in_time))) continue;
       least = own;
       nearest = {l, i};
@@ -81,12 +75,7 @@ std::optional<detect::Value> time_asked(const Question& question, const detect::
 
 Narrower::Narrower(const TuneRequest& request, const Question& question,
                    const TrialOptions& options, Space space)
-    : request_(request),
-      question_(question),
-      options_(options),
-      space_(std::move(space)),
-      is_by_occurrence_(is_by_occurrence(space_.sites, options)),
-      is_costly_(is_by_occurrence_ && std::ranges::any_of(space_.lines, &Line::each_costs)) {
+    : request_(request), question_(question), options_(options), space_(std::move(space)) {
   found_.lines = space_.lines;
   for (Line& line : found_.lines) line.values.clear();
   found_.figures.resize(space_.lines.size());
@@ -103,18 +92,7 @@ void Narrower::look_at(const std::vector<std::size_t>& numbers, const std::vecto
                      (settings == 1 ? " setting" : " settings"));
   TrialOptions options = options_;
   options.wants_fastest = !question_.losses && !wants_quiet();
-  double node_seconds = seconds_to_tell(question_);
-  if (is_by_occurrence_) {
-    options.precision = next_precision();
-    options.is_final = is_confirming_;
-    if (!is_confirming_) options.crashes = kCrashesToChoose;
-    // Without a limit that a record can prove, no rate says how long is enough.
-    constexpr double kFiftyYears = 50 * 12 * kMonth;
-    const auto is_limit = [](const Asked& one) { return one.target.is_rate() && !one.is_beyond; };
-    if (is_confirming_ && std::ranges::none_of(question_.asked, is_limit))
-      node_seconds = std::max(node_seconds, kFiftyYears);
-  }
-  auto all = try_out(space_.sites, lines, node_seconds, looks_++, options);
+  auto all = try_out(space_.sites, lines, looks_++, options);
   for (std::size_t l = 0; l < lines.size(); ++l) {
     std::vector<detect::Value>& values = found_.lines[numbers[l]].values;
     std::vector<Figures>& figures = found_.figures[numbers[l]];
@@ -125,32 +103,17 @@ void Narrower::look_at(const std::vector<std::size_t>& numbers, const std::vecto
       if (at == values.end() || *at != lines[l].values[i]) {
         values.insert(at, lines[l].values[i]);
         figures.insert(known, std::move(all[l][i]));
-      } else if (is_by_occurrence_) {
-        *known = std::move(all[l][i]);
       } else if (may_improve(*known)) {
-        pool(*known, std::move(all[l][i]), options_);
+        pool(*known, std::move(all[l][i]), request_.targets);
       }
     }
   }
 }
 
-double Narrower::next_precision() const {
-  if (looks_ == 0) return kRoughPrecision;
-  return is_costly_ || (looks_ == 1 && !is_confirming_) ? options_.precision
-                                                        : options_.precision / 2;
-}
-
 // Whether another look at this setting narrows its interval.
 bool Narrower::may_improve(const Figures& figures) const {
-  if (is_by_occurrence_) return figures.precision > next_precision();
   // No further estimate narrows the uncertainty of the user's count.
   return !request_.seen && is_worth_pooling(figures);
-}
-
-// Whether only the roughness of the first look may keep this setting from being quiet enough.
-bool Narrower::is_rough_and_open(const Figures& figures) const {
-  return is_by_occurrence_ && figures.precision == kRoughPrecision && !figures.always_suspects &&
-         !meets(figures, true) && question_.standing(figures) != Standing::missed;
 }
 
 bool Narrower::wants_quiet() const {
@@ -159,9 +122,8 @@ bool Narrower::wants_quiet() const {
 
 bool Narrower::meets(const Figures& figures, std::optional<bool> of_rates) const {
   const bool is_of_times = of_rates.has_value() && !*of_rates;
-  const double margin = is_by_occurrence_ && !is_confirming_ ? kChoosingMargin : 1;
   return (is_of_times || !figures.always_suspects) &&
-         question_.standing(figures, margin, of_rates) == Standing::met;
+         question_.standing(figures, of_rates) == Standing::met;
 }
 
 // Along a line the slower setting is the quieter one, whatever two estimates say by chance.
@@ -178,24 +140,21 @@ std::optional<std::size_t> Narrower::best_on(std::size_t line) const {
 
 std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t line) const {
   const std::vector<Figures>& figures = found_.figures[line];
-  const bool is_free = found_.lines[line].dial && !found_.lines[line].given;
-  if (!is_free && !is_by_occurrence_) return std::nullopt;
+  if (!found_.lines[line].dial || found_.lines[line].given) return std::nullopt;
   if (const auto best = question_.losses ? best_on(line) : std::nullopt)
     return Bracket{line, *best - std::min<std::size_t>(*best, 1),
                    std::min(*best + 1, figures.size() - 1)};
   // The first value that is too slow, or that is quiet enough where the fastest is wanted.
   const auto end = std::ranges::find_if(figures, [&](const Figures& one) {
-    return !one.always_suspects && (question_.standing(one, 1, false) == Standing::missed ||
+    return !one.always_suspects && (question_.standing(one, false) == Standing::missed ||
                                     (!wants_quiet() && meets(one, true)));
   });
-  if (end == figures.begin() || (end == figures.end() && !is_rough_and_open(figures.back())))
-    return std::nullopt;
-  const auto last = std::min(static_cast<std::size_t>(end - figures.begin()), figures.size() - 1);
-  std::size_t first = last - std::min<std::size_t>(last, 1);
+  if (end == figures.begin() || end == figures.end()) return std::nullopt;
+  const auto last = static_cast<std::size_t>(end - figures.begin());
+  std::size_t first = last - 1;
   // Keep undecided lower values for later rounds.
   const auto is_open = [&](const Figures& one) {
-    return is_rough_and_open(one) ||
-           (!meets(one, true) && !one.always_suspects && question_.is_within(one, true));
+    return !meets(one, true) && !one.always_suspects && question_.is_within(one, true);
   };
   while (first > 0 && is_open(figures[first])) --first;
   return Bracket{line, first, last};
@@ -212,8 +171,10 @@ std::vector<Narrower::Bracket> Narrower::promising() const {
     const bool is_beaten =
         known && known->line != l && !question_.losses &&
         question_.rank(wants_quiet() ? last : first) > question_.rank(found_.at(*known));
-    if (is_beaten || (is_by_occurrence_ && !next_look_at(*bracket))) continue;
-    const double excess = meets(last, true) ? 0 : last.monthly.hi.value_or(1e300);
+    if (is_beaten) continue;
+    const double excess = known && known->line == l ? -1
+                          : meets(last, true)       ? 0
+                                                    : last.monthly.hi.value_or(1e300);
     all.push_back({{excess, question_.rank(last)}, *bracket});
   }
   std::ranges::stable_sort(all, {}, &decltype(all)::value_type::first);
@@ -224,10 +185,9 @@ std::vector<Narrower::Bracket> Narrower::promising() const {
 
 // New values in the bracket; none if its steps are fine enough.
 std::vector<detect::Value> Narrower::finer_values(const Bracket& bracket) const {
-  // By occurrence, each value adds to the work of every short world.
-  const std::size_t steps = is_costly_ ? 5 : is_by_occurrence_ ? 8 : 16;
+  constexpr std::size_t kSteps = 16;
   const Line& line = found_.lines[bracket.line];
-  if (!line.dial || line.given || bracket.first == bracket.last) return {};
+  if (bracket.first == bracket.last) return {};
   const Place first{bracket.line, bracket.first}, last{bracket.line, bracket.last};
   // With losses the optimum is flat, so one finer look is enough.
   const bool is_coarse_step =
@@ -236,34 +196,31 @@ std::vector<detect::Value> Narrower::finer_values(const Bracket& bracket) const 
           : detection_p99_s(found_.at(last)) /
                     detection_p99_s(found_.at({bracket.line, bracket.last - 1})) >
                 kFineStep;
-  std::vector<detect::Value> out;
-  for (const std::size_t from : {bracket.first, bracket.last - 1}) {
-    // Counting by occurrence has few looks, so each one also divides the last step.
-    if (!is_coarse_step || (!out.empty() && !is_by_occurrence_)) break;
-    for (const detect::Value& value :
-         line.allowed(even_values(line.judged.info->parameters[*line.dial], line.values[from],
-                                  line.values[bracket.last], steps))) {
-      if (!holds(line.values, value)) out.push_back(value);
-    }
-  }
-  return out;
+  if (!is_coarse_step) return {};
+  const auto new_from = [&](std::size_t from) {
+    std::vector<detect::Value> out =
+        line.allowed(even_values(line.judged.info->parameters[*line.dial], line.values[from],
+                                 line.values[bracket.last], kSteps));
+    std::erase_if(out, [&](const detect::Value& value) { return holds(line.values, value); });
+    return out;
+  };
+  const std::vector<detect::Value> whole = new_from(bracket.first);
+  return whole.empty() ? new_from(bracket.last - 1) : whole;
 }
 
 // Whether narrower intervals in the bracket could change the answer.
 bool Narrower::needs_precision(const Bracket& bracket) const {
-  if (!is_by_occurrence_ && bracket.first == bracket.last) return false;
+  if (bracket.first == bracket.last) return false;
   const Figures& passed = found_.at({bracket.line, bracket.last});
   for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
     const Figures& one = found_.at({bracket.line, i});
-    if (is_rough_and_open(one) || (question_.losses && one.precision == kRoughPrecision))
-      return true;
     const bool is_open =
         i < bracket.last && question_.standing(one) != Standing::missed && !meets(one, true);
     const bool matters = detection_p99_s(passed) / detection_p99_s(one) > kNarrow || !meets(passed);
     if (is_open && matters && question_.is_within(one, true) && may_improve(one)) return true;
   }
   // The first value that passes is often one whose estimate is low by chance.
-  if (is_by_occurrence_ || !meets(passed, true) || !may_improve(passed)) return false;
+  if (!meets(passed, true) || !may_improve(passed)) return false;
   const double upper = *passed.monthly.hi, mean = *passed.monthly.mean;
   return passed.estimates < kLooksToConfirm && question_.monthly * mean < upper * upper;
 }
@@ -273,7 +230,7 @@ std::optional<Line> Narrower::next_look_at(const Bracket& bracket) const {
   std::vector<detect::Value> values = finer_values(bracket);
   if (values.empty() && !needs_precision(bracket)) return std::nullopt;
   Line line = found_.lines[bracket.line];
-  for (std::size_t i = bracket.first; line.dial && i <= bracket.last; ++i) {
+  for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
     if (may_improve(found_.at({bracket.line, i}))) values.push_back(line.values[i]);
   }
   line.values = ascending(std::move(values));
@@ -282,17 +239,17 @@ std::optional<Line> Narrower::next_look_at(const Bracket& bracket) const {
 
 bool Narrower::has_hope() const {
   return std::ranges::any_of(promising(), [&](const Bracket& bracket) {
-    return question_.standing(found_.at({bracket.line, bracket.last}), 1, true) != Standing::missed;
+    return question_.standing(found_.at({bracket.line, bracket.last}), true) != Standing::missed;
   });
 }
 
 bool Narrower::narrow(int looks) {
-  // Each monitor makes an estimate dearer. By occurrence, further looks add no precision.
-  constexpr std::size_t kFewestLooks = 3;
+  // Each monitor makes an estimate dearer, and a count takes its whole budget at every look.
+  constexpr std::size_t kFewestLooks = 3, kLooksOfCount = 2;
   const std::size_t monitors = space_.sites.front().scenario().push.most_monitors();
-  const std::size_t most = is_costly_          ? kFewestLooks
-                           : is_by_occurrence_ ? kFewestLooks + 1
-                                               : std::max(kFewestLooks, kAllLooks / monitors);
+  const std::size_t most = method_for(space_.sites, options_) == Method::estimate
+                               ? std::max(kFewestLooks, kAllLooks / monitors)
+                               : kLooksOfCount;
   for (; looks > 0; --looks) {
     if (looks_ > most) return false;
     std::vector<std::size_t> numbers;
@@ -324,79 +281,6 @@ void Narrower::extend(std::size_t number) {
   }
   line.values = line.allowed(ascending(line.values));
   if (!line.values.empty()) look_at({number}, {line});
-}
-
-// The value with the neighbours that an answer shows, and a few that wait a little longer in case
-// it falls short.
-std::vector<detect::Value> Narrower::values_beside(Place place) const {
-  constexpr double kReach = 2, kReachOfOtherEnd = 7, kCostlyStep = 1.25, kLittleLonger = 1.08;
-  const Line& line = found_.lines[place.line];
-  const std::vector<Figures>& figures = found_.figures[place.line];
-  const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
-  const detect::Value& value = line.values[place.value];
-  const bool is_quiet = question_.standing(found_.at(place), 1, true) == Standing::met;
-  std::vector<detect::Value> out;
-  if (!wants_quiet() && !question_.losses && question_.is_within(found_.at(place)))
-    out = line.allowed(even_values(dial, value, values_around(dial, value, kLittleLonger, 2).back(),
-                                   is_costly_ ? 3 : 8));
-  out.push_back(value);
-  double last_s = 0;
-  for (std::size_t i = 0; i < line.size(); ++i) {
-    const double own_s = detection_p99_s(figures[i]);
-    const double ratio = own_s / detection_p99_s(found_.at(place));
-    const bool is_shown = is_coarse({place.line, i}) && ratio * kReach >= 1 &&
-                          ratio <= (is_quiet ? kReach : kReachOfOtherEnd) &&
-                          (!is_costly_ || own_s >= kCostlyStep * last_s);
-    const bool is_quick_end =
-        !is_quiet &&
-        (line.values[i] == time_asked(question_, value) ||
-         (i + 1 < line.size() && meets(figures[i], false) && !meets(figures[i + 1], false)));
-    if (is_shown) last_s = own_s;
-    if (is_shown || is_quick_end) out.push_back(line.values[i]);
-  }
-  return ascending(std::move(out));
-}
-
-// Replaces all figures of the line. Returns the new place of the setting.
-Place Narrower::look_afresh(Place place) {
-  Line line = found_.lines[place.line];
-  if (line.dial && !line.given) {
-    const detect::Value value = line.values[place.value];
-    line.values = values_beside(place);
-    place.value =
-        static_cast<std::size_t>(std::ranges::find(line.values, value) - line.values.begin());
-  }
-  found_.lines[place.line].values.clear();
-  found_.figures[place.line].clear();
-  look_at({place.line}, {line});
-  return place;
-}
-
-// The values of a line share their worlds, and the slower one is the quieter one. So a neighbour
-// may replace the winner without a further look, but a setting on another line may not.
-Place Narrower::confirm(Place place) {
-  constexpr std::size_t kMostLines = 3;
-  if (!is_by_occurrence_) return place;
-  is_confirming_ = true;
-  const auto or_better = [&](Place own) {
-    const std::optional<Place> passed = best(), other = passed ? passed : nearest();
-    const bool is_better =
-        other && question_.standing(found_.at(*other)) < question_.standing(found_.at(own));
-    return is_better ? *other : own;
-  };
-  std::vector<std::size_t> fresh;
-  while (!holds(fresh, place.line)) {
-    fresh.push_back(place.line);
-    place = look_afresh(place);
-    for (std::size_t l = 0; fresh.size() == kMostLines && l < found_.lines.size(); ++l) {
-      if (!holds(fresh, l)) found_.figures[l].clear();
-    }
-    place = or_better(place);
-  }
-  for (std::size_t l = 0; l < found_.lines.size(); ++l) {
-    if (l != place.line) found_.figures[l].clear();
-  }
-  return place;
 }
 
 Place Narrower::add_stops(Place place) {
@@ -434,13 +318,14 @@ Place Narrower::rounded(Place place) const {
 }
 
 std::optional<Place> Narrower::best() const {
-  std::optional<Place> out;
+  std::vector<Place> places;
+  std::vector<Question::Rival> rivals;
   for (std::size_t l = 0; l < found_.lines.size(); ++l) {
-    const std::optional<std::size_t> own = best_on(l);
-    if (own && (!out || question_.rank(found_.at({l, *own})) < question_.rank(found_.at(*out))))
-      out = {l, *own};
+    if (const std::optional<std::size_t> own = best_on(l))
+      rivals.push_back(found_.rival(places.emplace_back(Place{l, *own})));
   }
-  return out ? std::optional(rounded(*out)) : out;
+  if (places.empty()) return std::nullopt;
+  return rounded(places[question_.best_of(rivals)]);
 }
 
 std::optional<Place> Narrower::nearest() const {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "tune/request/question.hpp"
-#include "tune/search/space.hpp"
+#include "tune/settings/space.hpp"
+#include "tune/trials/trial.hpp"
 
 namespace flatline::study {
 
@@ -20,10 +20,13 @@ std::optional<detect::Value> time_asked(const Question& question, const detect::
 /// The settings that were tried.
 struct Found {
   std::vector<Line> lines;
-  std::vector<std::vector<Figures>> figures;  ///< By line and setting; empty for a dropped line.
+  std::vector<std::vector<Figures>> figures;  ///< By line and setting.
 
   [[nodiscard]] const Figures& at(const Place& place) const {
     return figures[place.line][place.value];
+  }
+  [[nodiscard]] Question::Rival rival(const Place& place) const {
+    return {&at(place), lines[place.line].judged.info->name};
   }
 };
 
@@ -39,9 +42,6 @@ class Narrower {
   bool narrow(int looks);
   /// Tries slower values too, unless the line lists its values or has one that is quiet enough.
   void extend(std::size_t line);
-  /// By occurrence, tries the setting and its neighbours on fresh random numbers, and drops all
-  /// other figures. Returns its new place, or that of a setting that fares better there.
-  Place confirm(Place place);
   /// Tries the round values of a page's slider around this setting. Returns its new place.
   Place add_stops(Place place);
 
@@ -65,9 +65,7 @@ class Narrower {
     std::size_t line = 0, first = 0, last = 0;
   };
 
-  [[nodiscard]] double next_precision() const;
   [[nodiscard]] bool may_improve(const Figures& figures) const;
-  [[nodiscard]] bool is_rough_and_open(const Figures& figures) const;
   [[nodiscard]] bool wants_quiet() const;
   [[nodiscard]] bool meets(const Figures& figures, std::optional<bool> of_rates = {}) const;
   [[nodiscard]] std::optional<std::size_t> best_on(std::size_t line) const;
@@ -76,10 +74,8 @@ class Narrower {
   [[nodiscard]] std::vector<detect::Value> finer_values(const Bracket& bracket) const;
   [[nodiscard]] bool needs_precision(const Bracket& bracket) const;
   [[nodiscard]] std::optional<Line> next_look_at(const Bracket& bracket) const;
-  [[nodiscard]] std::vector<detect::Value> values_beside(Place place) const;
   [[nodiscard]] Place rounded(Place place) const;
   void look_at(const std::vector<std::size_t>& numbers, const std::vector<Line>& lines);
-  Place look_afresh(Place place);
 
   const TuneRequest& request_;
   const Question& question_;
@@ -87,9 +83,6 @@ class Narrower {
   Space space_;
   Found found_;
   std::uint64_t looks_ = 0;
-  bool is_by_occurrence_;
-  bool is_costly_;              // by occurrence, and each further value takes longer
-  bool is_confirming_ = false;  // the search is over
 };
 
 }  // namespace flatline::study

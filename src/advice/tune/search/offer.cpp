@@ -4,14 +4,11 @@
 #include <cmath>
 
 #include "flatline/qos/pareto.hpp"
-#include "flatline/study/months.hpp"
-#include "tune/search/space.hpp"
+#include "tune/settings/space.hpp"
 
 namespace flatline::study {
 namespace {
 
-constexpr double kMonths = 50;     // simulated of a node, at most
-constexpr double kOverview = 0.2;  // to which each rate is known
 constexpr std::size_t kShown = 12;
 
 struct Offered {
@@ -71,10 +68,10 @@ Space space_to_offer(const TuneRequest& request, Duration longest) {
 std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const TrialOptions& given,
                                             Duration longest, bool keeps_figures) {
   TrialOptions options = given;
-  options.precision = keeps_figures ? kOverview : kOnlyOverview;
+  options.is_rough = !keeps_figures;
   const Space space = space_to_offer(request, longest);
   if (request.on_look) request.on_look("comparing settings");
-  const auto figures = try_out(space.sites, space.lines, kMonths * kMonth, 0, options);
+  const auto figures = try_out(space.sites, space.lines, 0, options);
   std::vector<Offered> all;
   for (std::size_t l = 0; l < space.lines.size(); ++l) {
     for (std::size_t i = 0; i < space.lines[l].size(); ++i) {
@@ -89,7 +86,7 @@ std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const Tr
   std::vector<Line> lines;
   for (Offered& one : is_asked ? all : all = best_of(all)) lines.push_back(std::move(one.line));
   // The best of many look better than they are, so other worlds give their figures.
-  const auto afresh = keeps_figures ? try_out(space.sites, lines, kMonths * kMonth, 1, options)
+  const auto afresh = keeps_figures ? try_out(space.sites, lines, 1, options)
                                     : std::vector<std::vector<Figures>>();
   std::vector<std::pair<Step, Figures>> out;
   for (std::size_t i = 0; i < lines.size(); ++i) {

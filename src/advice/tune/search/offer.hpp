@@ -4,7 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "tune/trials/steps.hpp"
+#include "tune/settings/steps.hpp"
+#include "tune/trials/trial.hpp"
 
 namespace flatline::study {
 

@@ -7,22 +7,25 @@
 #include "conclusion/headroom.hpp"
 #include "conclusion/incidents.hpp"
 #include "conclusion/node_groups.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "sweep/axes.hpp"
-#include "tune/trials/estimated_trial.hpp"
+#include "tune/request/prepared.hpp"
+#include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
 namespace {
 
-// One for each condition. An empty `down_to` lets them count.
-std::vector<sweep::World> worlds_at(const Site& site,
+// One for each condition.
+std::vector<sweep::World> worlds_at(const TuneRequest& request, const Site& site,
                                     const std::vector<scenario::JudgedSetting>& settings,
-                                    const std::string& down_to) {
+                                    const TrialOptions& options) {
   std::vector<sweep::World> worlds;
   for (const Met& met : site.worlds) {
     sweep::World world{{}, met.world.scenario, {}, {}};
-    world.scenario.down_to = down_to.empty() ? std::nullopt : std::optional(down_to);
+    world.scenario.down_to =
+        is_estimated(request) ? std::optional(depth_for(options.down_to)) : std::nullopt;
     for (const scenario::JudgedSetting& judged : settings) world.cells.push_back({0, judged});
     world.warm_up = warm_up_for_cells(world);
     worlds.push_back(std::move(world));
@@ -48,17 +51,6 @@ std::string why_no_headroom(const TuneRequest& request, Standing standing) {
   if (standing != Standing::met) return "it needs a setting that surely meets the targets";
   if (request.seen || !request.survives.empty()) return "--seen and --survives choose without it";
   return "this scenario needs a grid for it, and flatline sweep";
-}
-
-Judging judging_for(const scenario::Scenario& scenario, const Question& question) {
-  Judging judging = judging_of(scenario, true);
-  judging.targets.clear();
-  for (const Asked& asked : question.asked) judging.targets.push_back(asked.target);
-  return judging;
-}
-
-Effort effort_of(const TuneRequest& request) {
-  return {request.execute.jobs, request.execute.stop, {}, false, false};
 }
 
 report::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
@@ -88,12 +80,14 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
     settings.reserve(some.size());
     for (const std::size_t s : some)
       settings.push_back(found.lines[places[s].line].setting(places[s].value));
-    return worlds_at(narrower.site_of(places[some.front()].line), settings, options.down_to);
+    return worlds_at(request, narrower.site_of(places[some.front()].line), settings, options);
   };
   contest.best_of = [&](const Contest::Numbers& some) {
-    return Contest::Numbers{*std::ranges::min_element(some, {}, [&](std::size_t s) {
-      return std::pair(s != 0, question.rank(found.at(places[s])));
-    })};
+    if (holds(some, std::size_t{0})) return Contest::Numbers{0};
+    std::vector<Question::Rival> rivals;
+    rivals.reserve(some.size());
+    for (const std::size_t s : some) rivals.push_back(found.rival(places[s]));
+    return Contest::Numbers{some[question.best_of(rivals)]};
   };
   const HeadroomChoice choice = choose_with_headroom(
       contest, *request.base().headroom, judging_for(request.base(), question), effort_of(request));
@@ -114,14 +108,14 @@ report::Robustness robustness_for(const TuneRequest& request, const TrialOptions
   const Judging judging = judging_for(request.base(), question_of(request));
   const Effort effort = effort_of(request);
   const std::vector<sweep::World> worlds =
-      worlds_at(*chosen.step.site, {chosen.step.line->judged}, options.down_to);
+      worlds_at(request, *chosen.step.site, {chosen.step.line->judged}, options);
   if (!searched.concluded) out.groups = group_rates(worlds, judging, figures.rate_state, effort);
   if (!searched.concluded && figures.monthly.mean && figures.detection_p99.mean &&
       worlds.size() == 1)
     out.incident = incident_in(worlds.front(), figures.rate_state, *figures.detection_p99.mean,
                                *figures.monthly.mean);
   if (!out.headroom && standing == Standing::met && searched.all.size() > 1 &&
-      !options.down_to.empty() && std::ranges::any_of(judging.targets, &scenario::Target::is_rate))
+      is_estimated(request) && std::ranges::any_of(judging.targets, &scenario::Target::is_rate))
     out.is_fragile = is_fragile(worlds, judging, effort);
   if (effort.stop != nullptr && *effort.stop) fail(kInterrupted, "interrupted; nothing was saved");
   return out;

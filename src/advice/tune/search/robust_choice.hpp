@@ -2,14 +2,10 @@
 // Tests how robust the setting is that `tune` finds in a scenario: whether it tolerates worse
 // faults (headroom), which group of nodes fares worst, and which faults hit many nodes at once.
 
-#include "conclusion/doubts.hpp"
 #include "tune/search/narrower.hpp"
 #include "tune/search/tuner.hpp"
 
 namespace flatline::study {
-
-Judging judging_for(const scenario::Scenario& scenario, const Question& question);
-Effort effort_of(const TuneRequest& request);
 
 /// Chooses again, among the settings that the search has tried. REQUIRES: the scenario asks for
 /// headroom, and `chosen` meets the targets.

@@ -11,10 +11,10 @@
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
 #include "rare/scripted.hpp"
+#include "tune/request/prepared.hpp"
 #include "tune/search/narrower.hpp"
 #include "tune/search/robust_choice.hpp"
-#include "tune/search/swept_grid.hpp"
-#include "tune/trials/one_offs.hpp"
+#include "tune/trials/swept_grid.hpp"
 
 namespace flatline::study {
 namespace {
@@ -68,18 +68,17 @@ class ScenarioSearch {
   }
 
   // The setting that a sweep names. If its count leaves the verdict open, this takes the estimate
-  // where that serves. Nothing if the user prefers otherwise, or if more than the grid is searched.
-  [[nodiscard]] std::optional<Selection> as_swept() const {
-    if ((!options_.grid && !options_.counted_grid) || request_.prefer || request_.losses ||
-        question_.is_beyond())
+  // where that serves. Nothing if losses decide, or if more than the grid is searched.
+  [[nodiscard]] std::optional<Selection> as_swept(const std::shared_ptr<SweptGrid>& counted) const {
+    if ((!options_.grid && !counted) || request_.losses || question_.is_beyond())
       return std::nullopt;
     const Space space = whole_space();
     TrialOptions swept = options_;
     std::optional<SweptGrid::Decision> decision;
-    for (const auto& grid : {options_.counted_grid, options_.grid}) {
+    for (const auto& grid : {counted, options_.grid}) {
       if (!grid || (decision && !decision->is_open)) continue;
       auto own = grid->decide(request_, question_, space);
-      if (decision && own && own->place && is_refuted_by_count(space, *own->place)) continue;
+      if (decision && own && own->place && is_refuted_by(*counted, space, *own->place)) continue;
       swept.grid = grid;
       decision = std::move(own);
     }
@@ -91,11 +90,11 @@ class ScenarioSearch {
         decision->place.value_or(Place{space.lines.size() - 1, space.lines.back().size() - 1});
     Selection out = around(narrower, place);
     out.concluded = decision->standing;
-    out.is_counted = swept.grid == options_.counted_grid;
+    out.is_counted = swept.grid == counted;
     out.headline = decision->headline;
     out.on_one_offs = decision->on_one_offs;
     out.robustness = decision->robustness;
-    if (options_.down_to.empty()) return out;
+    if (!is_estimated(request_)) return out;
     out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
     const bool has_headroom = request_.base().headroom && decision->standing == Standing::met;
     if (!out.is_counted && !has_headroom) out.unlisted = unlisted_beside(narrower, place);
@@ -108,10 +107,9 @@ class ScenarioSearch {
   }
 
   // The count has faults that repeat a few times, and the estimate leaves them out.
-  [[nodiscard]] bool is_refuted_by_count(const Space& space, Place place) const {
+  [[nodiscard]] bool is_refuted_by(SweptGrid& count, const Space& space, Place place) const {
     const Line& line = space.lines[place.line];
-    const Figures counted =
-        options_.counted_grid->figures(space.sites[line.site], line, place.value);
+    const Figures counted = count.figures(space.sites[line.site], line, place.value);
     const Figures estimated = options_.grid->figures(space.sites[line.site], line, place.value);
     return counted.monthly.lo > estimated.monthly.hi && !estimated.tripped_by.empty();
   }
@@ -135,8 +133,8 @@ class ScenarioSearch {
     TrialOptions off_grid = options_;
     off_grid.grid = nullptr;
     const auto [site, line] = one.step.placed();
-    const Figures late = try_out({site}, {line}, seconds_to_tell(question_), 0, off_grid)[0][0];
-    return question_.standing(late, 1, true) == Standing::missed;
+    const Figures late = try_out({site}, {line}, 0, off_grid)[0][0];
+    return question_.standing(late, true) == Standing::missed;
   }
 
   // A value that is not listed, but does notably better than the chosen one.
@@ -227,10 +225,9 @@ class ScenarioSearch {
     if (!chosen) fail_as_useless();
     // Then people ask how slow a setting would have to be.
     if (!best) narrower.extend(chosen->line);
-    chosen = narrower.confirm(*chosen);
     report::Robustness found;
     if (best && request_.base().headroom && !request_.targets.empty() && !request_.seen &&
-        !options_.down_to.empty())
+        is_estimated(request_))
       found.headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
     const Place place = request_.in_detail ? narrower.add_stops(*chosen) : *chosen;
     Selection out = around(narrower, place);
@@ -252,7 +249,7 @@ class ScenarioSearch {
     const Line& line = found.lines[chosen.line];
     if (line.size() == 1) return among_other_lines(narrower, chosen);
     const auto site = std::make_shared<const Site>(narrower.site_of(chosen.line));
-    const bool is_quiet = question_.standing(found.at(chosen), 1, true) == Standing::met;
+    const bool is_quiet = question_.standing(found.at(chosen), true) == Standing::met;
     Selection out;
     out.is_listed = line.given;
     for (std::size_t i = 0; i < line.size(); ++i) {
@@ -300,13 +297,17 @@ class ScenarioSearch {
 // Where no setting meets all targets, the most patient one that is quick enough is named.
 void take_quick_end(const Question& question, Selection& selection) {
   const auto is_quick = [&](const Figures& one) {
-    return !one.always_suspects && question.standing(one, 1, false) == Standing::met;
+    return !one.always_suspects && question.standing(one, false) == Standing::met;
   };
   const Figures& own = selection.all[selection.chosen].figures;
   if (question.standing(own) != Standing::missed && !question.is_refuted(own)) return;
   if (is_quick(own)) return;
   for (std::size_t i = 0; i < selection.all.size(); ++i) {
-    if (is_quick(selection.all[i].figures)) selection.chosen = i;
+    if (!is_quick(selection.all[i].figures)) continue;
+    selection.chosen = i;
+    // The allowance on the time limit serves only a value that is proved.
+    const std::optional<detect::Value>& dial = selection.all[i].step.candidate.dial;
+    if (dial && dial == time_asked(question, *dial)) return;
   }
 }
 
@@ -329,17 +330,15 @@ void fail_as_useless() {
        "lets more heartbeats through, or longer times allowed by --within");
 }
 
-Selection best_setting(const TuneRequest& request, const Question& question,
-                       const TrialOptions& options) {
+Selection best_setting(const TuneRequest& request, const sweep::Plan& given,
+                       const Question& question, const TrialOptions& options) {
   const ScenarioSearch search(request, question, options);
-  std::optional<Selection> swept = search.as_swept();
+  std::optional<Selection> swept = search.as_swept(counted_grid(request, given, options));
   if (swept && (options.grid || swept->concluded != Standing::undecided)) return *std::move(swept);
   Selection out = search.select();
   take_quick_end(question, out);
   // A longer simulation replaces the choice of a sweep only if it decides.
-  const Standing standing = question.standing(out.all[out.chosen].figures);
-  if (swept && (standing == Standing::undecided ||
-                (standing == Standing::missed && keeps_one_offs(request.base()))))
+  if (swept && question.standing(out.all[out.chosen].figures) == Standing::undecided)
     return *std::move(swept);
   return out;
 }

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "report/choice/robustness.hpp"
-#include "tune/request/question.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/settings/steps.hpp"
+#include "tune/trials/trial.hpp"
 
 namespace flatline::study {
 
@@ -39,8 +39,8 @@ Duration longest_time(const TuneRequest& request, const Question& question);
 /// Throws Failure(kInvalid): no setting that was tried is of any use.
 [[noreturn]] void fail_as_useless();
 
-/// Throws Failure.
-Selection best_setting(const TuneRequest& request, const Question& question,
-                       const TrialOptions& options);
+/// `given`: the plan before prepared(). Throws Failure.
+Selection best_setting(const TuneRequest& request, const sweep::Plan& given,
+                       const Question& question, const TrialOptions& options);
 
 }  // namespace flatline::study

@@ -4,7 +4,7 @@
 
 #include "flatline/study/tolerance.hpp"
 #include "recordings/replayed_crashes.hpp"
-#include "tune/trials/trial.hpp"
+#include "tune/settings/figures.hpp"
 
 namespace flatline::study {
 

@@ -11,20 +11,13 @@
 #include <utility>
 
 #include "flatline/qos/scaled.hpp"
-#include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "recordings/regular_alarms.hpp"
-#include "scenario/node_sample.hpp"
 #include "sweep/cores.hpp"
-#include "tune/trials/estimated_trial.hpp"
 #include "tune/trials/replayed_figures.hpp"
-#include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
 namespace {
-
-// A tolerance gives the rate of assumed stops to within about this share.
-constexpr double kCurveError = 0.1;
 
 // A log that has no lengths for most alarms tells only how many there were.
 bool tells_only_count(const trace::AlarmLog& log) {
@@ -77,10 +70,9 @@ SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& q
   has_stops_apart_ = basis_ == Basis::recording || (request.system && !request.evidence());
   options_.is_final = true;
   // Without a limit to compare with, rough rates are enough.
-  constexpr double kOverview = 0.2;
   if (!judges_alarms()) {
     options_.monthly = 0;
-    options_.precision = kOverview;
+    options_.is_rough |= options_.is_of_product;
   }
   if (has_stops_apart_) options_.silences = nullptr;
   if (request.seen) {
@@ -134,14 +126,9 @@ void SettingEvaluator::simulate(const std::vector<Id>& ids) {
       if (has_stops_apart_) remove_stops(met.world.scenario);
     }
   }
-  TrialOptions options = options_;
-  if (has_stops_apart_) options.down_to.clear();
   // Where the record or network() gives the rate, the simulation only has to time the crashes.
-  constexpr double kAnyRate = 1e9;
-  if (basis_ == Basis::alarms || (basis_ == Basis::recording && !needs_network(wanted.front())) ||
-      estimates_network(wanted.front()))
-    options.monthly = options.rarest = kAnyRate;
-  auto all = try_out(sites, lines, seconds_to_tell(question_), 0, options);
+  auto all = has_stops_apart_ || basis_ == Basis::alarms ? time_crashes(sites, lines, options_)
+                                                         : try_out(sites, lines, 0, options_);
   for (std::size_t i = 0; i < wanted.size(); ++i)
     entries_[wanted[i]].figures =
         with_reporting_delay(all[i].front(), step(wanted[i]).candidate.system, request_.targets);
@@ -152,34 +139,17 @@ const Figures& SettingEvaluator::figures(Id id) {
   return *entries_[id].figures;
 }
 
-bool SettingEvaluator::estimates_network(Id id) const {
-  return has_stops_apart_ && can_estimate(*step(id).site, options_);
-}
-
-// Whether the quicker setting has too few false alarms for a figure, and waits for no more
-// heartbeats. Then its bound holds for both.
-bool SettingEvaluator::bounds_network(Id quicker, Id id) {
-  constexpr double kNoise = 0.98;
-  const auto heartbeats = [&](Id one) {
-    return figures(one).detection_mean.mean.value_or(0) / figures(one).interval.seconds();
-  };
-  const std::optional<Figures>& known = entries_[quicker].network;
-  return known && is_too_rare(*known, options_) && kNoise * heartbeats(quicker) <= heartbeats(id);
-}
-
-// The false alarms of everything but stops. An estimate takes far longer than the detection times,
-// so it is made only when its rate is read.
-const Figures& SettingEvaluator::network(Id id) {
-  if (!estimates_network(id)) return figures(id);
-  std::optional<Figures>& known = entries_[id].network;
-  if (known) return *known;
-  const auto own = std::ranges::find(order_, id);
-  for (auto quicker = order_.begin(); own != order_.end() && quicker != own; ++quicker) {
-    if (bounds_network(*quicker, id)) return known.emplace(*entries_[*quicker].network);
-  }
-  auto [site, line] = step(id).placed();
-  for (Met& met : site.worlds) remove_stops(met.world.scenario);
-  return known.emplace(try_out({site}, {line}, seconds_to_tell(question_), 0, options_)[0][0]);
+void SettingEvaluator::settle(Id id) {
+  if (basis_ == Basis::assumed) is_quiet(id);
+  bool lacks_bound = false;
+  for (std::size_t t = 0; t < request_.targets.size(); ++t)
+    lacks_bound |= !request_.targets[t].is_rate() && !figures(id).asked[t].hi;
+  if (!lacks_bound || !has_stops_apart_ || !scenario(id).team) return;
+  TrialOptions options = options_;
+  options.is_patient = true;
+  const auto [site, line] = without_stops(id);
+  entries_[id].figures = with_reporting_delay(time_crashes({site}, {line}, options)[0][0],
+                                              step(id).candidate.system, request_.targets);
 }
 
 const scenario::Scenario& SettingEvaluator::scenario(Id id) {
@@ -233,62 +203,6 @@ const Tried& SettingEvaluator::tried(Id id) {
   return known.emplace(std::move(out));
 }
 
-// Whether anything but stops can make a false alarm that no record has counted.
-bool SettingEvaluator::needs_network(Id id) {
-  if (basis_ == Basis::recording && request_.record->replays(tried(id))) return false;
-  if (step(id).site->worlds.size() > 1 && request_.plans.size() == 1) return true;
-  scenario::Scenario rest = scenario(id);
-  remove_stops(rest);
-  return may_alarm_by_itself(rest) || tolerance(id).survives_s() == 0.0;
-}
-
-qos::Estimate SettingEvaluator::assumed_rate(Id id, const std::string& state,
-                                             const scenario::Scenario& stops) {
-  const double stopped = tolerance(id, Interruption::stop, state).monthly(stops);
-  qos::Estimate rest;
-  if (needs_network(id)) {
-    id = over_network(id);
-    rest = network(id).monthly;
-    for (std::size_t t = 0; t < request_.targets.size() && !state.empty(); ++t) {
-      const scenario::Target& target = request_.targets[t];
-      if (target.is_rate() && target.state == state)
-        rest = times(network(id).asked[t], monthly_per(target, request_.nodes()));
-    }
-  }
-  return {stopped + rest.mean.value_or(0), stopped * (1 - kCurveError) + rest.lo.value_or(0),
-          stopped * (1 + kCurveError) + rest.hi.value_or(0)};
-}
-
-const qos::Estimate& SettingEvaluator::assumed_rate(Id id) {
-  std::optional<qos::Estimate>& known = entries_[id].assumed;
-  return known ? *known : known.emplace(assumed_rate(id, "", scenario(id)));
-}
-
-const SettingEvaluator::ByMachines& SettingEvaluator::assumed_on_machines(
-    Id id, const systems::System& system) {
-  std::optional<ByMachines>& known = entries_[id].assumed_on_machines;
-  if (known) return *known;
-  ByMachines out{};
-  for (const systems::Machines kind : systems::kAllMachines) {
-    const auto document =
-        value_or_fail(scenario::Document::parse(system.on(kind).scenario(), ""), kInvalid);
-    auto stops = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
-    sample_in_proportion(stops);
-    out.at(static_cast<std::size_t>(kind)) = assumed_rate(id, "", stops).mean.value_or(0);
-  }
-  return known.emplace(out);
-}
-
-std::optional<SettingEvaluator::ByMachines> SettingEvaluator::on_machines(Id id) {
-  const std::optional<systems::System>& system = step(id).candidate.system;
-  if (!system || !system->machines() || !has_stops_apart_) return std::nullopt;
-  const ByMachines& out = assumed_on_machines(id, *system);
-  // Stops that the user has changed in the scenario are those of none of the three kinds.
-  const double own = out.at(static_cast<std::size_t>(*system->machines()));
-  if (own != assumed_rate(id).mean) return std::nullopt;
-  return out;
-}
-
 // Whether the setting survives a shorter pause than today's. With rarer heartbeats that can happen
 // although it waits longer on average.
 bool SettingEvaluator::is_more_fragile(Id id) {
@@ -310,7 +224,7 @@ Count SettingEvaluator::recorded_count(Id id) {
   if (basis_ != Basis::recording || !needs_network(id)) return out;
   // Add simulated losses. A log of pauses shows none, and heartbeats that were recorded at another
   // interval show only some.
-  const qos::Estimate network = times(figures(id).monthly, *node_months_);
+  const qos::Estimate network = times(this->network(id).monthly, *node_months_);
   if (network.mean.value_or(0) <= 0) return out;
   const auto with = [&](double& counted, double simulated) {
     const bool is_apart = request_.record->kind() == trace::Kind::pauses;

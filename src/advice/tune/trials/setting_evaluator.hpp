@@ -1,7 +1,7 @@
 #pragma once
 // What settings do, and how they stand to the targets. Each figure is simulated or counted when it
-// is first needed, because a search needs few of them. setting_evaluator.cpp has the figures, and
-// setting_standings.cpp judges them.
+// is first needed, because a search needs few of them. setting_evaluator.cpp has the figures,
+// assumed_rates.cpp the rates of a product, and setting_standings.cpp judges them.
 
 #include <deque>
 #include <map>
@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "recordings/replayed_crashes.hpp"
-#include "tune/request/question.hpp"
-#include "tune/trials/steps.hpp"
+#include "tune/settings/steps.hpp"
+#include "tune/trials/trial.hpp"
 
 namespace flatline::study {
 
@@ -48,7 +48,8 @@ class SettingEvaluator {
   /// Nothing unless the user's count is far beyond the assumed faults.
   const std::optional<UnexplainedCount>& unexplained();
 
-  /// Whether the setting surely detects crashes soon enough.
+  /// Whether the setting surely detects crashes soon enough, as far as the simulation can bound
+  /// that.
   bool is_quick(Id id);
   /// Whether it surely makes more false alarms than a limit allows.
   bool is_too_noisy(Id id);
@@ -75,6 +76,8 @@ class SettingEvaluator {
 
   /// Simulates these together, which is quicker than one by one.
   void simulate(const std::vector<Id>& ids);
+  /// Spends more work on the chosen setting, if a team leaves a target open for lack of it.
+  void settle(Id id);
   /// Finds the pauses that these survive, on all cores.
   void find_tolerances(const std::vector<Id>& ids);
   const Figures& figures(Id id);
@@ -86,6 +89,8 @@ class SettingEvaluator {
   Count count(Id id);
   /// False alarms a month of one node.
   qos::Estimate monthly(Id id);
+  /// The causes of the false alarms. REQUIRES: Basis::assumed.
+  std::array<std::int64_t, qos::kCauses> assumed_causes(Id id);
   /// Warnings on what the count of this setting hides, such as one node with most of the alarms.
   std::vector<std::string> cautions(Id id);
   Candidate candidate(Id id, int rank);
@@ -98,6 +103,7 @@ class SettingEvaluator {
     Step step;
     std::optional<Figures> figures = {};
     std::optional<Figures> network = {};
+    bool is_estimated_longer = false;
     std::optional<scenario::Scenario> scenario = {};
     std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
     std::optional<Count> count = {};
@@ -111,7 +117,10 @@ class SettingEvaluator {
   const std::optional<ReplayedCrashes::Times>& replayed(Id id);
   Id over_network(Id id);
   bool needs_network(Id id);
-  [[nodiscard]] bool estimates_network(Id id) const;
+  [[nodiscard]] std::pair<Site, Line> without_stops(Id id) const;
+  TrialOptions options_for_network(Id id);
+  void estimate_network_longer(Id id);
+  bool has_only_counted_bound(Id id, std::size_t target);
   bool bounds_network(Id quicker, Id id);
   const Figures& network(Id id);
   qos::Estimate assumed_rate(Id id, const std::string& state, const scenario::Scenario& stops);

@@ -5,8 +5,7 @@
 
 #include "flatline/qos/scaled.hpp"
 #include "flatline/study/months.hpp"
-#include "tune/products/lost_heartbeats.hpp"
-#include "tune/products/pace.hpp"
+#include "tune/settings/setting_rules.hpp"
 #include "tune/trials/setting_evaluator.hpp"
 
 namespace flatline::study {
@@ -90,8 +89,14 @@ JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& sil
 }
 
 bool SettingEvaluator::is_quick(Id id) {
-  return std::ranges::all_of(request_.targets, &scenario::Target::is_rate) ||
-         question_.standing(figures(id), 1, false) == Standing::met;
+  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
+    const scenario::Target& target = request_.targets[t];
+    if (target.is_rate() || question_.standing_of_target(figures(id), t) == Standing::met) continue;
+    // A large team may have too few crashes for any upper bound, whatever its setting is.
+    const qos::Estimate& time = figures(id).asked[t];
+    if (time.hi || !time.mean || *time.mean > target.most) return false;
+  }
+  return true;
 }
 
 bool SettingEvaluator::is_too_noisy(Id id) {
@@ -119,9 +124,14 @@ bool SettingEvaluator::is_quiet(Id id) {
     if (!target.is_rate()) continue;
     bool holds = false;
     if (basis_ == Basis::scenario) {
-      holds = question_.standing(figures(id), 1, true) == Standing::met;
+      holds = question_.standing(figures(id), true) == Standing::met;
     } else if (basis_ == Basis::assumed) {
-      holds = judged_rate(id, t).standing == Standing::met;
+      const JudgedFigure first = judged_rate(id, t);
+      const bool is_likely =
+          first.standing == Standing::undecided && first.found.mean <= target.most;
+      if (is_likely) estimate_network_longer(id);
+      holds = judged_rate(id, t).standing == Standing::met ||
+              (is_likely && has_only_counted_bound(id, t));
     } else if (basis_ == Basis::count) {
       // Use the upper bound of the count, because the count may have been low by chance.
       const Count today = count(today_);

@@ -7,6 +7,7 @@
 #include <iterator>
 #include <map>
 #include <utility>
+#include <variant>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/random/kept_laws.hpp"
@@ -33,6 +34,7 @@ struct Victims {
   std::vector<NodeId> nodes;
   double weight = 0;
   std::optional<random::Sampler> down = {};  // Empty: they stay down until they are detected.
+  bool is_timing_only = false;
 };
 
 // The crashes that the scenario's faults name. Without any, each watched member crashes alone.
@@ -49,7 +51,7 @@ std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faul
         world::random_process(fault.mean_time_between, fault.variation, fault.down);
     const double in_run = team.scenario.duration.seconds() / std::max(process.mean_gap_s, 1e-9);
     const auto down = fault.is_timing_only ? std::nullopt : std::optional(process.length);
-    for (const NodeId node : fault.target.nodes) add({{node}, in_run, down});
+    for (const NodeId node : fault.target.nodes) add({{node}, in_run, down, fault.is_timing_only});
     for (const world::Place& place : fault.target.places) add({place.nodes, in_run, down});
   }
   std::map<Duration, std::vector<NodeId>> by_instant;
@@ -60,6 +62,17 @@ std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faul
   for (std::size_t i = 0, n = plan.empty() ? team.watched.size() : 0; i < n; ++i)
     plan.push_back({{team.watched[i]}, 1});
   return plan;
+}
+
+// A large team takes long to warm up, and hardly notices that one member in twenty is down. So the
+// crashes that a product has only for timing share an experiment. In a ring they would be one
+// event.
+std::size_t victims_at_once(const TeamWorld& team, const std::vector<Victims>& plan) {
+  constexpr std::size_t kOneIn = 20;
+  const bool are_apart =
+      !team.has_leader() && !std::holds_alternative<protocol::TotemSettings>(team.scenario.watch) &&
+      std::ranges::all_of(plan, [](const Victims& one) { return one.is_timing_only; });
+  return are_apart ? std::max<std::size_t>(1, plan.size() / kOneIn) : 1;
 }
 
 // Runs from `now` on until each of the `open` rows has detected all victims, or until `limit`. It
@@ -252,6 +265,13 @@ class CrashExperiments {
     // A leader that the scenario's crashes spare makes way for another.
     std::vector<NodeId> victims = picked != nullptr ? picked->nodes : std::vector<NodeId>();
     if (picked == nullptr && run.leader()) victims = {*run.leader()};
+    // Each further victim meets the team as if it were the only one.
+    const std::size_t own = victims.size();
+    for (std::size_t i = 1; picked != nullptr && i < at_once_; ++i) {
+      const NodeId node = pick(run, draws)->nodes.front();
+      if (!holds(victims, node)) victims.push_back(node);
+    }
+    const auto further = static_cast<std::uint32_t>(victims.size() - own);
     std::erase_if(victims, [&](NodeId node) { return !run.is_up(node); });
     std::vector<NodeId> awaited = victims;
     std::erase_if(awaited, [&](NodeId node) {
@@ -259,7 +279,7 @@ class CrashExperiments {
     });
     if (awaited.empty()) return slot.crash;
     for (const NodeId node : victims) run.crash(node, picked != nullptr);
-    crashes_ += picked != nullptr ? 1 : 0;
+    crashes_ += picked != nullptr ? 1 + further : 0;
     for (const auto& [end, skipped] : slot.cuts)
       run.skip(slot.crash + (end - SimInstant{}), skipped);
     SimInstant limit =
@@ -295,6 +315,7 @@ class CrashExperiments {
   Duration usual_wait_;
   std::vector<double> past_rates_;  // by band
   double past_ = 0;                 // faults before each experiment, on average
+  std::size_t at_once_ = victims_at_once(team_, plan_);
   std::uint32_t crashes_ = 0;
   double work_ = calm_.work;
 };

@@ -28,6 +28,7 @@ using scenario::Scenario;
 // Nanoseconds of work. The usual budget keeps a grid of 15 worlds within about 20 s. A large team
 // gets more, because an interval needs some hundred trials, whatever each one costs.
 constexpr double kUsualBudget = 1.4e9, kMostBudget = 2e10, kTrialsInBudget = 1500;
+constexpr double kLongBudget = 6e9;  // for Precision::side_at_length
 
 Scenario without_faults(Scenario scenario) {
   scenario.world.faults = {};
@@ -269,8 +270,11 @@ class TeamEstimate {
     const RowGoal goal = goal_of(row);
     const double lo = rate.lo.value_or(0), hi = *rate.hi;
     if (!goal.is_wanted || hi < kLowest * task_.down_to || hi <= kSmoothRatio * lo) return 0;
-    if (goal.precision >= Precision::side)
-      return lo < goal.limit && hi >= goal.limit ? kForLimit : 0;
+    if (goal.precision >= Precision::side) {
+      if (lo >= goal.limit || hi < goal.limit) return 0;
+      return std::max(kForLimit,
+                      goal.precision == Precision::side_at_length ? kLongBudget / budget_ : 0);
+    }
     if (goal.precision == Precision::rough)
       return hi > kRough * lo && hi >= task_.down_to ? for_smooth : 0;
     // Where settings share the trials, those that may keep the usual limit come first.

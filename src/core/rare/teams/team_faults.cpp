@@ -13,7 +13,6 @@
 #include "flatline/world/network.hpp"
 #include "rare/fault_sources.hpp"
 #include "rare/model_queries.hpp"
-#include "rare/occurrences/analytic_bound.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {
@@ -110,6 +109,12 @@ Duration gap_of(const world::Process& process, Duration length, bool is_busy,
                         : process.bursty && !is_busy ? process.bursty->factor
                                                      : 1;
   return nanoseconds(1) + time_of(Duration{process.gap(draws.bits())}.seconds() * longer);
+}
+
+// By how much the time to connect again may lengthen a pause, up to an hour.
+Duration longest_reconnect(const world::Model& model) {
+  if (!model.reconnect) return {};
+  return std::min(hours(1), Duration{random::compile(model.reconnect->takes).value().max_ns()});
 }
 
 }  // namespace

@@ -85,13 +85,11 @@ Shortlist shortlist_of(const Grid& grid, const Asked& asked, const Candidates& a
   return asked.limits.empty() ? shortlist_without_targets(grid, all) : shortlist_with_targets(all);
 }
 
-// If the targets do not limit the rate, the fewest false alarms win.
-bool wants_quiet(const Grid& grid, const Asked& asked) {
-  return !asked.limits.empty() && std::isnan(rate_limit(grid, asked));
-}
-
-Candidates finalists_of(const Grid& grid, const Asked& asked, const Candidates& all) {
-  return wants_quiet(grid, asked) ? quietest_among(grid, all) : all;
+Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& all) {
+  constexpr double kSameInterval = 1.02;
+  if (prefer == Preference::cheap)
+    return near_least(all, kSameInterval, [](const GridPoint& point) { return point.messages; });
+  return prefer == Preference::quiet ? quietest_among(grid, all) : all;
 }
 
 bool is_fixed_timeout(const Grid& grid, const GridPoint& point) {
@@ -175,8 +173,8 @@ std::vector<GridPoint> best_of_programs(const Grid& grid, const Asked& asked,
     if (!results::is_outside_kind(grid.detectors[d].kind)) continue;
     const Candidates own = filtered(all, [&](const GridPoint& p) { return p.detector == d; });
     if (!own.empty())
-      out.push_back(
-          *fastest_of(grid, finalists_of(grid, asked, shortlist_of(grid, asked, own).settings)));
+      out.push_back(*fastest_of(grid, finalists_of(grid, preference_of(grid, asked),
+                                                   shortlist_of(grid, asked, own).settings)));
   }
   return out;
 }
@@ -210,6 +208,25 @@ const GridPoint* fastest_of(const Grid& grid, const Candidates& candidates) {
     return figures(a) == figures(b) ? identity_of(grid, *a) < identity_of(grid, *b)
                                     : figures(a) < figures(b);
   });
+}
+
+Preference preference_of(const Grid& grid, const Asked& asked) {
+  const bool has_only_time = !asked.limits.empty() && std::isnan(rate_limit(grid, asked));
+  return asked.prefer.value_or(has_only_time ? Preference::quiet : Preference::fast);
+}
+
+const GridPoint* preferred_of(const Grid& grid, Preference prefer, const Candidates& candidates) {
+  const GridPoint* const best = fastest_of(grid, finalists_of(grid, prefer, candidates));
+  const auto is_simple = [&](const GridPoint& p) { return is_fixed_timeout(grid, p); };
+  const Candidates fixed = filtered(candidates, is_simple);
+  if (fixed.empty() || is_simple(*best)) return best;
+  // A fixed timeout wins if it is nearly as fast, because the grid's step size alone can cause so
+  // small a difference.
+  const GridPoint* const simple = fastest_of(grid, finalists_of(grid, prefer, fixed));
+  const bool wins = simple->time.mean <= kNearlyAsFast * best->time.mean &&
+                    !is_cheaper(*best, *simple) &&
+                    !(prefer == Preference::quiet && is_quieter(*best, *simple));
+  return wins ? simple : best;
 }
 
 bool is_sooner(const GridPoint& a, const GridPoint& b) {
@@ -262,21 +279,15 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
     const Candidates some = filtered(shortlist.settings, wanted);
     if (some.empty()) return std::nullopt;
-    return *fastest_of(grid, finalists_of(grid, asked, some));
+    return *fastest_of(grid, finalists_of(grid, preference_of(grid, asked), some));
   };
   out.ground = shortlist.ground;
-  const Candidates finalists = finalists_of(grid, asked, shortlist.settings);
-  GridPoint best = *fastest_of(grid, finalists);
-  // A fixed timeout wins if it is nearly as fast, because the grid's step size alone can cause so
-  // small a difference.
-  const auto is_simple = [&](const GridPoint& p) { return is_fixed_timeout(grid, p); };
-  const auto simple = best_of(is_simple);
-  out.is_simpler =
-      is_proved(out) && simple && !is_simple(best) &&
-      simple->time.mean <= kNearlyAsFast * best.time.mean &&
-      !(simple->messages > kSameMessages * best.messages) &&
-      !(wants_quiet(grid, asked) && measured_rate(*simple) > kSameRate * measured_rate(best));
-  if (simple && out.is_simpler) best = *simple;
+  const Candidates finalists = finalists_of(grid, preference_of(grid, asked), shortlist.settings);
+  const GridPoint* const fastest = fastest_of(grid, finalists);
+  GridPoint best = is_proved(out)
+                       ? *preferred_of(grid, preference_of(grid, asked), shortlist.settings)
+                       : *fastest;
+  out.is_simpler = best.cell != fastest->cell;
   for (const GridPoint* point : shortlist.settings) {
     if (point->cell == asked.preferred) best = *point;
   }

@@ -33,6 +33,13 @@ const Limit* limit_without_state(const Grid& grid, const Asked& asked);
 /// REQUIRES: there is a candidate.
 const GridPoint* fastest_of(const Grid& grid, const Candidates& candidates);
 
+/// What --prefer says. Without it, the fewest false alarms win if only the time has a limit.
+Preference preference_of(const Grid& grid, const Asked& asked);
+
+/// The one rule by which `sweep` and `tune` choose among settings that meet all targets. REQUIRES:
+/// there is a candidate.
+const GridPoint* preferred_of(const Grid& grid, Preference prefer, const Candidates& candidates);
+
 /// Orders settings by detection time. Unknown times come last.
 bool is_sooner(const GridPoint& a, const GridPoint& b);
 

@@ -95,7 +95,7 @@ std::string format_cost(const Conclusion& c, double times) {
 
 bool is_quietest_unknown(const Conclusion& c) {
   return c.choice.ground == Ground::met && c.choice.meeting > 1 &&
-         !c.choice.best->rate.has_mean() && std::isnan(rate_limit(c.grid, c.asked));
+         !c.choice.best->rate.has_mean() && preference_of(c.grid, c.asked) == Preference::quiet;
 }
 
 std::string next_step(const Conclusion& c) {

@@ -10,28 +10,26 @@
 #include "flatline/results/table.hpp"
 #include "report/choice/robustness.hpp"
 #include "sweep/estimated.hpp"
-#include "tune/request/question.hpp"
-#include "tune/search/space.hpp"
+#include "tune/settings/space.hpp"
+#include "tune/trials/trial.hpp"
 
 namespace flatline::study {
 
-/// Gives the plan of a scenario a "down_to" if the estimate serves it: the scenario's own, or else
-/// one for its targets. A very long run is then shortened, as in a sweep.
-void plan_with_estimate(TuneRequest& request);
+/// The grid of a prepared request, with estimated rates. Null if the scenario lists no values, or
+/// if no such sweep would answer the request. `given` is the plan before prepared(). REQUIRES: the
+/// request outlives the result.
+std::shared_ptr<SweptGrid> estimated_grid(const TuneRequest& request, const sweep::Plan& given,
+                                          const TrialOptions& options);
 
-/// Lets trials take the estimate where it serves, and the grid of a scenario that
-/// plan_with_estimate() has prepared. REQUIRES: the request outlives the options.
-void use_estimate(const TuneRequest& request, TrialOptions& options);
-
-/// Sets options.counted_grid if a sweep of the scenario counts its false alarms. `given` is the
-/// plan before plan_with_estimate(). REQUIRES: it outlives the options.
-void use_count(const TuneRequest& request, const sweep::Plan& given, TrialOptions& options);
+/// The same with counted rates. REQUIRES: `given` outlives the result.
+std::shared_ptr<SweptGrid> counted_grid(const TuneRequest& request, const sweep::Plan& given,
+                                        const TrialOptions& options);
 
 /// The grid is measured when its first figures are needed.
 class SweptGrid {
  public:
   /// REQUIRES: the plan outlives this.
-  SweptGrid(const sweep::Plan& plan, TrialOptions options);
+  SweptGrid(const sweep::Plan& plan, TrialOptions options, bool may_be_rough);
 
   /// Whether setting `i` of the line is on the grid.
   [[nodiscard]] bool has(const Site& site, const Line& line, std::size_t i) const;
@@ -42,8 +40,6 @@ class SweptGrid {
   /// Under each condition, with its "KEY=VALUE". REQUIRES: figures() has been called.
   [[nodiscard]] std::map<std::string, Figures> by_condition(const Site& site,
                                                             const Line& line) const;
-  /// The scenario has no "down_to", so no sweep of it has these figures.
-  void allow_rough_figures() { may_be_rough_ = true; }
 
   struct Decision {
     std::optional<Place> place;               ///< Empty if the sweep finds no setting usable.
@@ -63,8 +59,8 @@ class SweptGrid {
 
   const sweep::Plan& plan_;
   TrialOptions options_;
+  bool may_be_rough_;
   std::map<std::string, std::vector<std::size_t>> cells_;  // of each setting, one per condition
-  bool may_be_rough_ = false;
   results::Table table_;
   std::vector<Figures> figures_;  // by cell; empty until it is measured
 };

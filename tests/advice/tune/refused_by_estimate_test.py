@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""The search where the estimate cannot serve: its answers keep to a formula, and are near the best setting."""
+"""Scenarios that --down-to refuses: the answers of tune keep to a formula, and are near the best setting."""
 
 import json
 import math
 
-from program import ProgramTest, main, small
+from program import ProgramTest, flowing, main, small
 from tiers import exhaustive, slow
 
 MEAN_S = 0.6
@@ -22,9 +22,9 @@ def seconds(answer, key):
     return float(answer["setting"][key].removesuffix("s"))
 
 
-class ByOccurrence(ProgramTest):
+class RefusedByEstimate(ProgramTest):
     def tuned(self, *arguments, **changes):
-        self.write("s.json", small(faults=[PAUSES], **WORLD, **changes))
+        self.write("s.json", small(**{"faults": [PAUSES], **WORLD, **changes}))
         done = self.flatline("tune", "s.json", "--at-most", "1/month", *arguments, "--format", "json", "-q")
         return json.loads(done.out)
 
@@ -42,6 +42,29 @@ class ByOccurrence(ProgramTest):
         answer = self.tuned(detectors=[{"fixed_timeout": {"timeout": "3s"}, "check_every": "500ms"}])
         self.assertEqual(answer["verdict"], "met")
         self.assertTrue(4.02 < seconds(answer, "timeout") < 4.52 * 1.05, answer["setting"])
+
+    @slow
+    def test_the_faults_are_estimated_where_only_the_links_need_a_count(self):
+        """Delays of about 1 ms change nothing, so the formula holds."""
+        self.write("s.json", small(faults=[PAUSES], link={**WORLD["link"], "correlation_time": "1m"}))
+        done = self.succeed("tune", "s.json", "--at-most", "1/month", "--axis", "timeout=4500ms,4900ms,6s", "--why")
+        self.assertIn("Set timeout to 4.9 s.", done.out)
+        self.assertIn("those of the links were counted", flowing(done.out))
+        self.assertRegex(flowing(done.out), r"about [5-7](\.\d)? times a year")  # The formula gives 6.4.
+
+    @slow
+    def test_false_alarms_that_only_the_count_of_the_links_can_find_are_not_missed(self):
+        """A slow swell of the delay makes false alarms that no forced fault shows. A long plain run is the truth."""
+        link = {"delay": {"exponential": {"mean": "500ms"}}, "correlation_time": "15s"}
+        self.write("s.json", small(faults=[], link=link, duration="300d",
+                                   detectors=[{"fixed_timeout": {"timeout": "2600ms"}}]))
+        (row,) = json.loads(self.succeed("run", "s.json", "--format", "json", "-q").out)
+        done = self.flatline("tune", "s.json", "--at-most", "0.1/month", "--survives", "1s", "--axis", "timeout=2600ms",
+                             "--format", "json", "-q")
+        rate = json.loads(done.out)["false_alarms_per_node_month"]
+        self.assertGreater(row["mistakes"], 20)
+        self.assertLess(rate["lo"], row["false_alarms_per_node_month_hi"])
+        self.assertGreater(rate["hi"], row["false_alarms_per_node_month_lo"])
 
     @exhaustive
     def test_the_cheapest_interval_is_within_five_per_cent_of_the_longest_possible(self):

@@ -1,6 +1,6 @@
 // Lists the keys that make up a setting of a scenario, and finds the sweep axes that set them.
 
-#include "tune/trials/setting.hpp"
+#include "tune/settings/setting.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,7 +1,7 @@
 // Lets `tune` give the same answer as `sweep`. If a scenario lists the values to try, that grid is
 // simulated once by the code of `sweep`, and `tune` takes its figures and its choice from there.
 
-#include "tune/search/swept_grid.hpp"
+#include "tune/trials/swept_grid.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -13,11 +13,9 @@
 #include "report/text/next_step.hpp"
 #include "report/text/one_off_words.hpp"
 #include "sweep/axes.hpp"
-#include "sweep/estimated_plan.hpp"
-#include "tune/search/robust_choice.hpp"
-#include "tune/trials/estimated_trial.hpp"
-#include "tune/trials/setting.hpp"
-#include "tune/trials/trial_results.hpp"
+#include "tune/request/prepared.hpp"
+#include "tune/settings/setting.hpp"
+#include "tune/trials/cell_figures.hpp"
 
 namespace flatline::study {
 namespace {
@@ -32,45 +30,27 @@ bool has_grid(const sweep::Plan& plan) {
 
 }  // namespace
 
-void plan_with_estimate(TuneRequest& request) {
-  if (request.system || request.plans.size() != 1) return;
-  const std::string down_to =
-      request.base().down_to.value_or(depth_for(question_of(request).monthly));
-  if (auto plan = sweep::with_estimate(request.plans.front(), down_to))
-    request.plans.front() = *std::move(plan);
-}
-
-void use_estimate(const TuneRequest& request, TrialOptions& options) {
-  const sweep::Plan& plan = request.plans.front();
-  if (request.system) {
-    // Tables show 0.001 a month on all nodes, and an estimate reaches a tenth of its depth.
-    constexpr double kOnAllNodes = 0.01;
-    options.down_to = depth_for(std::min(options.monthly, kOnAllNodes / options.nodes));
-    options.is_of_product = true;
-    return;
-  }
-  if (!plan.base.down_to || !plan.not_estimable.empty()) return;
-  // Lengths of false alarms scale single faults, and the estimate does not tell these apart.
-  if (request.seen && !request.seen->lengths.empty()) return;
-  // Off the grid, the limit counts if it is rarer than the scenario's "down_to".
-  options.down_to =
-      depth_for(std::min(options.monthly, scenario::parse_down_to(*plan.base.down_to).value()));
+std::shared_ptr<SweptGrid> estimated_grid(const TuneRequest& request, const sweep::Plan& given,
+                                          const TrialOptions& options) {
   // The user's count changes the faults, so the rows of a sweep do not apply.
-  if (!request.seen && has_grid(plan)) options.grid = std::make_shared<SweptGrid>(plan, options);
+  if (request.system || request.seen || !is_estimated(request) || !has_grid(given)) return nullptr;
+  // Without a "down_to" of the scenario's own, no sweep of it has these figures.
+  return std::make_shared<SweptGrid>(request.plans.front(), options, !given.base.down_to);
 }
 
-void use_count(const TuneRequest& request, const sweep::Plan& given, TrialOptions& options) {
-  if (options.grid && !given.base.down_to) options.grid->allow_rough_figures();
+std::shared_ptr<SweptGrid> counted_grid(const TuneRequest& request, const sweep::Plan& given,
+                                        const TrialOptions& options) {
   const bool is_scenario =
       !request.system && !request.seen && request.plans.size() == 1 && request.origin.files.empty();
   // The estimate shortens a run whose count would take minutes.
-  if (is_scenario && has_grid(given) && !given.base.down_to && !sweep::refusal_of(given) &&
-      given.base.duration == request.base().duration)
-    options.counted_grid = std::make_shared<SweptGrid>(given, options);
+  if (!is_scenario || !has_grid(given) || given.base.down_to || sweep::refusal_of(given) ||
+      given.base.duration != request.base().duration)
+    return nullptr;
+  return std::make_shared<SweptGrid>(given, options, false);
 }
 
-SweptGrid::SweptGrid(const sweep::Plan& plan, TrialOptions options)
-    : plan_(plan), options_(std::move(options)) {
+SweptGrid::SweptGrid(const sweep::Plan& plan, TrialOptions options, bool may_be_rough)
+    : plan_(plan), options_(std::move(options)), may_be_rough_(may_be_rough) {
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     const sweep::World world = plan.world(w);
     for (std::size_t c = 0; c < world.cells.size(); ++c) {

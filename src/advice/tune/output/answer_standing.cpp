@@ -1,6 +1,6 @@
 // Derives the verdict of `tune` from that of its chosen setting and from doubts about the input.
 
-#include "tune/trials/answer_standing.hpp"
+#include "tune/output/answer_standing.hpp"
 
 #include <fmt/format.h>
 
@@ -9,6 +9,7 @@
 #include "recordings/regular_alarms.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/views.hpp"
+#include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {
 namespace {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "flatline/tune/tune.hpp"
-#include "tune/trials/trial.hpp"
+#include "tune/settings/site.hpp"
 
 namespace flatline::study {
 

@@ -5,8 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "flatline/tune/tune.hpp"
 #include "sweep/axes.hpp"
-#include "tune/trials/trial.hpp"
+#include "tune/settings/site.hpp"
 
 namespace flatline::study {
 
@@ -52,6 +53,11 @@ class GridAxes {
 
 /// Sets the heartbeat interval in all worlds of the site, and in their counters of failed checks.
 void set_interval(Site& site, Duration interval);
+
+/// Scenario files with the line's setting: one file, or one for each host in order. `flatline run`
+/// gives the same figures from them, as exactly as their duration allows.
+std::vector<SideFile> scenario_files(const TuneRequest& request, const Site& site,
+                                     const Line& line);
 
 /// Sets a value of Site::chosen, or adds it.
 void choose_value(Site& site, const std::string& name, const std::string& value);

@@ -1,4 +1,4 @@
-#include "tune/search/space.hpp"
+#include "tune/settings/space.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,15 +7,15 @@
 #include <set>
 #include <utility>
 
+#include "conclusion/worsening.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
-#include "rare/occurrences/random_faults.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/counted_checks.hpp"
-#include "tune/trials/setting.hpp"
+#include "tune/settings/setting.hpp"
 
 namespace flatline::study {
 namespace {
@@ -321,7 +321,7 @@ std::vector<Site> sites_of(const TuneRequest& request) {
       conditions.resize(sites.size(), 0);
       sample_in_proportion(world.scenario);
       world.scenario.evidence = evidence;
-      rare::come_more_often(world.scenario.world, request.times, request.more_often);
+      come_more_often(world.scenario, request.times, request.more_often);
       sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});
     }
   }

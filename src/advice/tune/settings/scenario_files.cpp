@@ -4,8 +4,7 @@
 
 #include "flatline/results/store.hpp"
 #include "flatline/study/failure.hpp"
-#include "tune/output/details.hpp"
-#include "tune/trials/setting.hpp"
+#include "tune/settings/setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "flatline/tune/advice_words.hpp"
-#include "tune/trials/trial.hpp"
+#include "tune/settings/site.hpp"
 
 namespace flatline::study {
 

@@ -1,6 +1,6 @@
 // Builds a Step, which is one setting that can be simulated, from a product, a scenario or --now.
 
-#include "tune/trials/steps.hpp"
+#include "tune/settings/steps.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -15,8 +15,8 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "scenario/node_sample.hpp"
-#include "tune/search/space.hpp"
-#include "tune/trials/setting.hpp"
+#include "tune/settings/setting.hpp"
+#include "tune/settings/space.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,0 +1,155 @@
+// Simulates plans by the code of `sweep`, and reads the figures of settings from its tables.
+
+#include "tune/trials/cell_figures.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <span>
+#include <utility>
+
+#include "conclusion/lot_judge.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/report/rows.hpp"
+#include "flatline/results/judged_state.hpp"
+#include "flatline/study/failure.hpp"
+#include "report/input/recurring.hpp"
+#include "sweep/cells_in_memory.hpp"
+#include "sweep/world_measurer.hpp"
+#include "tune/request/prepared.hpp"
+
+namespace flatline::study {
+namespace {
+
+using report::Measure;
+
+// The rows of one cell, a state each.
+class CellRows {
+ public:
+  explicit CellRows(std::span<const report::Row> rows) : rows_(rows) {
+    for (const report::Row& row : rows) states_.push_back(row.state);
+  }
+
+  [[nodiscard]] const report::Row* find(const std::string& state) const {
+    const auto at = results::judged_state(states_, state);
+    return at ? &rows_[*at] : nullptr;
+  }
+
+  [[nodiscard]] Figures figures(const TrialOptions& options, const Judging& judging) const {
+    const report::Row& timed = or_usual(options.state);
+    const report::Row& rated = or_usual(options.state_of_rates());
+    Figures out;
+    static_cast<Sight&>(out) = sight(timed);
+    out.monthly = sight(rated).monthly;
+    out.time_state = timed.state;
+    out.rate_state = rated.state;
+    const LotJudge judge(rows_, judging);
+    for (std::size_t t = 0; t < judging.targets.size(); ++t) {
+      // As in a sweep, a setting without the state misses the target.
+      constexpr double kNoSuchState = std::numeric_limits<double>::infinity();
+      const TargetJudged one = judge.judge({0, rows_.size()}, t);
+      out.asked.push_back(one.row ? one.measured : qos::Estimate{{}, kNoSuchState, kNoSuchState});
+    }
+    out.always_suspects = rated.always_suspects();
+    const std::vector<double> shares = rated.cause_shares();
+    for (std::size_t c = 0; c < std::min(shares.size(), qos::kCauses); ++c)
+      out.by_cause[c] = std::llround(kCauseParts * shares[c]);
+    const report::Row* majority = find("majority");
+    if (options.state.empty() && majority != nullptr && majority != &rated)
+      out.majority = sight(*majority);
+    out.counted_because = rated.counted_because;
+    out.method = rated.estimated.empty()       ? Method::count
+                 : out.counted_because.empty() ? Method::estimate
+                                               : Method::short_count;
+    std::vector<std::string> tripping = rated.tripping_faults;
+    if (rated.is_tripped_by_restarts) tripping.emplace_back("the restart");
+    out.tripped_by = joined(tripping, " and ");
+    return out;
+  }
+
+ private:
+  [[nodiscard]] const report::Row& or_usual(const std::string& state) const {
+    const report::Row* row = find(state);
+    if (row == nullptr) row = find("");
+    return row != nullptr ? *row : rows_.front();
+  }
+
+  static Sight sight(const report::Row& row) {
+    return {row.measured(Measure::detection_mean), row.measured(Measure::detection_p99),
+            row.measured(Measure::alarms_of_node)};
+  }
+
+  std::span<const report::Row> rows_;
+  std::vector<std::string> states_;
+};
+
+[[noreturn]] void fail_as_interrupted(const TrialOptions& options) {
+  fail(kInterrupted, options.execute.together == nullptr
+                         ? "interrupted; nothing was saved, the same command starts again"
+                         : "interrupted; the same command continues from what is done");
+}
+
+[[noreturn]] void fail_without_state(const scenario::Target& target) {
+  fail(kInvalid, "\"" + target.text + "\": no setting has that state here; expected " +
+                     (target.state == "dead" ? "detectors with dead_after" : "several monitors"));
+}
+
+}  // namespace
+
+results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
+                        const std::vector<sweep::WantedRate>& wanted) {
+  auto cells = sweep::cells_in_memory(std::move(plan), options.execute, wanted);
+  if (!cells) fail_as_interrupted(options);
+  return *std::move(cells);
+}
+
+std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options,
+                                const report::Facts* facts) {
+  report::Rows table = value_or_fail(report::read_rows(cells), kFailed);
+  for (report::Row& row : table.rows) row = report::without_one_offs(std::move(row));
+  Judging judging;
+  for (scenario::Target target : *options.targets) {
+    target.state = std::string(options.state_of(target));
+    if (!results::judged_state(table.states, target.state)) fail_without_state(target);
+    judging.targets.push_back(std::move(target));
+  }
+  std::vector<report::Row>& rows = table.rows;
+  std::vector<Figures> out;
+  for (std::size_t first = 0, last = 0; first < rows.size(); first = last) {
+    while (last < rows.size() && rows[last].cell == rows[first].cell) ++last;
+    if (facts != nullptr) take_late_alarms(*facts, std::span(rows).subspan(first, last - first));
+    out.push_back(CellRows(std::span(rows).subspan(first, last - first)).figures(options, judging));
+  }
+  return out;
+}
+
+std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>>& groups,
+                                     const TrialOptions& options) {
+  std::vector<sweep::Plan> plans;
+  plans.reserve(groups.size());
+  for (const std::vector<sweep::World>& hosts : groups) plans.push_back(sweep::plan_of(hosts));
+  std::vector<qos::Tally> sums(groups.size());
+  const auto add = [&](std::size_t group, const sweep::World&, const qos::Tally& tally) {
+    sums[group].merge(tally);
+  };
+  if (sweep::execute_in_memory(plans, add, options.execute).outcome != sweep::Outcome::finished)
+    fail_as_interrupted(options);
+  std::vector<results::Table> tables(groups.size());
+  sweep::Cores(std::max(1U, options.execute.jobs) - 1).for_each(groups.size(), [&](std::size_t g) {
+    sweep::World world = plans[g].world(0);
+    for (const sweep::World& host : std::span(groups[g]).subspan(1))
+      world.scenario.duration += host.scenario.duration;
+    // The crash experiments then get the work that they have in a sweep with --down-to.
+    if (options.is_patient) world.scenario.down_to = depth_for(options.down_to);
+    auto crashes =
+        world.times_detection ? sweep::crash_experiments(world, sums[g], 1) : std::nullopt;
+    tables[g] = sweep::cells_with(plans[g], world, sums[g], std::move(crashes));
+  });
+  std::vector<Figures> out;
+  for (const results::Table& table : tables) {
+    for (Figures& one : figures_in(table, options)) out.push_back(std::move(one));
+  }
+  return out;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,27 @@
+#pragma once
+// Simulates plans by the code of `sweep`, and reads the figures of settings from its tables.
+
+#include <vector>
+
+#include "flatline/results/table.hpp"
+#include "report/input/facts.hpp"
+#include "sweep/estimated.hpp"
+#include "tune/trials/trial.hpp"
+
+namespace flatline::study {
+
+/// cells.csv of a plan. Throws Failure(kInterrupted).
+results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
+                        const std::vector<sweep::WantedRate>& wanted);
+
+/// The figures of each cell of such a table. Throws Failure(kInvalid) if no cell has the state that
+/// a target names. With `facts`, ties count as in the conclusion that they come from.
+std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options,
+                                const report::Facts* facts = nullptr);
+
+/// The counted figures of each cell of each group of worlds. The worlds of a group are hosts of one
+/// network: they have the same cells, and their runs add up. Throws Failure.
+std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>>& groups,
+                                     const TrialOptions& options);
+
+}  // namespace flatline::study

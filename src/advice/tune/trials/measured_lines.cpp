@@ -1,0 +1,363 @@
+// Measures the settings of lines. A short run first gives the detection times. Rates are then
+// counted in one long run, or estimated from short waits to long ones until they are too rare to
+// matter.
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+#include <utility>
+
+#include "flatline/qos/scaled.hpp"
+#include "flatline/rare/estimate.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "flatline/study/months.hpp"
+#include "rare/teams/team_estimate.hpp"
+#include "scenario/node_sample.hpp"
+#include "tune/request/prepared.hpp"
+#include "tune/trials/cell_figures.hpp"
+#include "tune/trials/rate_sources.hpp"
+#include "tune/trials/swept_grid.hpp"
+#include "tune/trials/trial_worlds.hpp"
+
+namespace flatline::study {
+namespace {
+
+// The search for the fastest setting asks only which settings keep the limits.
+bool needs_only_verdict(const TrialOptions& options) {
+  return options.wants_fastest && options.troubles.times == 0;
+}
+
+std::vector<sweep::WantedRate> wanted_rates(const TrialOptions& options, bool is_coupled) {
+  using rare::Precision;
+  // A product's table shows one digit, and each estimate of a whole cluster is slow.
+  const bool is_brief = options.is_rough || (options.is_of_product && is_coupled);
+  const Precision of_limit = options.is_patient                        ? Precision::side_at_length
+                             : is_brief || needs_only_verdict(options) ? Precision::side
+                                                                       : Precision::tight_if_cheap;
+  std::vector<sweep::WantedRate> out{
+      {options.state_of_rates(), is_brief ? Precision::rough : Precision::tight}};
+  for (const scenario::Target& target : *options.targets) {
+    if (!target.is_rate()) continue;
+    const double limit = target.most * monthly_per(target, static_cast<std::size_t>(options.nodes));
+    out.push_back({options.state_of(target), of_limit, options.left * limit});
+  }
+  return out;
+}
+
+class MeasuredLines {
+ public:
+  MeasuredLines(const std::vector<Site>& sites, const std::vector<Line>& lines,
+                std::uint64_t number, const TrialOptions& options)
+      : sites_(sites), lines_(lines), number_(number), options_(options), open_(lines.size()) {
+    for (std::size_t l = 0; l < lines.size(); ++l) {
+      found_.emplace_back(lines[l].size());
+      for (std::size_t i = 0; i < lines[l].size(); ++i) {
+        if (options.grid && options.grid->has(sites[lines[l].site], lines[l], i)) {
+          found_[l][i] = options.grid->figures(sites[lines[l].site], lines[l], i,
+                                               wanted_rates(options, false));
+        } else {
+          open_[l].push_back(i);
+        }
+      }
+    }
+  }
+
+  std::vector<std::vector<Figures>> times() {
+    measure(open_, Purpose::timing, found_);
+    return std::move(found_);
+  }
+
+  std::vector<std::vector<Figures>> figures() {
+    method_ = method_for(sites_, options_);
+    const ByLine all = open_;
+    if (method_ == Method::count ||
+        std::ranges::any_of(open_, [](const auto& values) { return values.size() > 1; })) {
+      measure(open_, Purpose::timing, found_);
+      for (std::size_t l = 0; l < lines_.size(); ++l)
+        std::erase_if(open_[l], [&](std::size_t i) { return is_count_enough(found_[l][i]); });
+    }
+    if (method_ != Method::estimate) {
+      counted_ = found_;
+      measure(open_, method_ == Method::count ? Purpose::count : Purpose::count_of_links, counted_);
+    }
+    const ByLine unknown = open_;
+    if (method_ != Method::count) estimate_in_stages();
+    if (method_ != Method::estimate) take_counts(unknown);
+    for (std::size_t l = 0; l < lines_.size(); ++l) {
+      for (const std::size_t i : all[l])
+        hold_against_evidence(found_[l][i], sites_.front().scenario(), options_);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  using ByLine = std::vector<std::vector<std::size_t>>;  // places of values
+  using AllFigures = std::vector<std::vector<Figures>>;
+
+  static constexpr std::uint64_t kAnotherLook = 1 << 16;  // beyond the numbers of all trials
+
+  static bool is_empty(const ByLine& values) {
+    return std::ranges::all_of(values, [](const auto& own) { return own.empty(); });
+  }
+
+  // An estimate takes longer the longer a setting waits. So a line is estimated in stages, and only
+  // until its false alarms are too rare to have a figure.
+  void estimate_in_stages() {
+    for (ByLine stage = next_stage(); !is_empty(stage); stage = next_stage()) {
+      measure(stage, Purpose::estimate, found_);
+      if (options_.is_final && !options_.is_of_product) pool_undecided(stage);
+      for (std::size_t l = 0; l < lines_.size(); ++l) {
+        if (!stage[l].empty()) bound_slower_ones(l, stage[l].back());
+      }
+    }
+  }
+
+  void take_counts(const ByLine& values) {
+    for (std::size_t l = 0; l < lines_.size(); ++l) {
+      for (const std::size_t i : values[l])
+        take_count(found_[l][i], counted_[l][i], method_, *options_.targets);
+    }
+  }
+
+  // Whether a rate is surely more than `times` its limit.
+  [[nodiscard]] bool is_too_noisy(const Figures& one, double times) const {
+    for (std::size_t t = 0; t < one.asked.size(); ++t) {
+      const scenario::Target& target = (*options_.targets)[t];
+      if (target.is_rate() && one.asked[t].lo > times * target.most) return true;
+    }
+    return false;
+  }
+
+  [[nodiscard]] bool is_count_enough(const Figures& counted) const {
+    // So frequent false alarms are counted well already, and would take most of a long run's time.
+    constexpr double kOfHeartbeat = 1e-3;
+    if (method_ != Method::estimate)
+      return counted.monthly.lo > kOfHeartbeat * kMonth / counted.interval.seconds();
+    return needs_only_verdict(options_) && is_too_noisy(counted, 2) &&
+           rare::is_tight(counted.monthly, 0) && !has_set_times();
+  }
+
+  // The count of such faults depends on the length of the run.
+  [[nodiscard]] bool has_set_times() const {
+    return rare::last_set_time(sites_.front().scenario()).ns > 0;
+  }
+
+  [[nodiscard]] bool keeps_limits(const Figures& one, bool only_of_rates) const {
+    for (std::size_t t = 0; t < one.asked.size(); ++t) {
+      const scenario::Target& target = (*options_.targets)[t];
+      if ((target.is_rate() || !only_of_rates) && one.asked[t].hi.value_or(1e300) > target.most)
+        return false;
+    }
+    return true;
+  }
+
+  // Whether a setting of the grid on another line meets all targets, and is faster.
+  [[nodiscard]] bool is_beaten(std::size_t l, std::size_t i) const {
+    const auto beats = [&](const Figures& one) {
+      return one.is_swept && !one.always_suspects && one.detection_p99.mean &&
+             keeps_limits(one, false) && one.detection_p99.mean < found_[l][i].detection_p99.mean &&
+             one.detection_mean.mean < found_[l][i].detection_mean.mean;
+    };
+    for (std::size_t other = 0; other < lines_.size() && needs_only_verdict(options_); ++other) {
+      if (other != l && lines_[other].site == lines_[l].site &&
+          std::ranges::any_of(found_[other], beats))
+        return true;
+    }
+    return false;
+  }
+
+  ByLine next_stage() {
+    constexpr double kFirstIntervals = 24, kLonger = 3;
+    ByLine stage(lines_.size());
+    for (std::size_t l = 0; l < lines_.size(); ++l) {
+      std::vector<std::size_t>& open = open_[l];
+      // A line that is still too noisy where it falls behind cannot win. Its counts will do.
+      if (const std::size_t i = open.empty() ? 0 : open.front();
+          i > 0 && is_beaten(l, i - 1) && is_too_noisy(found_[l][i - 1], 1))
+        open.clear();
+      if (open.empty()) continue;
+      const auto detection_s = [&](std::size_t i) {
+        return found_[l][i].detection_mean.mean.value_or(1e300);
+      };
+      const double reach = std::max(kFirstIntervals * sites_[lines_[l].site].interval().seconds(),
+                                    kLonger * detection_s(open.front()));
+      const auto end =
+          std::ranges::find_if(open, [&](std::size_t i) { return detection_s(i) > reach; });
+      stage[l].assign(open.begin(), end);
+      open.erase(open.begin(), end);
+    }
+    return stage;
+  }
+
+  // Pools further estimates for the settings whose interval holds the limit.
+  void pool_undecided(ByLine stage) {
+    constexpr int kFurtherLooks = 4;
+    for (int look = 0; look < kFurtherLooks; ++look) {
+      for (std::size_t l = 0; l < lines_.size(); ++l) {
+        std::erase_if(stage[l], [&](std::size_t i) {
+          const qos::Estimate& rate = found_[l][i].monthly;
+          return !is_worth_pooling(found_[l][i]) || rate.lo > options_.monthly ||
+                 rate.hi <= options_.monthly;
+        });
+      }
+      if (is_empty(stage)) return;
+      number_ += kAnotherLook;
+      AllFigures again = found_;
+      measure(stage, Purpose::estimate, again);
+      for (std::size_t l = 0; l < lines_.size(); ++l) {
+        for (const std::size_t i : stage[l])
+          pool(found_[l][i], std::move(again[l][i]), *options_.targets);
+      }
+    }
+  }
+
+  // Whether a far faster value of the line keeps the limits, so that nobody would take `last`.
+  [[nodiscard]] bool is_far_too_slow(std::size_t l, std::size_t last) const {
+    constexpr double kFarFaster = 8;
+    const auto suffices = [&](const Figures& one) {
+      return keeps_limits(one, true) && kFarFaster * one.detection_p99.mean.value_or(1e300) <
+                                            found_[l][last].detection_p99.mean;
+    };
+    return options_.wants_fastest &&
+           std::ranges::any_of(std::span(found_[l]).first(last), suffices);
+  }
+
+  // A setting that waits longer makes no more false alarms, so the bound of `last` holds for it.
+  void bound_slower_ones(std::size_t l, std::size_t last) {
+    const Figures& known = found_[l][last];
+    if (!is_too_rare(known, *options_.targets) && !is_far_too_slow(l, last)) return;
+    for (const std::size_t i : std::exchange(open_[l], {})) {
+      for_each_rate(found_[l][i], known, *options_.targets,
+                    [](qos::Estimate& rate, const qos::Estimate& bound) {
+                      rate = {{}, {}, bound.hi};
+                    });
+      found_[l][i].majority.reset();
+      found_[l][i].by_cause = {};
+      found_[l][i].method = known.method;
+    }
+  }
+
+  // Where the figures of a cell belong.
+  struct Origin {
+    std::size_t line = 0, value = 0;
+    double of_cluster = 1;  // the watched nodes over those that are simulated
+    bool is_first = true;   // of the conditions
+  };
+
+  void measure(const ByLine& wanted, Purpose purpose, AllFigures& out) const {
+    TrialRun run{purpose, number_, 0};
+    std::vector<std::vector<Origin>> of_site(sites_.size());
+    for (std::size_t l = 0; l < lines_.size(); ++l) {
+      for (const std::size_t i : wanted[l]) of_site[lines_[l].site].push_back({l, i});
+    }
+    for (std::size_t s = 0; s < sites_.size(); ++s)
+      run.conditions += of_site[s].empty() ? 0 : sites_[s].worlds.back().condition + 1;
+    std::vector<std::vector<sweep::World>> groups;
+    std::vector<Origin> origins;
+    for (std::size_t s = 0; s < sites_.size(); ++s) {
+      if (of_site[s].empty()) continue;
+      std::vector<sweep::Cell> cells;
+      run.judges = 0;
+      for (const Origin& one : of_site[s]) {
+        const Line& line = lines_[one.line];
+        cells.push_back({line.detector, line.setting(one.value)});
+        run.judges += line.each_costs || one.value == wanted[one.line].front() ? 1U : 0U;
+      }
+      std::size_t condition = 0;
+      for (std::vector<sweep::World>& hosts : trial_worlds(sites_[s], cells, run, options_)) {
+        const scenario::Scenario& whole = sites_[s].worlds[condition].world.scenario;
+        // The hosts of a record are simulated one by one, and their rates add up.
+        const double of_cluster =
+            (whole.evidence ? options_.nodes : static_cast<double>(watched_in_all(whole))) /
+            static_cast<double>(watched_at_once(hosts.front().scenario));
+        for (const Origin& one : of_site[s])
+          origins.push_back({one.line, one.value, of_cluster, condition == 0});
+        groups.push_back(std::move(hosts));
+        ++condition;
+      }
+    }
+    if (groups.empty()) return;
+    std::vector<Figures> all = purpose == Purpose::estimate ? estimated(std::move(groups))
+                                                            : counted_figures(groups, options_);
+    for (std::size_t c = 0; c < all.size(); ++c) {
+      if (purpose == Purpose::timing) all[c].method = Method::short_count;
+      all[c].is_repeatable =
+          all[c].method != Method::short_count && !sites_.front().scenario().evidence;
+      take(origins[c], std::move(all[c]), out);
+    }
+  }
+
+  // REQUIRES: each group has one world.
+  [[nodiscard]] std::vector<Figures> estimated(
+      std::vector<std::vector<sweep::World>> groups) const {
+    const std::string down_to = depth_for(options_.down_to);
+    std::vector<sweep::World> worlds;
+    for (std::vector<sweep::World>& hosts : groups)
+      worlds.emplace_back(std::move(hosts.front())).scenario.down_to = down_to;
+    sweep::Plan plan = sweep::plan_of(worlds);
+    plan.base.down_to = down_to;
+    for (std::size_t w = 0; w < worlds.size(); ++w)
+      plan.worlds[w].estimate_ns = rare::expected_ns(worlds[w].scenario, worlds[w].cells.size());
+    const bool is_coupled = rare::is_coupled(worlds.front().scenario);
+    return figures_in(cells_of(std::move(plan), options_, wanted_rates(options_, is_coupled)),
+                      options_);
+  }
+
+  void take(const Origin& origin, Figures here, AllFigures& out) const {
+    here.interval = sites_[lines_[origin.line].site].interval();
+    for (std::size_t t = 0; t < here.asked.size(); ++t) {
+      if ((*options_.targets)[t].of_cluster())
+        here.asked[t] = qos::times(here.asked[t], origin.of_cluster);
+    }
+    Figures& known = out[origin.line][origin.value];
+    origin.is_first ? void(known = std::move(here)) : take_worst(known, here);
+  }
+
+  const std::vector<Site>& sites_;
+  const std::vector<Line>& lines_;
+  std::uint64_t number_;
+  const TrialOptions& options_;
+  ByLine open_;  // the values that have no rates yet
+  Method method_ = Method::estimate;
+  AllFigures found_, counted_;
+};
+
+}  // namespace
+
+TrialOptions options_for(const TuneRequest& request, const Question& question) {
+  TrialOptions options;
+  options.targets = &request.targets;
+  options.execute = request.execute;
+  options.nodes = static_cast<double>(request.nodes());
+  if (!request.origin.silences.empty()) {
+    options.silences = &request.origin.silences;
+    options.record_s = request.evidence()->record.seconds();
+  }
+  options.monthly = options.down_to = question.monthly;
+  if (request.system) {
+    // Tables show 0.001 a month on all nodes, and an estimate reaches a tenth of its depth.
+    constexpr double kOnAllNodes = 0.01;
+    options.state = request.system->dial().state;
+    options.down_to = std::min(options.down_to, kOnAllNodes / options.nodes);
+    options.is_of_product = true;
+  } else if (is_estimated(request)) {
+    // Off the grid, the limit counts if it is rarer than the scenario's "down_to".
+    options.down_to =
+        std::min(options.down_to, scenario::parse_down_to(*request.base().down_to).value());
+  }
+  return options;
+}
+
+std::vector<std::vector<Figures>> try_out(const std::vector<Site>& sites,
+                                          const std::vector<Line>& lines, std::uint64_t number,
+                                          const TrialOptions& options) {
+  return MeasuredLines(sites, lines, number, options).figures();
+}
+
+std::vector<std::vector<Figures>> time_crashes(const std::vector<Site>& sites,
+                                               const std::vector<Line>& lines,
+                                               const TrialOptions& options) {
+  return MeasuredLines(sites, lines, 0, options).times();
+}
+
+}  // namespace flatline::study
