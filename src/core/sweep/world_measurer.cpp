@@ -138,8 +138,9 @@ double crash_budget_ns(const scenario::Scenario& scenario, double messages, std:
 
 std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,
                                             std::size_t worlds) {
-  if (!world.scenario.team || static_cast<double>(crashes_in(tally)) >=
-                                  rare::kCrashesForBound * sim::crashes_together(world.scenario))
+  if (!world.scenario.team || !world.times_detection ||
+      static_cast<double>(crashes_in(tally)) >=
+          rare::kCrashesForBound * sim::crashes_together(world.scenario))
     return std::nullopt;
   std::optional<qos::Tally> found = rare::crash_experiments(
       world.scenario, settings_in(world.cells),

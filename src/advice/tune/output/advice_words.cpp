@@ -185,7 +185,7 @@ void add_rate_columns(const Advice& advice, const Candidates& rows, report::Page
             const std::string rate =
                 rates.number(one.on_machines->at(static_cast<std::size_t>(kind)));
             const std::string bound = kind == one.machines() ? deciding_bound(advice, one) : "";
-            return bound.empty() ? rate : rate + " to " + bound;
+            return bound.empty() ? rate : fmt::format("{} to {}", rate, bound);
           });
     }
     return;

@@ -39,8 +39,9 @@ const Figures& SettingEvaluator::network(Id id) {
   std::optional<Figures>& known = entries_[id].network;
   if (known) return *known;
   const auto own = std::ranges::find(order_, id);
-  for (auto quicker = order_.begin(); own != order_.end() && quicker != own; ++quicker) {
-    if (bounds_network(*quicker, id)) return known.emplace(*entries_[*quicker].network);
+  // The nearest step may be the chosen one, whose bound has had the most work.
+  for (auto quicker = own; own != order_.end() && quicker != order_.begin();) {
+    if (bounds_network(*--quicker, id)) return known.emplace(*entries_[*quicker].network);
   }
   const auto [site, line] = without_stops(id);
   return known.emplace(try_out({site}, {line}, 0, options_for_network(id))[0][0]);
@@ -55,6 +56,7 @@ std::pair<Site, Line> SettingEvaluator::without_stops(Id id) const {
 // The network may only use the part of a limit that the stops leave.
 TrialOptions SettingEvaluator::options_for_network(Id id) {
   TrialOptions out = options_;
+  out.needs_times = false;
   if (basis_ != Basis::assumed || out.monthly == 0) return out;
   const double left = 1 - (1 + kCurveError) * tolerance(id).monthly(scenario(id)) / out.monthly;
   if (left > 0) out.left = left;

@@ -20,7 +20,7 @@ struct Frequency {
   double times = 0;  ///< So many times as frequent as the scenario says: worlds are made like that.
   double counted_over_simulated = 1;  ///< So many times as many false alarms as it makes.
 
-  std::vector<bool> more_often = {};  ///< Only these troubles; empty: all.
+  std::vector<bool> more_often = {};    ///< Only these troubles; empty: all.
   std::vector<qos::Cause> causes = {};  ///< Of the false alarms that those make.
   /// What the worlds still miss of the count, with the interval that it leaves open.
   double mean = 1, lo = 1, hi = 1;
@@ -39,10 +39,11 @@ struct TrialOptions {
   std::optional<std::string> rate_state;
   /// The rate of false alarms per node that must be told from others; 0: that of each setting.
   double monthly = 0;
-  double left = 1;  ///< The share of each limit that false alarms of other causes leave.
+  double left = 1;          ///< The share of each limit that false alarms of other causes leave.
+  bool needs_times = true;  ///< Otherwise only the rates are read.
   bool is_patient = false;  ///< A team gets some seconds more to decide the limits.
-  bool is_rough = false;  ///< One digit of a rate is enough.
-  bool is_final = false;  ///< What is said of a setting, not what it is chosen by.
+  bool is_rough = false;    ///< One digit of a rate is enough.
+  bool is_final = false;    ///< What is said of a setting, not what it is chosen by.
   sweep::ExecuteOptions execute;
   double down_to = 0;               ///< The monthly rate down to which the estimate has figures.
   bool wants_fastest = false;       ///< Values far slower than a quiet one get only an upper bound.

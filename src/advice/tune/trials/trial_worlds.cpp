@@ -130,18 +130,17 @@ sweep::World trial_world(const Met& met, const std::vector<sweep::Cell>& cells, 
   constexpr std::uint64_t kOtherSeed = 0x9e3779b97f4a7c15ULL;
   constexpr std::int64_t kApart = 1'000'000;
   const Scenario& given = met.world.scenario;
-  const bool times_detection = run.purpose == Purpose::timing || run.purpose == Purpose::estimate;
+  const bool is_short = run.purpose == Purpose::timing || run.purpose == Purpose::estimate;
   // News takes longer among all members than in a sample. Only a product has a run for times alone.
-  const bool samples_team =
-      options.is_of_product ? run.purpose != Purpose::timing : !times_detection;
+  const bool samples_team = options.is_of_product ? run.purpose != Purpose::timing : !is_short;
   sweep::World world{{}, with_few_nodes(given, samples_team), {}, cells};
   Scenario& scenario = world.scenario;
   scenario.down_to.reset();
   // The estimate leaves the one-off faults out by itself, and names those that cause alarms.
   if (run.purpose != Purpose::estimate) scenario = rare::without_one_offs(std::move(scenario));
   if (run.purpose == Purpose::count_of_links) scenario.world.faults = {};
-  world.times_detection = times_detection;
-  if (times_detection) {
+  world.times_detection = is_short && options.needs_times;
+  if (is_short) {
     set_ordinary_run(scenario, !options.is_of_product && !scenario.evidence, met.share);
   } else {
     // The crashes that a product has only for timing are no part of its life.
