@@ -24,11 +24,14 @@ class SameAsRun(ProductTest):
 
     def compare(self, name, *settings):
         answer = self.tuned(name, *sets(*settings), "--at-most", "1/month")
-        chosen = [f"{key}={value}" for key, value in answer["setting"].items() if key not in ("loss", "detector", "misses")]
-        rows = self.rows(name, *sets(*settings, *chosen, "duration=1h"), "--down-to", "0.1/year")
+        # A product refuses `misses` beside the timeout that follows from it.
+        chosen = [f"{key}={value}" for key, value in answer["setting"].items() if key not in ("loss", "misses")]
+        rate, p99 = answer[RATE], answer["detection_time_s"]["p99"]
+        # The ordinary run only times the crashes, and must be far longer than one takes.
+        rows = self.rows(name, *sets(*settings, *chosen, f"duration={max(3600, round(100 * p99))}s"),
+                         "--down-to", "0.1/year")
         # Only the state that the product acts on has this figure.
         (row,) = [one for one in rows.values() if one["survives_s"] is not None]
-        rate, p99 = answer[RATE], answer["detection_time_s"]["p99"]
         self.assertLess(max(p99, row["detection_time_p99_s"]) / min(p99, row["detection_time_p99_s"]), FACTOR)
         is_near = row[RATE] and 1 / FACTOR <= rate["value"] / row[RATE] <= FACTOR
         overlap = rate["lo"] <= row[RATE + "_hi"] and (row[RATE + "_lo"] or 0) <= rate["hi"]
