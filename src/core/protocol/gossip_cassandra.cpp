@@ -54,7 +54,7 @@ class Received {
 class CassandraMember final : public NodeProgram {
  public:
   CassandraMember(const PushSettings& settings, NodeId self)
-      : settings_(&settings), counts_(settings.to.size()) {
+      : settings_(&settings), counts_(settings.to.size()), heard_in_(settings.to.size()) {
     const std::vector<NodeId>& members = settings.to;
     self_ = number_of(self);
     for (const NodeId seed : settings.gossips->seeds) {
@@ -76,19 +76,7 @@ class CassandraMember final : public NodeProgram {
   // What a stall has kept from being done is done once.
   void on_timer(Context& context, TimerId, CatchUp) override {
     beat(context);
-    const auto fan_out = static_cast<std::size_t>(settings_->gossips->fan_out);
-    asked_.clear();
-    while (asked_.size() < std::min<std::size_t>(fan_out, others_)) {
-      const auto drawn = static_cast<std::uint32_t>(below(context, others_));
-      const std::uint32_t other = drawn < self_ ? drawn : drawn + 1;
-      if (std::find(asked_.begin(), asked_.end(), other) == asked_.end()) asked_.push_back(other);
-    }
-    const bool asks_seed = std::any_of(asked_.begin(), asked_.end(), [&](std::uint32_t other) {
-      return std::find(seeds_.begin(), seeds_.end(), other) != seeds_.end();
-    });
-    // So that those who know few members, or were cut off, find the others again.
-    if (!asks_seed && !seeds_.empty() && below(context, others_) < seeds_.size())
-      asked_.push_back(seeds_[below(context, seeds_.size())]);
+    choose_partners(context);
     for (const std::uint32_t other : asked_) ask(context, settings_->to[other]);
     Duration gap = settings_->interval;
     if (const auto jitter = Jitter::get(*settings_))
@@ -108,6 +96,39 @@ class CassandraMember final : public NodeProgram {
   }
 
  private:
+  // All settings of a sweep share these messages, so Cassandra's default decides who is down:
+  // phi 8 is reached after 8 ln 10 intervals. Rounds do not pass while the member itself pauses.
+  [[nodiscard]] bool is_down(std::uint32_t other) const {
+    constexpr std::uint32_t kSilentRounds = 18;
+    return round_ - heard_in_[other] > kSilentRounds;
+  }
+  std::uint32_t draw_other(const Context& context, bool down) {
+    for (;;) {
+      const auto drawn = static_cast<std::uint32_t>(below(context, others_));
+      const std::uint32_t other = drawn < self_ ? drawn : drawn + 1;
+      if (is_down(other) == down) return other;
+    }
+  }
+
+  // Live members come first. One that is down, and a seed, are tried only in addition.
+  void choose_partners(const Context& context) {
+    heard_in_[self_] = ++round_;
+    std::uint32_t down = 0;
+    for (std::uint32_t other = 0; other <= others_; ++other) down += is_down(other) ? 1U : 0U;
+    const std::uint32_t live = others_ - down;
+    asked_.clear();
+    while (std::ssize(asked_) < std::min<std::int64_t>(settings_->gossips->fan_out, live)) {
+      const std::uint32_t other = draw_other(context, false);
+      if (std::find(asked_.begin(), asked_.end(), other) == asked_.end()) asked_.push_back(other);
+    }
+    const bool asks_seed = std::ranges::find_first_of(asked_, seeds_) != asked_.end();
+    if (down > 0 && below(context, live + 1) < down) asked_.push_back(draw_other(context, true));
+    // So that those who know few members, or were cut off, find the others again.
+    if (seeds_.empty() || (asks_seed && live >= seeds_.size())) return;
+    if (live == 0 || below(context, others_) < seeds_.size())
+      asked_.push_back(seeds_[below(context, seeds_.size())]);
+  }
+
   [[nodiscard]] std::uint32_t number_of(NodeId node) const {
     const std::vector<NodeId>& members = settings_->to;
     return static_cast<std::uint32_t>(std::find(members.begin(), members.end(), node) -
@@ -178,12 +199,14 @@ class CassandraMember final : public NodeProgram {
       observation.kind = detect::ObservationKind::heartbeat;
     }
     known = news.count;
+    heard_in_[news.about] = round_;
     context.observe(subject, observation);
   }
 
   const PushSettings* settings_;
   std::vector<Count> counts_;  // by member, as they stand in settings_->to
-  std::uint32_t self_ = 0, others_ = 0;
+  std::vector<std::uint32_t> heard_in_;  // by member: the round that last brought news of it
+  std::uint32_t self_ = 0, others_ = 0, round_ = 0;
   std::vector<std::uint32_t> seeds_;  // others than this
   OwnDraws draws_;
   TimerJitter stray_;
