@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "flatline/base/draws.hpp"
 #include "protocol/program_parts.hpp"
@@ -34,17 +35,20 @@ struct ClusterItem {
 
 struct ClusterNodes final : Team {
   ClusterNodes(const QuorumSettings& of, std::uint32_t nodes)
-      : settings(of), number_of(places_in(of.monitors, nodes)) {}
+      : settings(of), number_of(places_in(of.monitors, nodes)), turns(of.monitors.size()) {}
   [[nodiscard]] std::unique_ptr<NodeProgram> start(NodeId member) override;
 
   const QuorumSettings settings;
   std::vector<std::uint32_t> number_of;  // by NodeId
+  // How often each master's loop has run. Promoted replicas have no nodes and no links, so this
+  // stands for the answers to their pings.
+  std::vector<std::uint32_t> turns;
 };
 
 /// A master; its replica goes with it, and takes over once it has failed.
 class ClusterNode final : public NodeProgram {
  public:
-  ClusterNode(const ClusterNodes& team, NodeId self)
+  ClusterNode(ClusterNodes& team, NodeId self)
       : settings_(team.settings),
         team_(team),
         timeout_(team.settings.patience()),
@@ -64,6 +68,8 @@ class ClusterNode final : public NodeProgram {
     LocalInstant ping_sent{}, pong{}, data{};
     LocalInstant failed{}, election{};
     LocalInstant link{};  // a connection that brings nothing is opened anew
+    LocalInstant turned{};  // since when its loop is known to stand at `turns`
+    std::uint32_t turns = 0;
     bool waits = false;
     bool suspected = false, dead = false, replaced = false;
     std::vector<Report> reports;  // by those that suspect it
@@ -79,6 +85,9 @@ class ClusterNode final : public NodeProgram {
   LocalInstant look_at(Context& context, std::uint32_t about, LocalInstant now);
   void hear_of(Context& context, std::uint32_t from, const ClusterItem& item);
   void weigh(Context& context, std::uint32_t about);
+  [[nodiscard]] std::size_t promoted() const {
+    return static_cast<std::size_t>(std::ranges::count_if(peers_, &Peer::replaced));
+  }
   void fail(Context& context, std::uint32_t about, Duration election);
   void elect(Context& context, std::uint32_t about, LocalInstant now);
   void take_pong(Context& context, std::uint32_t from);
@@ -87,7 +96,7 @@ class ClusterNode final : public NodeProgram {
   }
 
   const QuorumSettings& settings_;
-  const ClusterNodes& team_;
+  ClusterNodes& team_;
   Duration timeout_;
   std::uint32_t self_, size_;
   OwnDraws draws_;
@@ -115,6 +124,7 @@ void ClusterNode::on_start(Context& context) {
 
 void ClusterNode::on_timer(Context& context, TimerId, CatchUp) {
   const LocalInstant now = context.now();
+  ++team_.turns[self_];
   if (now >= next_random_) {
     ping_one_of_some(context, now);
     next_random_ = now + kRandomPing;
@@ -156,6 +166,8 @@ LocalInstant ClusterNode::look_at(Context& context, std::uint32_t about, LocalIn
   if (!peer.waits && now - peer.pong > timeout_ / 2) ping(context, about, now);
   const LocalInstant election = peer.dead && !peer.replaced ? peer.election : LocalInstant::never();
   if (!peer.waits) return std::min(election, peer.pong + timeout_ / 2 + nanoseconds(1));
+  if (std::exchange(peer.turns, team_.turns[about]) != team_.turns[about]) peer.turned = now;
+  if (peer.suspected && !peer.dead && promoted() > 0) weigh(context, about);
   // Any byte that comes proves that it lives. But the connection to one that is held dead is
   // broken, and is opened again whatever comes: the ping on it is answered when the process is
   // back.
@@ -267,7 +279,14 @@ void ClusterNode::hear_of(Context& context, std::uint32_t from, const ClusterIte
 
 void ClusterNode::weigh(Context& context, std::uint32_t about) {
   const Peer& peer = peers_[about];
-  if (!peer.suspected || peer.dead || peer.reports.size() + 1 < settings_.votes_needed()) return;
+  if (!peer.suspected || peer.dead) return;
+  // Promoted replicas vote too. They agree with most of the other masters, and they suspect a
+  // master that has stopped. Their reports come with the next ping, within half a timeout.
+  const std::size_t replicas = promoted(), reports = peer.reports.size() + 1;
+  const bool has_stopped =
+      peer.turns == team_.turns[about] && context.now() - peer.turned > timeout_ + timeout_ / 4;
+  const bool agree = has_stopped || 2 * reports > size_ - replicas;
+  if (reports + (agree ? replicas : 0) < settings_.votes_needed()) return;
   const Duration election =
       settings_.election_delay +
       time_below(draws_.next(context), settings_.election_delay + nanoseconds(1));
@@ -287,10 +306,11 @@ void ClusterNode::fail(Context& context, std::uint32_t about, Duration election)
   context.set_timer(kClusterCron, next_cron_);
 }
 
-// Its replica needs the votes of most masters.
+// Its replica needs the votes of most masters, among them the replicas that were promoted before.
 void ClusterNode::elect(Context& context, std::uint32_t about, LocalInstant now) {
-  const auto votes = std::count_if(peers_.begin(), peers_.end(),
-                                   [](const Peer& each) { return !each.suspected && !each.dead; });
+  const auto votes = std::count_if(peers_.begin(), peers_.end(), [](const Peer& each) {
+    return !each.suspected || each.replaced;
+  });
   if (votes < size_ / 2 + 1) {
     peers_[about].election = now + 2 * std::max(timeout_ * 2, seconds(2));
     return;
