@@ -25,7 +25,7 @@ struct Record {
 
 // A request or its answer. An answer carries the server's record after the request.
 struct Call {
-  enum class Kind : std::uint32_t { get, update, conflict };
+  enum class Kind : std::uint32_t { get, update, conflict, reset };
   Record record;
   std::uint64_t number = 0;
   Kind kind = Kind::get;
@@ -43,8 +43,15 @@ struct Candidates final : Team {
 
 class RecordKeeper final : public NodeProgram {
  public:
+  explicit RecordKeeper(const LeaseSettings& settings) : settings_(&settings) {}
+
   void on_start(Context& context) override {
     if (!context.storage().empty()) record_ = read_as<Record>(context.storage());
+    if (context.incarnation().value == 0) return;
+    // A server that is down refuses requests, so candidates try again at each tick. One reset at
+    // its return has the same effect.
+    const Call reset{{}, 0, Call::Kind::reset};
+    for (const NodeId holder : settings_->holders) context.send(holder, bytes_of(reset), 0);
   }
 
   void on_message(Context& context, NodeId from, std::span<const std::byte> payload) override {
@@ -64,6 +71,7 @@ class RecordKeeper final : public NodeProgram {
   void on_timer(Context&, TimerId, CatchUp) override {}
 
  private:
+  const LeaseSettings* settings_;
   Record record_;
 };
 
@@ -87,7 +95,13 @@ class Candidate final : public NodeProgram {
 
   void on_message(Context& context, NodeId, std::span<const std::byte> payload) override {
     const auto answer = read_as<Call>(payload);
-    if (has_given_up(context) || step_ == Step::rests || answer.number != calls_) return;
+    if (has_given_up(context) || step_ == Step::rests) return;
+    if (answer.kind == Call::Kind::reset) {
+      if (leads_) tick_ = next_tick(tick_, settings_->pace(), context.now()) - settings_->pace();
+      rest(context);
+      return fail(context);
+    }
+    if (answer.number != calls_) return;
     if (answer.kind == Call::Kind::conflict) return fail(context);
     const std::uint32_t former = seen_.holder;
     if (answer.record.version != seen_.version) seen_at_ = context.now();
@@ -232,7 +246,7 @@ class Candidate final : public NodeProgram {
 
 std::unique_ptr<NodeProgram> Candidates::start(NodeId member) {
   if (groups.seat(member).is_first) return std::make_unique<Candidate>(*this);
-  return std::make_unique<RecordKeeper>();
+  return std::make_unique<RecordKeeper>(settings);
 }
 
 }  // namespace
