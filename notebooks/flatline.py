@@ -66,6 +66,8 @@ TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting",
          "targets_recurring", "condition"}
 # Of the states that a setting has, the answer judges the earliest in this list.
 JUDGED = ["first", "dead", "suspected", "acted", "replaced"]
+# These protocols are judged by their outcome, since the edition that has the column no_leader_share.
+OUTCOMES = {"raft": "replaced", "quorum": "acted"}
 NUMBER = re.compile(r"-?(\d+(\.\d*)?(e[-+]?\d+)?|inf)")
 SCENARIO_TEXT = re.compile(r'\s*(\{\s*["/]|/[/*].*\n)')
 # flatline starts this for a class. It hands its streams to a fork of this process, and waits for the exit code.
@@ -569,10 +571,16 @@ def table(rows):
                              for name in names})
 
 
+def _is_outcome(row: Row) -> bool:
+    return "no_leader_share" in row and (row.get("kind"), row.get("state")) in OUTCOMES.items()
+
+
 def overview(rows: Any) -> "pandas.DataFrame":  # noqa: F821
     """A short table with a row for each setting and condition: what varies, and the figures that the answer prints.
     These are of the state that counts, and leave out the false alarms of faults that happen once."""
     def rank(row: Row) -> int:
+        if _is_outcome(row):
+            return -1
         return JUDGED.index(row["state"]) if row.get("state") in JUDGED else len(JUDGED)
 
     settings = groupby(recurring(_rows(rows, NOTICED, ALARMS)), key=lambda row: row.get("cell", id(row)))
@@ -614,8 +622,11 @@ def _setting(name, value):
 
 
 def main_state(rows):
-    """The rows of the state that counts: where several monitors watch a node, that the first of them suspects it."""
+    """The rows of the state that counts: where several monitors watch a node, that the first of them suspects it.
+    For Raft that is the new leader, and for a quorum the failover."""
     rows = _rows(rows)
+    if all(row.get("kind") in OUTCOMES for row in rows) and any(map(_is_outcome, rows)):
+        return list(filter(_is_outcome, rows))
     states = [row.get("state") for row in rows]
     return [row for row in rows if row.get("state") == ("first" if "first" in states else states[0])] if rows else []
 

@@ -25,6 +25,7 @@ import promises
 import proven
 import stacks
 import systems
+import teams
 from charts import distributions, steps
 from lab import Lab, summary
 
@@ -34,7 +35,7 @@ again and writes this page, except its last section. The real times are in `test
 PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.
 PARTS = {"timeouts": stacks.timeouts, "checks": checks.compare, "stacks": stacks.layers, "pauses": pauses.survived,
-         "proven": proven.compare, "outages": outages.compare,
+         "proven": proven.compare, "outages": outages.compare, "teams": teams.compare,
          "tcp": lossy_link.compare, "connections": connections.compare, "headroom": headroom.compare}
 
 

@@ -59,6 +59,8 @@ def lines(sections: str) -> list[list[str]]:
              f"{off(ratios(sections, 'Memberlist in detail', 'suspicions per member and hour, real'))}."),
         line("HAProxy's checks under loss", "HAProxy on a lossy link", "yes", "Frequent false alarms differ by up to "
              f"{off(ratios(sections, 'HAProxy on a lossy link', 'real (count)'))}."),
+        line("etcd, memberlist and keepalived under loss", "Teams on lossy links", "yes",
+             f"Sums differ by up to {off(ratios(sections, 'Teams on lossy links', 'real'))}."),
         line("elections in the Raft thesis", raft, "roughly",
              f"Medians differ by up to {off(ratios(sections, raft, 'thesis: median, mean'))}."),
         line("TCP on Linux", "TCP", "roughly",

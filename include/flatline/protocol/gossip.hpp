@@ -65,9 +65,9 @@ inline constexpr auto kShape<It> = shape<It>(
     field("style", &It::style,
           "counters: a member sends all counters, 8 bytes each, and the receiver takes the newer "
           "ones. cassandra: both members exchange their newer counters, as in Cassandra, Scylla "
-          "and chitchat, and each new counter is a heartbeat for the receiver's detectors. One "
-          "thing is simpler than in the products: a member contacts all others with the same "
-          "chance, whether or not it suspects them.",
+          "and chitchat, and each new counter is a heartbeat for the receiver's detectors. A "
+          "member contacts live members, and now and then one that is down. For this choice, a "
+          "member is down after 18 rounds without news, as with Cassandra's default.",
           key::words({{"counters", protocol::GossipStyle::counters},
                       {"cassandra", protocol::GossipStyle::cassandra}}),
           key::setting),

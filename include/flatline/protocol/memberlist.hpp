@@ -31,6 +31,7 @@ struct MemberlistSettings final : TeamSettings {
   /// Not the product's: these members are a sample of so many, and wait, gossip and probe as they
   /// would among all of them; 0: they are all.
   std::uint32_t out_of = 0;
+  std::optional<Duration> reconnect_interval;  ///< Serf's. Empty: the bare library.
 
   [[nodiscard]] std::unique_ptr<Team> gather(std::uint32_t nodes) const override;
   [[nodiscard]] Duration pace() const override { return probe_interval; }
@@ -113,6 +114,10 @@ inline constexpr auto kShape<It> = shape<It>(
           "Whether a member that does not answer by udp is not tried by tcp.", key::setting),
     field("udp_buffer_size", &It::udp_buffer_size, "Bytes of a packet, news included.",
           key::from(200, 65535), key::setting),
+    field("reconnect_interval", &It::reconnect_interval,
+          "Time between two attempts to join a member that failed in the last 24 hours. Agents of "
+          "Serf, Consul and Nomad have 30s; absent: never, as in the bare library.",
+          key::optional, key::above(0), key::setting),
     field("phase", &It::phase,
           "Not a setting of the product. spread: members tick at different times; synchronised: "
           "all together.",

@@ -57,19 +57,23 @@ inline constexpr auto kShape<It> = shape<It>(
     {"raft", "Elections: `watch.raft`",
      "One member leads with the votes of most members. When it falls silent, another one is "
      "elected. Only crashes of leaders count: `first` tells how soon a member stands for election, "
-     "`replaced` how soon all follow a new leader. The defaults shown are those of etcd. The "
+     "`replaced` how soon all follow a new leader, and targets judge that. The defaults shown are "
+     "those of etcd. The "
      "protocol judges by itself: leave out `detectors`.",
      R"("raft": {"members": "server", "product": "etcd", "election_timeout": "1s"})"},
     field("members", &It::members, "The nodes that elect a leader.", key::required),
     Rule<It>{protocol::alone_in_team},
     // Before all that it gives a default to.
-    field("product", protocol::product_of, protocol::use_product,
-          "The product whose timers and defaults apply. hashicorp: Consul, Nomad and Vault; paper: "
-          "a random timeout that restarts with each heartbeat.",
-          key::words({{"etcd", protocol::RaftSettings::Product::etcd},
-                      {"hashicorp", protocol::RaftSettings::Product::hashicorp},
-                      {"paper", protocol::RaftSettings::Product::paper}}),
-          key::setting),
+    field(
+        "product", protocol::product_of, protocol::use_product,
+        "The product whose timers and defaults apply. etcd: over TCP, a connection that is silent "
+        "for 5 s is replaced; hashicorp: the library of Consul, Nomad and Vault (Consul and Vault "
+        "multiply its timeouts by 5, so give them an election_timeout of 5s); paper: "
+        "a random timeout that restarts with each heartbeat.",
+        key::words({{"etcd", protocol::RaftSettings::Product::etcd},
+                    {"hashicorp", protocol::RaftSettings::Product::hashicorp},
+                    {"paper", protocol::RaftSettings::Product::paper}}),
+        key::setting),
     field("heartbeat_interval", &It::heartbeat_interval,
           "Time between two heartbeats of the leader, and the length of a tick of etcd's clock; "
           "auto: a tenth of the election timeout, with paper half of it.",
@@ -96,7 +100,8 @@ inline constexpr auto kShape<It> = shape<It>(
           "time; auto: half the election timeout.",
           key::or_auto, key::above(0), key::setting),
     field("disk_write", &It::disk_write,
-          "How long it takes to write a vote to the disk; the vote counts after that."),
+          "How long it takes to write a vote to the disk; the vote counts after that. A disk that "
+          "holds up heartbeats is a `stall`."),
     field("behind", &It::behind,
           "Members whose logs always lack the newest entries, like slow followers under load. Each "
           "one lacks more than the one named before it. No member votes for one with a shorter log "

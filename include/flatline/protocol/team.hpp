@@ -53,6 +53,7 @@ class TeamSettings {
     holder       ///< The same where to lead is to hold a lease.
   };
   [[nodiscard]] virtual Watched whom() const { return Watched::each_other; }
+  [[nodiscard]] bool has_leader() const { return whom() >= Watched::leader; }
   std::vector<NodeId> watched;
 };
 

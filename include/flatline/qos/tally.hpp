@@ -158,6 +158,7 @@ struct CommonBatch {
   std::int64_t replaced = 0;       ///< Leaders that crashed, and another led.
   std::int64_t replaced_late = 0;  ///< Of these, in a later term than the next.
   Wide two_lead_ns = 0;            ///< While two led, neither of them stalled.
+  Wide no_leader_ns = 0;           ///< While nobody led, or only a stalled member.
 
   void merge(const CommonBatch& other);
   bool operator==(const CommonBatch&) const = default;

@@ -201,6 +201,7 @@ class RowsReader {
   std::vector<std::string> conditions_;
   std::vector<std::string> columns_;  // between the leading ones and the first measure
   std::size_t lines_ = 1;             // read so far
+  bool judges_outcome_ = false;
   Rows rows_;
 };
 

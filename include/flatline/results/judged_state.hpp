@@ -1,6 +1,6 @@
 #pragma once
 // Selects the node state, such as "suspected" or "dead", by which a detector's setting is judged.
-// Tables, pages, `compare` and `tune` share this rule.
+// Answers follow this rule, except that they judge `raft` by "replaced" and `quorum` by "acted".
 
 #include <cstddef>
 #include <optional>

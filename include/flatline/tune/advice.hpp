@@ -100,6 +100,7 @@ struct Candidate {
   /// Seconds per node and month that false alarms and undetected crashes cost, if losses are given.
   std::optional<double> time_lost_s;
   std::optional<LostHeartbeats> lost;  ///< Only for a fixed timeout on heartbeats that are pushed.
+  std::optional<double> survives_outage_s;  ///< Only for a lease: an outage of its store.
 
   [[nodiscard]] bool is_broken() const { return defect != Defect::none; }
   /// The kind of machines that `monthly` assumes; nothing if it rests on other pauses.
@@ -194,6 +195,9 @@ struct Advice {
   std::shared_ptr<const report::Robustness> robustness = {};  ///< Of a scenario's choice, or null.
   std::optional<UnexplainedCount> unexplained = {};
   std::string sweep_headline = {};  ///< How `sweep` words the choice. Empty off the grid.
+  std::string protocol = {};        ///< "raft", if all settings are of one protocol that judges.
+  std::string state = {};           ///< Of the detection times. Empty: the usual one.
+  std::string lost_majority = {};   ///< Why some crashes have no failover, if that is plain.
 
   /// REQUIRES: chosen.
   [[nodiscard]] const Candidate& choice() const { return candidates[*chosen]; }

@@ -36,6 +36,7 @@ struct FaultIn {
   Part<std::vector<NodeId>> together = nullptr;
   Part<FaultTarget> target = nullptr;
   Part<PartitionSides> sides = nullptr;
+  Part<Side> leader = nullptr;
 
   // When it strikes: first at `at`, or at random.
   std::optional<Duration> at;
@@ -52,6 +53,10 @@ struct FaultIn {
   /// Removes the fault; empty for const Faults. That invalidates the later entries of the same
   /// kind.
   std::function<void()> remove;
+  /// Puts a copy behind the fault. That invalidates all entries of the same kind.
+  std::function<void()> duplicate;
+
+  [[nodiscard]] bool names_leader() const { return *leader != Side::none; }
 
   /// Whether heartbeats of living nodes stay away for as long as it lasts.
   [[nodiscard]] bool silences() const {

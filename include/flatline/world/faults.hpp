@@ -20,6 +20,10 @@ struct Place {
   std::vector<NodeId> nodes;
 };
 
+/// One of a fault's lists of nodes. A fault with a single list has only `a`. If a list names the
+/// leader, its last node stands in for that member until a run has found out who leads.
+enum class Side : std::uint8_t { none, a, b };
+
 /// What a fault strikes, and the name its random streams carry (stable when faults are added
 /// elsewhere).
 struct FaultTarget {
@@ -27,12 +31,19 @@ struct FaultTarget {
   std::string stream;         ///< "crash/worker#0": kind, what is struck as written, ordinal among
                               ///< equal ones.
   std::vector<Place> places = {};  ///< Each as a whole.
+  Side leader = Side::none;
 };
 
 /// How often a scheduled fault comes again.
 struct Repeat {
   Duration every{};        ///< From start to start; 0: it comes once.
   std::int64_t times = 0;  ///< In all; 0: to the end of the run. Read only with `every`.
+
+  /// How often it begins in `span` from its first start on.
+  [[nodiscard]] std::int64_t count(Duration span) const {
+    const std::int64_t fitting = span.ns <= 0 ? 0 : every.ns > 0 ? (span.ns - 1) / every.ns + 1 : 1;
+    return times > 0 && times < fitting ? times : fitting;
+  }
 };
 
 /// A rate that follows the hour: 1 + amplitude cos(2 pi (t - peak) / period) times its mean.
@@ -68,6 +79,7 @@ struct ScheduledCrash {
   /// After each recovery the process neither sends nor receives for so long.
   Duration slow_start = {};
   bool closes = false;  ///< Its host lives, which closes connections and refuses new ones.
+  Side leader = Side::none;
 };
 
 /// Crashes as a random process: up times by the law given, down times drawn.
@@ -93,6 +105,7 @@ struct ScheduledStall {
   OnWake on_wake = OnWake::send;
   Repeat repeat = {};
   bool whole_host = false;  ///< The nodes stall as one place: a stall of their host.
+  Side leader = Side::none;
 };
 
 /// Stalls as a random process.
@@ -111,6 +124,8 @@ struct PartitionSides {
   std::vector<NodeId> a;
   std::vector<NodeId> b;
   Direction direction = Direction::both;
+  Side leader = Side::none;
+  Side others = Side::none;  ///< The side that was written as "others".
 };
 
 struct ScheduledPartition {

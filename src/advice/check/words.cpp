@@ -12,6 +12,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "results/consequence.hpp"
 #include "tune/request/set_values.hpp"
 
 namespace flatline::study {
@@ -24,6 +25,9 @@ std::string time_clause(const Advice& advice, const scenario::Target& target,
   const std::string when = time_text(advice, seconds);
   if (target.measure == "detection_time_mean_s")
     return fmt::format("a crash is detected after {} on average", when);
+  const results::Consequence& done = results::consequence_of(advice.protocol, target.state);
+  if (done.result != nullptr)
+    return "the cluster " + done.within(share_of_crashes(target) + " of crashes", when);
   if (target.measure == "detection_time_max_s") return "a crash is detected within " + when;
   return fmt::format("{} of crashes are detected within {}", share_of_crashes(target), when);
 }
@@ -275,8 +279,11 @@ std::string clause_of(const Advice& advice, std::size_t target) {
     const systems::Silence& silence = advice.survives[target - advice.targets.size()];
     const std::string length = survives_text(silence.length.seconds());
     return fmt::format(
-        "a healthy {} survives a {} of {}; the target is {}", one.system->watched(),
-        silence.is_cut ? "network cut" : "pause", survives_text(found.mean),
+        "a healthy {} survives {} of {}; the target is {}", one.system->watched(),
+        silence.is_cut                                      ? "a network cut"
+        : found.mean && found.mean == one.survives_outage_s ? "an outage of its store"
+                                                            : "a pause",
+        survives_text(found.mean),
         silence.name.empty() ? length : fmt::format("{} ({})", silence.what, length));
   }
   const scenario::Target& asked = advice.targets[target];

@@ -7,7 +7,9 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/tune/judging.hpp"
+#include "product_study/store_outage.hpp"
 #include "report/text/robustness_words.hpp"
+#include "scenario/lost_majority.hpp"
 #include "scenario/node_sample.hpp"
 #include "tune/output/answer_standing.hpp"
 #include "tune/output/details.hpp"
@@ -397,6 +399,13 @@ class Adviser {
     advice_.nodes = request_.nodes();
     advice_.targets = request_.targets;
     advice_.survives = request_.survives;
+    const auto is_watch = [](const scenario::Axis& axis) { return axis.name == "watch"; };
+    if (const auto& base = request_.base();
+        base.team && std::ranges::none_of(base.sweep.axes, is_watch)) {
+      advice_.protocol = base.team->verdicts().name;
+      advice_.lost_majority = scenario::lost_majority(base);
+    }
+    advice_.state = options_.state;
     advice_.prefer = question_.prefer;
     advice_.weighs_losses = request_.losses.has_value();
     advice_.losses = request_.losses;
@@ -426,7 +435,7 @@ class Adviser {
     add_defects(request_, advice_);
     if (is_at_bottom_) advice_.reasons.push_back(why_no_quicker(advice_));
     advice_.survival = survival_of(
-        evaluator_.tolerance(*chosen_),
+        with_store_outage(evaluator_.tolerance(*chosen_), advice_.choice().survives_outage_s),
         [&] { return evaluator_.tolerance(*chosen_, Interruption::cut); },
         request_.system && request_.system->lacks_jvm());
     advice_.cautions = evaluator_.cautions(*chosen_);

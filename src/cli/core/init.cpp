@@ -94,7 +94,7 @@ int init_command(const Command& command, const Arguments& arguments) {
       "number of nodes that are watched (default: 20 with push or pull alone; 5 with all_to_all or "
       "raft; otherwise 10)");
   add("transport", takes(kTransports),
-      "what carries the heartbeats (default: udp; with --ping: tcp)");
+      "what carries the heartbeats (default: udp; with --ping or only raft: tcp)");
   add("quiet,q", "no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"file"}, values)) return kOk;

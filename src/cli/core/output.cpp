@@ -96,8 +96,9 @@ void print_cells(const std::string& folder, const sweep::Plan& plan, const study
 
 void add_targets(po::options_description& options) {
   options.add_options()("within", takes_many("TIME"),
-                        "time within which 99 % of crashes must be detected: 30s; p50:10s for "
-                        "another percentile; repeatable")(
+                        "time within which 99 % of crashes must be detected, or have a new "
+                        "leader: 30s; p50:10s for another percentile; \"30s of first\" for another "
+                        "state; repeatable")(
       "at-most", takes_many("RATE"),
       "false alarms allowed per node: 1/month, 3/90d; for all nodes together: \"20/week per "
       "cluster\"");

@@ -28,7 +28,9 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "story/story.hpp"
 #include "study/add_ons.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
@@ -393,6 +395,12 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   }
   const sweep::WorkSize size = request.shard ? sweep::WorkSize{} : size_of(plan);
   if (!request.shard) require_memory(size);  // A shard may get only the smaller worlds.
+  for (std::size_t w = 0; sweep::summary_of(plan).strikes_leader && w < plan.worlds.size(); ++w) {
+    const std::string left_out = story::left_out_fault(plan.world(w));
+    if (left_out.empty()) continue;
+    print_remark(left_out);
+    break;
+  }
   if (!request.record.empty()) write_recording(request.record, plan.world(0), request.view.quiet);
   if (!request.levels.empty()) write_levels(request.levels, plan, request.view.quiet);
   request.programs =

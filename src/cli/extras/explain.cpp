@@ -6,11 +6,15 @@
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/plugins.hpp"
+#include "cli/core/terminal.hpp"
 #include "cli/guess.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/explain/costs.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"
+#include "flatline/study/shipped.hpp"
+#include "study/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -50,7 +54,24 @@ void read_detectors(const po::variables_map& values, const Command& command,
   for (const detect::DetectorInfo& info : detect::detectors()) request.detectors.push_back(&info);
 }
 
+// Split brain is no part of flatline, but a lesson that a shipped scenario teaches.
+bool explains_split_brain(const Arguments& given) {
+  std::string letters;
+  for (const std::string& word : given) {
+    for (const char c : word)
+      letters += c == ' ' || c == '-' || c == '_' ? "" : lower_case({&c, 1});
+  }
+  if (letters != "splitbrain") return false;
+  const scenario::Scenario lesson =
+      study::add_on::load(study::found_file("split-brain"), {}).scenario;
+  print_text(lesson.why + "\n\n" + lesson.expect +
+             "\n\nTo watch both, and for Akka's split brain resolver:\n"
+             "  flatline timeline split-brain --out lesson\n  flatline explain system akka");
+  return true;
+}
+
 int explain_command(const Command& command, const Arguments& given) {
+  if (explains_split_brain(given)) return kOk;
   const Arguments arguments = with_topic(given);
   for (const Topic& topic : add_on::topics_with_options()) {
     if (!arguments.empty() && arguments.front() == topic.name)

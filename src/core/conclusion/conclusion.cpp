@@ -31,6 +31,7 @@
 #include "report/text/conclusion_words.hpp"
 #include "report/text/next_step.hpp"
 #include "scenario/fault_facts.hpp"
+#include "scenario/lost_majority.hpp"
 #include "story/story.hpp"
 #include "study/add_ons.hpp"
 #include "study/listed_alarm.hpp"
@@ -147,6 +148,7 @@ report::Conclusion decide(report::GridInput input, report::Asked asked, const sw
   c.choice.set = set_arguments_of(*plan, cell, manifest);
   restore_digits(*plan, cell, c);
   report::Robustness found = robustness_of(c);
+  found.lost_majority = scenario::lost_majority(world);
   for (const report::Contender& one : contenders_of(c))
     found.sets[one.best.cell] =
         set_arguments_of(*plan, static_cast<std::size_t>(one.best.cell), manifest);

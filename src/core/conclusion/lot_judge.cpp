@@ -8,6 +8,8 @@
 
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
+#include "report/input/judged_row.hpp"
+#include "scenario/lost_majority.hpp"
 
 namespace flatline::study {
 
@@ -48,13 +50,12 @@ std::vector<SettingRows> LotJudge::settings() const {
 
 TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   const scenario::Target& target = judging_.targets[t];
-  std::vector<std::string> states;
-  for (std::size_t r = setting.first; r < setting.last; ++r) states.push_back(rows_[r].state);
   constexpr double kInfinite = std::numeric_limits<double>::infinity();
   TargetJudged out;
   out.target = t;
   out.excess = kInfinite;
-  const auto at = judged_state(target, states);
+  const auto at = judged_row(std::span(rows_).subspan(setting.first, setting.last - setting.first),
+                             target.state);
   if (!at) return out;
   out.row = setting.first + *at;
   const report::Row& row = rows_[*out.row];
@@ -62,7 +63,13 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   out.rarest = rarest(target, row);
   // A setting that hardly ever trusts a node raises few new alarms, so its rate proves nothing.
   if (target.is_rate() && row.mostly_suspects()) return out;
+  const bool lacks_failovers = !target.is_rate() && row.of(Measure::missed).mean > 0 &&
+                               results::consequence_of(row.kind, row.state).result != nullptr;
+  if (lacks_failovers && !out.measured.mean) return out;
   out.standing = standing_of(target, out.measured, out.rarest);
+  // The times leave out the crashes that had no failover, however long the node was down.
+  if (lacks_failovers && judging_.scenario && !scenario::lost_majority(*judging_.scenario).empty())
+    out.standing = std::max(out.standing, Standing::undecided);
   // A team that has split raises few new alarms too, so its count is only a lower bound.
   if (target.is_rate() && row.splits() && !row.is_estimated())
     out.standing = std::max(out.standing, Standing::undecided);

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
-#include "flatline/results/judged_state.hpp"
+#include "results/consequence.hpp"
 #include "sweep/estimated.hpp"
 
 namespace flatline::study {
@@ -46,7 +46,7 @@ template <typename Row, typename StateOf>
 const Row& row_in_state(const std::vector<Row>& rows, const std::string& state, StateOf state_of) {
   std::vector<std::string> states(rows.size());
   std::transform(rows.begin(), rows.end(), states.begin(), state_of);
-  return rows[results::judged_state(states, state).value_or(0)];
+  return rows[results::decisive_state(states, state).value_or(0)];
 }
 inline const report::Row& row_in_state(const std::vector<report::Row>& rows,
                                        const std::string& state) {

@@ -1,7 +1,9 @@
 #pragma once
 // The members that one member of memberlist considers dead, and since when.
 
+#include <algorithm>
 #include <cstdint>
+#include <vector>
 
 #include "flatline/base/pair_map.hpp"
 #include "flatline/base/time.hpp"
@@ -45,6 +47,19 @@ class DeadMembers {
     });
   }
   [[nodiscard]] std::uint32_t reaped() const { return reaped_; }
+  [[nodiscard]] bool is_reaped(std::uint32_t about) {
+    const Dead* const dead = all_.find(about);
+    return dead != nullptr && dead->reaped;
+  }
+  /// Those that died at `from` or later, in ascending order.
+  [[nodiscard]] std::vector<std::uint32_t> since(LocalInstant from) {
+    std::vector<std::uint32_t> out;
+    all_.for_each([&](const Dead& dead) {
+      if (dead.since >= from) out.push_back(dead.about);
+    });
+    std::ranges::sort(out);
+    return out;
+  }
 
  private:
   std::uint32_t reaped_ = 0;

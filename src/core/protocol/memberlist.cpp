@@ -3,14 +3,12 @@
 #include <algorithm>
 #include <array>
 
-#include "protocol/dead_members.hpp"
-#include "protocol/member.hpp"
-#include "protocol/suspicion_times.hpp"
+#include "protocol/memberlist_team.hpp"
 
 namespace flatline::protocol {
 namespace {
 
-constexpr TimerId kProbing{0}, kSuspecting{1}, kGossip{2}, kExchange{3}, kRelaying{4};
+constexpr TimerId kProbing{0}, kSuspecting{1}, kGossip{2}, kExchange{3}, kRelaying{4}, kRejoin{5};
 
 enum class Kind : std::uint8_t { ping, ask, ack, nack, gossip, tcp_ping, tcp_ack, state, reply };
 
@@ -21,20 +19,6 @@ constexpr std::int64_t kItemBytes = 48, kStateBytes = 72;  // a piece of news, a
 /// Numbers of probes that are made for others.
 constexpr std::uint32_t kForOthers = 1u << 31;
 
-struct MemberlistTeam {
-  MemberlistTeam(const MemberlistSettings& all, std::uint32_t nodes)
-      : settings(all),
-        roster(all.members, nodes),
-        most_members(std::max(roster.size(), all.out_of)),
-        suspicion_times(settings, most_members),
-        dead_rows(roster.size()) {}
-
-  MemberlistSettings settings;
-  Roster roster;
-  std::uint32_t most_members;  // while none is forgotten
-  SuspicionTimes suspicion_times;
-  DeadMembers::Rows dead_rows;
-};
 
 class MemberlistMember : public Member {
  public:
@@ -66,6 +50,8 @@ class MemberlistMember : public Member {
       case kExchange.value:
         exchange(context);
         return context.set_timer(kExchange, context.now() + exchange_interval());
+      case kRejoin.value:
+        return rejoin(context);
       default:
         return give_up_relaying(context);
     }
@@ -84,6 +70,7 @@ class MemberlistMember : public Member {
     answer(context, kind, sender, head);
     if (!has_items(payload)) [[likely]]
       return;
+    if (forgets()) read_items(payload, [&](const Item& item) { meet_again(context, item); });
     if (kind == Kind::state || kind == Kind::reply) {
       hear_many(context, count_items(payload),
                 [&](std::size_t i) { return merged(read_item(payload, i)); });
@@ -300,6 +287,8 @@ class MemberlistMember : public Member {
     }
     if (before == Belief::dead) dead_.remove(item.about);
     if (said == Belief::dead) dead_.add(item.about, context.now(), team_->dead_rows);
+    if (said == Belief::dead && settings_->reconnect_interval && !std::exchange(rejoins_, true))
+      context.set_timer(kRejoin, first_of(context, *settings_->reconnect_interval, Phase::spread));
     hold(context, item.about, item.claim);
     spread(item);
   }
@@ -408,6 +397,26 @@ class MemberlistMember : public Member {
       send_state(context, other, Kind::state, Dialogue::opens);
   }
 
+  // Serf tries a failed member so seldom that the whole cluster tries each about once an interval.
+  void rejoin(Context& context) {
+    const std::vector<std::uint32_t> failed = dead_.since(context.now() - hours(24));
+    rejoins_ = !failed.empty();
+    if (!rejoins_) return;
+    context.set_timer(kRejoin, context.now() + *settings_->reconnect_interval);
+    const std::size_t alive = roster().size() - failed.size();
+    const std::uint64_t drawn = uniform_below(draw(context), std::max(alive, failed.size()));
+    if (drawn < failed.size()) send_state(context, failed[drawn], Kind::state, Dialogue::opens);
+  }
+
+  // A reaped member is unknown, so nothing is said of it, and any sign of its life is news.
+  [[nodiscard]] bool forgets() const { return dead_.reaped() > 0 && settings_->reconnect_interval; }
+  void meet_again(Context& context, const Item& item) {
+    if (item.claim.belief() != Belief::alive || !dead_.is_reaped(item.about)) return;
+    dead_.remove(item.about);
+    hold(context, item.about, item.claim);
+    spread(item);
+  }
+
   // Both know what is common to all, so only what is disputed is written down.
   void send_state(Context& context, std::uint32_t to, Kind kind, Dialogue by) {
     const std::vector<std::uint32_t>& disputed = roster().beliefs.disputed();
@@ -418,11 +427,12 @@ class MemberlistMember : public Member {
     std::byte* at = std::copy(words.begin(), words.end(), payload.data());
     const Beliefs::Row claims = held();
     for (const std::uint32_t about : disputed) {
+      if (forgets() && dead_.is_reaped(about)) continue;
       const Item item{about, claims.of(about), self()};
       std::memcpy(at, &item, sizeof item);
       at += sizeof item;
     }
-    context.send(roster().member(to), payload, kStateBytes * known(), by);
+    context.send(roster().member(to), {payload.data(), at}, kStateBytes * known(), by);
   }
 
   // A death learnt in an exchange counts only as a suspicion.
@@ -459,6 +469,7 @@ class MemberlistMember : public Member {
   std::int64_t health_ = 0;  // 0: it trusts itself
   // What was heard may have moved these timers.
   bool moves_suspecting_ = false, moves_gossip_ = false;
+  bool rejoins_ = false;  // the timer for that is set
 
   // The probe that is going on.
   std::uint32_t number_ = 0, target_ = 0;

@@ -299,7 +299,9 @@ std::optional<Flaw> RaftSettings::no_member(const RaftSettings& raft) {
 std::optional<Flaw> RaftSettings::wrong_timeout(const RaftSettings& raft) {
   const Duration timeout = raft.election_timeout;
   if (raft.product == Product::etcd && timeout < raft.beats_every() * 5)
-    return Flaw{"election_timeout", "is too short", "at least 5 heartbeat intervals, as in etcd",
+    return Flaw{"election_timeout", "is too short",
+                R"(at least 5 heartbeat intervals, as in etcd, or "product": "paper". A sweep can )"
+                R"(leave such settings out: "where": "election_timeout >= 5 * heartbeat_interval")",
                 "heartbeat_interval"};
   if (raft.election_timeout_max && *raft.election_timeout_max < timeout)
     return Flaw{"election_timeout_max", "is too short", "no less than the shortest timeout"};

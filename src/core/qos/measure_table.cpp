@@ -143,9 +143,10 @@ constexpr std::array kMeasures{
     MeasureInfo{"mistakes_by_hold_up", true, "false alarms after the link had held up a heartbeat",
                 "false alarms by a link that held messages up", "count",
                 "those of M with this cause"},
-    MeasureInfo{"mistakes_by_overload", true,
-                "false alarms while the sender or the monitor was overloaded, or in a team still behind",
-                "false alarms by overload", "count", "those of M with this cause"},
+    MeasureInfo{
+        "mistakes_by_overload", true,
+        "false alarms while the sender or the monitor was overloaded, or in a team still behind",
+        "false alarms by overload", "count", "those of M with this cause"},
     MeasureInfo{"mistakes_by_clock", true, "false alarms after the monitor's wall clock was set",
                 "false alarms by a clock that was set", "count", "those of M with this cause"},
     MeasureInfo{"mistakes_by_loss", true, "false alarms after a lost message",
@@ -163,6 +164,11 @@ constexpr std::array kMeasures{
                 "are any, the detection times are those of the run",
                 "crashes that contradict the crash experiments", "count",
                 "crashes that took longer than every experiment, if chance cannot explain so many"},
+    MeasureInfo{"no_leader_share", false,
+                "share of the time in which nobody led or held the lease; a stalled leader does "
+                "not count",
+                "time without a leader", "share",
+                "time in which no node led that was up and not stalled / simulated time"},
 };
 
 }  // namespace

@@ -202,6 +202,12 @@ void add_leaders(std::vector<Estimate>& out, const Tally& tally, const Reach& re
   out.push_back(tally.team == Team::leases ? exact(twice_s) : Estimate());
 }
 
+Estimate no_leader_share(const Tally& tally, const Reach& reach) {
+  if (tally.team != Team::elects && tally.team != Team::leases) return {};
+  return share(per_batch(tally.of_nodes, [](const CommonBatch& b) { return b.no_leader_ns; }),
+               per_batch(tally.of_nodes, [](const CommonBatch& b) { return b.both_up_ns; }), reach);
+}
+
 std::int64_t sum(const RowTally& row, std::int64_t RowBatch::*member) {
   std::int64_t all = 0;
   for (const RowBatch& batch : row.batches) all += batch.*member;
@@ -337,6 +343,7 @@ std::vector<Estimate> Measurer::measure(std::size_t row_index, const DetectionSh
                     ? exact(number(row.lasting) / number(alarms))
                     : Estimate());
   out.push_back(count(0));  // Only a caller that has crash experiments can find unforeseen crashes.
+  out.push_back(no_leader_share(tally, node_reach_));
   return out;
 }
 

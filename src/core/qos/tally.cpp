@@ -45,6 +45,7 @@ void CommonBatch::merge(const CommonBatch& other) {
   replaced += other.replaced;
   replaced_late += other.replaced_late;
   two_lead_ns += other.two_lead_ns;
+  no_leader_ns += other.no_leader_ns;
 }
 
 void CurveBatch::merge(const CurveBatch& other) {

@@ -159,6 +159,7 @@ void exchange(Go& go, CommonBatch& batch) {
   go(batch.replaced);
   go(batch.replaced_late);
   go(batch.two_lead_ns);
+  go(batch.no_leader_ns);
 }
 
 template <typename Go, typename Value>

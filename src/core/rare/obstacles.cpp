@@ -10,6 +10,7 @@
 #include "rare/doubts.hpp"
 #include "rare/groups.hpp"
 #include "rare/model_queries.hpp"
+#include "rare/scripted.hpp"
 #include "rare/tails.hpp"
 #include "sim/check_exchange.hpp"
 
@@ -120,6 +121,8 @@ std::vector<Obstacle> obstacles_in(const scenario::Scenario& scenario) {
     found.push_back({link_obstacle(rule, scenario.push.interval), Reach::faults});
     found.push_back({late_check_obstacle(scenario, rule), Reach::faults});
   });
+  if (scenario.team && strikes_leader_for_ever(scenario))
+    found.push_back({"a fault that recurs names the leader, whom only a whole run knows"});
   const scenario::Scenario steady = steady_part(scenario);
   found.push_back({phase_obstacle(steady)});
   // A new kind of fault stops the compiler here. Refuse it if steering cannot force all its rare

@@ -242,7 +242,12 @@ std::vector<bool> rows_tripped(Scenario alone, const std::vector<JudgedSetting>&
   const Duration interval = alone.push.interval;
   const Duration first = *std::ranges::min_element(faults, {}, &Fault::at)->at;
   // The faults move earlier by whole intervals, so they keep their phase to the heartbeats.
-  const Duration sooner = interval * (first.ns / interval.ns - 1);
+  // A fault of the leader must leave time for the first election.
+  constexpr std::int64_t kToElect = 1000;
+  const std::int64_t intervals = first.ns / interval.ns;
+  const bool needs_leader = std::ranges::any_of(faults, &Fault::names_leader);
+  const Duration sooner =
+      interval * (intervals - (needs_leader ? std::min(intervals, kToElect) : 1));
   Duration end{};
   std::set<std::size_t> senders;
   for (const Fault& fault : faults) {
@@ -376,12 +381,18 @@ std::vector<std::vector<std::string>> tripped_in_trials(const Scenario& scenario
 Scenario recurring_part(Scenario scenario) {
   keep_only(scenario.world.faults, [&](std::size_t, const Fault& fault) {
     return (fault.kind == FaultKind::crash || !is_failure(fault)) && !fault.is_timing_only &&
-           !is_one_off(fault, scenario.duration);
+           !fault.names_leader() && !is_one_off(fault, scenario.duration);
   });
   for (const Fault& fault : list_of(scenario.world.faults)) {
     if (fault.at) fault.repeat->times = 0;
   }
   return scenario;
+}
+
+bool strikes_leader_for_ever(Scenario scenario) {
+  return std::ranges::any_of(list_of(scenario.world.faults), [&](const Fault& fault) {
+    return fault.names_leader() && !is_one_off(fault, scenario.duration);
+  });
 }
 
 Scenario steady_part(Scenario scenario) {

@@ -39,4 +39,7 @@ std::vector<std::vector<std::string>> tripped_in_trials(
     const scenario::Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
     Duration warm_up);
 
+/// Whether a fault that recurs names the leader. recurring_part() leaves such a fault out.
+bool strikes_leader_for_ever(scenario::Scenario scenario);
+
 }  // namespace flatline::rare

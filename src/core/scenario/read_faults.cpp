@@ -6,6 +6,8 @@
 #include <map>
 
 #include "flatline/base/text.hpp"
+#include "flatline/world/fault_list.hpp"
+#include "scenario/read_victims.hpp"
 #include "scenario/reader.hpp"
 #include "scenario/shapes_faults.hpp"
 
@@ -14,9 +16,10 @@ namespace {
 
 class FaultReader {
  public:
-  /// `end` is when the run ends, if that is known.
-  FaultReader(Context& context, std::optional<Duration> end, world::Faults& faults)
-      : context_(context), end_(end), faults_(faults) {}
+  FaultReader(Context& context, Scenario& scenario)
+      : context_(context), scenario_(scenario), faults_(scenario.world.faults) {
+    if (scenario.duration.ns > 0) end_ = scenario.duration;
+  }
 
   void read(const Spot& entry) {
     Fields fields(context_, entry, kFault);
@@ -102,7 +105,9 @@ class FaultReader {
     } else if (named == "node" && spot.node->kind == Kind::list) {
       context_.refuse(spot, "a list is not one node", "\"nodes\" for several");
     } else {
-      out.nodes = nodes.at(context_, spot).value_or(out.nodes);
+      const NamedVictims victims = read_victims(fields, named, scenario_);
+      out.nodes = victims.nodes;
+      if (victims.names_leader) out.leader = world::Side::a;
     }
     if (named == "node" && out.nodes.size() > 1) {
       context_.refuse(
@@ -224,6 +229,10 @@ class FaultReader {
       context_.refuse(fields.get("stagger"), "\"stagger\" does not go with \"node\"",
                       "\"nodes\" or \"places\"");
     }
+    if (fields.has("stagger") && fields.has("nodes") && target.leader != world::Side::none) {
+      context_.refuse(fields.get("stagger"), "\"stagger\" does not go with \"leader\"",
+                      "an entry of its own for the crash of the leader");
+    }
     // A node by itself is a place of one.
     std::vector<std::vector<NodeId>> together;
     for (const auto& place : target.places) together.push_back(place.nodes);
@@ -234,7 +243,8 @@ class FaultReader {
     for (const auto& nodes : together) {
       for (const NodeId node : nodes) {
         crash.node = node;
-        crashes_.push_back({crash, fields.get("at")});
+        if (&nodes == &together.back()) crash.leader = target.leader;
+        if (crash.leader == world::Side::none) crashes_.push_back({crash, fields.get("at")});
         faults_.scheduled_crashes.push_back(crash);
       }
       crash.at += stagger;
@@ -265,6 +275,7 @@ class FaultReader {
     }
     if (when.timing != Timing::scheduled || !when.at) return;
     world::ScheduledStall stall{target.nodes, *when.at, when.length.value, on_wake, when.repeat};
+    stall.leader = target.leader;
     if (target.places.empty()) faults_.scheduled_stalls.push_back(stall);
     stall.whole_host = true;
     for (const auto& place : target.places) {
@@ -276,16 +287,8 @@ class FaultReader {
   void read_partition(Fields& fields) {
     const Spot a = fields.get("a");
     const Spot b = fields.get("b");
-    world::PartitionSides sides;
-    if (a) sides.a = context_.nodes().at(context_, a).value_or(sides.a);
-    if (b) sides.b = context_.nodes().at(context_, b).value_or(sides.b);
+    world::PartitionSides sides = read_sides(fields, scenario_);
     sides.direction = fields.value<world::Direction>("direction").value_or(sides.direction);
-    const auto common =
-        std::find_first_of(sides.b.begin(), sides.b.end(), sides.a.begin(), sides.a.end());
-    if (common != sides.b.end()) {
-      context_.refuse(b, context_.nodes().cluster.name(*common) + " is on both sides",
-                      "sides without a common node");
-    }
     const When when = this->when(fields, Length::plain);
     const bool each = fields.value<bool>("each").value_or(false);
     if (each && when.timing == Timing::scheduled) {
@@ -396,7 +399,8 @@ class FaultReader {
   }
 
   Context& context_;
-  std::optional<Duration> end_;
+  const Scenario& scenario_;
+  std::optional<Duration> end_;  // of the run, if that is known
   world::Faults& faults_;
   std::vector<Placed> crashes_;
   std::map<std::string, int> ordinals_;
@@ -404,11 +408,12 @@ class FaultReader {
 
 }  // namespace
 
-void read_faults(Fields& scenario, std::optional<Duration> duration, world::Faults& faults) {
+void read_faults(Fields& scenario, Scenario& out) {
+  world::Faults& faults = out.world.faults;
   const Spot list = scenario.get("faults");
   Context& context = scenario.context();
   if (!list || !is_list(context, list, 0)) return;
-  FaultReader reader(context, duration, faults);
+  FaultReader reader(context, out);
   const std::vector<std::size_t>& idle = context.session().options.idle_faults;
   for (std::size_t i = 0; i < list.node->members.size(); ++i) {
     if (std::find(idle.begin(), idle.end(), i) == idle.end()) {
@@ -420,6 +425,18 @@ void read_faults(Fields& scenario, std::optional<Duration> duration, world::Faul
     }
   }
   reader.check_crashes();
+  // The run is simulated up to each of these faults once more, so the work grows with their square.
+  constexpr std::int64_t kMostOfLeader = 300;
+  std::int64_t of_leader = 0;
+  for (const auto& fault : list_of(faults)) {
+    if (fault.at && fault.names_leader() && of_leader <= kMostOfLeader)
+      of_leader += fault.repeat->count(out.duration - *fault.at);
+  }
+  if (of_leader > kMostOfLeader) {
+    context.refuse(list, "the leader is struck " + std::to_string(of_leader) + " times in one run",
+                   "at most " + std::to_string(kMostOfLeader) +
+                       ": a shorter duration with more replications, or fewer \"times\"");
+  }
 }
 
 }  // namespace flatline::scenario

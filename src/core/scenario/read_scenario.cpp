@@ -145,8 +145,7 @@ Scenario read_body(Context& context, Fields& fields) {
     out.world.clocks = *std::move(clocks);
   read_links(fields, out.world);
   read_watch(fields, out);
-  const bool has_end = out.duration.ns > 0;
-  read_faults(fields, has_end ? std::optional(out.duration) : std::nullopt, out.world.faults);
+  read_faults(fields, out);
   out.world.reconnect = fields.value<world::Reconnect>("reconnect");
   read_detectors(fields, out);
   if (context.problems().empty()) check_total(fields, out);

@@ -296,7 +296,7 @@ Nodes read_nodes(Context& context, Fields& scenario);
 void read_zones(Fields& scenario, Scenario& out);
 void read_links(Fields& scenario, world::Model& model);
 /// `duration` is when the run ends, if that is known.
-void read_faults(Fields& scenario, std::optional<Duration> duration, world::Faults& faults);
+void read_faults(Fields& scenario, Scenario& out);
 /// `interval` is that of the heartbeats; 0 if it could not be read.
 void read_detectors(Fields& scenario, Scenario& out);
 /// Sets Scenario::node_sample, or refuses "sample_nodes". REQUIRES: all else was read well.

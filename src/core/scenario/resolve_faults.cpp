@@ -63,7 +63,8 @@ class FaultWriter {
 
   void add_crashes(const world::Faults& faults) {
     for (const auto& crash : faults.scheduled_crashes) {
-      Node node = one("node", text_node(cluster_.name(crash.node)));
+      Node node =
+          one("node", text_node(crash.leader == Side::a ? "leader" : cluster_.name(crash.node)));
       add_strikes(node, {crash.at, crash.repeat, {}, {}, {}}, false);
       if (crash.recover_after) add(node, "recover_after", duration_node(*crash.recover_after));
       if (crash.slow_start.ns > 0) add(node, "slow_start", duration_node(crash.slow_start));
@@ -84,7 +85,7 @@ class FaultWriter {
   void add_stalls(const world::Faults& faults) {
     for (const auto& stall : faults.scheduled_stalls) {
       Node node = stall.whole_host ? one("places", text_node(place_of(stall.nodes)))
-                                   : one("nodes", nodes_node(cluster_, stall.nodes));
+                                   : one("nodes", victims(stall.nodes, stall.leader == Side::a));
       add_strikes(node, {stall.at, stall.repeat, {}, {}, Distribution::constant(stall.length)});
       put("stall", add(node, "on_wake", node_of({}, kOnWake, stall.on_wake)));
     }
@@ -97,8 +98,12 @@ class FaultWriter {
 
   void add_partitions(const world::Faults& faults) {
     for (const auto& cut : faults.scheduled_partitions) {
-      Node node = one("a", nodes_node(cluster_, cut.sides.a));
-      add(node, "b", nodes_node(cluster_, cut.sides.b));
+      const auto side = [&](Side which, const std::vector<NodeId>& nodes) {
+        return cut.sides.others == which ? text_node("others")
+                                         : victims(nodes, cut.sides.leader == which);
+      };
+      Node node = one("a", side(Side::a, cut.sides.a));
+      add(node, "b", side(Side::b, cut.sides.b));
       add_strikes(node, {cut.at, cut.repeat, {}, {}, Distribution::constant(cut.length)});
       put("partition", add(node, "direction", node_of({}, kDirection, cut.sides.direction)));
     }
@@ -138,6 +143,16 @@ class FaultWriter {
   Node take() { return std::move(list_); }
 
  private:
+  using Side = world::Side;
+
+  [[nodiscard]] Node victims(const std::vector<NodeId>& nodes, bool names_leader) const {
+    if (!names_leader) return nodes_node(cluster_, nodes);
+    if (nodes.size() == 1) return text_node("leader");
+    Node list = nodes_node(cluster_, {nodes.begin(), nodes.end() - 1});
+    if (list.kind != Kind::list) list = list_node({list});
+    return add(list, "", text_node("leader"));
+  }
+
   void put(std::string_view kind, Node node) { add(list_, "", one(kind, std::move(node))); }
 
   /// When it strikes, and the rows of its own.

@@ -40,7 +40,9 @@ inline constexpr int kTimes = 2;
 inline constexpr int kWays = 3;
 
 inline constexpr std::tuple kStruckRows{
-    row("node", Takes::node, "The one node that is affected.", key::one_of(kWhom)),
+    row("node", Takes::node,
+        "The one node that is affected. With `at`, \"leader\" is the member that leads then.",
+        key::one_of(kWhom)),
     row("nodes", Takes::nodes, "The nodes that are affected, each by itself.", key::one_of(kWhom)),
     row("places", Takes::nodes, "The places that are affected, each as a whole.",
         key::one_of(kWhom))};
@@ -132,8 +134,10 @@ inline constexpr auto kPartition = shape<ByHand>(
      "tunnel. Messages already on their way when the partition starts still arrive. A flapping "
      "link is a partition that repeats.",
      R"("partition": {"a": "worker", "b": "monitor", "at": "1d", "length": "30s"})"},
-    row("a", Takes::nodes, "One side.", key::required),
-    row("b", Takes::nodes, "The other side; no node is on both.", key::required),
+    row("a", Takes::nodes, "One side. With `at`, \"leader\" is the member that leads then.",
+        key::required),
+    row("b", Takes::nodes, "The other side; no node is on both. \"others\" is all other nodes.",
+        key::required),
     row("each", Takes::boolean,
         "Whether every node of a is cut off from b by itself, at random times of its own; not with "
         "at.",

@@ -41,6 +41,12 @@ struct Leadership {
   SimInstant start{}, end = SimInstant::never();
 };
 
+/// A member that has once led takes another one for its leader.
+struct Following {
+  NodeId node{}, leader{};
+  SimInstant at{};
+};
+
 /// From `at` on, so many members lead and are not paused.
 struct LeaderCount {
   SimInstant at{};
@@ -81,6 +87,7 @@ class Chronicle final : public Listener {
   std::vector<Suspicion> suspicions;  ///< Those of one pair and row are in the order of time.
   std::vector<Leadership> leaders;    ///< In the order of their start.
   std::vector<LeaderCount> leader_counts;
+  std::vector<Following> followings;  ///< In the order of time.
 
   // What the accounts and the ledger report.
 

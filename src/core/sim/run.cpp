@@ -81,7 +81,7 @@ template <typename Run>
 qos::Tally on_stage(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
                     const Block& block, const std::atomic<bool>* stop, const Run& run) {
   BlockPrograms programs(settings);
-  Stage stage(world, settings, block.replication);
+  Stage stage(world, settings, block.replication, nullptr, stop);
   if (const std::vector<JudgedSetting> listeners = programs.listeners(); !listeners.empty()) {
     Stage before(world, listeners, block.replication);
     before.programs = stage.programs = &programs;

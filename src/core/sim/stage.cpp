@@ -87,11 +87,13 @@ std::vector<JudgedSetting> judging_in(const scenario::Scenario& scenario,
 }  // namespace
 
 Stage::Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& settings,
-             std::uint32_t replication_number, world::Steering* steering)
-    : world(&prepared),
+             std::uint32_t replication_number, world::Steering* steering,
+             const std::atomic<bool>* stop)
+    : aimed(aim_at_leaders(prepared, replication_number, stop)),
+      world(aimed ? &*aimed->prepared : &prepared),
       replication(replication_number),
       streams(prepared.scenario().seed, replication_number),
-      truth(truth_of(prepared, streams, steering)),
+      truth(truth_of(*world, streams, steering)),
       panel(judging_in(prepared.scenario(), settings), prepared.scenario().push.interval,
             sample_every(prepared.scenario()), has_several_monitors(prepared.scenario().push),
             any_pauses(truth, prepared.scenario().push.to),
@@ -271,7 +273,9 @@ world::ReturnPath Stage::return_path(NodeId from, NodeId to) const {
   // Where monitors ask, the steering of that direction belongs to their own messages.
   if (truth.steering() != nullptr && !world->scenario().push.asks)
     back.conditions.steering = truth.steering()->link(receiver, sender);
-  return {std::move(back), truth.crashes(sender)};
+  const auto* raft = std::get_if<protocol::RaftSettings>(&world->scenario().watch);
+  return {std::move(back), truth.crashes(sender),
+          raft != nullptr && raft->product == protocol::RaftSettings::Product::etcd};
 }
 
 world::Link Stage::open_link(NodeId from, NodeId to) {

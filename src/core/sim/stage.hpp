@@ -13,6 +13,7 @@
 #include "flatline/world/bottleneck.hpp"
 #include "flatline/world/timeline.hpp"
 #include "sim/accounting/pair_account.hpp"
+#include "sim/leader_faults.hpp"
 #include "sim/stream/calm.hpp"
 #include "sim/stream/run_buffer.hpp"
 #include "sim/stream/sample.hpp"
@@ -52,7 +53,8 @@ class BlockPrograms;
 
 struct Stage {
   Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& settings,
-        std::uint32_t replication, world::Steering* steering = nullptr);
+        std::uint32_t replication, world::Steering* steering = nullptr,
+        const std::atomic<bool>* stop = nullptr);
 
   /// One crash experiment in so many is booked row by row where rows share a slope: few enough to
   /// be cheap, and a power of two. Seen from the plan alone.
@@ -79,6 +81,7 @@ struct Stage {
   /// What tells calm time on that link; null if all its heartbeats must be simulated.
   [[nodiscard]] CalmFinder* calm_finder(NodeId from, NodeId to);
 
+  std::unique_ptr<const AimedWorld> aimed;  ///< Null unless a fault names the leader.
   const PreparedWorld* world;
   std::uint32_t replication;
   random::StreamFactory streams;

@@ -10,11 +10,10 @@
 namespace flatline::sim {
 namespace {
 
-void add_partitions(TimelineRecorder& recorder, const PreparedWorld& world, const Block& block,
+void add_partitions(TimelineRecorder& recorder, const Stage& stage, const Block& block,
                     SimInstant end) {
-  const scenario::Scenario& scenario = world.scenario();
-  const random::StreamFactory streams(scenario.seed, block.replication);
-  const world::Truth truth = world.truth(streams);
+  const scenario::Scenario& scenario = stage.world->scenario();
+  const world::Truth& truth = stage.truth;
   for (std::size_t i = block.first; i < block.last; ++i) {
     const NodeId sender = scenario.push.from[i];
     for (const NodeId monitor : scenario.push.monitors_of(i)) {
@@ -30,10 +29,9 @@ void add_partitions(TimelineRecorder& recorder, const PreparedWorld& world, cons
 
 // Simulates the block up to `end`, or until one of the flags is set, and reports its events to
 // `follower`.
-void listen(const PreparedWorld& world, const std::vector<JudgedSetting>& settings,
-            const Block& block, SimInstant end, Follower& follower,
+void listen(Stage& stage, const Block& block, SimInstant end, Follower& follower,
             const std::atomic<bool>* stop = nullptr, const std::atomic<bool>* enough = nullptr) {
-  Stage stage(world, settings, block.replication);
+  const PreparedWorld& world = *stage.world;
   qos::Tally tally = stage.make_tally();
   EventEngine engine(stage, coupled(world.scenario(), block), end, tally, Judging::one_by_one,
                      &follower);
@@ -43,9 +41,9 @@ void listen(const PreparedWorld& world, const std::vector<JudgedSetting>& settin
 // Records a timeline. simulate(follower, until) must report all events up to `until` to the
 // follower.
 template <typename Simulate>
-std::vector<TimelineEntry> record(const PreparedWorld& world, const Block& block, Duration length,
+std::vector<TimelineEntry> record(const Stage& stage, const Block& block, Duration length,
                                   std::size_t limit, SimInstant from, const Simulate& simulate) {
-  const scenario::Scenario& scenario = world.scenario();
+  const scenario::Scenario& scenario = stage.world->scenario();
   const auto monitors = scenario.push.monitors_of(scenario.push.first_watched());
   TimelineRecorder recorder(limit, monitors.empty() ? NodeId{} : monitors.front(), from);
   const SimInstant end = std::min(from + length, SimInstant{scenario.duration.ns});
@@ -57,7 +55,7 @@ std::vector<TimelineEntry> record(const PreparedWorld& world, const Block& block
   Follower follower(scenario, block, recorder);
   follower.follow_messages_until(end);
   simulate(follower, last);
-  add_partitions(recorder, world, block, end);
+  add_partitions(recorder, stage, block, end);
   return recorder.take();
 }
 
@@ -67,15 +65,13 @@ std::optional<SimInstant> first_trouble(const PreparedWorld& world,
                                         const std::vector<JudgedSetting>& settings,
                                         const Block& block, Duration search,
                                         const std::atomic<bool>* stop) {
-  using Watched = protocol::TeamSettings::Watched;
   const auto& team = world.scenario().team;
   // If only a leader is watched, the crash of another member does not count.
-  const bool one_leads =
-      team && (team->whom() == Watched::leader || team->whom() == Watched::holder);
-  TroubleFinder finder(!one_leads);
+  TroubleFinder finder(!team || !team->has_leader());
   const Duration end = std::min(search, world.scenario().duration);
   Follower follower(world.scenario(), block, finder);
-  listen(world, settings, block, {end.ns}, follower, stop, finder.stop());
+  Stage stage(world, settings, block.replication, nullptr, stop);
+  listen(stage, block, {end.ns}, follower, stop, finder.stop());
   return finder.first();
 }
 
@@ -83,8 +79,9 @@ std::vector<TimelineEntry> record_timeline(const PreparedWorld& world,
                                            const std::vector<JudgedSetting>& settings,
                                            const Block& block, Duration length, std::size_t limit,
                                            SimInstant from) {
-  return record(world, block, length, limit, from, [&](Follower& follower, SimInstant until) {
-    listen(world, settings, block, until, follower);
+  Stage stage(world, settings, block.replication);
+  return record(stage, block, length, limit, from, [&](Follower& follower, SimInstant until) {
+    listen(stage, block, until, follower);
   });
 }
 
@@ -93,10 +90,10 @@ RecordedRun run_recorded(const PreparedWorld& world, const std::vector<JudgedSet
                          const std::atomic<bool>* stop) {
   const scenario::Scenario& scenario = world.scenario();
   FLATLINE_CHECK(scenario.team != nullptr, "only a team tells its verdicts at once");
-  Stage stage(world, settings, block.replication);
+  Stage stage(world, settings, block.replication, nullptr, stop);
   RecordedRun run{stage.make_tally(), {}};
   run.timeline =
-      record(world, block, length, limit, from, [&](Follower& follower, SimInstant until) {
+      record(stage, block, length, limit, from, [&](Follower& follower, SimInstant until) {
         EventEngine engine(stage, coupled(scenario, block), {scenario.duration.ns}, run.tally,
                            Judging::together, &follower);
         engine.run_heard_until(until, stop);

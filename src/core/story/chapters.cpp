@@ -7,6 +7,7 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/report/units.hpp"
+#include "story/leaders.hpp"
 #include "story/words.hpp"
 
 namespace flatline::story {
@@ -61,13 +62,14 @@ class ChapterWriter {
     for (std::size_t s = 0; s < retelling_.settings.size(); ++s) {
       const Setting& setting = retelling_.settings[s];
       std::int64_t witnesses = 0;
-      const auto tracks = retelling_.tracks_of(incident);
+      const auto tracks = retelling_.tracks_of(setting.world, incident);
       for (const world::FaultTrack* track : tracks) {
         if (has_leaders(retelling_.scenario_of(setting)) &&
             !holds(leaders_at(setting, incident.start), *track->node))
           continue;
         for (const NodeId monitor : retelling_.monitors_of(setting.world, *track->node))
-          witnesses += retelling_.is_up(monitor, incident.start, incident.start) ? 1 : 0;
+          witnesses +=
+              retelling_.is_up(setting.world, monitor, incident.start, incident.start) ? 1 : 0;
       }
       const bool is_seen = std::ranges::any_of(
           setting.states, [&](State one) { return outcome_in(outcomes, s, one).detections > 0; });
@@ -82,7 +84,9 @@ class ChapterWriter {
   }
 
   // Who leads from the start of the incident until `until`, and then until one member leads alone.
-  void add_leaders(std::size_t s, SimInstant start, SimInstant until) {
+  void add_leaders(std::size_t s, const Incident& incident, SimInstant until) {
+    const SimInstant start = incident.start;
+    is_partition_ = incident.kind == FaultKind::partition;
     const Setting& setting = retelling_.settings[s];
     for (const bool several : {false, true}) {
       for (const auto& [begin, end] : leader_gaps(setting, several, start, retelling_.to))
@@ -106,13 +110,26 @@ class ChapterWriter {
       set(later.size() == 2 ? "then" : "last of " + std::to_string(later.size()) + " new leaders",
           s, names_of({later.back().node}) + " " + after(later.back().start - start));
     add_gaps(s, start, until, !later.empty());
+    if (before.empty() || later.empty()) return;
+    if (std::string back = format_return(retelling_, setting, incident, before.back(), until);
+        !back.empty())
+      set("the old leader, once back", s, std::move(back));
   }
 
   void add_gaps(std::size_t s, SimInstant begin, SimInstant end, bool even_if_none) {
-    for (const bool several : {false, true}) {
+    const Setting& setting = retelling_.settings[s];
+    const auto length_of = [](const TimeSpans& spans) {
       Duration sum{};
-      for (const auto& gap : leader_gaps(retelling_.settings[s], several, begin, end))
-        sum += gap.second - gap.first;
+      for (const auto& [first, last] : spans) sum += last - first;
+      return sum;
+    };
+    if (const Duration cut = length_of(cut_off_leaders(retelling_, setting, begin, end));
+        cut.ns > 1)
+      set("majority without a leader", s,
+          report::readable_time(
+              (cut + length_of(leader_gaps(setting, false, begin, end))).seconds()));
+    for (const bool several : {false, true}) {
+      Duration sum = length_of(leader_gaps(setting, several, begin, end));
       // A part ends a nanosecond after --to.
       if (sum.ns == 1) sum = {};
       if (sum.ns > 0 || even_if_none)
@@ -169,12 +186,13 @@ class ChapterWriter {
   void add_alarms_of(std::size_t s, State state, const Outcome& outcome,
                      std::optional<SimInstant> start) {
     const scenario::Scenario& scenario = retelling_.scenario_of(retelling_.settings[s]);
-    const std::string name =
-        state != State::suspected
-            ? std::string(has_leaders(scenario) ? "leader wrongly " : "wrongly ") +
-                  format_state(s, state)
-        : disconnects(scenario) ? "needless disconnects"
-                                : "false suspicions";
+    const std::string name = state != State::suspected
+                                 ? std::string(!has_leaders(scenario) ? "wrongly "
+                                               : is_partition_        ? "live leader "
+                                                                      : "leader wrongly ") +
+                                       format_state(s, state)
+                             : disconnects(scenario) ? "needless disconnects"
+                                                     : "false suspicions";
     set(name, s, count_text(outcome.alarms));
     // A sum over many faults has no times.
     if (outcome.first_alarm == SimInstant::never()) return;
@@ -217,6 +235,7 @@ class ChapterWriter {
   const Retelling& retelling_;
   report::Chapter chapter_;
   std::vector<std::string> keys_;  // of the rows
+  bool is_partition_ = false;      // It is not wrong to replace a leader that is cut off.
 };
 
 const Outcomes& outcomes_of(const Retelling& retelling, const Incident& incident) {
@@ -240,7 +259,7 @@ report::Chapter incident_chapter(const Retelling& retelling, const Incident& inc
     const SimInstant end = incident.end == SimInstant::never() ? incident.start : incident.end;
     const Duration grace =
         std::min(scenario.push.interval, kLongestTime / kBeatsAfterFault) * kBeatsAfterFault;
-    writer.add_leaders(s, incident.start, next > end ? std::min(next, end + grace) : end + grace);
+    writer.add_leaders(s, incident, next > end ? std::min(next, end + grace) : end + grace);
   }
   if (is_real_failure(incident.kind)) writer.add_detections(incident, outcomes);
   writer.add_alarms(outcomes, incident.start, !is_real_failure(incident.kind) && !has_only_leaders);
@@ -279,19 +298,6 @@ report::Chapter other_incidents(const Retelling& retelling, const std::vector<In
 }
 
 }  // namespace
-
-std::vector<std::pair<SimInstant, SimInstant>> leader_gaps(const Setting& setting, bool several,
-                                                           SimInstant begin, SimInstant end) {
-  std::vector<std::pair<SimInstant, SimInstant>> gaps;
-  const std::vector<sim::LeaderCount>& counts = setting.leader_counts;
-  for (std::size_t i = 0; i <= counts.size(); ++i) {
-    const std::uint32_t count = i == 0 ? 0 : counts[i - 1].count;
-    const SimInstant first = i == 0 ? begin : std::max(begin, counts[i - 1].at);
-    const SimInstant last = i == counts.size() ? end : std::min(end, counts[i].at);
-    if (first < last && (several ? count > 1 : count == 0)) gaps.emplace_back(first, last);
-  }
-  return gaps;
-}
 
 std::vector<Incident> notable_incidents(const Retelling& retelling) {
   constexpr std::size_t kMostScripted = 12, kFewOthers = 5, kMostHarmful = 3;

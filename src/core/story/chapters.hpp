@@ -16,10 +16,6 @@ std::vector<Incident> notable_incidents(const Retelling& retelling);
 std::vector<report::Chapter> chapters_of(const Retelling& retelling,
                                          const std::vector<Incident>& notable);
 
-/// The stretches of [begin, end) in which nobody leads, or in which several members do.
-std::vector<std::pair<SimInstant, SimInstant>> leader_gaps(const Setting& setting, bool several,
-                                                           SimInstant begin, SimInstant end);
-
 /// Pictures of the run and of the scripted faults.
 void add_charts(const Retelling& retelling, const std::vector<Incident>& notable,
                 report::Story& story);

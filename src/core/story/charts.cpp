@@ -7,6 +7,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/report/text.hpp"
 #include "story/chapters.hpp"
+#include "story/leaders.hpp"
 #include "story/words.hpp"
 
 namespace flatline::story {
@@ -93,7 +94,7 @@ class LaneChooser {
     };
     for (const Incident& incident : notable_) {
       if (!window_.meets(incident.start, incident.end)) continue;
-      const auto tracks = retelling_.tracks_of(incident);
+      const auto tracks = retelling_.tracks_of(setting.world, incident);
       for (const std::size_t t : evenly(tracks.size(), 2)) {
         add(tracks[t]->struck().front());
         if (!tracks[t]->node) add(tracks[t]->sides->b.front());
@@ -128,6 +129,9 @@ class LaneChooser {
 
   [[nodiscard]] report::NodeLane gaps_lane(const Setting& setting) const {
     report::NodeLane lane{"cluster"};
+    for (const auto& [first, last] :
+         cut_off_leaders(retelling_, setting, window_.begin, window_.end))
+      add_shade(first, last, "leader_cut_off", lane);
     for (const bool several : {false, true}) {
       for (const auto& [first, last] : leader_gaps(setting, several, window_.begin, window_.end))
         add_shade(first, last, several ? "two_leaders" : "no_leader", lane);
@@ -155,20 +159,25 @@ class LaneChooser {
     add_bars(profile, static_cast<double>(retelling_.monitors_of(setting.world, node).size()),
              lane);
     lane.actions = window_.times(profile.actions);
-    for (const std::uint32_t number : retelling_.faults().tracks_of(node)) {
-      const world::FaultTrack& track = retelling_.faults().tracks()[number];
-      // If one member of a team is cut off from several, only that member is shaded.
-      if (!track.node && retelling_.scenario_of(setting).team) {
+    for (const std::uint32_t number : retelling_.faults(setting.world).tracks_of(node)) {
+      const world::FaultTrack& track = retelling_.faults(setting.world).tracks()[number];
+      const char* what = facts_of_kind(track.kind).key;
+      if (!track.node) {
         const auto &a = track.sides->a, &b = track.sides->b;
-        const std::vector<NodeId>& few = a.size() < b.size() ? a : b;
-        if (few.size() == 1 && a.size() != b.size() && few.front() != node) continue;
+        const std::vector<NodeId>& few = a.size() <= b.size() ? a : b;
+        // If one member of a team is cut off from several, only that member is shaded.
+        const bool is_alone =
+            retelling_.scenario_of(setting).team && few.size() == 1 && a.size() != b.size();
+        if (is_alone && few.front() != node) continue;
+        if (!is_alone && track.kind == FaultKind::partition && !holds(few, node))
+          what = "partition_other_side";
       }
       for (const world::Occurrence& one : track.occurrences) {
         if (!window_.meets(one.start, one.end)) continue;
         const Incident incident{one.start, track.kind, one.end};
         if (one.end >= one.start + column() / 2 || retelling_.outcomes.contains(incident) ||
             holds(notable_, incident)) {
-          add_shade(one.start, one.end, facts_of_kind(track.kind).key, lane);
+          add_shade(one.start, one.end, what, lane);
         } else {
           hides_faults_ = true;
         }
@@ -372,10 +381,10 @@ report::PairCloseUp pair_close_up(const Retelling& retelling, const IncidentClos
   out.losses = window.times(beats.losses, start);
   out.arrivals = window.times(beats.arrivals, start);
   for (const NodeId node : {beats.node, *beats.monitor}) {
-    for (const std::uint32_t number : retelling.faults().tracks_of(node)) {
-      const world::FaultTrack& track = retelling.faults().tracks()[number];
+    for (const std::uint32_t number : retelling.faults(close_up.world).tracks_of(node)) {
+      const world::FaultTrack& track = retelling.faults(close_up.world).tracks()[number];
       if (track.sides != nullptr &&
-          (!retelling.faults().separates(number, beats.node, *beats.monitor) ||
+          (!retelling.faults(close_up.world).separates(number, beats.node, *beats.monitor) ||
            (!track.node && node != beats.node)))
         continue;
       for (const world::Occurrence& one : track.occurrences) {

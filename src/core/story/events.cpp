@@ -32,7 +32,7 @@ struct Event {
   SimInstant at{};
   Of of = Of::fault;
   std::uint32_t index = 0;  // of the track, of the setting, or in the sorted suspicions
-  std::uint32_t part = 0;   // of the leadership in its setting
+  std::uint32_t part = 0;   // of the leadership in its setting, or the history of the track
   bool is_end = false;
   auto operator<=>(const Event&) const = default;
 };
@@ -64,11 +64,13 @@ class EventWriter {
       if (end >= retelling_.from && end < retelling_.to)
         all.push_back({end, event.of, event.index, event.part, true});
     };
-    const std::vector<world::FaultTrack>& tracks = retelling_.faults().tracks();
-    for (std::uint32_t t = 0; t < tracks.size(); ++t) {
-      if (!retelling_.shows(tracks[t])) continue;
-      for (const world::Occurrence& one : tracks[t].occurrences)
-        add({one.start, Event::Of::fault, t}, one.end);
+    for (std::uint32_t h = 0; h < retelling_.histories(); ++h) {
+      const std::vector<world::FaultTrack>& tracks = retelling_.faults(h).tracks();
+      for (std::uint32_t t = 0; t < tracks.size(); ++t) {
+        if (!retelling_.shows(tracks[t])) continue;
+        for (const world::Occurrence& one : tracks[t].occurrences)
+          add({one.start, Event::Of::fault, t, h}, one.end);
+      }
     }
     for (std::uint32_t s = 0; s < retelling_.settings.size(); ++s) {
       const std::vector<sim::Leadership>& leaders = retelling_.settings[s].leaders;
@@ -117,7 +119,10 @@ class EventWriter {
   }
 
   void fill_fault(const Event& event, Fields& fields) const {
-    const world::FaultTrack& track = retelling_.faults().tracks()[event.index];
+    const world::FaultTrack& track = retelling_.faults(event.part).tracks()[event.index];
+    // Worlds with faults of their own are teams, which have one setting each.
+    if (retelling_.histories() > 1)
+      std::tie(fields[4], fields[7]) = std::tie(labels_[event.part], cells_[event.part]);
     const bool is_crash = track.kind == world::FaultKind::crash;
     fields[1] = word(is_crash       ? (event.is_end ? "recover" : "crash")
                      : event.is_end ? "fault_end"

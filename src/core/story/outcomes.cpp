@@ -93,6 +93,7 @@ std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInst
   if (alarm.cause == Cause::loss && !world.team) return std::nullopt;
   // Members also suspect a node on the word of others, from whom a partition has cut it off.
   const bool has_hearsay = world.team || world.push.gossips;
+  const world::FaultHistory& history = faults(settings[one.setting].world);
   std::optional<Incident> culprit;
   const auto nearness = [&](const Incident& incident) {
     return std::tuple(std::min(incident.end, at), at - incident.start, incident.kind);
@@ -104,8 +105,8 @@ std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInst
                          [&](NodeId node) { return !holds(world.team->watched, node); });
   }
   for (const NodeId node : nodes) {
-    for (const std::uint32_t number : faults_->tracks_of(node)) {
-      const world::FaultTrack& track = faults_->tracks()[number];
+    for (const std::uint32_t number : history.tracks_of(node)) {
+      const world::FaultTrack& track = history.tracks()[number];
       const world::Occurrence* const latest = track.latest(at);
       if (latest == nullptr) continue;
       // In a team, a node keeps its cause for as long as anybody suspects it. That may be long ago.
@@ -113,11 +114,11 @@ std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInst
           world.team && latest->end > at &&
           (track.kind == FaultKind::stall ? node == alarm.node
                                           : track.kind == FaultKind::partition &&
-                                                faults_->separates(number, alarm.node, alarm.by));
+                                                history.separates(number, alarm.node, alarm.by));
       if (!is_silenced && !explains(track.kind, node == alarm.node, alarm.cause, !!world.team))
         continue;
       if (track.sides != nullptr && !has_hearsay &&
-          !faults_->separates(number, alarm.node, alarm.by))
+          !history.separates(number, alarm.node, alarm.by))
         continue;
       // Links have delays of their own, and recorded ones have stalls. So these causes prove no
       // fault that is over.
@@ -134,16 +135,18 @@ std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInst
 
 // As in the tables, a crash is detected by the suspicion that still stands when the node is back.
 void Retelling::add_detections(StorySuspicion& one) {
+  const world::FaultHistory& history = faults(settings[one.setting].world);
   const sim::Suspicion& suspicion = one.suspicion;
-  for (const std::uint32_t number : faults_->tracks_of(suspicion.node)) {
-    const world::FaultTrack& track = faults_->tracks()[number];
+  for (const std::uint32_t number : history.tracks_of(suspicion.node)) {
+    const world::FaultTrack& track = history.tracks()[number];
     if (!is_failure(track, one.setting)) continue;
     auto failure = first_ending_after(track, suspicion.start);
     for (; failure != track.occurrences.end() && failure->start < suspicion.end; ++failure) {
       if (failure->start <= suspicion.start) one.fault = failure->start;
       const SimInstant detected_at = std::max(suspicion.start, failure->start);
       const bool is_witness =
-          one.state > State::dead || is_up(suspicion.by, failure->start, detected_at);
+          one.state > State::dead ||
+          is_up(settings[one.setting].world, suspicion.by, failure->start, detected_at);
       if (!is_witness || failure->end <= from ||
           (suspicion.is_taken_back && suspicion.end < failure->end))
         continue;
@@ -212,10 +215,11 @@ Profile Retelling::profile_of(std::span<const StorySuspicion> suspicions, SimIns
     if (one.state >= State::replaced && suspicion.start >= begin && suspicion.start < end)
       profile.actions.push_back(suspicion.start);
     if (one.state > State::dead) continue;
+    const world::FaultHistory& history = faults(settings[one.setting].world);
     // A false alarm becomes right if the node then fails.
     SimInstant right_from = is_right ? suspicion.start : SimInstant::never();
-    for (const std::uint32_t number : faults_->tracks_of(suspicion.node)) {
-      const world::FaultTrack& track = faults_->tracks()[number];
+    for (const std::uint32_t number : history.tracks_of(suspicion.node)) {
+      const world::FaultTrack& track = history.tracks()[number];
       if (!is_failure(track, one.setting)) continue;
       const auto next = first_ending_after(track, suspicion.start);
       if (next != track.occurrences.end())

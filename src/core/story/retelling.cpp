@@ -43,8 +43,7 @@ std::vector<State> states_with_events(const std::vector<sim::JudgedRow>& rows, s
 }  // namespace
 
 bool has_leaders(const scenario::Scenario& scenario) {
-  return scenario.team &&
-         (scenario.team->whom() == Watched::leader || scenario.team->whom() == Watched::holder);
+  return scenario.team && scenario.team->has_leader();
 }
 
 Retelling::Retelling(std::vector<sweep::World> simulated, Request asked)
@@ -65,11 +64,17 @@ Retelling::Retelling(std::vector<sweep::World> simulated, Request asked)
     }
   }
   const random::StreamFactory streams(scenario().seed, 0);
-  const world::Truth truth(scenario().world, streams, worlds.front().warm_up,
-                           {scenario().duration.ns});
-  faults_ =
-      std::make_unique<world::FaultHistory>(scenario().world, streams, truth, from, to, kMostHeld);
-  if (!faults_->is_complete()) refuse_size("faults");
+  for (const sweep::World& one : worlds) {
+    const auto& aimed = aimed_.emplace_back(
+        has_leaders(one.scenario)
+            ? sim::aim_at_leaders({one.scenario, one.warm_up, 0, false}, 0, request.stop)
+            : nullptr);
+    if (!aimed && !faults_.empty()) continue;
+    const world::Model& model = (aimed ? aimed->scenario : one.scenario).world;
+    const world::Truth truth(model, streams, one.warm_up, {one.scenario.duration.ns});
+    if (!faults_.emplace_back(model, streams, truth, from, to, kMostHeld).is_complete())
+      refuse_size("faults");
+  }
   select_nodes();
   if (request.wants_charts) plan_close_ups();
   for (std::size_t w = 0; w < worlds.size(); ++w) simulate(w);
@@ -130,12 +135,14 @@ bool Retelling::shows(const world::FaultTrack& track) const {
 
 std::vector<std::pair<Incident, bool>> Retelling::incidents() const {
   std::vector<std::pair<Incident, bool>> all;
-  for (const world::FaultTrack& track : faults_->tracks()) {
-    const bool is_shown = shows(track);
-    for (const world::Occurrence& one : track.occurrences) {
-      const Incident incident{one.start, track.kind, one.end};
-      if ((is_shown && (one.start >= from || one.end > from)) || outcomes.contains(incident))
-        all.emplace_back(incident, one.is_scripted);
+  for (const world::FaultHistory& history : faults_) {
+    for (const world::FaultTrack& track : history.tracks()) {
+      const bool is_shown = shows(track);
+      for (const world::Occurrence& one : track.occurrences) {
+        const Incident incident{one.start, track.kind, one.end};
+        if ((is_shown && (one.start >= from || one.end > from)) || outcomes.contains(incident))
+          all.emplace_back(incident, one.is_scripted);
+      }
     }
   }
   std::sort(all.begin(), all.end(), [](const auto& a, const auto& b) {
@@ -146,9 +153,15 @@ std::vector<std::pair<Incident, bool>> Retelling::incidents() const {
   return all;
 }
 
-std::vector<const world::FaultTrack*> Retelling::tracks_of(const Incident& incident) const {
+std::optional<NodeId> Retelling::struck_leader(SimInstant at) const {
+  if (!aimed_.front() || !aimed_.front()->leaders.contains({at.ns})) return std::nullopt;
+  return aimed_.front()->leaders.at({at.ns});
+}
+
+std::vector<const world::FaultTrack*> Retelling::tracks_of(std::size_t world,
+                                                           const Incident& incident) const {
   std::vector<const world::FaultTrack*> tracks;
-  for (const world::FaultTrack& track : faults_->tracks()) {
+  for (const world::FaultTrack& track : faults(world).tracks()) {
     const world::Occurrence* const one = track.latest(incident.start);
     if (one != nullptr && Incident{one->start, track.kind, one->end} == incident)
       tracks.push_back(&track);
@@ -156,9 +169,10 @@ std::vector<const world::FaultTrack*> Retelling::tracks_of(const Incident& incid
   return tracks;
 }
 
-bool Retelling::is_up(NodeId node, SimInstant from_time, SimInstant to_time) const {
-  for (const std::uint32_t number : faults_->tracks_of(node)) {
-    const world::FaultTrack& track = faults_->tracks()[number];
+bool Retelling::is_up(std::size_t world, NodeId node, SimInstant from_time,
+                      SimInstant to_time) const {
+  for (const std::uint32_t number : faults(world).tracks_of(node)) {
+    const world::FaultTrack& track = faults(world).tracks()[number];
     if (track.kind != FaultKind::crash) continue;
     const world::Occurrence* const crash = track.latest(to_time);
     return crash == nullptr || crash->end <= from_time;
@@ -170,8 +184,8 @@ bool Retelling::is_up(NodeId node, SimInstant from_time, SimInstant to_time) con
 std::optional<sim::CloseUp> Retelling::close_up_subject(std::size_t world,
                                                         const Incident& incident) const {
   const bool is_team = worlds[world].scenario.team != nullptr;
-  for (const world::FaultTrack* track : tracks_of(incident)) {
-    const auto number = static_cast<std::uint32_t>(track - faults_->tracks().data());
+  for (const world::FaultTrack* track : tracks_of(world, incident)) {
+    const auto number = static_cast<std::uint32_t>(track - faults(world).tracks().data());
     std::vector<NodeId> nodes = track->struck();
     if (!track->node)
       nodes.insert(track->sides->b.size() < nodes.size() ? nodes.begin() : nodes.end(),
@@ -185,7 +199,8 @@ std::optional<sim::CloseUp> Retelling::close_up_subject(std::size_t world,
     nodes.insert(nodes.end(), senders.begin(), senders.end());
     for (const NodeId node : nodes) {
       for (const NodeId monitor : monitors_of(world, node)) {
-        const bool is_cut = track->sides != nullptr && faults_->separates(number, node, monitor);
+        const bool is_cut =
+            track->sides != nullptr && faults(world).separates(number, node, monitor);
         const bool is_hit = track->sides == nullptr &&
                             (node == struck ? track->kind != FaultKind::clock_step
                                             : monitor == struck && track->kind != FaultKind::crash);
@@ -195,8 +210,8 @@ std::optional<sim::CloseUp> Retelling::close_up_subject(std::size_t world,
             track->sides->direction == (holds(track->sides->a, node) ? world::Direction::b_to_a
                                                                      : world::Direction::a_to_b);
         const SimInstant before = incident.start - nanoseconds(1);
-        if (((is_cut && !passes) || is_hit) && is_up(node, before, before) &&
-            is_up(monitor, incident.start, incident.start))
+        if (((is_cut && !passes) || is_hit) && is_up(world, node, before, before) &&
+            is_up(world, monitor, incident.start, incident.start))
           return sim::CloseUp{node, monitor};
       }
     }
@@ -238,7 +253,8 @@ std::vector<sim::Block> Retelling::blocks_of(std::size_t world) const {
 
 void Retelling::simulate(std::size_t world) {
   const scenario::Scenario& one = worlds[world].scenario;
-  const sim::PreparedWorld prepared(one, worlds[world].warm_up, 0, false);
+  const sim::PreparedWorld prepared(aimed_[world] ? aimed_[world]->scenario : one,
+                                    worlds[world].warm_up, 0, false);
   const std::vector<sim::JudgedSetting> judged = settings_in(worlds[world].cells);
   // A leader that resigns counts as replaced only once it has a successor, which may come later.
   const SimInstant end = has_leaders(one) ? SimInstant{one.duration.ns} : to;
@@ -272,6 +288,7 @@ void Retelling::simulate(std::size_t world) {
       if (setting.world != world || !has_leaders(one)) continue;
       setting.leaders = chronicle.leaders;
       setting.leader_counts = chronicle.leader_counts;
+      setting.followings = chronicle.followings;
     }
     add(world, std::move(suspicions));
   });

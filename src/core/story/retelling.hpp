@@ -16,6 +16,7 @@
 
 #include "flatline/sweep/plan.hpp"
 #include "sim/chronicle.hpp"
+#include "sim/leader_faults.hpp"
 #include "world/fault_history.hpp"
 
 namespace flatline::story {
@@ -74,6 +75,7 @@ struct Setting {
   std::uint32_t first_row = 0;      ///< The tally's row for the state `suspected`.
   std::vector<sim::Leadership> leaders = {};
   std::vector<sim::LeaderCount> leader_counts = {};
+  std::vector<sim::Following> followings = {};
   std::vector<Profile> profiles = {};  ///< By NodeId; empty without charts.
 };
 
@@ -113,16 +115,24 @@ class Retelling {
   [[nodiscard]] const scenario::Scenario& scenario_of(const Setting& setting) const {
     return worlds[setting.world].scenario;
   }
-  [[nodiscard]] const world::FaultHistory& faults() const { return *faults_; }
+  /// The worlds share their faults, unless one of them names the leader.
+  [[nodiscard]] std::size_t histories() const { return faults_.size(); }
+  [[nodiscard]] const world::FaultHistory& faults(std::size_t world) const {
+    return faults_[world % faults_.size()];
+  }
+  /// Whom a fault of the leader has struck at this time in the first world.
+  [[nodiscard]] std::optional<NodeId> struck_leader(SimInstant at) const;
   /// Whether the request asks for this node, or for a monitor that watches it.
   [[nodiscard]] bool shows(NodeId node) const { return is_shown_[node.value]; }
   [[nodiscard]] bool shows(const world::FaultTrack& track) const;
   /// All incidents of the part in the order of time, each with whether it is scripted.
   [[nodiscard]] std::vector<std::pair<Incident, bool>> incidents() const;
-  [[nodiscard]] std::vector<const world::FaultTrack*> tracks_of(const Incident& incident) const;
+  [[nodiscard]] std::vector<const world::FaultTrack*> tracks_of(std::size_t world,
+                                                                const Incident& incident) const;
   /// The monitors of a node whose suspicions are shown.
   [[nodiscard]] std::vector<NodeId> monitors_of(std::size_t world, NodeId node) const;
-  [[nodiscard]] bool is_up(NodeId node, SimInstant from_time, SimInstant to_time) const;
+  [[nodiscard]] bool is_up(std::size_t world, NodeId node, SimInstant from_time,
+                           SimInstant to_time) const;
   /// REQUIRES: the suspicions are those of one node and one setting.
   [[nodiscard]] Profile profile_of(std::span<const StorySuspicion> suspicions, SimInstant begin,
                                    SimInstant end) const;
@@ -143,7 +153,8 @@ class Retelling {
   [[nodiscard]] std::optional<Incident> culprit_of(const StorySuspicion& one, SimInstant at) const;
   [[nodiscard]] bool is_failure(const world::FaultTrack& track, std::size_t setting) const;
 
-  std::unique_ptr<world::FaultHistory> faults_;
+  std::vector<std::unique_ptr<const sim::AimedWorld>> aimed_;  // by world; may be null
+  std::vector<world::FaultHistory> faults_;
   std::vector<bool> is_named_, is_named_monitor_, is_shown_;  // by NodeId
   std::vector<std::vector<std::uint32_t>> sender_numbers_;    // by world and NodeId
 };

@@ -230,25 +230,32 @@ const world::ScheduledCrash& crash_of(const world::Faults& faults,
 
 std::string format_targets(const scenario::Scenario& scenario,
                            const world::FaultIn<const world::Faults>& fault) {
+  const auto by_role = [&](std::vector<NodeId> nodes, world::Side side = world::Side::a) {
+    if (*fault.leader == side) nodes.back() = kTheLeader;
+    return nodes;
+  };
   if (fault.node != nullptr) {
     const world::ScheduledCrash& own = crash_of(scenario.world.faults, fault);
     std::vector<NodeId> nodes;
     for (const world::ScheduledCrash& crash : scenario.world.faults.scheduled_crashes) {
-      if (is_same_crash(crash, own)) nodes.push_back(crash.node);
+      if (is_same_crash(crash, own))
+        nodes.push_back(crash.leader == world::Side::none ? crash.node : kTheLeader);
     }
     return " of " + format_nodes(scenario, nodes);
   }
-  if (fault.together != nullptr) return " of " + format_nodes(scenario, *fault.together);
+  if (fault.together != nullptr) return " of " + format_nodes(scenario, by_role(*fault.together));
   if (fault.sides != nullptr) {
     const bool is_each = world::cuts_each(scenario.world.faults, fault.sides);
-    return " " + format_sides(scenario, fault.sides->a, *fault.sides) +
+    return " " +
+           format_sides(scenario, by_role(fault.sides->a),
+                        {{}, by_role(fault.sides->b, world::Side::b), fault.sides->direction}) +
            (is_each ? ", each node by itself," : "");
   }
   const world::FaultTarget& target = *fault.target;
   std::vector<std::string> parts;
   if (!target.nodes.empty())
     parts.push_back((target.nodes.size() > 1 ? "each of " : "") +
-                    format_nodes(scenario, target.nodes));
+                    format_nodes(scenario, by_role(target.nodes)));
   constexpr std::size_t kMostPlaces = 3;
   std::vector<std::string> places;
   for (const world::Place& place : target.places) places.push_back(place.name);

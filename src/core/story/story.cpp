@@ -6,8 +6,11 @@
 
 #include "base/shell_path.hpp"
 #include "detect/program.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/study/failure.hpp"
+#include "scenario/lost_majority.hpp"
 #include "scenario/node_sample.hpp"
 #include "story/chapters.hpp"
 #include "story/words.hpp"
@@ -15,6 +18,28 @@
 
 namespace flatline::story {
 namespace {
+
+// What the real programs do, where a scenario has not asked for their rule and the run shows that.
+std::string real_behaviour(const Retelling& retelling, std::size_t s) {
+  const protocol::Protocol& watch = retelling.scenario_of(retelling.settings[s]).watch;
+  if (const auto* vrrp = std::get_if<protocol::VrrpSettings>(&watch);
+      vrrp != nullptr && vrrp->version == protocol::VrrpSettings::Version::v2 &&
+      vrrp->advert_interval.ns % seconds(1).ns != 0)
+    return R"(Under version 2, keepalived would round this interval to whole seconds. )"
+           R"(For fractions, add "version": "v3".)";
+  const auto stays_dead = [&](const Outcomes& outcomes) {
+    return outcomes.contains({s, State::dead}) && outcomes.at({s, State::dead}).open > 0;
+  };
+  const auto* list = std::get_if<protocol::MemberlistSettings>(&watch);
+  if (list == nullptr || list->reconnect_interval ||
+      !(stays_dead(retelling.without_fault) ||
+        std::ranges::any_of(retelling.outcomes,
+                            [&](const auto& one) { return stays_dead(one.second); })))
+    return "";
+  return "This is the bare library. Agents of Serf, Consul and Nomad would try to join failed "
+         "members again, "
+         R"(and so heal a partition. For that, add "reconnect_interval": "30s".)";
+}
 
 // Says what the story leaves out, and what it only samples.
 std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notable) {
@@ -46,7 +71,15 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
   if (std::ranges::any_of(retelling.worlds,
                           [](const sweep::World& world) { return has_leaders(world.scenario); }))
     notes.emplace_back(
-        "A leader counts until it steps down, pauses or crashes, even while it is cut off.");
+        "A leader counts until it steps down, pauses or crashes, but not for a majority that is "
+        "cut off from it.");
+  for (std::size_t s = 0; s < retelling.settings.size(); ++s) {
+    const sweep::World& world = retelling.worlds[retelling.settings[s].world];
+    for (const std::string& note : {real_behaviour(retelling, s), left_out_fault(world),
+                                    scenario::lost_majority(world.scenario)}) {
+      if (!note.empty() && !holds(notes, note)) notes.insert(notes.begin(), note);
+    }
+  }
   return notes;
 }
 
@@ -77,6 +110,13 @@ bool is_cheap(const sweep::Plan& plan, std::optional<std::size_t> cell) {
 }
 
 }  // namespace
+
+std::string left_out_fault(const sweep::World& world) {
+  const std::optional<Duration> at = sim::fault_before_any_leader(world.scenario, world.warm_up);
+  if (!at) return "";
+  return "The fault of the leader at " + format_duration(*at) +
+         " was left out, because nobody had led by then.";
+}
 
 std::vector<sweep::World> worlds_to_tell(const sweep::Plan& plan, std::optional<std::size_t> cell) {
   std::vector<sweep::World> worlds;

@@ -36,4 +36,7 @@ enum class EventFormat : std::uint8_t { csv, ndjson, json };
 void write_events(const Retelling& retelling, const report::Story& story, EventFormat format,
                   const std::function<void(std::string_view)>& write);
 
+/// Says that a fault of the leader was left out, if nobody had led by its time. Else empty.
+std::string left_out_fault(const sweep::World& world);
+
 }  // namespace flatline::story

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/units.hpp"
@@ -51,6 +52,7 @@ std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vec
   nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
   const std::vector<world::NodeGroup>& groups = scenario.world.cluster.groups();
   std::vector<std::string> parts;
+  if (!nodes.empty() && nodes.back() == kTheLeader) parts.emplace_back("the leader");
   auto node = nodes.begin();
   for (std::uint32_t g = 0, first = 0; g < groups.size(); first += groups[g++].count) {
     std::vector<std::uint32_t> numbers;
@@ -76,7 +78,10 @@ std::string format_sides(const scenario::Scenario& scenario, const std::vector<N
                          const world::PartitionSides& sides) {
   auto names_a = node_names(scenario, a), names_b = node_names(scenario, sides.b);
   std::vector<std::string>& larger = a.size() > sides.b.size() ? names_a : names_b;
-  if (a.size() + sides.b.size() == scenario.world.cluster.size() && larger.size() > 1)
+  const bool has_leader = holds(a, kTheLeader) || holds(sides.b, kTheLeader);
+  if (has_leader && a.size() + sides.b.size() >= scenario.world.cluster.size())
+    (holds(a, kTheLeader) ? names_b : names_a) = {"all other nodes"};
+  else if (a.size() + sides.b.size() == scenario.world.cluster.size() && larger.size() > 1)
     larger = {"all other nodes"};
   const std::string one = joined(names_a, " and "), other = joined(names_b, " and ");
   if (sides.direction == world::Direction::a_to_b) return "from " + one + " to " + other;
@@ -90,13 +95,25 @@ std::string format_incident(const Retelling& retelling, const Incident& incident
   const qos::FaultFacts& words = facts_of_kind(incident.kind);
   std::vector<NodeId> nodes;
   std::vector<std::string> cuts;
-  for (const world::FaultTrack* track : retelling.tracks_of(incident)) {
+  // Each way to watch may have another leader.
+  const NodeId leader = retelling.histories() > 1
+                            ? retelling.struck_leader(incident.start).value_or(kTheLeader)
+                            : kTheLeader;
+  const auto by_role = [&](std::vector<NodeId> some) {
+    std::replace(some.begin(), some.end(), leader, kTheLeader);
+    return some;
+  };
+  std::vector<const world::FaultTrack*> tracks;
+  for (std::size_t w = 0; tracks.empty() && w < retelling.histories(); ++w)
+    tracks = retelling.tracks_of(w, incident);
+  for (const world::FaultTrack* track : tracks) {
     if (track->sides == nullptr) {
-      nodes.push_back(*track->node);
+      nodes.push_back(track->node == leader ? kTheLeader : *track->node);
     } else if (cuts.size() <= kMostCuts) {
       cuts.push_back(cuts.size() == kMostCuts
                          ? "others"
-                         : format_sides(retelling.scenario(), track->struck(), *track->sides));
+                         : format_sides(retelling.scenario(), by_role(track->struck()),
+                                        {{}, by_role(track->sides->b), track->sides->direction}));
     }
   }
   std::string out = words.verb.one == nullptr

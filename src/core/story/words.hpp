@@ -9,6 +9,9 @@
 
 namespace flatline::story {
 
+/// In a list of nodes for the functions below, this is "the leader".
+inline constexpr NodeId kTheLeader{UINT32_MAX};
+
 /// "node/4", "node/0-2 and node/7", "20 workers", "37 of the workers".
 std::string format_nodes(const scenario::Scenario& scenario, std::vector<NodeId> nodes);
 

@@ -283,7 +283,7 @@ Started start_cluster(StartedWays ways, const Starter& starter) {
   for (const StartedWay& way : ways)
     pace = std::max({pace, way.period, way.wait / way.form->periods_in_wait});
   const std::int64_t calmer = calmer_at(pace, kUsualBeat);
-  const bool tcp = starter.tcp.value_or(false);
+  const bool tcp = starter.tcp.value_or(ways.size() == 1 && ways.front().is("raft"));
   for (StartedWay& way : ways) way.patient = patient_wait(way, nodes, calmer, tcp);
   Duration within{}, longest{}, length = Duration::max();
   for (const StartedWay& way : ways) {
@@ -305,7 +305,7 @@ Started start_cluster(StartedWays ways, const Starter& starter) {
                       {"<axes>", grid_lines(ways)},
                       {"<within>", format_duration(within)},
                       {"<duration>", json_time(length)}};
-  return {starter_text(kClusterText, calmer, blanks), remark_on_calm(calmer), !starter.tcp};
+  return {starter_text(kClusterText, calmer, blanks), remark_on_calm(calmer), !starter.tcp && !tcp};
 }
 
 }  // namespace

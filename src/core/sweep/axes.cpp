@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "flatline/base/holds.hpp"
+#include "flatline/world/fault_list.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/connected.hpp"
 #include "scenario/node_sample.hpp"
@@ -49,6 +50,8 @@ void PlanSummary::add(const scenario::Scenario& world) {
   has_roles = has_roles || world.team || world.push.gossips;
   has_tcp = has_tcp || world::has_tcp(model);
   has_udp = has_udp || !is_all_tcp;
+  for (const auto& fault : list_of(model.faults))
+    strikes_leader = strikes_leader || fault.names_leader();
   loses_or_cuts = loses_or_cuts || world::any_link_rule(model, loses_messages) ||
                   !model.faults.scheduled_partitions.empty() ||
                   !model.faults.random_partitions.empty();

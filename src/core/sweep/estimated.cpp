@@ -13,12 +13,12 @@
 #include "flatline/qos/measures.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "flatline/rare/one_offs.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
+#include "results/consequence.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 #include "world/link_rules.hpp"
@@ -88,10 +88,10 @@ std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows,
     std::vector<std::string> states;
     for (; end < rows.size() && rows[end].setting == rows[first].setting; ++end)
       states.emplace_back(name_of(rows[end].state));
-    goals[rows[first + results::judged_state(states, "").value_or(0)].tallied].is_main = true;
+    goals[rows[first + results::decisive_state(states, "").value_or(0)].tallied].is_main = true;
     for (const auto& [state, precision, limit] : wanted) {
       rare::RowGoal& goal =
-          goals[rows[first + results::judged_state(states, state).value_or(0)].tallied];
+          goals[rows[first + results::decisive_state(states, state).value_or(0)].tallied];
       goal.is_wanted = goal.is_main = true;
       goal.precision = precision;
       if (limit > 0) goal.limit = goal.limit > 0 ? std::min(goal.limit, limit) : limit;

@@ -14,6 +14,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/stored.hpp"
 #include "flatline/sweep/strands.hpp"
+#include "sim/leader_faults.hpp"
 #include "sweep/counted_checks.hpp"
 #include "sweep/work_size.hpp"
 
@@ -325,7 +326,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
       outline.coupled = sim::needs_events(world.scenario);
       outline.strands = strands_of(world.scenario);
       outline.heartbeats =
-          beats_per_second(world.scenario) *
+          beats_per_second(world.scenario) * (1 + sim::runs_to_aim(world.scenario)) *
           (world.scenario.duration + world.scenario.warm_up.value_or(Duration{})).seconds();
       automatic_.push_back(world.scenario.warm_up ? 0.0 : beats_per_second(world.scenario));
     }

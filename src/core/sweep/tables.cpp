@@ -70,10 +70,13 @@ bool fits(const std::string& header, const std::string& rows) {
   return results::read_csv(header + rows.substr(0, rows.find('\n') + 1)).ok();
 }
 
-// The measures that edition 11 has added stand last, so that all earlier columns keep their places.
-bool is_added(const std::string& column) {
-  static_assert(results::kEdition == 11, "name the measures that the new edition adds");
-  return column.find("lasting_mistake_share") != std::string::npos || column == "unforeseen_crashes";
+// The measures that were added after edition 10 stand last, so that earlier columns keep their
+// places.
+bool is_added(const std::string& column, std::uint64_t after_edition = 10) {
+  static_assert(results::kEdition == 12, "name the measures that the new edition adds");
+  if (column.starts_with("no_leader_share")) return after_edition < 12;
+  return after_edition < 11 && (column.find("lasting_mistake_share") != std::string::npos ||
+                                column == "unforeseen_crashes");
 }
 
 // Gives a row all its cells, and moves the added ones to its end. `added` has their places.
@@ -340,7 +343,8 @@ results::FinishedFiles files_of_edition(std::uint64_t edition, const Plan& plan,
                                         const std::vector<std::size_t>& missing) {
   std::vector<std::string> columns = columns_of_cells(
       plan, edition >= results::kFirstWithOneOffs && summary_of(plan).has_one_offs);
-  std::erase_if(columns, is_added);
+  std::erase_if(columns, [&](const std::string& column) { return is_added(column, edition); });
+  put_in_order(columns, columns.size(), added_in(columns));
   return files_of_parts(plan, folder, missing, columns);
 }
 

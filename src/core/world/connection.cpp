@@ -56,6 +56,10 @@ void Connection::restart() {
   is_recovering_ = is_silent_ = false;
 }
 
+SimInstant Connection::send_bare(std::size_t end, SimInstant now) {
+  return ends_[end].wire.carry_alone(now, ends_[end].packets++, kPastQueue).arrival;
+}
+
 void Connection::silence() {
   is_silent_ = true;
   for (End& end : ends_) end.timer = SimInstant::never();

@@ -73,6 +73,8 @@ class Connection {
   void silence();
   /// Replaces the connection by a new one. All that was not read is lost.
   void restart();
+  /// Sends a packet of a handshake from `end`. Returns its arrival, or never() if it is lost.
+  SimInstant send_bare(std::size_t end, SimInstant now);
 
   /// Whether a packet was lost, and the ends have not yet recovered.
   [[nodiscard]] bool is_recovering() const { return is_recovering_; }

@@ -12,6 +12,9 @@ void bind_targets(FaultIn<Of>& out, Fault& fault) {
   if constexpr (requires { fault.nodes; }) out.together = &fault.nodes;
   if constexpr (requires { fault.target; }) out.target = &fault.target;
   if constexpr (requires { fault.sides; }) out.sides = &fault.sides;
+  if constexpr (requires { fault.leader; }) out.leader = &fault.leader;
+  if (out.target != nullptr) out.leader = &out.target->leader;
+  if (out.sides != nullptr) out.leader = &out.sides->leader;
 }
 
 // `timing` is a fault, or its Strikes.
@@ -49,8 +52,11 @@ void add_all(std::vector<FaultIn<Of>>& list, FaultKind kind, Kept& kept) {
     } else {
       bind_times(out, fault);
     }
-    if constexpr (!std::is_const_v<Of>)
-      out.remove = [&kept, at = &fault - kept.data()] { kept.erase(kept.begin() + at); };
+    if constexpr (!std::is_const_v<Of>) {
+      const auto at = &fault - kept.data();
+      out.remove = [&kept, at] { kept.erase(kept.begin() + at); };
+      out.duplicate = [&kept, at] { kept.insert(kept.begin() + at, *(kept.begin() + at)); };
+    }
   }
 }
 

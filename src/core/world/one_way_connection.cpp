@@ -14,6 +14,43 @@ OneWayConnection::OneWayConnection(LinkParts out, ReturnPath back,
                   std::move(back.link), streams, begin),
       crashes_(std::move(back.sender_crashes)) {
   if (out.shared_queue) connection_.keep_out_of_shared_queue();
+  if (back.redials) redial_ = Redial{begin, begin};
+}
+
+// Does what the stream has done by itself since its last message, up to `t`.
+void OneWayConnection::keep_alive(SimInstant t) {
+  constexpr std::int64_t kBeatBytes = 100;
+  // A stream between two followers may be idle for days. Only the end of that time matters.
+  if (const SimInstant recent = t - 10 * Redial::kReadTimeout;
+      recent > std::max({redial_->written, redial_->read, ahead_})) {
+    connection_.restart();
+    redial_ = Redial{recent, recent};
+  }
+  for (;;) {
+    while (redial_->is_dialling && ahead_ <= t) dial();
+    const SimInstant beat = redial_->written + Redial::kIdleBeat;
+    if (redial_->is_dialling || beat >= t) return;
+    redial_->note(beat, transmit_by_steps(beat, std::nullopt, kBeatBytes));
+  }
+}
+
+// One attempt: a SYN, its answer, and the reader's request, which TCP sends until it arrives.
+void OneWayConnection::dial() {
+  const SimInstant next_attempt = ahead_ + seconds(1);
+  const auto passes = [&](std::size_t end) {
+    const SimInstant arrival = connection_.send_bare(end, ahead_);
+    if (arrival != SimInstant::never()) ahead_ = arrival;
+    return arrival != SimInstant::never();
+  };
+  if (!passes(1) || !passes(0)) {
+    ahead_ = std::max(ahead_, next_attempt);
+    return;
+  }
+  for (Duration wait = Tcp{}.first_timeout; !passes(1); wait = wait * 2) {
+    ahead_ += wait;
+    if (wait * 2 > Redial::kReadTimeout) return;
+  }
+  redial_ = Redial{ahead_, ahead_};
 }
 
 // Returns false if the connection gave up, and is now a new one.
@@ -32,6 +69,7 @@ void OneWayConnection::catch_up(SimInstant t) {
     return;
   connection_.restart();
   next_crash_ = crashes_.next_start(t);
+  if (redial_) redial_->read = t;
 }
 
 std::size_t OneWayConnection::send_calmly(std::span<const SimInstant> sent, std::uint64_t first,
@@ -59,7 +97,8 @@ void OneWayConnection::transmit_run(std::span<const SimInstant> sent, std::uint6
   }
 }
 
-Passage OneWayConnection::transmit_by_steps(SimInstant t, std::uint64_t index, std::int64_t bytes) {
+Passage OneWayConnection::transmit_by_steps(SimInstant t, std::optional<std::uint64_t> index,
+                                            std::int64_t bytes) {
   if (messages_++ == 0) first_message_ = t;
   const Connection::Sending& it = connection_.sending(0);
   const bool is_behind = t < ahead_ || (t == ahead_ && !has_failed_);
@@ -88,16 +127,26 @@ Passage OneWayConnection::transmit_by_steps(SimInstant t, std::uint64_t index, s
 
 // Simulates until the message that was sent at `t` is through; false if it never is. Later messages
 // can show the loss sooner than the timer. They are not known yet, so they are assumed to come at
-// the mean pace so far.
+// the mean pace so far. A stream of etcd changes its pace with the leader, so it takes the last
+// gap.
 bool OneWayConnection::run_ahead(SimInstant t, std::int64_t bytes) {
   const Connection::Sending& it = connection_.sending(0);
   const std::int64_t message = it.written;
-  const Duration pace = messages_ > 1 ? (t - first_message_) / (messages_ - 1) : Duration{};
-  const SimInstant last = std::min(next_crash_, SimInstant{kLongestTime.ns});
+  Duration pace = messages_ > 1 ? (t - first_message_) / (messages_ - 1) : Duration{};
+  SimInstant closes = SimInstant::never();
+  if (redial_) {
+    if (t > redial_->written) pace = t - redial_->written;
+    closes = std::max(ahead_, redial_->read + Redial::kReadTimeout);
+  }
+  const SimInstant last = std::min({next_crash_, closes, SimInstant{kLongestTime.ns}});
   while (it.through < message) {
     SimInstant later = SimInstant::never();
     if (pace.ns > 0 && connection_.may_send(0)) later = t + pace * ((ahead_ - t).ns / pace.ns + 1);
     ahead_ = std::min({connection_.next(), later, last});
+    if (ahead_ == closes) {
+      connection_.restart();
+      redial_->is_dialling = true;
+    }
     if (ahead_ == last) return false;
     if (ahead_ < connection_.next()) {
       connection_.write(0, ahead_, 1, bytes);

@@ -3,6 +3,7 @@
 // message, so after a loss the connection is simulated ahead until the message is through.
 
 #include <cstdint>
+#include <optional>
 
 #include "world/connection.hpp"
 
@@ -15,19 +16,37 @@ class OneWayConnection {
 
   /// As Link::transmit().
   Passage transmit(SimInstant t, std::uint64_t index, std::int64_t bytes) {
+    if (redial_) keep_alive(t);
     Passage passage;
     if (send_calmly({&t, 1}, index, &passage.arrival) == 0) [[unlikely]]
       passage = transmit_by_steps(t, index, bytes);
+    if (redial_) redial_->note(t, passage);
     return passage;
   }
-  /// As Link::transmit_run().
+  /// As Link::transmit_run(). REQUIRES: the reader does not redial.
   void transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
                     std::span<SimInstant> arrival, Incidents& incidents);
   /// As Link::next_interruption().
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
 
  private:
-  Passage transmit_by_steps(SimInstant t, std::uint64_t index, std::int64_t bytes);
+  // etcd's streams (rafthttp): a reader that gets nothing for 5 s dials again, and what has waited
+  // is lost. So that only a broken stream is that silent, an idle one has heartbeats of its own.
+  struct Redial {
+    static constexpr Duration kReadTimeout = seconds(5), kIdleBeat = kReadTimeout / 3;
+
+    void note(SimInstant sent, const Passage& passage) {
+      written = sent;
+      if (passage.fate == Fate::delivered) read = passage.arrival;
+    }
+
+    SimInstant written{}, read{};  // the last message
+    bool is_dialling = false;      // the next attempt begins at ahead_
+  };
+  void keep_alive(SimInstant t);
+  void dial();
+
+  Passage transmit_by_steps(SimInstant t, std::optional<std::uint64_t> index, std::int64_t bytes);
   std::size_t send_calmly(std::span<const SimInstant> sent, std::uint64_t first,
                           SimInstant* arrival);
   void catch_up(SimInstant t);
@@ -42,6 +61,7 @@ class OneWayConnection {
   bool has_failed_ = false;  // that message never arrives, nor does any that is sent before ahead_
   SimInstant first_message_{};
   std::int64_t messages_ = 0;
+  std::optional<Redial> redial_;
 };
 
 }  // namespace flatline::world

@@ -24,6 +24,7 @@ struct LinkParts {
 struct ReturnPath {
   LinkParts link;
   Timeline sender_crashes;
+  bool redials = false;  ///< The reader replaces a silent connection, as etcd does.
 };
 
 /// A packet of this size goes past the queue of its link.

@@ -63,6 +63,7 @@ std::vector<SideSetting> settings_in(const report::Rows& all) {
                                std::llround(row.measured(Measure::mistakes).mean.value_or(0)),
                                seconds_watched(row), std::nullopt});
     out.back().rows.back().accuracy = row.measured(Measure::query_accuracy);
+    out.back().rows.back().counts = row.counts;
   }
   return out;
 }
@@ -231,6 +232,8 @@ Side simulated(const Compared& compared, const sweep::World& world, const qos::T
 }  // namespace
 
 const SideRow& SideSetting::acted_on() const {
+  const auto found = std::ranges::find_if(rows, &SideRow::counts);
+  if (found != rows.end()) return *found;
   std::vector<std::string> states;
   for (const SideRow& row : rows) states.push_back(row.state);
   return rows[results::judged_state(states).value_or(0)];

@@ -25,6 +25,7 @@ struct SideRow {
   /// replications.
   std::optional<std::vector<std::int64_t>> alarms_at_ns = {};
   qos::Estimate accuracy = {};  ///< The share of time in which a healthy node is trusted.
+  bool counts = false;          ///< As report::Row::counts.
 };
 
 struct SideSetting {
@@ -33,7 +34,7 @@ struct SideSetting {
   std::vector<std::pair<std::string, std::string>> values;  ///< What is set: "timeout", "3 s".
   std::vector<SideRow> rows;
 
-  /// The row of the state that counts (results::judged_state).
+  /// The row of the state that counts.
   [[nodiscard]] const SideRow& acted_on() const;
 };
 

@@ -4,10 +4,10 @@
 
 #include "explain/causes.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/scenario/troubles.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "results/consequence.hpp"
 #include "story/story.hpp"
 #include "sweep/cells_in_memory.hpp"
 
@@ -50,7 +50,7 @@ std::vector<CauseRow> rows_of(const results::Table& table, const std::vector<std
     const auto wanted =
         std::find_first_of(asked.begin(), asked.end(), states.begin(), states.end());
     const std::size_t counts =
-        results::judged_state(states, wanted == asked.end() ? "" : *wanted).value_or(0);
+        results::decisive_state(states, wanted == asked.end() ? "" : *wanted).value_or(0);
     const std::string way = table.index_of("watch") ? text(first, "watch") + ", " : "";
     const std::string label = text(first, "label");
     for (const std::string& state : states) {

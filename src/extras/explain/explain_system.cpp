@@ -12,8 +12,10 @@
 #include "flatline/report/units.hpp"
 #include "flatline/study/chain.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/survival.hpp"
+#include "product_study/store_outage.hpp"
 
 namespace flatline::study {
 namespace {
@@ -21,21 +23,28 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 struct Survives {
-  std::optional<double> seconds;
+  std::optional<double> seconds, outage_s;
   Survival named;
 };
 
 Survives survives_of(const systems::System& system) {
   const Tolerance stops = tolerance_of(system, Interruption::stop);
-  return {stops.survives_s(),
+  const auto outage_s =
+      survived_outage_s(load_text(system.scenario(), system.name(), {}, {}).scenario);
+  return {stops.survives_s(), outage_s,
           survival_of(
-              stops, [&] { return tolerance_of(system, Interruption::cut); }, system.lacks_jvm())};
+              with_store_outage(stops, outage_s),
+              [&] { return tolerance_of(system, Interruption::cut); }, system.lacks_jvm())};
 }
 
 std::string survives_said(const systems::System& system, const Survives& survives) {
   if (survives.seconds == 0.0) return "These settings make false alarms even without any pause.";
-  return fmt::format("A healthy {} survives a pause of {} in 99 of 100 cases. {}", system.watched(),
-                     survives_text(survives.seconds), survival_sentence(survives.named));
+  return fmt::format("A healthy {} survives a pause of {} in 99 of 100 cases{}. {}",
+                     system.watched(), survives_text(survives.seconds),
+                     survives.outage_s
+                         ? ", and an outage of its store of " + survives_text(survives.outage_s)
+                         : "",
+                     survival_sentence(survives.named));
 }
 
 void add_survives(Json& out, const Survives& survives) {
@@ -120,7 +129,8 @@ report::ChartPage page_about(const systems::System& system, const Noticed& notic
       "flatline tune " + system.name() + " --within TIME --at-most RATE " +
       (system.fixed().empty() ? "finds " : "judges ") + system.dial().name +
       "; --set NAME=VALUE changes any of them" +
-      (system.has("version") ? ", and --set version=VERSION uses the defaults of a release." : ".");
+      (!system.release().empty() ? ", and --set version=VERSION uses the defaults of a release."
+                                 : ".");
   return page;
 }
 

@@ -14,13 +14,13 @@
 #include "flatline/base/words.hpp"
 #include "flatline/recordings/replay.hpp"
 #include "flatline/report/rows.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/sim/last_heartbeat.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "report/input/facts.hpp"
+#include "report/input/judged_row.hpp"
 #include "report/input/recurring.hpp"
 #include "study/plan_facts.hpp"
 
@@ -205,9 +205,7 @@ class PointReader {
     const PaperFolder& folder = folders_[number];
     const report::Rows& rows = folder.rows;
     if (rows.rows.empty()) return;
-    out_.state = request_.state.empty()
-                     ? rows.states[results::judged_state(rows.states).value_or(0)]
-                     : request_.state;
+    out_.state = request_.state.empty() ? usual_state(rows) : request_.state;
     if (std::count(rows.states.begin(), rows.states.end(), out_.state) == 0)
       fail(kUsage, "--state " + out_.state + ": " + folder.path + " has no such rows; expected " +
                        joined(rows.states, " or "));

@@ -163,9 +163,15 @@ void add_implied(const Text& text, const Way& way, std::size_t scope, Block& blo
     const auto is_key = [&, key = word.substr(0, word.size() - 1)](const Word& one) {
       return one.assigns && one.scope == scope && one.name == key;
     };
-    const auto inside = std::span(text.words()).first(text.scopes()[scope].end);
-    if (word.ends_with('=')
-            ? std::ranges::any_of(inside.subspan(text.scopes()[scope].first), is_key)
+    const auto has_ipv6 = [key = word.substr(0, word.size() - 1)](const Word& one,
+                                                                  const Word& next) {
+      return one.name == key && (next.assigns || next.text.find(':') != std::string::npos);
+    };
+    const auto inside =
+        std::span(text.words()).first(text.scopes()[scope].end).subspan(text.scopes()[scope].first);
+    if (word.ends_with('=') ? std::ranges::any_of(inside, is_key)
+        : word.ends_with(':')
+            ? std::adjacent_find(inside.begin(), inside.end(), has_ipv6) != inside.end()
             : text.mentions(word, scope))
       block.traits.push_back({kImplied, setting, block.file, block.line});
   }

@@ -8,11 +8,11 @@
 #include <utility>
 
 #include "detect/program.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/study/survival.hpp"
+#include "results/consequence.hpp"
 #include "study/older_folder.hpp"
 #include "sweep/axes.hpp"
 
@@ -52,7 +52,7 @@ const CellSurvival::Survived& CellSurvival::survived(std::int64_t cell) {
   std::vector<std::string> states;
   for (const sim::JudgedRow& row : sweep::judged_rows(world))
     states.emplace_back(name_of(row.state));
-  if (const auto verdict = results::judged_state(states, state_)) {
+  if (const auto verdict = results::decisive_state(states, state_)) {
     world.scenario.detectors = {{world.cells.front().judged}};
     entry->second = {states[*verdict],
                      tolerance_of(world.scenario, state_, Interruption::stop).survives_s()};

@@ -7,11 +7,11 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/rows.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "results/consequence.hpp"
 #include "sweep/cells_in_memory.hpp"
 
 namespace flatline::study {
@@ -35,7 +35,7 @@ Crashes crashes_in(const results::Table& table, const std::string& own_state) {
     states.push_back(row.state);
     out.states[row.state] = noticed_in(row);
   }
-  out.verdict = noticed_in(rows[results::judged_state(states, own_state).value_or(0)]);
+  out.verdict = noticed_in(rows[results::decisive_state(states, own_state).value_or(0)]);
   return out;
 }
 

@@ -335,8 +335,9 @@ std::string scenario_axis(const systems::System& system, const std::string& text
     const bool is_of_counter = !all.empty() && all.front().pointer.starts_with("/detectors/");
     return is_of_counter ? all : with(value).places(name);
   };
-  const auto places = name == "version" ? std::vector<systems::Place>{} : places_at(values.back());
-  if (name != "version" && name != "machines" && places.empty())
+  const bool is_release = name == "version" && !system.release().empty();
+  const auto places = is_release ? std::vector<systems::Place>{} : places_at(values.back());
+  if (!is_release && name != "machines" && places.empty())
     fail(kUsage, source + ": " + name + " matters only after the verdict; expected flatline tune " +
                      system.name() + " --axis " + name + "=... without a target");
   if (places.size() != 1 || places.front().value.starts_with('['))

@@ -10,6 +10,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/results_folder.hpp"
+#include "scenario/places.hpp"
 #include "study/older_folder.hpp"
 
 namespace flatline::study {
@@ -28,12 +29,13 @@ bool has_same_settings(const std::string& command, const std::string& product,
   return count == set.size() && has_word(" " + product) && std::ranges::all_of(set, has_word);
 }
 
+scenario::Node tree(const scenario::Scenario& one) {
+  return scenario::parse_node(scenario::resolved_json(one), "").value();
+}
+
 // Overrides that restore the faults, duration, losses and transport of the folder's scenario, where
 // today's differ.
 std::vector<std::string> faults_in(const std::string& folder, const scenario::Scenario& today) {
-  const auto tree = [](const scenario::Scenario& one) {
-    return scenario::parse_node(scenario::resolved_json(one), "").value();
-  };
   const scenario::Node then = tree(load(folder + "/scenario.json", {}).scenario), now = tree(today);
   std::vector<std::string> out;
   const auto add = [&](const char* pointer, const scenario::Node* was, const scenario::Node* is) {
@@ -50,7 +52,15 @@ std::vector<std::string> faults_in(const std::string& folder, const scenario::Sc
 
 // Whether the product's nodes watched each other in another way, which no override can restore.
 bool was_watched_otherwise(const scenario::Scenario& then, const scenario::Scenario& today) {
-  return then.name == today.name && then.seed == today.seed && !today.team &&
+  if (then.name != today.name || then.seed != today.seed) return false;
+  const scenario::Node before = tree(then), now = tree(today);
+  for (const char* pointer :
+       {"/watch/memberlist", "/watch/vrrp", "/detectors/0/fixed_timeout", "/sweep"}) {
+    const scenario::Node *was = node_at(before, pointer), *is = node_at(now, pointer);
+    if (was != nullptr && is != nullptr && scenario::json_of(*was) != scenario::json_of(*is))
+      return true;
+  }
+  return !today.team &&
          (then.watch.index() != today.watch.index() || then.push.interval != today.push.interval);
 }
 
@@ -76,7 +86,9 @@ Loaded load_as_begun(const std::string& given, const std::string& folder, Overri
   try {
     Loaded then = load(folder + "/scenario.json", {});
     const Noted noted = noted_in(folder);
-    const bool keeps_all = has_same_settings(noted.command, given, overrides.axes, " --axis") &&
+    const bool is_older = noted.edition < results::kEdition || !earlier_rows(folder).empty();
+    const bool keeps_all = is_older &&
+                           has_same_settings(noted.command, given, overrides.axes, " --axis") &&
                            was_watched_otherwise(then.scenario, today.scenario);
     if (keeps_all) {
       then.system = today.system;

@@ -9,10 +9,10 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/random/part.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/sim/outset.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/few_nodes.hpp"
+#include "results/consequence.hpp"
 #include "study/small_cluster.hpp"
 
 namespace flatline::study {
@@ -90,7 +90,7 @@ std::optional<sim::JudgedRow> row_in(const scenario::Scenario& scenario,
   std::vector<std::string> states;
   states.reserve(rows.size());
   for (const sim::JudgedRow& row : rows) states.emplace_back(name_of(row.state));
-  const auto place = results::judged_state(states, state);
+  const auto place = results::decisive_state(states, state);
   return place ? std::optional(rows[*place]) : std::nullopt;
 }
 
@@ -128,8 +128,7 @@ InterruptionTrials::InterruptionTrials(const scenario::Scenario& scenario, const
 }
 
 bool InterruptionTrials::has_leader() const {
-  return quiet_.team &&
-         (quiet_.team->whom() == Whom::leader || quiet_.team->whom() == Whom::holder);
+  return quiet_.team && quiet_.team->has_leader();
 }
 
 Tolerance::Role InterruptionTrials::role_of(Victim victim) const {

@@ -59,7 +59,8 @@ Result<double> parse_time(const Fact& fact, std::string_view text) {
 Result<double> parse_amount(const Fact& fact, std::string_view text) {
   if (is_time(fact.unit)) return parse_time(fact, text);
   if (fact.unit == Unit::count) {
-    const auto count = parse_typed_count(text);
+    const std::string_view prefix = fact.sets.empty() ? std::string_view() : fact.sets[0].prefix;
+    const auto count = parse_typed_count(text.substr(text.starts_with(prefix) ? prefix.size() : 0));
     if (!count.ok() || count.value() > INT32_MAX) return refusal(text, "a whole number");
     return static_cast<double>(count.value());
   }

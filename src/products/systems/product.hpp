@@ -49,6 +49,7 @@ struct Target {
   std::optional<Formula> formula;  ///< In place of the setting's own value.
   /// The setting counts the first nodes of this group, which are written with the groups `besides`.
   std::string first_of;
+  std::string prefix;  ///< Stands before the value: "v" makes "v3".
   std::vector<std::string> besides;
 };
 
@@ -70,10 +71,15 @@ struct Fact {
   bool is_clamped = false;         ///< What lies beyond is brought back in silence, not refused.
   bool has_own_limit = false;      ///< The upper end is flatline's, not the product's.
   std::optional<Quantity> step;    ///< The product cuts it to a whole multiple of this.
+  enum class Rounding : std::uint8_t { down, nearest, up } rounding = Rounding::down;
   std::optional<Quantity> follows;  ///< What tune makes of it with the dial, unless it is set.
   bool only_if_set = false;         ///< Its default is that of the scenario.
   std::vector<Target> sets;
   std::vector<FactCase> cases;  ///< If it has some, its default is the largest of them.
+
+  [[nodiscard]] Unit finest_unit() const {
+    return has_fractions && unit == Unit::s ? Unit::time : unit;
+  }
 };
 
 struct Release {

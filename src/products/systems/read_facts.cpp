@@ -47,7 +47,7 @@ class FactReader {
     Fact& fact = out.facts[at];
     if (!reader_.object(spot, {"meaning", "unit", "words", "without_unit", "default", "from",
                                "above", "to", "below", "beyond", "sets", "step", "follows",
-                               "only_if_set", "fractions", "cases"}))
+                               "only_if_set", "fractions", "cases", "rounds"}))
       return;
     fact.meaning = reader_.text(spot, "meaning", true);
     fact.has_fractions = reader_.flag(spot, "fractions");
@@ -72,6 +72,12 @@ class FactReader {
           {quantity(end, is_early ? at : out.facts.size(), fact, out), upper, allowed});
     }
     if (const Spot step = reader_.get(spot, "step")) fact.step = quantity(step, at, fact, out);
+    if (const Spot rounds = reader_.get(spot, "rounds")) {
+      const std::string way = reader_.text(rounds);
+      fact.rounding = way == "up" ? Fact::Rounding::up : Fact::Rounding::nearest;
+      if (way != "up" && way != "nearest")
+        reader_.add(rounds, scenario::in_quotes(way) + " stands here", R"("up" or "nearest")");
+    }
     if (const Spot follows = reader_.get(spot, "follows"))
       fact.follows = formula_quantity(follows, out.facts.size(), fact, out);
     fact.only_if_set = reader_.flag(spot, "only_if_set");
@@ -156,7 +162,7 @@ class FactReader {
       names.push_back({product.facts[i].name, is_time(product.facts[i].unit)});
     Quantity out;
     out.means = reader_.text(spot);
-    out.unit = fact.unit;
+    out.unit = fact.finest_unit();
     auto formula = Formula::parse(out.means, names);
     if (fact.unit == Unit::word) {
       reader_.add(spot, "a word cannot be worked out", "one of its words");
@@ -180,13 +186,15 @@ class FactReader {
   Target target(const Spot& spot, const Fact& fact, const Product& product) {
     Target out;
     const bool is_plain = spot.node->kind == scenario::Kind::text;
-    if (!is_plain && !reader_.object(spot, {"at", "times", "plus", "most", "formula"})) return out;
+    if (!is_plain && !reader_.object(spot, {"at", "times", "plus", "most", "formula", "prefix"}))
+      return out;
     const Spot at = is_plain ? spot : reader_.get(spot, "at", true);
     out.pointer = reader_.text(at);
     if (at && !scenario::split_pointer(out.pointer))
       reader_.add(at, scenario::in_quotes(out.pointer) + " is no place in the scenario",
                   "a JSON pointer such as \"/watch/push/interval\"");
     if (is_plain) return out;
+    if (const Spot prefix = reader_.get(spot, "prefix")) out.prefix = reader_.text(prefix);
     if (const Spot formula = reader_.get(spot, "formula"))
       out.formula = formula_quantity(formula, product.facts.size(), fact, product).formula;
     const Spot times = reader_.get(spot, "times");

@@ -60,7 +60,12 @@ double Settings::granted(std::size_t fact) const {
     if (!clamps(product_, fact, bound)) continue;
     value = bound.is_upper ? std::min(value, amount(bound.at)) : std::max(value, amount(bound.at));
   }
-  if (about.step) value = cut_to(amount(*about.step), value);
+  if (about.step) {
+    const double step = amount(*about.step);
+    value = about.rounding == Fact::Rounding::up
+                ? -cut_to(step, -value)
+                : cut_to(step, value + (about.rounding == Fact::Rounding::nearest ? step / 2 : 0));
+  }
   granted_[fact] = value;
   return value;
 }
@@ -146,7 +151,8 @@ std::vector<std::string> Settings::remarks() const {
     const Bound* bound = fact.is_clamped ? broken(i) : nullptr;
     if (bound == nullptr && fact.step && granted(i) != asked(i))
       out.push_back(fact.name + " " + format_amount(fact, asked(i)) +
-                    " is cut to a whole multiple of " + text(fact, *fact.step) + ": " +
+                    (granted(i) < asked(i) ? " is cut" : " is rounded up") +
+                    " to a whole multiple of " + text(fact, *fact.step) + ": " +
                     format_amount(fact, granted(i)) + " is granted.");
     if (bound == nullptr) continue;
     out.push_back(fact.name + " " + format_amount(fact, asked(i)) + " is " +
@@ -165,8 +171,8 @@ std::string Settings::text_of(std::size_t fact, const Target& target) const {
   // A count may decide how long something takes.
   Fact time;
   time.unit = Unit::time;
-  return scenario_text(target.formula && target.formula->is_time() ? time : product_.facts[fact],
-                       value);
+  const bool is_a_time = target.formula && target.formula->is_time();
+  return target.prefix + scenario_text(is_a_time ? time : product_.facts[fact], value);
 }
 
 std::vector<Place> Settings::places(std::size_t fact) const {

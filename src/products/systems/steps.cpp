@@ -92,7 +92,8 @@ class Ladder {
                                             bool is_longer) const {
     const Fact& about = product_.facts[fact];
     const double low = is_longer ? from : to, high = is_longer ? to : from;
-    std::vector<double> out = round_amounts(about.unit, low, high);
+    std::vector<double> out =
+        round_amounts(about.step ? about.finest_unit() : about.unit, low, high);
     if (fact == product_.dial_place) {
       for (const Quantity& usual : about.usual) out.push_back(now_.amount(usual));
       for (const Bound& bound : about.bounds) {

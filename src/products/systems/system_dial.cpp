@@ -30,7 +30,7 @@ void move_with_dial(const Product& product, std::size_t release,
 std::optional<System> System::dialled(const detect::Value& value) const {
   const std::size_t at = product_->dial_place;
   System out = *this;
-  out.values_[at] = rounded(product_->facts[at].unit, amount_of(value));
+  out.values_[at] = rounded(product_->facts[at].finest_unit(), amount_of(value));
   if (out.values_[at] != Settings(*product_, release_, values_).asked(at)) {
     if (!product_->fixed.empty()) return std::nullopt;
     move_with_dial(*product_, release_, out.values_);

@@ -11,7 +11,7 @@ from tiers import slow
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 11  # of today's numbers
+EDITION = 12  # of today's numbers
 
 
 def earlier_columns(header):
@@ -236,6 +236,27 @@ class Tenth(Sixth):
         self.assertIn("assumed other faults", flowing(done.err + done.out))
         self.assertNotIn("timing_only", (self.folder / "etcd/scenario.json").read_text())
         self.assertEqual(len((self.folder / "etcd/earlier-10/cells.csv").read_text().splitlines()), 3)
+
+
+class Eleventh(ProgramTest):
+    """Folders of edition 11, which judged Raft by its first candidate, and whose Consul did not reconnect."""
+
+    def setUp(self):
+        super().setUp()
+        with tarfile.open(DATA / "folders-edition-11.tar.gz") as left:
+            left.extractall(self.folder)
+
+    def test_raft_keeps_its_rule(self):
+        for target, is_met in (("2.2s", True), ("2.2s of replaced", False)):
+            said = self.flatline("report", "raft", "--summary", "--within", target).out
+            self.assertEqual("meets the targets" in said, is_met, said)
+        self.assertEqual(self.flatline("run", "raft.json", "--within", "2.2s", "--out", "new").code, 10)
+
+    def test_a_half_done_sweep_keeps_its_rows_and_goes_on(self):
+        self.succeed("sweep", "consul", "--set", "duration=10m", "--axis", "suspicion_mult=4,6", "--out", "consul")
+        header, *rows = (self.folder / "consul/earlier-11/cells.csv").read_text().splitlines()
+        self.assertEqual((header.rpartition(",")[2], len(rows)), ("unforeseen_crashes", 5))
+        self.assertTrue((self.folder / "consul/cells.csv").read_text().startswith(header + ",no_leader_share"))
 
 
 class Eighth(ProgramTest):

@@ -41,6 +41,7 @@ PROTOCOLS = {
         "suspicion_mult": (4, 6), "suspicion_max_timeout_mult": (6, 2), "indirect_checks": (3, 0),
         "awareness_max_multiplier": (8, 1), "gossip_interval": ("200ms", "1s"), "gossip_nodes": (3, 1),
         "gossip_to_the_dead_time": ("30s", "0s"), "retransmit_mult": (4, 1), "push_pull_interval": ("30s", "0s"),
+        "reconnect_interval": ("30s", "2s"),
         "disable_tcp_pings": (False, True), "udp_buffer_size": (1400, 200), "phase": ("spread", "synchronised")}),
     "raft": (world, {"members": "n"}, {
         **MEMBERS, "product": ("etcd", "paper"), "heartbeat_interval": ("100ms", "50ms"),

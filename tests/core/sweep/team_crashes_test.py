@@ -38,7 +38,7 @@ class TeamCrashes(ProgramTest):
         crash = {"crash": {"nodes": "node", "mean_time_between": "1h", "down": "2m"}}
         few = {"watch": RAFT, "faults": [crash], "duration": "8h"}
         for options, verdict in {"3m": "met", "max:3m": "undecided", "5s": "missed"}.items():
-            self.assertEqual(self.rows(few, "--within", options)[0]["targets"], verdict, options)
+            self.assertEqual(self.rows(few, "--within", options)[-1]["targets"], verdict, options)
 
     @slow
     def test_intervals_of_short_runs_hold_the_times_of_a_long_one(self):

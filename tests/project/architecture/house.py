@@ -50,7 +50,8 @@ GROUPS = {
     "advice": {
         "tune": "base random world qos oracle scenario sim rare results sweep report study story conclusion "
                 "systems product_study trace recordings",
-        "check": "base qos scenario sweep report study conclusion config systems product_study trace recordings tune",
+        "check": "base qos scenario results sweep report study conclusion config systems product_study trace "
+                 "recordings tune",
     },
     "extras": {
         "explain": "base detect qos oracle scenario results sweep report study story systems product_study",
@@ -104,7 +105,9 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "world/fault_history.hpp", "report/text/conclusion_json.hpp", "report/text/grid_words.hpp",
           "systems/gaps.hpp", "recordings/likely_causes.hpp", "recordings/column_options.hpp",
           "conclusion/folder_estimate.hpp", "sweep/estimated_rows.hpp", "sim/verdicts/panel.hpp",
-          "sim/stream/forgetful_steering.hpp", "rare/teams/team_world.hpp"}
+          "sim/stream/forgetful_steering.hpp", "rare/teams/team_world.hpp", "results/consequence.hpp",
+          "report/input/judged_row.hpp", "scenario/lost_majority.hpp", "sim/leader_faults.hpp",
+          "product_study/store_outage.hpp"}
 
 # The folders of a module that has layers, from the lowest up. A file includes only its own folder and lower ones.
 LAYERS = {"tune": ["settings", "request", "trials", "products", "search", "output"]}

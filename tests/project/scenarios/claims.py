@@ -324,6 +324,12 @@ def one_way(rows):
     yield "b_to_a: nothing", rows.mistakes(direction="b_to_a") == 0
 
 
+def split_brain(rows):
+    vrrp, raft = (float(rows.one(kind=kind, state="replaced")["two_leaders_s"]) for kind in ("vrrp", "raft"))
+    yield f"VRRP has two masters for {vrrp} s: 27", near(vrrp, 27, 1)
+    yield f"Raft has two leaders for {raft} s: less than 1", raft < 1
+
+
 def partition_and_crash(rows):
     timeout, phi = ({"label": label, "state": "suspected"} for label in ("fixed_timeout", "phi_normal"))
     yield ("the partition makes each of the 12 pairs across it suspect, unless it does already",
@@ -477,6 +483,7 @@ CLAIMS = {
     "gc-sender-phi-floor": Claim(["duration=1d"], collector),
     "one-way-partition": Claim([], one_way),
     "partition-and-crash": Claim([], partition_and_crash),
+    "split-brain": Claim([], split_brain),
     "rack-uplink": Claim([], rack_uplink),
     "clock-step": Claim([], clock_step),
     "gray-failure": Claim([], gray_failure),

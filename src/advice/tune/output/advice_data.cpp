@@ -10,6 +10,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/product.hpp"
 #include "report/text/robustness_words.hpp"
+#include "results/consequence.hpp"
 #include "tune/output/advice_json.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/figures.hpp"
@@ -171,6 +172,7 @@ Cells row_of(const Advice& advice, const Candidate& one) {
 
 void add_rates(const Advice& advice, const Candidate& one, Json& out) {
   out["survives_s"] = portable_number(one.survives_s);
+  if (one.survives_outage_s) out["survives_outage_s"] = portable_number(one.survives_outage_s);
   if (one.lost) out["survives_lost_heartbeats"] = one.lost->survived;
   out["false_alarms_per_node_month"] = estimate_json(one.monthly, portable_number);
   if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = portable_number(one.estimate);
@@ -327,8 +329,11 @@ bool offers_paste(const Advice& advice) {
 
 std::vector<std::string> comment_on(const Advice& advice) {
   const Candidate& one = advice.choice();
-  std::vector<std::string> out{"flatline: this detects 99 % of crashes within " +
-                               time_text(advice, one.detection_p99.mean) + "."};
+  std::vector<std::string> out{
+      "flatline: this " +
+      results::consequence_of(advice.protocol, advice.state)
+          .within("99 % of crashes", time_text(advice, one.detection_p99.mean)) +
+      "."};
   if (one.survives_s)
     out.push_back("It survives a pause of " + survives_text(one.survives_s) + ".");
   if (one.is_broken()) out.emplace_back("It makes very many false alarms.");

@@ -10,6 +10,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "report/text/robustness_words.hpp"
+#include "results/consequence.hpp"
 #include "tune/output/advice_writer.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/products/pace.hpp"
@@ -71,12 +72,14 @@ void AdviceWriter::lead_with_range() {
     return say(out_.lead,
                fmt::format("As it is, {} {}.", name_of(quick), facts_of(advice_, quick)));
   say(out_.lead,
-      fmt::format("{} detect 99 % of crashes within {}.",
-                  advice_.axis.empty() ? "These settings" : "These values of " + advice_.axis,
-                  first == last ? first : first + " to " + last));
+      fmt::format(
+          "{} {}.", advice_.axis.empty() ? "These settings" : "These values of " + advice_.axis,
+          results::consequence_of(advice_.protocol, advice_.state)
+              .within("99 % of crashes", first == last ? first : first + " to " + last, true)));
 }
 
 void AdviceWriter::lead_with_choice(const Candidate& one) {
+  say(out_.lead, advice_.lost_majority);
   say(out_.lead, headline(one));
   for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
   // If the sentences so far have also spoken of today's setting, "it" could be either.

@@ -20,6 +20,7 @@
 #include "flatline/study/verdict_words.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "report/text/grid_words.hpp"
+#include "results/consequence.hpp"
 #include "scenario/target_period.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/steps.hpp"
@@ -208,7 +209,10 @@ RateWords::RateWords(const Advice& advice)
   const scenario::Target* rate = first_rate_limit(advice);
   const scenario::Target* unit = rate == nullptr && advice.seen ? &advice.seen->count : rate;
   const systems::System* system = advice.system();
-  if (system != nullptr) alarms_ = system->alarms_name();
+  const std::string state = unit != nullptr ? unit->state : advice.state;
+  alarms_ = system != nullptr
+                ? system->alarms_name()
+                : results::consequence_of(advice.protocol, state).alarm + std::string("s");
   if (system == nullptr && advice.basis == Basis::scenario && unit != nullptr &&
       !unit->state.empty())
     alarms_ += " (" + unit->state + ")";
@@ -365,13 +369,18 @@ std::string facts_of(const Advice& advice, const Candidate& candidate) {
   const std::string time = advice.sweep_headline.empty()
                                ? time_text(advice, p99.mean)
                                : report::format_detection_time(p99, limit_above(advice, p99.mean));
-  std::string detects =
-      p99.has_mean() ? "detects 99 % of crashes within " + time : "detects no simulated crash";
+  const results::Consequence& done = results::consequence_of(advice.protocol, advice.state);
+  std::string detects = p99.has_mean()           ? done.within("99 % of crashes", time)
+                        : done.result != nullptr ? "never fails over"
+                                                 : "detects no simulated crash";
   if (is_always_suspecting(candidate))
     return "suspects healthy nodes all the time, so no detection time can be given";
   if (!candidate.survives_s) return detects;
   if (*candidate.survives_s <= 0) return detects + " and survives no pause";
-  return fmt::format("{} and survives a pause of {}", detects, survives_text(candidate.survives_s));
+  const std::optional<double> outage = candidate.survives_outage_s;
+  return fmt::format("{} and survives a pause of {}{}", detects,
+                     survives_text(candidate.survives_s),
+                     outage ? ", or an outage of its store of " + survives_text(outage) : "");
 }
 
 std::string shipped_text(const systems::System& system) {
@@ -403,9 +412,11 @@ report::PageTable table_of(const Advice& advice, int rank) {
   }
   add_setting_columns(rows, table);
   for (std::size_t r = 0; r < rows.size(); ++r) table.rows[r].back() += row_mark(advice, *rows[r]);
-  add_column(rows, "detects within", table, [&](const Candidate& one) {
-    return is_always_suspecting(one) ? "-" : time_text(advice, one.detection_p99.mean);
-  });
+  const char* const heading = results::consequence_of(advice.protocol, advice.state).heading;
+  add_column(rows, std::string(heading != nullptr ? heading : "detects") + " within", table,
+             [&](const Candidate& one) {
+               return is_always_suspecting(one) ? "-" : time_text(advice, one.detection_p99.mean);
+             });
   add_column(rows, "survives pauses of", table, [](const Candidate& one) {
     return one.survives_s ? survives_text(one.survives_s) : "-";
   });

@@ -11,9 +11,9 @@
 #include "conclusion/lot_judge.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rows.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "flatline/study/failure.hpp"
 #include "report/input/recurring.hpp"
+#include "results/consequence.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/world_measurer.hpp"
 #include "tune/request/prepared.hpp"
@@ -31,7 +31,7 @@ class CellRows {
   }
 
   [[nodiscard]] const report::Row* find(const std::string& state) const {
-    const auto at = results::judged_state(states_, state);
+    const auto at = results::decisive_state(states_, state);
     return at ? &rows_[*at] : nullptr;
   }
 
@@ -110,7 +110,7 @@ std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions&
   Judging judging;
   for (scenario::Target target : *options.targets) {
     target.state = std::string(options.state_of(target));
-    if (!results::judged_state(table.states, target.state)) fail_without_state(target);
+    if (!results::decisive_state(table.states, target.state)) fail_without_state(target);
     judging.targets.push_back(std::move(target));
   }
   std::vector<report::Row>& rows = table.rows;

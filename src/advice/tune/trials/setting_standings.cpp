@@ -5,6 +5,7 @@
 
 #include "flatline/qos/scaled.hpp"
 #include "flatline/study/months.hpp"
+#include "product_study/store_outage.hpp"
 #include "tune/settings/setting_rules.hpp"
 #include "tune/trials/setting_evaluator.hpp"
 
@@ -83,7 +84,9 @@ JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
 JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& silence) {
   if (silence.is_of_timers && only_answers(request_)) return {{}, Standing::met};
   const auto survived =
-      tolerance(id, silence.is_cut ? Interruption::cut : Interruption::stop).survives_s();
+      silence.is_cut
+          ? tolerance(id, Interruption::cut).survives_s()
+          : with_store_outage(tolerance(id), survived_outage_s(scenario(id))).survives_s();
   const bool holds = !survived || *survived >= silence.length.seconds();
   return {{survived, {}, {}}, holds ? Standing::met : Standing::missed};
 }
@@ -170,6 +173,7 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
   // The slider of a scenario has too many positions to simulate a tolerance for each.
   if (has_stops_apart_ || rank < Candidate::kOnPageOnly)
     out.survives_s = tolerance(id).survives_s();
+  if (out.survives_s) out.survives_outage_s = survived_outage_s(scenario(id));
 
   out.monthly = monthly(id);
   if (!has_stops_apart_) out.by_cause = found.by_cause;

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <iterator>
 #include <map>
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -35,6 +36,7 @@ struct Victims {
   double weight = 0;
   std::optional<random::Sampler> down = {};  // Empty: they stay down until they are detected.
   bool is_timing_only = false;
+  bool with_leader = false;  // whoever that is
 };
 
 // The crashes that the scenario's faults name. Without any, each watched member crashes alone.
@@ -43,7 +45,8 @@ std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faul
   const auto add = [&](Victims one) {
     std::erase_if(one.nodes, [&](NodeId node) { return !holds(team.members, node); });
     const auto is_watched = [&](NodeId node) { return holds(team.watched, node); };
-    if (std::ranges::any_of(one.nodes, is_watched) && one.nodes.size() < team.members.size())
+    if ((one.with_leader || std::ranges::any_of(one.nodes, is_watched)) &&
+        one.nodes.size() < team.members.size())
       plan.push_back(std::move(one));
   };
   for (const world::RandomCrashes& fault : faults.random_crashes) {
@@ -55,10 +58,16 @@ std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faul
     for (const world::Place& place : fault.target.places) add({place.nodes, in_run, down});
   }
   std::map<Duration, std::vector<NodeId>> by_instant;
+  std::set<Duration> of_leader;
   for (const world::ScheduledCrash& fault : faults.scheduled_crashes) {
-    if (!holds(by_instant[fault.at], fault.node)) by_instant[fault.at].push_back(fault.node);
+    std::vector<NodeId>& nodes = by_instant[fault.at];
+    if (fault.leader != world::Side::none) {
+      of_leader.insert(fault.at);
+    } else if (!holds(nodes, fault.node)) {
+      nodes.push_back(fault.node);
+    }
   }
-  for (const auto& [at, nodes] : by_instant) add({nodes, 1});
+  for (const auto& [at, nodes] : by_instant) add({nodes, 1, {}, false, of_leader.contains(at)});
   for (std::size_t i = 0, n = plan.empty() ? team.watched.size() : 0; i < n; ++i)
     plan.push_back({{team.watched[i]}, 1});
   return plan;
@@ -251,7 +260,8 @@ class CrashExperiments {
     std::vector<double> weights;
     double sum = 0;
     for (const Victims& one : plan_) {
-      const bool counts = !team_.has_leader() || (leader && holds(one.nodes, *leader));
+      const bool counts =
+          !team_.has_leader() || (leader && (one.with_leader || holds(one.nodes, *leader)));
       sum += weights.emplace_back(counts ? one.weight : 0);
     }
     return sum > 0 ? &plan_[draws.pick(weights, sum)] : nullptr;
@@ -264,7 +274,7 @@ class CrashExperiments {
     const Victims* const picked = slot.is_timed ? pick(run, draws) : nullptr;
     // A leader that the scenario's crashes spare makes way for another.
     std::vector<NodeId> victims = picked != nullptr ? picked->nodes : std::vector<NodeId>();
-    if (picked == nullptr && run.leader()) victims = {*run.leader()};
+    if (run.leader() && !holds(victims, *run.leader())) victims.push_back(*run.leader());
     // Each further victim meets the team as if it were the only one.
     const std::size_t own = victims.size();
     for (std::size_t i = 1; picked != nullptr && i < at_once_; ++i) {

@@ -179,7 +179,7 @@ class PanelPainter {
     scene_.height = strip_.bottom + 2 * kTextLine + 3;
     scene_.labels.push_back({LabelRole::tick,
                              {(plot_.left + plot_.right) / 2, scene_.height},
-                             "Detection time (" + percentile_name(grid_) + ")",
+                             capitalised(time_heading(grid_, " ")),
                              Anchor::middle});
     scene_.height += 6;
   }

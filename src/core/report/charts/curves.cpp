@@ -252,9 +252,8 @@ ShownPanel with_fewer_points(ShownPanel panel) {
 
 std::string point_tip(const Grid& grid, const GridPoint& point) {
   const bool is_seen = point.rate.has_mean() || point.is_estimated;
-  return setting_name(grid, point) + "\ndetects " + time_words(grid) + " " + time_cell(point) +
-         "\na " + alarm_word(grid) + " " + times_said(point.rate) +
-         (is_seen ? "" : " (none seen)") +
+  return setting_name(grid, point) + "\n" + time_words(grid, time_cell(point)) + "\na " +
+         alarm_word(grid) + " " + times_said(point.rate) + (is_seen ? "" : " (none seen)") +
          (is_seen && point.counted_because != 0 ? ", only counted" : "");
 }
 
@@ -271,7 +270,9 @@ std::size_t dial_of(const Grid& grid, const ShownPanel& panel) {
 }
 
 std::string curves_heading(const Grid& grid) {
-  return capitalised(alarm_word(grid)) + "s against detection time";
+  return capitalised(alarm_word(grid)) + "s against " +
+         (consequence_in(grid, grid.time_state).result != nullptr ? "failover" : "detection") +
+         " time";
 }
 
 std::string curves_caption(const Curves& curves) {

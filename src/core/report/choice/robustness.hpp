@@ -77,6 +77,7 @@ struct Robustness {
   std::optional<GridPoint> without_headroom;  ///< The choice without headroom, if that is another.
   bool counts_loss = false;                   ///< The estimate of its team cannot force loss.
   bool omits_restarts = false;  ///< The estimate leaves out crashes that can cause false alarms.
+  std::string lost_majority;    ///< Why some crashes have no failover, if that is plain.
   std::vector<GridPoint> worse_line;  ///< The choice and its neighbours in a worse world.
   /// By cell: the settings that headroom has picked for the contenders that lost.
   std::map<std::int64_t, RivalHeadroom> rivals;

@@ -6,15 +6,33 @@
 
 #include "flatline/report/grid.hpp"
 #include "report/input/facts.hpp"
+#include "results/consequence.hpp"
 
 namespace flatline::report {
 
 /// The default if the grid has none.
 const Facts& facts_about(const Grid& grid);
 
-/// "false alarm" or "disconnect".
+/// What all settings of the grid do in this state. If they differ, they merely detect.
+inline const results::Consequence& consequence_in(const Grid& grid, const std::string& state) {
+  const results::Consequence* common = nullptr;
+  for (const GridDetector& detector : grid.detectors) {
+    const results::Consequence* own = &results::consequence_of(detector.kind, state);
+    if (common != nullptr && common != own) return results::kMereDetection;
+    common = own;
+  }
+  return common != nullptr ? *common : results::kMereDetection;
+}
+
+/// "false alarm", "disconnect" or "needless election".
 inline std::string alarm_word(const Grid& grid) {
-  return facts_about(grid).alarm();
+  const Facts& facts = facts_about(grid);
+  return facts.disconnects() ? facts.alarm() : consequence_in(grid, grid.state).alarm;
+}
+
+/// Whether the rates are those of a cluster's one leader, and not of each node.
+inline bool is_of_leader(const Grid& grid) {
+  return grid.state == "replaced";
 }
 
 bool is_counter(const Grid& grid, const GridDetector& detector);

@@ -11,12 +11,12 @@
 #include "flatline/base/words.hpp"
 #include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
-#include "flatline/results/judged_state.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/input/judged_row.hpp"
 
 namespace flatline::report {
 namespace {
@@ -138,6 +138,7 @@ class GridReader {
     Result<Rows> table = read_rows(samples_, input_.source.conditions);
     if (!table) return table.problems();
     grid_.table = std::move(table).value();
+    const std::string usual = grid_.table.rows.empty() ? "" : usual_state(grid_.table);
     grid_.table.rows.clear();
     for (std::size_t p = 0; p < value_numbers_.size(); ++p) {
       std::vector<GridValue>& values = grid_.values.emplace_back(value_numbers_[p].size());
@@ -146,9 +147,6 @@ class GridReader {
     }
     grid_.trips.resize(trips_.size());
     for (const auto& [names, id] : trips_) grid_.trips[id] = names;
-    const std::vector<std::string>& states = grid_.table.states;
-    const std::string usual =
-        states.empty() ? "" : states[results::judged_state(states).value_or(0)];
     grid_.state = rate_state_.empty() ? usual : rate_state_;
     grid_.time_state = time_state_.empty() ? usual : time_state_;
     grid_.reasons_to_count.resize(reasons_.size());
@@ -177,12 +175,10 @@ class GridReader {
   }
 
   void add_setting(std::span<Row> rows) {
-    std::vector<std::string> states;
-    for (const Row& row : rows) states.push_back(row.state);
     GridPoint point;
     if (!asked_.limits.empty()) point.counted = asked_.judge(rows);
-    const auto rate_at = results::judged_state(states, rate_state_);
-    const auto time_at = results::judged_state(states, time_state_);
+    const auto rate_at = judged_row(rows, rate_state_);
+    const auto time_at = judged_row(rows, time_state_);
     point.splits = rate_at && rows[*rate_at].splits();
     point.has_unforeseen_crashes =
         time_at && rows[*time_at].of(Measure::unforeseen_crashes).mean > 0;
@@ -196,7 +192,7 @@ class GridReader {
     if (input_.facts && take_late_alarms(*input_.facts, rows)) is_changed = true;
     point.apart = is_changed && !asked_.limits.empty() ? asked_.judge(rows) : point.counted;
     for (const Limit& limit : asked_.limits) {
-      const auto at = results::judged_state(states, limit.state);
+      const auto at = judged_row(rows, limit.state);
       hold_against(limit, at ? rows[*at].of(limit.measure) : Estimate{}, point);
     }
     const Row& row = rows[rate_at.value_or(0)];
@@ -214,8 +210,8 @@ class GridReader {
     if (rate_at) add_rate(row, point);
     point.has_two_states = time_at && rate_at && *time_at != *rate_at;
     if (point.has_two_states) point.time_in_rate_state = row.of(grid_.time_measure).mean;
-    point.is_of_pair = (row.state == "suspected" || row.state == "dead") &&
-                       std::ranges::count(states, "first") > 0;
+    point.is_of_pair =
+        (row.state == "suspected" || row.state == "dead") && judged_row(rows, "first").has_value();
     grid_.mixed += tripped.is_mixed ? 1U : 0U;
     for (std::size_t p = 0; p < row.parameters.size(); ++p)
       grid_.value_ids.push_back(number_in(value_numbers_[p], row.parameters[p]));

@@ -76,6 +76,7 @@ Result<std::monostate> read_later_states(Report& report) {
   unjudged.dial_of = conclusion.asked.dial_of;
   for (const std::string state : {"majority", "acted"}) {
     if (std::count(states.begin(), states.end(), state) == 0) continue;
+    if (state == "acted" && conclusion.grid.state == state) continue;
     const Result<Grid> grid = read_grid(conclusion.input, unjudged, state);
     if (!grid) return grid.problems();
     report.later_states.push_back(curves_chart(

@@ -8,13 +8,13 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/results/judged_state.hpp"
+#include "report/adapter/one_offs.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/input/facts.hpp"
 #include "report/input/recurring.hpp"
+#include "results/consequence.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
-#include "report/adapter/one_offs.hpp"
 
 namespace flatline::report {
 namespace {
@@ -288,12 +288,13 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
 }
 
 // Marks of each setting the row whose state counts.
-void mark_counting(Rows& rows) {
+void mark_counting(Rows& rows, bool judges_outcome) {
+  const auto judged = judges_outcome ? results::decisive_state : results::judged_state;
   for (std::size_t first = 0, last = 0; first < rows.rows.size(); first = last) {
     std::vector<std::string> states;
     for (; last < rows.rows.size() && rows.rows[last].cell == rows.rows[first].cell; ++last)
       states.push_back(rows.rows[last].state);
-    if (const auto at = results::judged_state(states)) rows.rows[first + *at].counts = true;
+    if (const auto at = judged(states, {})) rows.rows[first + *at].counts = true;
   }
 }
 
@@ -347,6 +348,7 @@ Result<std::monostate> RowsReader::add(const results::Table& lot) {
                      index_of(lot.columns, "tripped_by"),
                      {},
                      {}};
+  judges_outcome_ = lot.index_of("no_leader_share").has_value();  // Both came with edition 12.
   rows_.causes.clear();
   for (std::size_t i = first_measure; i < lot.columns.size(); ++i) {
     if (!lot.columns[i].starts_with(kCausePrefix)) continue;
@@ -379,7 +381,7 @@ Rows RowsReader::take() {
   name_pointers(rows_.parameters);
   mark_varying(rows_);
   unmark_counter(rows_);
-  mark_counting(rows_);
+  mark_counting(rows_, judges_outcome_);
   mark_alone(rows_);
   for (const Row& row : rows_.rows) add_once(rows_.names, name_of(rows_, row));
   return std::move(rows_);

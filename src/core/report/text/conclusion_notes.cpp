@@ -25,8 +25,13 @@ std::size_t count_points(const Grid& grid, Wanted wanted) {
 // What the figures rest on: the transport, and the sample.
 void add_basis(const Conclusion& c, std::vector<Remark>& out) {
   const Facts& facts = facts_about(c.grid);
+  const auto is_raft = [](const GridDetector& one) { return one.kind == "raft"; };
+  const bool lacks_tcp =
+      facts.has_udp && !facts.has_tcp && std::ranges::all_of(c.grid.detectors, is_raft);
   for (const std::string& text :
-       {transport_sentence(facts.has_tcp, facts.has_udp), format_sample(c)}) {
+       {lacks_tcp ? "The links use UDP. etcd and Consul use TCP: add --set transport=tcp."
+                  : transport_sentence(facts.has_tcp, facts.has_udp),
+        format_sample(c)}) {
     if (!text.empty()) out.push_back({Priority::essential, text});
   }
 }

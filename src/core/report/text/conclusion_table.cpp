@@ -182,7 +182,7 @@ PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   const bool is_single = c.choice.settings == 1, is_run = facts_about(grid).is_run;
   const bool are_few = is_run || grid.points.size() <= few;
   PageTable table;
-  table.columns = {"setting", "detection\ntime (" + percentile_name(grid) + ")",
+  table.columns = {"setting", time_heading(grid, "\n"),
                    alarm_word(grid) + "s\nof " + rate_unit(grid)};
   if (has_two_states(grid)) {
     table.columns[1] = "detection (" + percentile_name(grid) + ")\nof " + grid.time_state;

@@ -28,7 +28,7 @@ class ConclusionWriter {
   explicit ConclusionWriter(const Conclusion& c) : c_(c), grid_(c.grid), choice_(c.choice) {}
 
   ConclusionWords words() {
-    if (choice_.best) {
+    if (choice_.best && !never_fails_over()) {
       add_headline(*choice_.best);
       add_figures(*choice_.best);
       add_robustness();
@@ -48,12 +48,13 @@ class ConclusionWriter {
 
   std::string verdict() {
     std::vector<std::string> parts;
-    if (!choice_.best) {
+    if (!choice_.best || never_fails_over()) {
       explain_lack_of_choice();
       parts = {out_.headline + ".", out_.answer.empty() ? "" : out_.answer.front().text};
     } else if (choice_.ground == Ground::met) {
-      parts = {format_meeting(*choice_.best), headroom_sentence(robustness_of(c_), !is_single()),
-               failing_group(robustness_of(c_)), outlasting_sentences(c_)};
+      parts = {lost_majority(), format_meeting(*choice_.best),
+               headroom_sentence(robustness_of(c_), !is_single()), failing_group(robustness_of(c_)),
+               outlasting_sentences(c_)};
     } else {
       const GridPoint& best = *choice_.best;
       parts = {headline(best) + ".", is_single() ? "" : "The nearest is " + name(best) + ".",
@@ -76,6 +77,17 @@ class ConclusionWriter {
   }
 
  private:
+  [[nodiscard]] const std::string& lost_majority() const { return robustness_of(c_).lost_majority; }
+  [[nodiscard]] bool never_fails_over() const {
+    return consequence_in(grid_, grid_.time_state).result != nullptr &&
+           std::ranges::all_of(grid_.points, [&](const GridPoint& point) {
+             return !point.time.has_mean() && (point.misses_crashes || !lost_majority().empty());
+           });
+  }
+  [[nodiscard]] std::string one_a_month() const {
+    return "one " + alarm_word(grid_) + (is_of_leader(grid_) ? " a month" : " per node per month");
+  }
+
   void add_headline(const GridPoint& best) {
     out_.headline = headline(best);
     if (is_too_short(c_))
@@ -84,6 +96,8 @@ class ConclusionWriter {
     if (lists_settings()) out_.headline = run_headline(c_).value_or(out_.headline);
     if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
       out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
+    if (!lost_majority().empty())
+      out_.headline = "No failover happens after some crashes. " + out_.headline;
   }
 
   [[nodiscard]] std::string name(const GridPoint& point) const {
@@ -137,8 +151,7 @@ class ConclusionWriter {
                       (choice_.meeting == 1 ? " meets" : " meet") + " the targets" + always +
                       ". The choice is " + name(best) + ".";
     if (std::isfinite(best.time.mean))
-      out += " " + capitalised(in_state(best, grid_.time_state) + "it detects " +
-                               time_words(grid_) + " " + format_time(best) + ".");
+      out += " " + capitalised(in_state(best, grid_.time_state) + "it " + format_time(best) + ".");
     return out;
   }
 
@@ -170,7 +183,7 @@ class ConclusionWriter {
         break;
     }
     if (is_single() && best.time.has_mean() && std::isfinite(best.time.mean))
-      return "The setting detects " + time_words(grid_) + " " + format_time(best);
+      return "The setting " + format_time(best);
     if (!best.time.has_mean()) return "The run cannot tell the detection time";
     if (is_single()) return "The setting never detects some crashes";
     if (choice_.ground == Ground::surely_quiet) return recommendation(best);
@@ -189,7 +202,7 @@ class ConclusionWriter {
   }
 
   [[nodiscard]] std::string format_time(const GridPoint& point) const {
-    return format_detection_time(point.time, time_limit(grid_, c_.asked));
+    return time_words(grid_, format_detection_time(point.time, time_limit(grid_, c_.asked)));
   }
 
   // Begins a sentence with its state, if the time and the rate are of different ones.
@@ -201,9 +214,11 @@ class ConclusionWriter {
     if (!point.rate.has_mean() && !point.rate.has_hi())
       return "The run cannot tell its rate of " + alarm_word(grid_) + "s.";
     const std::string fate = facts_about(grid_).disconnects() ? "disconnected " : "called dead ";
-    const std::string who = grid_.is_of_cluster ? "some healthy node of the cluster is " + fate
-                            : point.is_of_pair  ? "one monitor calls a given healthy node dead "
-                                                : "a healthy node is " + fate;
+    const results::Consequence& done = consequence_in(grid_, grid_.state);
+    const std::string who = &done != &results::kMereDetection ? std::string(done.mistake) + " "
+                            : grid_.is_of_cluster ? "some healthy node of the cluster is " + fate
+                            : point.is_of_pair    ? "one monitor calls a given healthy node dead "
+                                                  : "a healthy node is " + fate;
     const std::string claim = in_state(point, grid_.state) +
                               (grid_.is_of_cluster && is_fleet(c_) ? format_fleet_rate(grid_, point)
                                                                    : who + times_said(point.rate)) +
@@ -229,13 +244,14 @@ class ConclusionWriter {
   void add_figures(const GridPoint& best) {
     std::string text = introduction(best);
     if (!text.empty()) text += " ";
+    if (!lost_majority().empty()) text = lost_majority() + " " + text;
     if (!best.time.has_mean()) {
       if (!c_.asked.limits.empty()) text += "The run cannot tell its detection time. ";
     } else if (std::isinf(best.time.mean)) {
       text += "It never detects some crashes. ";
     } else if (!is_single() || !c_.asked.limits.empty()) {
-      text += capitalised(in_state(best, grid_.time_state) + "it detects " + time_words(grid_) +
-                          " " + format_time(best) + ". ");
+      text += capitalised((lost_majority().empty() ? "" : "apart from those crashes, ") +
+                          in_state(best, grid_.time_state) + "it " + format_time(best) + ". ");
     }
     // A single setting has no table.
     if (is_single() && !has_conditions() && c_.asked.survives)
@@ -317,10 +333,10 @@ class ConclusionWriter {
     if (c_.asked.preferred) {
       out_.grounds.insert(
           out_.grounds.begin(),
-          {Priority::essential, c_.asked.limits.empty()
-                                    ? "Without --within and --at-most, the target is one " +
-                                          alarm_word(grid_) + " per node per month."
-                                    : asked_words()});
+          {Priority::essential,
+           c_.asked.limits.empty()
+               ? "Without --within and --at-most, the target is " + one_a_month() + "."
+               : asked_words()});
       return;
     }
     const std::string simpler =
@@ -349,16 +365,15 @@ class ConclusionWriter {
     }
     if (!has_rule()) return;
     const std::string how = " Set your own targets with --within and --at-most.";
-    std::string text = "Among the settings that surely make at most one " + alarm_word(grid_) +
-                       " per node per month, this is " + fastest + "." + simpler + how;
+    std::string text = "Among the settings that surely make at most " + one_a_month() +
+                       ", this is " + fastest + "." + simpler + how;
     if (choice_.ground == Ground::seems_quiet)
       text = std::string(c_.input.source.replayed ? "The trace" : "The run") +
              (is_too_short(c_) ? " cannot" : " is too short to") +
              " prove that any setting makes at most one " + alarm_word(grid_) +
              " a node and month." + (tie.empty() ? "" : " This one is " + tie + ".");
     if (choice_.ground == Ground::quietest)
-      text = "No setting stayed below one " + alarm_word(grid_) + " per node per month. Among " +
-             of_quietest + how;
+      text = "No setting stayed below " + one_a_month() + ". Among " + of_quietest + how;
     if (choice_.ground == Ground::too_noisy)
       text = "Try longer timeouts. flatline explain causes shows what to cure.";
     out_.grounds.insert(out_.grounds.begin(), {Priority::important, text});
@@ -367,6 +382,13 @@ class ConclusionWriter {
   void explain_lack_of_choice() {
     if (grid_.points.empty()) {
       out_.headline = "The results hold no setting";
+    } else if (never_fails_over()) {
+      out_.headline = is_single() ? "No failover happens" : "No failover happens with any setting";
+      out_.answer.push_back(
+          {Priority::essential, lost_majority().empty()
+                                    ? "No crashed node was replaced while it was down. flatline "
+                                      "timeline shows how far the others got."
+                                    : lost_majority()});
     } else if (choice_.settings == 0) {
       out_.headline = "No setting was tried under every condition";
       if (!c_.asked.limits.empty())

@@ -31,15 +31,17 @@ TimePart time_part(Measure measure) {
   }
 }
 
-std::string crashes_within(Measure measure) {
-  return std::string(time_part(measure).crashes) + " within";
-}
-
 }  // namespace
 
 std::string limit_words(const Grid& grid, const Limit& limit) {
   const std::string state = limit.state.empty() ? "" : " (state " + limit.state + ")";
-  if (!limit.is_rate()) return crashes_within(limit.measure) + " " + exact_time(limit.most) + state;
+  if (!limit.is_rate()) {
+    const std::string crashes(time_part(limit.measure).crashes);
+    const std::string within = " within " + exact_time(limit.most);
+    const char* const result =
+        consequence_in(grid, limit.state.empty() ? grid.time_state : limit.state).result;
+    return result != nullptr ? result + within + " after " + crashes : crashes + within + state;
+  }
   if (!limit.said.empty()) return "a " + alarm_word(grid) + " at most " + limit.said + state;
   const bool of_cluster = limit.measure == Measure::alarms_of_cluster;
   return "a " + alarm_word(grid) + " at most " +
@@ -47,12 +49,19 @@ std::string limit_words(const Grid& grid, const Limit& limit) {
          (of_cluster ? " in the cluster" : "") + state;
 }
 
-std::string time_words(const Grid& grid) {
-  return crashes_within(grid.time_measure);
+std::string time_words(const Grid& grid, const std::string& time, bool is_plural) {
+  return consequence_in(grid, grid.time_state)
+      .within(std::string(time_part(grid.time_measure).crashes), time, is_plural);
+}
+
+std::string time_heading(const Grid& grid, const std::string& gap) {
+  const char* const heading = consequence_in(grid, grid.time_state).heading;
+  return (heading != nullptr ? heading + gap + "within" : "detection" + gap + "time") + " (" +
+         percentile_name(grid) + ")";
 }
 
 std::string rate_unit(const Grid& grid) {
-  if (grid.is_of_cluster) return "the cluster";
+  if (grid.is_of_cluster || is_of_leader(grid)) return "the cluster";
   const auto is_of_pair = [](const GridPoint& point) { return point.is_of_pair; };
   return std::any_of(grid.points.begin(), grid.points.end(), is_of_pair) ? "one pair" : "one node";
 }

@@ -8,8 +8,10 @@
 
 namespace flatline::report {
 
-/// "99 % of crashes within", "a crash on average within".
-std::string time_words(const Grid& grid);
+/// "detects 99 % of crashes within 2 s", "has failed over within 6 s after 99 % of crashes".
+std::string time_words(const Grid& grid, const std::string& time, bool is_plural = false);
+/// "detection time (p99)", "new leader within (p99)". `gap` stands where the line may break.
+std::string time_heading(const Grid& grid, const std::string& gap);
 /// What the rates refer to: "one node", "one pair" or "the cluster".
 std::string rate_unit(const Grid& grid);
 /// For a table: "5.1 s", "never", "unknown".

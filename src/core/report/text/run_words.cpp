@@ -19,8 +19,7 @@ std::optional<std::string> run_headline(const Conclusion& c) {
       return "Detection times and false alarms of " + all;
     const auto [soonest, latest] = std::minmax_element(points.begin(), points.end(), is_sooner);
     const std::string from = time_cell(c, *soonest), to = time_cell(c, *latest);
-    return "The " + all + " detect " + time_words(c.grid) + " " + from +
-           (from == to ? "" : " to " + to) +
+    return "The " + all + " " + time_words(c.grid, from == to ? to : from + " to " + to, true) +
            (c.grid.time_state == "first" ? ", by the first monitor" : "");
   }
   if (c.choice.ground != Ground::met) return std::nullopt;

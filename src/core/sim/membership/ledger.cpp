@@ -75,6 +75,8 @@ void Ledger::take(NodeId node, const protocol::Fact& fact, SimInstant now) {
     case protocol::Fact::Kind::follows:
       some_follow_ = true;
       by.follows = about;
+      if (books_->chronicle() != nullptr && by.term > 0)
+        books_->chronicle()->followings.push_back({by.id, fact.about, now});
       return find_replaced(now, by.id);
     case protocol::Fact::Kind::acted:
       return act(by, members_[about], fact.holds, now);

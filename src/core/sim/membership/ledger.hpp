@@ -54,6 +54,8 @@ class Ledger {
   void drop_listener() { listener_ = nullptr; }
   /// The member that leads in the latest term.
   [[nodiscard]] std::optional<NodeId> leader() const;
+  /// The same, or else the member that has led last.
+  [[nodiscard]] std::optional<NodeId> last_leader() const { return last_leader_; }
   // See ShortRun.
   [[nodiscard]] bool is_up(NodeId node) const { return members_[number_of_[node.value]].up; }
   [[nodiscard]] bool is_settled() const;
@@ -183,6 +185,7 @@ class Ledger {
   std::uint32_t leading_ = 0;  // and are not stalled
   SimInstant led_until_{};     // counted
   bool some_follow_ = false;   // members say whom they follow
+  std::optional<NodeId> last_leader_;
   SimInstant counted_until_{};
   // Messages of the batch that ends there.
   SimInstant batch_end_ = SimInstant::before_all();

@@ -77,7 +77,9 @@ const Ledger::Member* Ledger::successor_of(const Member& former) const {
   const Member* next = nullptr;
   const std::uint64_t least = former.term + (former.up ? 1 : 0);
   for (const Member& each : members_) {
-    if (each.leads && &each != &former && each.term >= least &&
+    // If one of two masters crashes, the other one goes on, although it may have begun earlier.
+    const bool remains = !former.up && !some_follow_ && each.up && !each.stalled;
+    if (each.leads && &each != &former && (each.term >= least || remains) &&
         (next == nullptr || each.term > next->term))
       next = &each;
   }
@@ -122,14 +124,16 @@ void Ledger::replace_living(Member& former, SimInstant now, NodeId by) {
   end_mistake(kRow, replaced, former, now, true);
 }
 
-// Books the time since the last change in which two led.
+// Books the time since the last change in which nobody led, or two did.
 void Ledger::count_leaders(SimInstant now) {
-  if (leading_ > 1) {
+  if (has_leaders() && leading_ != 1) {
     books_->split(led_until_, now, [&](std::size_t batch, std::int64_t ns) {
-      books_->tally().of_nodes[batch].two_lead_ns += ns;
+      qos::CommonBatch& common = books_->tally().of_nodes[batch];
+      (leading_ == 0 ? common.no_leader_ns : common.two_lead_ns) += ns;
     });
   }
   led_until_ = now;
+  if (const std::optional<NodeId> present = leader()) last_leader_ = present;
   leading_ = static_cast<std::uint32_t>(
       std::count_if(members_.begin(), members_.end(),
                     [](const Member& each) { return each.up && each.leads && !each.stalled; }));

@@ -40,9 +40,8 @@ double expected_crashes(const scenario::Scenario& scenario) {
   }
   for (const world::ScheduledCrash& fault : scenario.world.faults.scheduled_crashes) {
     if (!timed.contains(fault.node)) continue;
-    const auto& [every, times] = fault.repeat;
-    const auto fitting = 1 + (every.ns > 0 ? (scenario.duration - fault.at).ns / every.ns : 0);
-    crashes += static_cast<double>(times > 0 ? std::min(times, fitting) : fitting);
+    const double hits = fault.leader == world::Side::none ? 1 : static_cast<double>(timed.size());
+    crashes += hits * static_cast<double>(fault.repeat.count(scenario.duration - fault.at));
   }
   // Where one member leads, only its crashes count.
   return crashes * scenario.replications * static_cast<double>(watched_at_once(scenario)) /

@@ -1,0 +1,29 @@
+// Which outage of its store the holder of a lease survives.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+
+#include "flatline/study/tolerance.hpp"
+
+namespace flatline::study {
+
+/// Nothing unless the scenario has a lease. At worst, an outage begins just when a renewal is due.
+inline std::optional<double> survived_outage_s(const scenario::Scenario& scenario) {
+  const auto* lease = std::get_if<protocol::LeaseSettings>(&scenario.watch);
+  if (lease == nullptr) return std::nullopt;
+  const Duration period = lease->pace();
+  // client-go counts its deadline from that renewal, and tries again after each period.
+  const Duration tried = lease->product == protocol::LeaseSettings::Product::client_go
+                             ? period * ((lease->holding().ns - 1) / period.ns)
+                             : lease->holding() - period;
+  return std::max(Duration{}, std::min(tried, lease->ttl - period)).seconds();
+}
+
+/// The tolerance of a silence that may strike the holder or the store.
+inline Tolerance with_store_outage(const Tolerance& pauses, std::optional<double> outage_s) {
+  if (!outage_s || pauses.survives_s().value_or(*outage_s) < *outage_s) return pauses;
+  return {{{*outage_s, 0, 0}, {*outage_s, 1, 1}}};
+}
+
+}  // namespace flatline::study
