@@ -49,12 +49,24 @@ std::uint32_t name_among_others(const NodeSign& sign, const std::set<std::uint32
 
 void drop_ignored(Signs& signs) {
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::int64_t> until;  // by observer and node
+  // A server that starts ends the sessions of its former life. A session that another line names
+  // after the start is not one of those.
+  std::map<std::uint32_t, std::int64_t> last_named;
+  std::int64_t start_ns = 0;
+  for (const NodeSign& sign : signs.all) {
+    if (signs.capabilities.names_sessions && sign.node != 0 && sign.sign != Sign::down)
+      last_named[sign.node] = sign.at_ns;
+  }
   const auto is_ignored = [&](const NodeSign& sign, std::uint32_t node) {
+    if (const auto named = last_named.find(sign.node);
+        named != last_named.end() && named->second > start_ns)
+      return false;
     const auto found = until.find({sign.observer, node});
     return found != until.end() && sign.at_ns <= found->second;
   };
   for (NodeSign& sign : signs.all) {
     if (sign.sign == Sign::nothing) {
+      start_ns = sign.at_ns;
       const std::int64_t end = sign.at_ns + seconds(sign.for_s).ns;
       std::int64_t& known = until.try_emplace({sign.observer, sign.node}, end).first->second;
       known = std::max(known, end);

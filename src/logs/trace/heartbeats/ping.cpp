@@ -30,6 +30,7 @@ class PingParser : public EchoParser {
   struct Pinged {
     std::size_t run = 0;
     bool has_title = false, has_ended = true;
+    Duration least_interval{};  // With less, a reply would have overtaken the one before it.
   };
   // Several pings may write into one file at the same time.
   std::map<std::string, Pinged, std::less<>> by_address_;
@@ -38,7 +39,7 @@ class PingParser : public EchoParser {
   Pinged* now_ = &none_;           // that wrote the last line
   std::optional<Duration> asked_;  // with -i, in a command above
   bool totals_next_ = false;
-  OtherWords failed_starts_, incomplete_;
+  OtherWords failed_starts_, incomplete_, hasty_;
 };
 
 TraceFacts PingParser::facts() const {
@@ -54,6 +55,11 @@ TraceFacts PingParser::facts() const {
     out.doubts.push_back(
         {"The statistics of some runs count more answers than the file shows" + where(incomplete_),
          true, true});
+  if (hasty_.count > 0)
+    out.doubts.push_back({"The total time of some runs is implausibly short" + where(hasty_) +
+                              " Some versions of ping print it wrongly, so the interval is "
+                              "unknown. Record with ping -D.",
+                          true, true});
   return out;
 }
 
@@ -135,6 +141,9 @@ std::optional<Problem> PingParser::take_answer(const PingLine& line,
     if (auto problem = start(line)) return problem;
   }
   const std::int64_t number = unwrapped(line.number);
+  if (const Echo& last = runs_[now_->run].last; number > last.number)
+    now_->least_interval = std::max(now_->least_interval,
+                                    Duration{last.time_ns - line.time_ns} / (number - last.number));
   runs_[now_->run].numbers_from = std::min(runs_[now_->run].numbers_from, number);
   return add({now_->run, number, line.time_ns}, stamp);
 }
@@ -156,6 +165,16 @@ std::optional<Problem> PingParser::take_totals(const PingTotals& totals) {
     incomplete_.first_line = lines_.line();
   if (!totals.took || totals.sent < 2) return std::nullopt;
   const Duration interval = *totals.took / (totals.sent - 1);
+  // iputils 20180629 adds the seconds to the milliseconds, so its pings seem to be far quicker than
+  // the 200 ms that ping has long allowed to ordinary users.
+  if (interval < milliseconds(190) && !(now.interval && *now.interval < interval * 2)) {
+    const bool is_wrong = now.interval || now_->least_interval > interval * 2 ||
+                          *totals.took < milliseconds(totals.sent * 11 / 10) + seconds(1);
+    const bool is_unknown =
+        !now.interval && now.step_ns == 0 && (is_wrong || interval < milliseconds(90));
+    if (is_unknown && hasty_.count++ == 0) hasty_.first_line = lines_.line();
+    if (is_wrong) return std::nullopt;
+  }
   // One each second is a little late each time.
   const bool usual = interval > kUsualInterval * 9 / 10 && interval < kUsualInterval * 11 / 10;
   if (!usual && interval.ns > 0) now.interval = interval;
