@@ -55,6 +55,7 @@ struct GridPoint {
   bool outlasts = true;  ///< It is known that no one-off fault trips it. Restarts do not count.
   bool splits = false;   ///< See Row::splits(). One-off faults count too.
   bool has_unforeseen_crashes = false;  ///< So `time` is that of the run's own crashes.
+  double no_leader_share = kAbsent;     ///< Of the run, if one member leads.
 };
 
 /// A value of a parameter.

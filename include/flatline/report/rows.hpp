@@ -50,9 +50,10 @@ enum class Measure : std::size_t {
   gray_missed,
   lasting_share,
   unforeseen_crashes,
+  no_leader_share,
 };
 
-inline constexpr std::array<std::string_view, 29> kMeasureColumns{{
+inline constexpr std::array<std::string_view, 30> kMeasureColumns{{
     "detection_time_mean_s",
     "detection_time_p50_s",
     "detection_time_p90_s",
@@ -82,6 +83,7 @@ inline constexpr std::array<std::string_view, 29> kMeasureColumns{{
     "gray_missed",
     "lasting_mistake_share",
     "unforeseen_crashes",
+    "no_leader_share",
 }};
 
 /// The measure of that column. REQUIRES: it is one of kMeasureColumns.

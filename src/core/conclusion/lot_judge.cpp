@@ -54,8 +54,8 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   TargetJudged out;
   out.target = t;
   out.excess = kInfinite;
-  const auto at = judged_row(std::span(rows_).subspan(setting.first, setting.last - setting.first),
-                             target.state);
+  const auto own = std::span(rows_).subspan(setting.first, setting.last - setting.first);
+  const auto at = judged_row(own, target.state);
   if (!at) return out;
   out.row = setting.first + *at;
   const report::Row& row = rows_[*out.row];
@@ -63,13 +63,18 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   out.rarest = rarest(target, row);
   // A setting that hardly ever trusts a node raises few new alarms, so its rate proves nothing.
   if (target.is_rate() && row.mostly_suspects()) return out;
-  const bool lacks_failovers = !target.is_rate() && row.of(Measure::missed).mean > 0 &&
-                               results::consequence_of(row.kind, row.state).result != nullptr;
-  if (lacks_failovers && !out.measured.mean) return out;
-  out.standing = standing_of(target, out.measured, out.rarest);
+  if (row.of(Measure::no_leader_share).mean > 0.5) return out;
   // The times leave out the crashes that had no failover, however long the node was down.
-  if (lacks_failovers && judging_.scenario && !scenario::lost_majority(*judging_.scenario).empty())
-    out.standing = std::max(out.standing, Standing::undecided);
+  if (!target.is_rate() && results::consequence_of(row.kind, row.state).result != nullptr) {
+    if (!out.measured.mean && row.of(Measure::missed).mean > 0) return out;
+    const auto only_suspects = [&](const report::Row& one) {
+      return one.state == "first" && one.of(Measure::missed).mean < row.of(Measure::missed).mean;
+    };
+    if ((row.of(Measure::censored).mean > 0 || std::ranges::any_of(own, only_suspects)) &&
+        judging_.scenario && !scenario::lost_majority(*judging_.scenario).empty())
+      return out;
+  }
+  out.standing = standing_of(target, out.measured, out.rarest);
   // A team that has split raises few new alarms too, so its count is only a lower bound.
   if (target.is_rate() && row.splits() && !row.is_estimated())
     out.standing = std::max(out.standing, Standing::undecided);

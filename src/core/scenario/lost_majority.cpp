@@ -12,6 +12,7 @@ namespace {
 struct Electorate {
   std::vector<NodeId> voters, replaceable;
   const char* name = "";
+  Duration wait{};  // No failover begins sooner after a crash.
   std::size_t needed = voters.size() / 2 + 1;
   bool is_refilled = false;  // A replica takes the place of a voter that has crashed.
 
@@ -30,13 +31,14 @@ struct Electorate {
 std::optional<Electorate> electorate_of(const protocol::Protocol& watch) {
   using Product = protocol::QuorumSettings::Product;
   if (const auto* raft = std::get_if<protocol::RaftSettings>(&watch))
-    return Electorate{raft->members, raft->members, "members"};
+    return Electorate{raft->members, raft->members, "members", raft->election_timeout};
   if (const auto* lease = std::get_if<protocol::LeaseSettings>(&watch))
-    return Electorate{lease->grantors, lease->holders, "grantors"};
+    return Electorate{lease->grantors, lease->holders, "grantors", lease->ttl};
   const auto* quorum = std::get_if<protocol::QuorumSettings>(&watch);
   if (quorum == nullptr || quorum->product == Product::orleans) return std::nullopt;
   const bool is_cluster = quorum->product == Product::redis_cluster;
-  Electorate out{quorum->monitors, quorum->of, is_cluster ? "masters" : "sentinels"};
+  Electorate out{quorum->monitors, quorum->of, is_cluster ? "masters" : "sentinels",
+                 quorum->patience()};
   out.needed = std::max<std::size_t>(out.needed, quorum->votes_needed());
   out.is_refilled = is_cluster;
   return out;
@@ -47,8 +49,8 @@ std::set<NodeId> down_at(Duration at, const world::Faults& faults, const Elector
   std::set<NodeId> down;
   std::set<Duration> of_leader;
   const auto lasts = [&](const world::ScheduledCrash& crash) {
-    return crash.at == at || (crash.at < at && !electorate.is_refilled &&
-                              (!crash.recover_after || crash.at + *crash.recover_after > at));
+    return crash.at <= at && (!electorate.is_refilled || crash.at + electorate.wait > at) &&
+           (!crash.recover_after || crash.at + *crash.recover_after > at + electorate.wait);
   };
   Duration last_named{-1};
   for (const world::ScheduledCrash& crash : faults.scheduled_crashes) {

@@ -90,7 +90,7 @@ class ChapterWriter {
     const Setting& setting = retelling_.settings[s];
     for (const bool several : {false, true}) {
       for (const auto& [begin, end] : leader_gaps(setting, several, start, retelling_.to))
-        until = begin <= until ? std::max(until, end + nanoseconds(1)) : until;
+        until = begin < until || begin == start ? std::max(until, end + nanoseconds(1)) : until;
     }
     until = std::min(until, retelling_.to);
     const std::vector<NodeId> before = leaders_at(setting, start);

@@ -37,8 +37,9 @@ bool is_cut_from_most(const scenario::Scenario& scenario, const world::FaultHist
     return std::ranges::any_of(
         cuts, [&](std::uint32_t cut) { return faults.separates(cut, leader, other); });
   };
-  return 2 * std::ranges::count_if(scenario.team->members, is_beyond) >
-         std::ssize(scenario.team->members);
+  const auto* lease = std::get_if<protocol::LeaseSettings>(&scenario.watch);
+  const std::vector<NodeId>& voters = lease != nullptr ? lease->grantors : scenario.team->members;
+  return 2 * std::ranges::count_if(voters, is_beyond) > std::ssize(voters);
 }
 
 }  // namespace
@@ -111,7 +112,7 @@ std::string format_return(const Retelling& retelling, const Setting& setting,
     if (one.node == old && one.start > incident.start && one.end > incident.end)
       return "leads again" + after(one.start);
     if (one.node == old && one.end >= until) return "goes on leading";
-    if (one.start > incident.end) election = ", after another election";
+    if (one.start > incident.end) election = ", after a new election";
   }
   if (has_followed)
     return "follows " + format_nodes(retelling.scenario(), {follows->leader}) + after(follows->at) +

@@ -71,8 +71,16 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
   if (std::ranges::any_of(retelling.worlds,
                           [](const sweep::World& world) { return has_leaders(world.scenario); }))
     notes.emplace_back(
-        "A leader counts until it steps down, pauses or crashes, but not for a majority that is "
-        "cut off from it.");
+        "A leader that pauses counts as none. One that is cut off still counts until it steps "
+        "down, so clients then wait as long as the majority is without a leader.");
+  for (const auto& fault : list_of(retelling.scenario().world.faults)) {
+    if (fault.sides == nullptr || !fault.names_leader()) continue;
+    const std::vector<NodeId>& other =
+        *fault.leader == world::Side::a ? fault.sides->b : fault.sides->a;
+    if (other.size() == 1 && retelling.struck_leader(SimInstant{} + *fault.at) == other.front())
+      notes.push_back("The fault at " + format_duration(*fault.at) +
+                      " was left out, because its other side was the leader itself.");
+  }
   for (std::size_t s = 0; s < retelling.settings.size(); ++s) {
     const sweep::World& world = retelling.worlds[retelling.settings[s].world];
     for (const std::string& note : {real_behaviour(retelling, s), left_out_fault(world),

@@ -13,10 +13,13 @@ inline std::optional<double> survived_outage_s(const scenario::Scenario& scenari
   const auto* lease = std::get_if<protocol::LeaseSettings>(&scenario.watch);
   if (lease == nullptr) return std::nullopt;
   const Duration period = lease->pace();
-  // client-go counts its deadline from that renewal, and tries again after each period.
-  const Duration tried = lease->product == protocol::LeaseSettings::Product::client_go
-                             ? period * ((lease->holding().ns - 1) / period.ns)
-                             : lease->holding() - period;
+  Duration tried = period * ((lease->holding().ns - 1) / period.ns);  // until the last retry
+  // client-go counts its deadline from that renewal, and the others from the one before. Patroni,
+  // which also renews after a pause, retries without a break.
+  if (lease->product != protocol::LeaseSettings::Product::client_go)
+    tried = (lease->after_pause == protocol::LeaseSettings::AfterPause::renews ? lease->holding()
+                                                                               : tried) -
+            period;
   return std::max(Duration{}, std::min(tried, lease->ttl - period)).seconds();
 }
 

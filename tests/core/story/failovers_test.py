@@ -109,6 +109,17 @@ class Outcome(Failovers):
         scenario["faults"].append({"crash": {"nodes": "master", "mean_time_between": "5m", "down": "1m"}})
         self.assertEqual(self.flatline("run", self.write("s.json", scenario), "--within", "p50:10m").code, 10)
 
+    def test_a_crash_without_any_failover_misses_the_target_but_a_brief_outage_does_not(self):
+        cluster = {"quorum": {"monitors": "n", "of": "n", "product": "redis_cluster", "timeout": "5s"}}
+        for watch, crashes, code, words in (
+                (cluster, [{"node": 0, "at": "10s"}, {"node": 1, "at": "11s"}], 10, "majority is lost"),
+                (RAFT, [{"nodes": [0, 1], "at": "10s"}], 10, "Nobody leads for 9"),
+                (RAFT, [{"nodes": "n", "at": "10s", "recover_after": "1s"}], 0, "^The setting meets")):
+            self.write("s.json", team(watch, *({"crash": crash} for crash in crashes), nodes=3))
+            done = self.flatline("run", "s.json", "--within", "30s", "--summary")
+            self.assertEqual(done.code, code, done)
+            self.assertRegex(done.out, "(?m)" + words.replace(" ", r"\s"))
+
 
 class RealRules(Failovers):
     def test_etcd_dials_again_after_a_cut(self):

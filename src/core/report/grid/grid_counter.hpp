@@ -18,8 +18,10 @@ inline const results::Consequence& consequence_in(const Grid& grid, const std::s
   const results::Consequence* common = nullptr;
   for (const GridDetector& detector : grid.detectors) {
     const results::Consequence* own = &results::consequence_of(detector.kind, state);
-    if (common != nullptr && common != own) return results::kMereDetection;
-    common = own;
+    const bool differs = common != nullptr && common != own;
+    if (differs && state != "replaced") return results::kMereDetection;
+    // An election is a failover too.
+    if (!differs || detector.kind != "raft") common = own;
   }
   return common != nullptr ? *common : results::kMereDetection;
 }

@@ -180,6 +180,7 @@ class GridReader {
     const auto rate_at = judged_row(rows, rate_state_);
     const auto time_at = judged_row(rows, time_state_);
     point.splits = rate_at && rows[*rate_at].splits();
+    point.no_leader_share = rows.back().of(Measure::no_leader_share).mean;
     point.has_unforeseen_crashes =
         time_at && rows[*time_at].of(Measure::unforeseen_crashes).mean > 0;
     Tripped tripped;

@@ -244,14 +244,21 @@ class ConclusionWriter {
   void add_figures(const GridPoint& best) {
     std::string text = introduction(best);
     if (!text.empty()) text += " ";
+    constexpr double kNotable = 0.01;
+    if (best.no_leader_share > kNotable)
+      text += "Nobody leads for " + plain_number(in_digits(100.0 * best.no_leader_share, 2)) +
+              " % of the run. ";
     if (!lost_majority().empty()) text = lost_majority() + " " + text;
     if (!best.time.has_mean()) {
       if (!c_.asked.limits.empty()) text += "The run cannot tell its detection time. ";
     } else if (std::isinf(best.time.mean)) {
       text += "It never detects some crashes. ";
     } else if (!is_single() || !c_.asked.limits.empty()) {
-      text += capitalised((lost_majority().empty() ? "" : "apart from those crashes, ") +
-                          in_state(best, grid_.time_state) + "it " + format_time(best) + ". ");
+      text += capitalised(
+          (lost_majority().empty() || consequence_in(grid_, grid_.time_state).result == nullptr
+               ? ""
+               : "apart from those crashes, ") +
+          in_state(best, grid_.time_state) + "it " + format_time(best) + ". ");
     }
     // A single setting has no table.
     if (is_single() && !has_conditions() && c_.asked.survives)

@@ -107,6 +107,11 @@ std::string outlasting_sentences(const Conclusion& c) {
     return "In this run, " + format_faults(names) + " added no " + alarm_word(c.grid) +
            " to this setting. Whether that always holds is unknown.";
   if (best.outlasts) return "This setting outlasts " + format_faults(names) + " in all trials.";
+  // To replace a leader that is cut off for long is no needless election.
+  if (const auto& done = consequence_in(c.grid, c.grid.state); done.result != nullptr)
+    return "With this setting, " + std::string(done.mistake) + " during " + format_faults(names) +
+           ". The rates omit that, and flatline timeline tells how it goes." +
+           (c.choice.survivor ? survivor_sentences(c) : "");
   return "This setting has " + alarm_word(c.grid) + "s during " + format_faults(names) +
          ". The rates omit such one-off faults." + survivor_sentences(c);
 }
@@ -120,8 +125,9 @@ std::string exit_code_sentence(const Conclusion& c) {
   if (is_met == (c.meeting > 0)) return "";
   if (facts_about(c.grid).is_beside_count)
     return std::string("The exit code of the sweep is ") + (is_met ? "10" : "0") +
-           ", because it follows the count. With --down-to " + format_depth(c.grid.down_to) +
-           " it follows the estimate.";
+           ", because it follows the count of the run, and not the estimate above. To change that, "
+           "add --down-to " +
+           format_depth(c.grid.down_to) + ".";
   if (robustness_of(c).deadline_ties.change_verdict)
     return "The exit code is 0, because it follows that table.";
   return is_met ? "The exit code is 10, because it counts one-off faults. With them, no setting "
