@@ -126,13 +126,20 @@ void add_traits(const Text& text, const Way& way, std::size_t scope, Block& bloc
   }
 }
 
-// The hits that the block inherits: those that stand in a block that encloses it.
-std::vector<Hit> near_to(const Text& text, const std::vector<Hit>& hits, std::size_t scope) {
+// The hits that the block inherits: those that stand in a block that encloses it, and those
+// that are also a trait of all blocks.
+std::vector<Hit> near_to(const Text& text, const Way& way, const std::vector<Hit>& hits,
+                         std::size_t scope) {
   std::vector<Hit> out;
   const std::size_t first = text.scopes()[scope].first;
   for (const Hit& hit : hits) {
     const Scope& around = text.scopes()[hit.scope];
-    if (around.first <= first && first <= around.end) out.push_back(hit);
+    const auto is_global = [&](const std::string& key) {
+      return key.starts_with('^') && last_part(key) == hit.given.name;
+    };
+    if ((around.first <= first && first <= around.end) ||
+        std::ranges::any_of(way.traits, is_global))
+      out.push_back(hit);
   }
   return out;
 }
@@ -189,7 +196,7 @@ std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, co
     const std::size_t arm = arm_of_head(text, scope);
     keep_largest(inside[scope], way.largest);
     block.settings = final_values(text, inside[scope], arm);
-    for (const Given& given : final_values(text, near_to(text, outside, scope), arm)) {
+    for (const Given& given : final_values(text, near_to(text, way, outside, scope), arm)) {
       if (block.find(given.name) == nullptr) block.set(given);
     }
     for (const Given& doubt : hidden.in_block(text, scope)) fill(block, doubt);

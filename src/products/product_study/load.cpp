@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
@@ -102,6 +103,18 @@ Loaded with_product(LoadedScenario loaded, std::optional<systems::System> system
           std::move(loaded.options), std::move(system)};
 }
 
+// Names the first value of an axis that the product changes.
+systems::System with_remark_on_rounding(const systems::System& system, const std::string& text) {
+  const auto axis = scenario::parse_axis(text);
+  if (!axis || !system.has(axis.value().name)) return system;
+  for (const std::string& value : axis.value().values) {
+    for (const std::string& remark : system.with(axis.value().name, value).value().remarks()) {
+      if (!holds(system.remarks(), remark)) return system.with_remark(remark);
+    }
+  }
+  return system;
+}
+
 // A product's crash that only serves for timing happens once a user changes it, by --set or --axis.
 scenario::Document with_asked_crashes(scenario::Document document,
                                       const std::vector<std::string>& changes) {
@@ -164,6 +177,7 @@ Loaded load(const systems::System& product, Overrides overrides) {
     const std::string given = std::exchange(axis, scenario_axis(system, axis));
     const std::string stale = overrides.is_searched ? "" : left_behind_by(system, given);
     if (!stale.empty()) system = system.with_remark(stale);
+    if (!overrides.is_searched) system = with_remark_on_rounding(system, given);
     if (overrides.is_searched && given.starts_with("pause_")) {
       system = system.with_remark("The setting has to do for each of " + given +
                                   ", in place of the value that is assumed below.");

@@ -7,6 +7,7 @@
 #include <system_error>
 #include <utility>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/open_input.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
@@ -349,8 +350,12 @@ std::string scenario_axis(const systems::System& system, const std::string& text
   const auto meant = document.places(word);
   const bool is_clear = meant.ok() && meant.value() == std::vector<std::string>{pointer};
   std::string out;
-  for (const std::string& value : values)
-    out += (out.empty() ? "=" : ",") + places_at(value).front().value;
+  std::vector<std::string> taken;
+  for (const std::string& value : values) {
+    // The product may round several values to one.
+    const std::string granted = places_at(value).front().value;
+    if (!holds(taken, granted)) out += (out.empty() ? "=" : ",") + taken.emplace_back(granted);
+  }
   return (is_clear ? word : pointer) + out;
 }
 

@@ -28,6 +28,12 @@ class Rules(ProgramTest):
                               (everywhere + instance("advert_int 0.1", "version 2"), 3.65)):
             self.assertAlmostEqual(self.time_of("keepalived.conf", text) / seconds, 1, delta=0.02, msg=text)
 
+    def test_values_that_round_to_one_give_one_row(self):
+        done = self.succeed("sweep", "keepalived", "--axis", "advert_int=0.5,1,2", "--set", "duration=1m",
+                            "--format", "json")
+        self.assertEqual(len(json.loads(done.out)), 2)
+        self.assertIn("VRRP version", flowing(done.err))
+
     def test_kubernetes_counts_the_grace_period_in_whole_checks(self):
         self.assertEqual(*(self.time_of("flags", f"kube-controller-manager --node-monitor-grace-period={grace}\n")
                            for grace in ("16s", "20s")))
