@@ -9,6 +9,7 @@
 
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
+#include "tune/request/logged_cluster.hpp"
 
 namespace flatline::study {
 namespace {
@@ -143,19 +144,22 @@ class Judge {
     auto& known = advices_[{own, theirs, system.remarks(), later}];
     if (known) return known;
     const Overrides besides{besides_, {}, request_.seed, {}};
-    const Loaded loaded = load(system, besides);
     TuneRequest asked;
+    if (records_.written_by) asked.record = records_.written_by(ran);
+    const auto load_sized = [&](const systems::System& one) {
+      return load(asked.record ? with_logged_cluster(one, *asked.record) : one, besides);
+    };
+    const Loaded loaded = load_sized(system);
     asked.plans = {plan_of(loaded, false)};
     asked.system = loaded.system;
     asked.set_besides = besides_;
     asked.targets = request_.targets;
     asked.survives = request_.survives;
-    if (records_.written_by) asked.record = records_.written_by(ran);
     asked.execute = request_.execute(asked.plans.front());
     if (advices_.size() == 1 && request_.on_product) request_.on_product(system, asked.nodes());
     if (asked.record) asked.cluster = asked.record->cluster();
     if (theirs != own) {
-      const Loaded old = load(ran, besides);
+      const Loaded old = load_sized(ran);
       asked.choices = {{"", "", "now", *old.system, plan_of(old, false), false}};
     }
     return known = std::make_shared<const Advice>(appraise(asked, Bar::count));

@@ -10,6 +10,7 @@
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/folder.hpp"
+#include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/program_runs.hpp"
 #include "cli/core/shard.hpp"
@@ -18,6 +19,7 @@
 #include "cli/core/view.hpp"
 #include "cli/logs/alarm_input.hpp"
 #include "cli/logs/trace_input.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/recordings/record.hpp"
 #include "flatline/shards/shared_work.hpp"
@@ -146,6 +148,23 @@ void remark_on_search(const Texts& set, const study::Loaded& loaded, study::Tune
                                    text
                              : overruled_remark(loaded.document, loaded.scenario.sweep.axes, text);
     if (!remark.empty()) request.origin.remarks.push_back(std::move(remark));
+  }
+}
+
+// The table has the values that the product makes of an axis, which may not be the typed ones.
+void remark_on_axes(const Texts& axes, study::TuneRequest& request) {
+  constexpr std::size_t kMostRemarks = 5;
+  Texts& remarks = request.origin.remarks;
+  for (const std::string& text : axes) {
+    const scenario::Axis axis = value_or_fail(scenario::parse_axis(text), kUsage);
+    for (const std::string& value : axis.values) {
+      const auto one = request.system->with(axis.name, value);
+      for (const std::string& remark : one ? one.value().remarks() : Texts{}) {
+        if (remarks.size() < kMostRemarks && !holds(remarks, remark) &&
+            !holds(request.system->remarks(), remark))
+          remarks.push_back(remark);
+      }
+    }
   }
 }
 
@@ -377,6 +396,11 @@ int tune_command(const Command& command, const Arguments& arguments) {
     fail(kUsage,
          "--rules needs the metrics of a product; expected its name, or --system with traces");
   }
+
+  // Of a product, and of independent pairs, tune simulates only a few nodes.
+  if (!request.system && request.plans.front().worlds.front().coupled)
+    forecast_run(request.plans.front(), delivery.quiet);
+  if (!request.dial_values.empty()) remark_on_axes(simulation.overrides.axes, request);
 
   // Nobody reads the names of sixty logs.
   constexpr std::size_t kFewFiles = 4;

@@ -11,6 +11,9 @@
 #include "flatline/base/shell.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "report/text/conclusion_json.hpp"
+#include "study/older_folder.hpp"
+#include "study/plan_facts.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -56,15 +59,31 @@ std::string command_line(const Command& command, const Arguments& arguments) {
   return line;
 }
 
+std::optional<sweep::Plan> plan_with_doubts(const std::string& folder, bool quiet) {
+  std::vector<std::string> doubts;
+  std::optional<sweep::Plan> plan = study::plan_in(folder, quiet ? nullptr : &doubts);
+  for (const std::string& doubt : doubts) print_remark(doubt);
+  return plan;
+}
+
 int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view) {
   const std::string remark = study::remark_on_edition(folder.path());
   // A folder that cannot be written keeps its old texts: its rows are none the worse. One of an
   // earlier flatline stays as it is, so that that can read it.
+  const auto before = results::read_file(folder.path() + "/scenario.json");
   if (remark.empty()) (void)folder.renew_texts(plan.base.name, plan.resolved);
+  // A conclusion for other targets must not pass for the choice of this sweep.
+  const std::string conclusion = folder.path() + "/" + report::kConclusionFile;
+  std::error_code error;
+  if (remark.empty() && before && before.value() != plan.resolved &&
+      results::origin_of(conclusion) == results::Origin::own)
+    std::filesystem::remove(conclusion, error);
+  const std::string doubt =
+      study::doubt_on_defaults(folder.path(), study::noted_in(folder.path()).edition);
+  if (!view.quiet && !doubt.empty()) print_remark(doubt);
   if (!view.quiet) print_status(folder.path() + " already contains this result");
   if (!view.quiet && !remark.empty()) print_remark(remark);
   // From now on it is the latest; where nothing may be written it is not, and no harm is done.
-  std::error_code error;
   std::filesystem::last_write_time(folder.path(), std::filesystem::file_time_type::clock::now(),
                                    error);
   return print_stored(folder, plan, view);

@@ -30,4 +30,7 @@ int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
 /// The part of that after the files are written.
 int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view);
 
+/// The plan of a finished folder. Says which of its files were changed or cannot be used.
+std::optional<sweep::Plan> plan_with_doubts(const std::string& folder, bool quiet);
+
 }  // namespace flatline::cli

@@ -15,8 +15,21 @@ namespace {
 
 constexpr std::size_t kSample = 200;
 constexpr std::size_t kWorthIt = 3;  // the least size of the fleet, in samples
-constexpr double kLongSeconds = 20;
+constexpr double kLongSeconds = 20, kMinute = 60;
 constexpr double kManyBytes = 1e9;
+
+bool needs_much_memory(const sweep::WorkSize& size) {
+  return size.bytes >= std::min(kManyBytes, platform::memory_limit());
+}
+
+std::string memory_sentence(const sweep::WorkSize& size) {
+  if (!needs_much_memory(size)) return "";
+  const double limit = platform::memory_limit();
+  return " Each simulation may need " + report::format_bytes(size.bytes) + " of memory" +
+         (size.bytes > limit ? ", but this process can get only " + report::format_bytes(limit)
+                             : "") +
+         ".";
+}
 
 }  // namespace
 
@@ -47,8 +60,7 @@ std::string size_sentences(const sweep::Plan& plan, const sweep::WorkSize& size)
   std::string out;
   if (!allows_trial(size))
     out += " That time is a guess from the size, because even a short trial would take long.";
-  if (size.bytes >= kManyBytes)
-    out += " Each simulation may need " + report::format_bytes(size.bytes) + " of memory.";
+  out += memory_sentence(size);
   if (on_disk >= kManyBytes)
     out += " The tables take about " + report::format_bytes(on_disk) + " on disk.";
   return out.empty() ? out : out.substr(1);
@@ -76,17 +88,24 @@ void require_memory(const sweep::WorkSize& size) {
            report::format_bytes(limit) + "; expected fewer nodes, or more memory");
 }
 
+void forecast_run(const sweep::Plan& plan, bool quiet) {
+  const sweep::WorkSize size = size_of(plan);
+  require_memory(size);
+  if (quiet || (size.ns * 1e-9 < kMinute && !needs_much_memory(size))) return;
+  print_remark("By its size, one run of this scenario takes " + time_on_one_core(size.ns * 1e-9) +
+               "." + memory_sentence(size));
+}
+
 void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
                          const sweep::WorkSize& size, sweep::Engine engine, const View& view) {
-  constexpr double kMinute = 60;
   double most_ns = guessed_ns(plan, size);
-  const auto is_small = [&] { return most_ns * 1e-9 < kLongSeconds && size.bytes < kManyBytes; };
+  const auto is_small = [&] { return most_ns * 1e-9 < kLongSeconds && !needs_much_memory(size); };
   if (is_small() && view.summary && view.has_margins && allows_trial(size))
     most_ns += study::planned_robustness_ns(plan) + study::planned_margins_ns(plan);
   if (is_small()) return;
   const double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/true, size});
   const std::string hint = fleet_hint(loaded, plan, seconds);
-  if (seconds < kMinute && size.bytes < kManyBytes && hint.empty()) return;
+  if (seconds < kMinute && !needs_much_memory(size) && hint.empty()) return;
   const std::string sentences = size_sentences(plan, size);
   print_remark("The whole job takes " + time_on_one_core(seconds) + "." +
                (sentences.empty() ? "" : " ") + sentences + (hint.empty() ? "" : " ") + hint);

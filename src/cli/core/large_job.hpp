@@ -25,6 +25,10 @@ void remark_on_large_grid(const scenario::Scenario& scenario);
 /// Throws Failure if one simulation surely needs more memory than this process can get.
 void require_memory(const sweep::WorkSize& size);
 
+/// For a command that simulates the plan in its own way: requires the memory, and prints what one
+/// large run takes.
+void forecast_run(const sweep::Plan& plan, bool quiet);
+
 /// Prints the cost of a large job. That takes about a second at most, and no time for a small one.
 void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
                          const sweep::WorkSize& size, sweep::Engine engine, const View& view);

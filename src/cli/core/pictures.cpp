@@ -8,6 +8,8 @@
 #include <array>
 #include <atomic>
 #include <cerrno>
+#include <csignal>
+#include <cstdlib>
 #include <filesystem>
 
 #include "cli/core/command.hpp"
@@ -22,6 +24,7 @@ extern char** environ;
 namespace flatline::cli {
 namespace {
 
+constexpr std::string_view kScratch = ".flatline-png-";
 constexpr const char* kConverter = "rsvg-convert";
 constexpr const char* kNoConverter =
     "PNG and PDF need the program rsvg-convert. Install it with one of:\n"
@@ -49,7 +52,7 @@ std::string convert(const std::string& from, const std::string& to, const Pictur
   pid_t child = 0;
   if (posix_spawnp(&child, kConverter, nullptr, nullptr, arguments.data(), variables.data()) != 0)
     return kNoConverter;
-  std::string failed = "the converter failed on " + from + ". " + kNoConverter;
+  std::string failed = "the converter failed on " + from;
   int status = 0;
   while (waitpid(child, &status, 0) < 0) {
     if (errno != EINTR) return failed;
@@ -57,10 +60,22 @@ std::string convert(const std::string& from, const std::string& to, const Pictur
   return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? "" : failed;
 }
 
+// A signal may have ended an earlier process during a conversion.
+void remove_stale_scratch(const std::string& folder) {
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+    const std::string name = entry.path().filename().string();
+    const int writer = name.starts_with(kScratch) ? std::atoi(name.c_str() + kScratch.size()) : 0;
+    if (writer > 0 && ::kill(writer, 0) != 0 && errno == ESRCH)
+      std::filesystem::remove(entry.path(), error);
+  }
+}
+
 std::vector<std::string> write_pictures(const std::string& folder, const results::Written& page,
                                         const PictureKind& kind, bool quiet, unsigned jobs,
                                         bool required) {
   namespace fs = std::filesystem;
+  remove_stale_scratch(folder);
   std::vector<std::string> charts = page.paths;
   std::erase_if(charts, [](const std::string& path) { return !path.ends_with(".svg"); });
   std::vector<results::OwnFile> pictures(charts.size());
@@ -68,7 +83,7 @@ std::vector<std::string> write_pictures(const std::string& folder, const results
   std::atomic<bool> lacks_converter = false;
   sweep::Cores(std::max(1U, jobs) - 1).for_each(charts.size(), [&](std::size_t i) {
     if (lacks_converter) return;
-    const std::string &svg = charts[i], scratch = folder + "/.flatline-png-" +
+    const std::string &svg = charts[i], scratch = folder + "/" + std::string(kScratch) +
                                                   std::to_string(::getpid()) + "-" +
                                                   std::to_string(i);
     std::error_code error;

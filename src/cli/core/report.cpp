@@ -5,6 +5,7 @@
 #include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
+#include "cli/core/folder.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/pictures.hpp"
 #include "cli/core/simulation.hpp"
@@ -17,7 +18,6 @@
 #include "flatline/study/answer.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/starter.hpp"
-#include "study/plan_facts.hpp"
 
 namespace flatline::cli {
 
@@ -88,7 +88,7 @@ int report_command(const Command& command, const Arguments& arguments) {
             all_cores(), {},    !values.contains("no-margins")};
   study::Judging judging = study::judging_in(folder, targets);
   take_headroom(option_or(values, "headroom"), judging.headroom);
-  const std::optional<sweep::Plan> plan = study::plan_in(folder);
+  const std::optional<sweep::Plan> plan = plan_with_doubts(folder, quiet);
   if (plan && values.contains("headroom"))
     view.origin.emplace(study::origin_of(folder, *plan)).headroom = option_or(values, "headroom");
   const report::Conclusion conclusion =

@@ -8,6 +8,8 @@
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/down_to.hpp"
+#include "cli/core/folder.hpp"
+#include "cli/core/large_job.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/core/view.hpp"
@@ -53,7 +55,9 @@ std::optional<Duration> time_option(const po::variables_map& values, const char*
 // The choice that the folder's page shows. A folder without a page is concluded now.
 std::size_t chosen_cell(const std::string& folder, const sweep::Plan& plan, unsigned jobs,
                         bool quiet) {
-  if (const auto text = results::read_file(folder + "/" + report::kConclusionFile)) {
+  const std::string path = folder + "/" + report::kConclusionFile;
+  if (const auto text = results::read_file(path);
+      text && results::origin_of(path) == results::Origin::own) {
     const auto stored = nlohmann::json::parse(text.value(), nullptr, false);
     const nlohmann::json::json_pointer cell("/choice/cell");
     if (stored.contains(cell) && stored[cell].is_number_unsigned() && stored[cell] < plan.cells)
@@ -113,6 +117,7 @@ std::vector<sweep::World> worlds_in(const std::string& source, const study::Over
   std::string input = source;
   if (std::filesystem::exists(source + "/manifest.json", error)) {
     const sweep::Plan plan = study::repeatable_plan(source);
+    plan_with_doubts(source, quiet);
     const bool is_changed = !overrides.set.empty() || !overrides.seed.empty();
     if (sweep::summary_of(plan).is_swept) {
       const std::size_t cell = chosen_cell(source, plan, jobs, quiet);
@@ -197,6 +202,13 @@ int timeline_command(const Command& command, const Arguments& arguments) {
       worlds_in(source, simulation.overrides, simulation.jobs, delivery.quiet, notes);
   const bool prints_events = delivery.format != "table" && delivery.format != "markdown";
   story::Request request = part_of(values, worlds.front().scenario);
+  std::vector<sweep::World> runs = worlds;
+  for (sweep::World& run : runs) {
+    run.scenario.replications = 1;
+    if (!run.scenario.team)
+      run.scenario.duration = std::min(run.scenario.duration, request.to.value_or(kLongestTime));
+  }
+  forecast_run(sweep::plan_of(std::move(runs)), delivery.quiet);
   request.jobs = simulation.jobs;
   request.wants_charts = !delivery.out.empty() || !delivery.html.empty();
   request.most_events = prints_events          ? kMostEventsPrinted

@@ -144,7 +144,10 @@ int finish_with(const report::Conclusion& conclusion, const View& view) {
 
 report::WrittenPage write_page(const std::string& folder, const report::Conclusion& conclusion,
                                const View& view) {
-  return value_or_fail(study::write_page_with_beats(folder, conclusion, view.story), kInputOutput);
+  auto written = study::write_page_with_beats(folder, conclusion, view.story);
+  // The results are safe, so their conclusion should not be lost with the page.
+  if (!written && view.summary) print_conclusion(conclusion, "", view);
+  return value_or_fail(std::move(written), kInputOutput);
 }
 
 std::string page_line(const report::WrittenPage& page, const View& view) {
@@ -163,16 +166,10 @@ std::string offer_page(const std::string& folder, const report::Conclusion& conc
   const std::string page = folder + "/report.html";
   if (!results::check_replaceable(page))
     return "No page: " + page + " is yours, or was changed. Move it away, then: " + command;
-  try {
-    const report::WrittenPage written = write_page(folder, conclusion, view);
-    tell_of(written.files, view.quiet);
-    write_pngs(folder, written.files, view.quiet, view.jobs);
-    return page_line(written, view);
-  } catch (const Failure&) {
-    // The results are safe, so their conclusion should not be lost with the page.
-    print_conclusion(conclusion, "", view);
-    throw;
-  }
+  const report::WrittenPage written = write_page(folder, conclusion, view);
+  tell_of(written.files, view.quiet);
+  write_pngs(folder, written.files, view.quiet, view.jobs);
+  return page_line(written, view);
 }
 
 }  // namespace flatline::cli

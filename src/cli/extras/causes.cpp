@@ -6,6 +6,7 @@
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/down_to.hpp"
+#include "cli/core/large_job.hpp"
 #include "cli/core/simulation.hpp"
 #include "flatline/study/load.hpp"
 
@@ -28,11 +29,12 @@ constexpr Command kCommand{
 study::Answer answer_of(const std::string& scenario, const Simulation& simulation, bool quiet) {
   study::Loaded loaded = study::load(scenario, simulation.overrides);
   count_only(loaded.document, loaded.scenario, "explain causes", quiet);
+  const sweep::Plan plan = study::plan_of(loaded, false);
+  forecast_run(plan, quiet);
   ProgressMeter meter(quiet);
   meter.begin("");
-  return study::explain_causes(
-      loaded,
-      execute_options(simulation, engine_of(simulation, study::plan_of(loaded, false)), meter));
+  return study::explain_causes(loaded,
+                               execute_options(simulation, engine_of(simulation, plan), meter));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/down_to.hpp"
+#include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/simulation.hpp"
 #include "flatline/base/text.hpp"
@@ -25,7 +26,9 @@ study::Compared compared(const std::string& name, const study::Overrides& overri
   if (std::filesystem::is_directory(name, error)) return {name, std::nullopt};
   LoadedScenario loaded = study::add_on::load(name, overrides);
   count_only(loaded.document, loaded.scenario, name + ": compare", quiet);
-  return {name, study::plan_of(loaded, false)};
+  sweep::Plan plan = study::plan_of(loaded, false);
+  forecast_run(plan, quiet);
+  return {name, std::move(plan)};
 }
 
 int compare_command(const Command& command, const Arguments& arguments) {

@@ -14,6 +14,7 @@
 #include "cli/core/terminal.hpp"
 #include "cli/logs/replaying.hpp"
 #include "conclusion/decision.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/paper/usual_detectors.hpp"
 #include "flatline/study/load.hpp"
@@ -53,7 +54,7 @@ void add_figure_options(po::options_description& options) {
 study::FigureRequest figure_request_of(const po::variables_map& values) {
   study::FigureRequest request;
   for (const std::string& text : texts_of(values, "label"))
-    request.names.push_back(study::key_value(text, "--label"));
+    request.names.push_back(study::key_value(printable(text), "--label"));
   for (const std::string& text : texts_of(values, "only"))
     request.only.push_back(study::key_value(text, "--only"));
   request.state = option_or(values, "state");
@@ -142,6 +143,7 @@ int figure_command(const Command& command, const Arguments& arguments) {
     }
   }
   study::Answer answer = study::figures_of(request);
+  for (const std::string& one : request.folders) plan_with_doubts(one, values.contains("quiet"));
   const std::string folder = option_or(values, "out", request.folders.front());
   const results::Written written = write_figure_files(folder, answer.files, delivery.quiet);
   std::string names;

@@ -14,6 +14,7 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "study/add_ons.hpp"
+#include "study/older_folder.hpp"
 
 namespace flatline::cli {
 
@@ -104,6 +105,8 @@ int merge_command(const Command& command, const Arguments& arguments) {
   auto [plan, folder] = planned_in(path, plugins);
   if (folder.complete()) return show_stored(folder, plan, view);
   if (!begun) fail(kInputOutput, study::damaged(path));
+  if (begun->edition < results::kEdition && study::finish_older(folder, plan, begun->edition))
+    return show_stored(folder, plan, view);
   if (begun->edition < results::kEdition)
     fail(kIncomplete, path + ": an earlier flatline (" + begun->version +
                           ") began this, whose numbers differ; to simulate it again: " +

@@ -5,6 +5,7 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <csignal>
 #include <cstdio>
@@ -30,6 +31,7 @@
 #include "flatline/study/product.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/study/shipped.hpp"
+#include "report/text/traffic_words.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::cli {
@@ -75,7 +77,8 @@ void add_submit_options(po::options_description& options) {
       "at-once", takes("N"),
       "number of shards that run at the same time (default: as many as there is room for)")(
       "cpus", takes("N")->default_value("1"), "cores of each shard")(
-      "memory", takes("SIZE")->default_value("1G"), "memory of each shard: 500M, 2G")(
+      "memory", takes("SIZE"),
+      "memory of each shard: 500M, 2G (default: by the forecast, at least 1G)")(
       "time", takes("TIME"),
       "Slurm: time limit of a shard, such as 2h; a shard that needs longer continues later")(
       "partition", takes("NAME"), "Slurm: partition to run in")("account", takes("NAME"),
@@ -113,12 +116,19 @@ std::int64_t count_from_one(const po::variables_map& values, const char* option)
   return count.value();
 }
 
-std::string memory_of(const po::variables_map& values) {
+// `bytes` is the forecast for a shard.
+std::string memory_of(const po::variables_map& values, double bytes) {
+  constexpr double kReserve = 1.5, kMebibyte = 1 << 20, kGibibyte = 1 << 30;
+  if (!values.contains("memory"))
+    return std::to_string(std::llround(std::ceil(kReserve * bytes / kGibibyte))) + "G";
   const auto text = values["memory"].as<std::string>();
   const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
   const std::string unit = text.substr(digits);
   if (digits == 0 || text.front() == '0' || (unit != "M" && unit != "G"))
     fail(kUsage, "--memory " + text + " is not a number with M or G: 500M, 2G");
+  if (std::strtod(text.c_str(), nullptr) * (unit == "G" ? kGibibyte : kMebibyte) < bytes)
+    print_remark("--memory " + text + " is probably too little: a shard may need " +
+                 report::format_bytes(bytes));
   return text;
 }
 
@@ -209,7 +219,6 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   Work work;
   study::Submission& what = work.what;
   what.cpus = count_from_one(values, "cpus");
-  what.memory = memory_of(values);
   if (values.contains("at-once")) what.at_once = count_from_one(values, "at-once");
   what.shards = values.contains("shards") ? count_from_one(values, "shards") : 0;
   const std::optional<Duration> time = time_of(values);
@@ -219,6 +228,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   print_remarks(loaded);
   work.plan = plan_to_run(loaded, true, false);
   work.plan.with_detection = !values.contains(kNoDetection);
+  what.memory = memory_of(values, size_of(work.plan).bytes * static_cast<double>(what.cpus));
   work.sha256 = work.plan.sha256(version_of(work.plan.base, plugins));
   if (option_or(values, "to") != "kubernetes") join_folder(work, values, plugins);
   if (what.shards == 0 || (!time && option_or(values, "to") == "slurm")) {
@@ -258,7 +268,9 @@ std::string manifest_of(Work& work, const po::variables_map& values) {
     what.input.insert(what.input.end(), {"--plugin", path});
   if (!work.plan.with_detection) what.input.push_back(std::string("--") + kNoDetection);
   // Nobody can look at the volume for a free name, so each variant of a sweep gets its own folder.
-  const bool is_variant = values.contains("axis") || values.contains("set");
+  const bool is_variant =
+      std::ranges::any_of(std::array<std::string, 5>{"axis", "set", "seed", "plugin", kDownTo},
+                          [&](const std::string& option) { return values.contains(option); });
   what.out = option_or(values, "out", is_variant ? what.name : study::slug(work.plan.base.name));
   return study::kubernetes_manifest(what, wishes);
 }

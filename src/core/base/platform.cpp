@@ -30,6 +30,19 @@ double memory_limit() {
 #ifdef __linux__
   if (struct sysinfo machine{}; sysinfo(&machine) == 0)
     bytes = static_cast<double>(machine.totalram + machine.totalswap) * machine.mem_unit;
+  // A container is a control group of version 2 or 1. Each group above it may have a limit too.
+  std::ifstream groups("/proc/self/cgroup");
+  for (std::string line; std::getline(groups, line);) {
+    const bool is_unified = line.starts_with("0::/");
+    if (!is_unified && line.find(":memory:/") == std::string::npos) continue;
+    const std::filesystem::path top = is_unified ? "/sys/fs/cgroup" : "/sys/fs/cgroup/memory";
+    for (std::filesystem::path group = line.substr(line.find('/') + 1);;
+         group = group.parent_path()) {
+      std::ifstream file(top / group / (is_unified ? "memory.max" : "memory.limit_in_bytes"));
+      if (double limit = 0; file >> limit) bytes = std::min(bytes, limit);
+      if (!group.has_relative_path()) break;
+    }
+  }
 #endif
   if (rlimit own{}; getrlimit(RLIMIT_AS, &own) == 0 && own.rlim_cur != RLIM_INFINITY)
     bytes = std::min(bytes, static_cast<double>(own.rlim_cur));

@@ -11,6 +11,8 @@ namespace flatline::results {
 
 /// The first edition with these columns, whose manifest also has what the plan needs.
 inline constexpr std::uint64_t kFirstWithOneOffs = 6;
+/// The first edition whose stored scenario and digest allow for defaults that an axis changes.
+inline constexpr std::uint64_t kFirstWithMovedDefaults = 12;
 
 inline constexpr const char* kOneOffMistakes = "one_off_mistakes";
 /// These measures, "mistakes" and its causes stand a second time, from a run without such faults.

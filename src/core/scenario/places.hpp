@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "flatline/scenario/document.hpp"
 #include "flatline/scenario/node.hpp"
 
 namespace flatline::scenario {
@@ -24,5 +25,9 @@ Tree* node_at(Tree& root, std::string_view pointer) {
   }
   return at;
 }
+
+/// `resolved` with its section `name` as the user wrote it, and so without the defaults there.
+std::string with_section_as_written(const std::string& resolved, const Document& written,
+                                    const char* name);
 
 }  // namespace flatline::scenario

@@ -193,7 +193,12 @@ inline constexpr std::tuple kLinkRows{
       return Flaw{"duplicate", "tcp delivers nothing twice", "0, or \"udp\" as the transport"};
     }},
     Rule<world::LinkRule>{[](const world::LinkRule& link) -> std::optional<Flaw> {
-      if (link.transport != world::Transport::udp) return std::nullopt;
+      // A stored scenario has the defaults of TCP, and --set or an axis may still choose UDP.
+      const auto keys = [](const world::Tcp& tcp) {
+        return std::tuple(tcp.first_timeout, tcp.longest_timeout, tcp.retries);
+      };
+      if (link.transport != world::Transport::udp || (link.tcp && keys(*link.tcp) == keys({})))
+        return std::nullopt;
       return Flaw{"tcp", "\"tcp\" stands beside the transport \"udp\"", "\"transport\": \"tcp\""};
     }},
     Rule<world::LinkRule>{[](const world::LinkRule& link) -> std::optional<Flaw> {

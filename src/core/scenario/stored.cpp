@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "scenario/axis_places.hpp"
+#include "scenario/places.hpp"
 #include "scenario/write.hpp"
 
 namespace flatline::scenario {
@@ -54,6 +55,18 @@ std::string with_faults_in_place(const std::string& resolved, const Document& do
   Node root = parse_node(resolved, "").value();
   if (keeps_faults) *root.find("faults") = *written;
   if (keeps_jitter) keep_jitter_apart(root, document.root());
+  return pretty(root);
+}
+
+std::string with_section_as_written(const std::string& resolved, const Document& written,
+                                    const char* name) {
+  Node root = parse_node(resolved, "").value();
+  const Node* const own = written.root().find(name);
+  if (own == nullptr) {
+    std::erase_if(root.members, [&](const Member& member) { return member.name == name; });
+  } else if (Node* const stored = root.find(name)) {
+    *stored = *own;
+  }
   return pretty(root);
 }
 

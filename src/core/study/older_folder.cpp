@@ -3,6 +3,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <sstream>
 #include <vector>
 
@@ -89,6 +90,24 @@ sweep::Plan outlined_as_in(std::uint64_t edition, const sweep::Plan& plan) {
   return out;
 }
 
+std::vector<std::size_t> unfinished_worlds(const ResultsFolder& folder, const sweep::Plan& plan) {
+  std::vector<std::size_t> missing;
+  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
+    if (!folder.has_part(w)) missing.push_back(w);
+  }
+  return missing;
+}
+
+results::Manifest older_manifest(const sweep::Plan& plan, const results::Begun& begun,
+                                 std::uint64_t edition, const std::vector<std::size_t>& missing) {
+  results::Manifest manifest =
+      manifest_for(plan, {begun.engine, begun.command, missing, {}, {}, begun.product});
+  manifest.version = begun.version;
+  manifest.edition = edition;
+  if (edition < results::kFirstWithOneOffs) manifest.swept.reset();
+  return manifest;
+}
+
 // Writes the tables of the finished worlds. If their columns differ from the current ones, the
 // files stay as they are.
 void write_tables(const std::string& path, const sweep::Plan& plan, const KnownPlan& known) {
@@ -96,19 +115,41 @@ void write_tables(const std::string& path, const sweep::Plan& plan, const KnownP
   const auto folder = value_or_fail(ResultsFolder::open(path, known.sha256), kInputOutput);
   value_or_fail(folder.take(), kInputOutput);
   value_or_fail(sweep::keep_inputs(plan, folder), kInputOutput);
-  std::vector<std::size_t> missing;
-  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
-    if (!folder.has_part(w)) missing.push_back(w);
-  }
+  const std::vector<std::size_t> missing = unfinished_worlds(folder, plan);
   if (!begun || missing.size() == plan.worlds.size()) return;
-  results::Manifest manifest = manifest_for(plan, {begun->engine, begun->command, missing});
-  manifest.version = begun->version;
-  manifest.edition = known.edition;
-  if (known.edition < results::kFirstWithOneOffs) manifest.swept.reset();
-  (void)folder.preview(sweep::files_of_edition(known.edition, plan, folder, missing), manifest);
+  (void)folder.preview(sweep::files_of_edition(known.edition, plan, folder, missing),
+                       older_manifest(plan, *begun, known.edition, missing));
 }
 
 }  // namespace
+
+bool finish_older(const ResultsFolder& folder, const sweep::Plan& plan, std::uint64_t edition) {
+  const auto begun = results::read_begun(folder.path());
+  const auto stored = results::read_file(folder.path() + "/scenario.json");
+  sweep::Plan old = outlined_as_in(edition, plan);
+  if (!begun || !stored || !folder.take() || !unfinished_worlds(folder, old).empty()) return false;
+  old.resolved = stored.value();
+  return folder
+      .finish(sweep::files_of_edition(edition, old, folder, {}),
+              older_manifest(old, *begun, edition, {}))
+      .ok();
+}
+
+std::string doubt_on_defaults(const std::string& folder, std::uint64_t edition) {
+  if (edition >= results::kFirstWithMovedDefaults) return "";
+  const std::string path = folder + "/scenario.json";
+  const auto text = results::read_file(path);
+  const auto root = scenario::parse_node(text ? text.value() : "", "");
+  const scenario::Node* const axes = root ? root.value().find("sweep") : nullptr;
+  if (axes == nullptr) return "";
+  const auto axis = std::ranges::find_if(axes->members, [](const scenario::Member& one) {
+    return one.name.ends_with("profile") || one.name.ends_with("product");
+  });
+  if (axis == axes->members.end()) return "";
+  return path + " cannot be trusted: an earlier flatline stored the defaults of one " + axis->name +
+         " for all. Rows that a Kubernetes Job made from this file are wrong too. Sweep your own "
+         "scenario again with a new --out.";
+}
 
 bool was_swept(const results::Manifest& manifest) {
   return manifest.swept ? *manifest.swept : !manifest.command.starts_with("flatline run ");

@@ -39,6 +39,13 @@ KnownPlan known_in(const std::string& folder, const sweep::Plan& plan, const Dig
 void hand_over(const std::string& folder, const sweep::Plan& plan, const KnownPlan& from,
                const std::string& to, bool is_shared);
 
+/// Writes the tables of an earlier edition's shards. False if they have not finished each world.
+bool finish_older(const results::ResultsFolder& folder, const sweep::Plan& plan,
+                  std::uint64_t edition);
+
+/// A sentence if the folder's scenario has fixed defaults that one of its axes changes, or "".
+std::string doubt_on_defaults(const std::string& folder, std::uint64_t edition);
+
 /// The name of the product behind these results, or "". Up to edition 5, only the command tells.
 std::string product_in(const report::Source& source);
 

@@ -2,12 +2,14 @@
 #include "study/plan_facts.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/input_file.hpp"
 #include "report/input/facts.hpp"
 #include "results/one_off_columns.hpp"
 #include "scenario/places.hpp"
@@ -46,7 +48,9 @@ report::GridValue value_at_place(const scenario::Node& root, const std::string& 
 }
 
 report::Facts facts_of(const sweep::Plan& plan) {
-  const Result<scenario::Node> written = scenario::parse_node(plan.resolved, "");
+  const Result<scenario::Node> written = scenario::parse_node(
+      sweep::summary_of(plan).moves_defaults ? scenario::resolved_json(plan.base) : plan.resolved,
+      "");
   const sweep::PlanSummary& all = sweep::summary_of(plan);
   const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
   report::Facts out;
@@ -111,12 +115,23 @@ report::GridInput input_of(const std::string& folder, const sweep::Plan* plan) {
   return out;
 }
 
-std::optional<sweep::Plan> plan_in(const std::string& folder) {
+std::optional<sweep::Plan> plan_in(const std::string& folder, std::vector<std::string>* doubts) {
   const auto manifest = results::read_manifest(folder);
-  if (!manifest || manifest.value().engine == kReplay) return std::nullopt;
+  if (!manifest) return std::nullopt;
+  const std::string cells = folder + "/cells.csv";
+  if (doubts != nullptr && std::filesystem::exists(cells) &&
+      file_sha256(cells) != manifest.value().digest)
+    doubts->push_back(
+        cells +
+        " was changed after flatline wrote it. This answer takes its rows as they are now.");
+  if (manifest.value().engine == kReplay) return std::nullopt;
   try {
     return stored_plan(folder, manifest.value());
-  } catch (const Failure&) {
+  } catch (const Failure& failure) {
+    if (doubts != nullptr)
+      doubts->push_back(
+          "This answer rests on the tables alone, without estimates, headroom and margins: " +
+          failure.message);
     return std::nullopt;
   }
 }

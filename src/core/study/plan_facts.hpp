@@ -17,7 +17,9 @@ report::GridInput input_of(const sweep::Plan& plan, const results::Manifest& man
 /// report's adapter supplies the facts. Throws Failure.
 report::GridInput input_of(const std::string& folder, const sweep::Plan* plan);
 
-/// Empty for a replay, and if the folder's scenario was changed or needs a plug-in.
-std::optional<sweep::Plan> plan_in(const std::string& folder);
+/// Empty for a replay, and if the folder's scenario was changed or needs a plug-in. `doubts` gets a
+/// sentence on that cause, and one if the table was changed. A command has to print them.
+std::optional<sweep::Plan> plan_in(const std::string& folder,
+                                   std::vector<std::string>* doubts = nullptr);
 
 }  // namespace flatline::study

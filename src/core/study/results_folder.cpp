@@ -118,6 +118,13 @@ sweep::Plan stored_plan(const std::string& folder, const results::Manifest& mani
   sweep::Plan plan = plan_of(add_on::load(path, {}), was_swept(manifest));
   if (manifest.complete && plan.rows != manifest.rows)
     fail(kInvalid, path + " has other rows than the folder");
+  for (const sweep::NamedFile& file : plan.files) {
+    const auto noted = manifest.inputs.find(file.name);
+    if (noted != manifest.inputs.end() && file_sha256(file.path) != noted->second)
+      fail(kInvalid, file.path + " was changed");
+  }
+  if (const std::string doubt = doubt_on_defaults(folder, manifest.edition); !doubt.empty())
+    fail(kInvalid, doubt);
   return plan;
 }
 

@@ -40,6 +40,7 @@ struct PlanSummary {
   bool has_one_offs = false;
   bool has_roles = false;  ///< Members act on each other, so their states differ from run to run.
   bool has_tcp = false, has_udp = false;
+  bool moves_defaults = false;  ///< An axis does, so the stored scenario leaves them out.
   bool strikes_leader = false;
   bool loses_or_cuts = false;
   bool has_only_pings = true;        ///< All worlds have `pull` with `fall` 1.

@@ -6,6 +6,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/results/edition.hpp"
 #include "flatline/results/sha256.hpp"
+#include "results/one_off_columns.hpp"
 #include "scenario/places.hpp"
 #include "sweep/planner.hpp"
 
@@ -99,8 +100,12 @@ std::string Plan::sha256(const std::string& version) const {
   scenario::Scenario named = base;
   // The first edition forgot them.
   if (version.starts_with(results::name_of_edition(1))) named.idle_detectors.clear();
+  std::string moved = planner ? planner->moved_defaults() : "";
+  for (std::uint64_t edition = 1; edition < results::kFirstWithMovedDefaults; ++edition) {
+    if (version.starts_with(results::name_of_edition(edition))) moved.clear();
+  }
   return results::sha256_hex(version + "\n" + scenario::resolved_without_texts(named) + "\n" +
-                             worlds_sha256 + "\n");
+                             worlds_sha256 + "\n" + moved);
 }
 
 Result<Plan> make_plan(const scenario::Document& document, const scenario::Scenario& base,

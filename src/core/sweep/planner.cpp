@@ -12,7 +12,6 @@
 #include "flatline/base/text.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/store.hpp"
-#include "flatline/scenario/stored.hpp"
 #include "flatline/sweep/strands.hpp"
 #include "sim/leader_faults.hpp"
 #include "sweep/counted_checks.hpp"
@@ -163,10 +162,6 @@ void Planner::name_files(Plan& plan) const {
 Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
   Plan plan;
   plan.base = base_;
-  plan.resolved =
-      scenario::with_faults_in_place(scenario::resolved_json(base_), document_, base_.sweep);
-  if (document_.watches_in_several_ways())
-    plan.resolved = scenario::with_ways_listed(plan.resolved);
   plan.how = [self = shared_from_this()](const Plan& of, const WorldOutline& outline) {
     return self->world(of, outline);
   };
@@ -198,6 +193,7 @@ Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
         document_.file(), 0, "/sweep/where", "no combination of the axes is left", {}, {}};
   }
   if (auto problem = settle_warm_up(plan)) return *std::move(problem);
+  plan.resolved = stored_scenario();
   name_files(plan);
   plan.worlds_sha256 = hash_.hex();
   return plan;
@@ -339,6 +335,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   });
   if (plan.worlds.size() == before) return;
   summary_.add(world.scenario);
+  note_sample(choice, world);
   if (world.scenario.down_to != base_.down_to)
     plan.not_estimable = "down_to is an axis, but a sweep has one such rate";
   if (world.scenario.down_to) plan_estimate(plan, world.scenario, before);

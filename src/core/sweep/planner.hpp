@@ -4,8 +4,10 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -43,6 +45,8 @@ class Planner : public std::enable_shared_from_this<Planner> {
   [[nodiscard]] const std::vector<PlacedAxis>& axes() const { return axes_; }
   [[nodiscard]] const scenario::Document& document() const { return document_; }
   [[nodiscard]] const PlanSummary& summary() const { return summary_; }
+  /// The worlds in which an axis has changed a default of the base. The plan's digest needs them.
+  [[nodiscard]] const std::string& moved_defaults() const { return moved_defaults_; }
   [[nodiscard]] std::vector<Assignment> assignments(const WorldOutline& outline,
                                                     std::size_t cell) const;
   /// Whether the scenario can be planned with this axis, which is written as for --axis.
@@ -88,6 +92,11 @@ class Planner : public std::enable_shared_from_this<Planner> {
                          const UseCell& use) const;
   /// Whether the world can serve all values of the axis of waits.
   [[nodiscard]] bool shares_waits(const World& world, const Choice& choice) const;
+  /// Keeps a world as a sample if it is the first with some value of an axis.
+  void note_sample(const Choice& choice, const World& world);
+  /// The texts of the samples that the axes of this scenario would not give.
+  [[nodiscard]] std::string samples_missed_by(const std::string& text) const;
+  std::string stored_scenario();
   /// Fails if a world is too long with its automatic warm-up.
   std::optional<Problem> settle_warm_up(Plan& plan);
 
@@ -101,6 +110,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   std::optional<std::size_t> way_axis_;   // the axis of protocols
   scenario::Condition where_;
   PlanSummary summary_;
+  std::string moved_defaults_;
 
   // While the worlds are counted.
   bool names_files_ = false;  // the scenario or an axis does
@@ -108,6 +118,9 @@ class Planner : public std::enable_shared_from_this<Planner> {
   std::vector<double> automatic_;  // by world: heartbeats that a second of automatic warm-up adds
   Duration longest_{};             // of the worlds with an automatic warm-up
   results::Sha256 hash_;
+  std::vector<std::pair<Choice, std::string>> samples_;
+  std::map<std::pair<std::size_t, std::size_t>, std::set<std::size_t>>
+      sampled_values_;  // by way and axis
 };
 
 }  // namespace flatline::sweep

@@ -27,7 +27,7 @@ UnitCosts costs_of_team(const scenario::Scenario& scenario, double messages) {
   constexpr double kMemberNs = 2e4, kMemberBytes = 1e4, kMessageNs = 300;
   constexpr double kCounterNs = 3, kConnectionNs = 3000, kConnectionBytes = 1500;
   // The first election of Raft has many candidates, and each of them asks all members.
-  constexpr double kElectionNs = 10, kElectionBytes = 1;
+  constexpr double kElectionNs = 10, kElectionBytes = 4;
   const auto members = static_cast<double>(scenario.team->members.size());
   const double pairs = members * members;
   UnitCosts out{members * kMemberNs, members * kMemberBytes + sim::least_bytes_of(scenario),

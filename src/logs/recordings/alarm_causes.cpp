@@ -176,7 +176,7 @@ class CauseFinder {
     json_["node"] = {{"name", node}, {"alarms", count}, {"stands_out", is_outlier}};
     blames_a_node_ = is_outlier && !log_.is_of_lease && !timeout_cannot_help_ &&
                      is_to_blame(static_cast<double>(count), static_cast<double>(all_), log_.nodes);
-    if (!is_outlier) return;
+    if ((!blames_a_node_ && by_few_nodes(counts)) || !is_outlier) return;
     const char* const advice =
         log_.is_of_lease
             ? "Only the holder can lose a lease, so look at both its node and the API server."
@@ -184,6 +184,31 @@ class CauseFinder {
                                : "Mend or replace that node first: its CPU, disk and network.";
     sentences_.push_back(of_all(count, all_) + (blames_a_node_ ? " false alarms" : "") +
                          " are of " + node_text(log_, node) + ". " + advice);
+  }
+
+  // Whether at most a quarter of the nodes raise nine alarms in ten, each of them again and again.
+  bool by_few_nodes(const std::map<std::string, std::int64_t>& counts) {
+    constexpr std::size_t kNamed = 3;
+    std::vector<std::pair<std::string, std::int64_t>> worst(counts.begin(), counts.end());
+    std::ranges::stable_sort(worst, std::greater{}, [](const auto& one) { return one.second; });
+    std::vector<std::string> names;
+    std::int64_t alarms = 0;
+    for (const auto& [node, count] : worst) {
+      if (10 * alarms >= 9 * all_ && count < 3) break;
+      alarms += count;
+      names.push_back(node_text(log_, node));
+    }
+    const std::int64_t few = std::ssize(names);
+    if (few < 2 || 4 * few > log_.nodes || alarms < 3 * few || 10 * alarms < 9 * all_ ||
+        log_.is_of_lease)
+      return false;
+    names.resize(std::min(names.size(), kNamed));
+    blames_a_node_ = !timeout_cannot_help_;
+    sentences_.push_back(of_all(alarms, all_) + " alarms are of only " + std::to_string(few) +
+                         " of the " + std::to_string(log_.nodes) + " nodes, most often of " +
+                         joined(names, " and ") +
+                         ". Mend or replace those nodes first: their CPU, disk and network.");
+    return true;
   }
 
   void by_pauses(const std::vector<trace::HostPauses>& pauses) {

@@ -9,6 +9,7 @@ enum class AlarmSymptom {
   many_at_once,  ///< Most nodes fall silent together.
   fixed_age,     ///< Each alarm comes equally long after its node has connected or returned.
   fixed_period,
+  among_peers,   ///< Members that watch each other give each other up far too often.
   back_to_back,  ///< Alarms come about as fast as the setting can give them.
   too_many       ///< There are far more alarms than the assumed faults would make.
 };
@@ -28,6 +29,10 @@ inline std::string likely_causes(AlarmSymptom symptom) {
     case AlarmSymptom::fixed_period:
       return text +
              "a periodic job, a timer that nothing resets, or a proxy that closes connections.";
+    case AlarmSymptom::among_peers:
+      return text +
+             "a firewall that blocks a port, UDP, multicast or one direction, a member that "
+             "announces a wrong address, or a lack of CPU.";
     case AlarmSymptom::too_many:
       text += "gaps in the network, ";
       break;

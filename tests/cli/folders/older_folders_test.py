@@ -252,6 +252,11 @@ class Eleventh(ProgramTest):
             self.assertEqual("meets the targets" in said, is_met, said)
         self.assertEqual(self.flatline("run", "raft.json", "--within", "2.2s", "--out", "new").code, 10)
 
+    def test_finished_shards_merge_and_their_fixed_defaults_are_named(self):
+        for command in ("merge", "report"):
+            self.assertIn("cannot be trusted", flowing(self.succeed(command, "ways").err))
+        self.assertEqual(len((self.folder / "ways/cells.csv").read_text().splitlines()), 1 + 4 * 5)
+
     def test_a_half_done_sweep_keeps_its_rows_and_goes_on(self):
         self.succeed("sweep", "consul", "--set", "duration=10m", "--axis", "suspicion_mult=4,6", "--out", "consul")
         header, *rows = (self.folder / "consul/earlier-11/cells.csv").read_text().splitlines()

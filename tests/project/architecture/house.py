@@ -107,7 +107,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "conclusion/folder_estimate.hpp", "sweep/estimated_rows.hpp", "sim/verdicts/panel.hpp",
           "sim/stream/forgetful_steering.hpp", "rare/teams/team_world.hpp", "results/consequence.hpp",
           "report/input/judged_row.hpp", "scenario/lost_majority.hpp", "sim/leader_faults.hpp",
-          "product_study/store_outage.hpp"}
+          "product_study/store_outage.hpp", "tune/request/logged_cluster.hpp"}
 
 # The folders of a module that has layers, from the lowest up. A file includes only its own folder and lower ones.
 LAYERS = {"tune": ["settings", "request", "trials", "products", "search", "output"]}

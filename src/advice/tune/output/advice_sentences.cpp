@@ -33,8 +33,8 @@ Sentences AdviceWriter::write() {
   if (advice_.unexplained) out_.lead = why_no_wait_helps(advice_);
   for (std::size_t c = 0; c < leading_causes(); ++c) say(out_.lead, advice_.causes->sentences[c]);
   if (leading_causes() == 0 && is_logged_cycle(advice_))
-    say(out_.lead,
-        "These alarms come about as fast as the setting can give them. " + other_causes_text(true));
+    say(out_.lead, "These alarms come about as fast as the setting can give them. " +
+                       other_causes_text(advice_, true));
   if (advice_.chosen) {
     lead_with_choice(advice_.choice());
   } else {
@@ -119,6 +119,9 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
                     lost_time_text(*one.time_lost_s)),
         Need::some);
   if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
+  if (advice_.standing == Standing::missed && target_count() > 0 && !advice_.unexplained &&
+      !has_other_cause())
+    say(out_.lead, other_settings_sentence(advice_));
   if (advice_.standing != Standing::met && base_ != nullptr && base_->is_now &&
       base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
     say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",
@@ -224,6 +227,12 @@ std::string AdviceWriter::headline(const Candidate& one) const {
         "{} would need {}{}. Measure before you go there.",
         target_count() > 0 || advice_.weighs_losses ? capital(your_targets()) : "You", name,
         beyond);
+  if (advice_.basis == Basis::recording && advice_.standing != Standing::met &&
+      is_above_limit(one.estimate))
+    return fmt::format(
+        "The record is too short to name a setting that meets your limit. The nearest is {}, which "
+        "may not be enough.",
+        name);
   return order_of(advice_) + beyond + "." + range_warning(one) + caveat(one);
 }
 

@@ -6,6 +6,9 @@
 
 #include <algorithm>
 
+#include "flatline/base/holds.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/recordings/alarm_log.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
@@ -131,13 +134,51 @@ std::vector<std::string> why_no_wait_helps(const Advice& advice) {
                         : system->machines() ? "rough machines"
                                              : "the assumed faults");
   return {"Do not count on a longer wait: pauses do not explain these false alarms. " + sign,
-          other_causes_text(count.is_cycle())};
+          other_causes_text(advice, count.is_cycle())};
 }
 
-std::string other_causes_text(bool is_cycle) {
-  return likely_causes(is_cycle ? AlarmSymptom::back_to_back : AlarmSymptom::too_many) +
+std::string other_causes_text(const Advice& advice, bool is_cycle) {
+  const Duration interval = advice.candidates[advice.base.value_or(0)].interval;
+  const bool has_peers =
+      !advice.protocol.empty() &&
+      !holds(std::vector<std::string>{"lease", "session", "controller"}, advice.protocol);
+  std::string causes = likely_causes(has_peers  ? AlarmSymptom::among_peers
+                                     : is_cycle ? AlarmSymptom::back_to_back
+                                                : AlarmSymptom::too_many);
+  if (interval >= minutes(1) && !is_cycle && !has_peers)
+    causes = fmt::format(
+        "But if a scheduler such as cron sends the heartbeats, it may start late or skip a run, "
+        "and a timeout well above {} helps. {}",
+        set_time(interval * 2), causes);
+  return causes +
          " A slow link is one too, and there a longer wait does help: measure the round trip. See "
          "docs/guide/alarms.md.";
+}
+
+std::string other_settings_sentence(const Advice& advice) {
+  const Candidate& one = advice.choice();
+  if (!one.system) return "";
+  const std::string scenario = one.system->scenario();
+  std::vector<std::string> names;
+  for (const systems::Parameter& other : one.system->parameters()) {
+    const auto number = parse_number(other.value);
+    if (!other.is_setting || !(other.time || number) ||
+        std::ranges::count(one.values, other.name, &NamedValue::name) > 0)
+      continue;
+    const auto changes_run = [&](std::int64_t halves) {
+      const auto changed = one.system->with(
+          other.name, other.time
+                          ? format_duration(*other.time * halves / 2)
+                          : format_number(number.value() * static_cast<double>(halves) / 2, 9));
+      return changed && changed.value().scenario() != scenario;
+    };
+    if (changes_run(4) || changes_run(3) || changes_run(1)) names.push_back(other.name);
+  }
+  if (names.empty()) return "";
+  return fmt::format(
+      "The wait also depends on {}, which tune did not search. To search with another value:  "
+      "--set {}=VALUE",
+      joined(names, " and "), names.size() == 1 ? names.front() : "NAME");
 }
 
 std::string why_no_quicker(const Advice& advice) {
@@ -145,15 +186,20 @@ std::string why_no_quicker(const Advice& advice) {
   if (!one.system || !one.system->fixed().empty()) return "";
   const std::vector<systems::Parameter> all = one.system->parameters();
   const std::string& range = std::ranges::find(all, advice.dial, &systems::Parameter::name)->range;
-  const auto half = std::visit(
-      [](const auto& value) -> detect::Value {
-        if constexpr (requires { value / 2; }) return value / 2;
-        return value;
-      },
-      *one.dial);
-  if (!one.system->dialled(half) && range != "any")
-    return fmt::format("Nothing quicker was tried: for {}, {} takes {}.", advice.dial,
-                       one.system->name(), range.substr(0, range.find(';')));
+  const auto takes = [&](int quarters) {
+    const auto lower = one.system->dialled(std::visit(
+        [&](const auto& value) -> detect::Value {
+          if constexpr (requires { value / 2; }) return value * quarters / 4;
+          return value;
+        },
+        *one.dial));
+    return lower && lower->dial_value() < *one.dial;
+  };
+  if (!takes(2) && !takes(3) && range != "any")
+    return fmt::format(
+        "Nothing quicker was tried: for {}, {} takes {}, and nothing lower fits its other "
+        "settings.",
+        advice.dial, one.system->name(), range.substr(0, range.find(';')));
   constexpr double kFewBeats = 3;
   if (one.detection_p99.mean < kFewBeats * one.interval.seconds())
     return fmt::format("Nothing quicker can work while heartbeats come only every {}.",

@@ -20,7 +20,11 @@ bool is_logged_cycle(const Advice& advice);
 std::vector<std::string> why_no_wait_helps(const Advice& advice);
 
 /// The causes of false alarms that are no pauses. A network makes no cycle of them.
-std::string other_causes_text(bool is_cycle);
+std::string other_causes_text(const Advice& advice, bool is_cycle);
+
+/// Names the product's settings that change the wait but were not searched; empty if there is none.
+/// REQUIRES: advice.chosen.
+std::string other_settings_sentence(const Advice& advice);
 
 /// Why the ladder has no quicker step than the chosen one; empty if that is plain. REQUIRES:
 /// advice.chosen.

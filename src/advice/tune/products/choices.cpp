@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "flatline/base/open_input.hpp"
+#include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"
@@ -38,6 +39,20 @@ std::vector<Reference> references_of(const systems::System& system, const std::s
   return out;
 }
 
+// The product with this time on its dial, and with the settings that follow the dial.
+std::optional<systems::System> dialled_to(const systems::System& product,
+                                          const std::string& value) {
+  if (!std::holds_alternative<Duration>(product.dial_value())) return std::nullopt;
+  const std::string second = product.written(seconds(1));
+  const char* const unit = !parse_number(value) ? ""
+                           : second == "1"      ? "s"
+                           : second == "1000"   ? "ms"
+                                                : "";
+  const auto time = parse_duration(value + unit);
+  auto out = time ? product.dialled(time.value()) : std::nullopt;
+  return out && out->dial_value() == detect::Value(time.value()) ? out : std::nullopt;
+}
+
 bool can_be_read_twice(const std::string& input) {
   return is_system(input) || is_plain_file(input);
 }
@@ -50,7 +65,11 @@ std::vector<std::pair<std::string, systems::System>> along(const systems::System
   if (!values.ok()) fail(kUsage, "--axis " + axis + ": " + values.problems().front().text());
   std::vector<std::pair<std::string, systems::System>> out;
   for (const std::string& value : values.value().values) {
-    const auto system = product.with(axis.substr(0, axis.find('=')), value);
+    const std::string name = axis.substr(0, axis.find('='));
+    auto system = product.with(name, value);
+    if (const auto moved =
+            system || name != product.dial().name ? std::nullopt : dialled_to(product, value))
+      system = *moved;
     if (!system.ok()) fail(kUsage, "--axis " + axis + ": " + system.problems().front().text());
     out.emplace_back(value, system.value());
   }

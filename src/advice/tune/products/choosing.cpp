@@ -199,11 +199,19 @@ class Picker {
     // Nothing can be proved. Take the first step that spares every alarm that a step can spare, and
     // that the tail estimate accepts.
     const double least = evaluator_.basis() == Basis::alarms ? remaining(top) : 0;
-    return first_where(from, top, ladder_.start, [&](std::size_t i) {
+    const std::size_t first = first_where(from, top, ladder_.start, [&](std::size_t i) {
       constexpr double kNone = 1e-6;
       return remaining(i) <= least + kNone &&
              (least > 0 || evaluator_.seems_quiet(id(i)) || is_far_beyond_record(i));
     });
+    if (least > 0 || evaluator_.seems_quiet(id(first))) return first;
+    // A step that the estimate accepts is the better advice, as long as people would run it.
+    const std::size_t end = std::min(top, first + kTenfold) + 1;
+    const std::size_t quiet = first_where(
+        first, end, first, [&](std::size_t i) { return evaluator_.seems_quiet(id(i)); });
+    const bool is_usual =
+        quiet < end && !(system(quiet) && shipping_of(*system(quiet)) == Shipping::above);
+    return is_usual ? quiet : first;
   }
 
   // Leads away from a broken step if the user has no limit of their own on false alarms. The step

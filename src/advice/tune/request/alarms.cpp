@@ -12,6 +12,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/product.hpp"
 #include "recordings/alarm_setting.hpp"
+#include "tune/request/logged_cluster.hpp"
 #include "tune/request/set_values.hpp"
 #include "tune/settings/steps.hpp"
 
@@ -114,6 +115,10 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   const auto release = tells_release ? as_logged(log.releases, system, "version") : std::nullopt;
   if (release) system = system.with("version", *release).value();
   if (release) out.origin.remarks.push_back("The log is from release " + *release + ".");
+  SaidExtent extent{request.time, request.nodes, std::nullopt};
+  if (is_set("nodes") && system.has("nodes"))
+    extent.cluster = parse_count(value_in(system, "nodes")).value();
+  system = with_logged_cluster(system, Record(observed, system, extent));
   out.now = request.more_now;
   if (!request.now.empty()) out.now.insert(out.now.begin(), request.now);
   if (out.now.empty() && is_set(system.dial().name))
@@ -127,9 +132,6 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
         fmt::format("The log is one of {}, but it is held against {}, as --system says.",
                     log.product, system.name()));
 
-  SaidExtent extent{request.time, request.nodes, std::nullopt};
-  if (is_set("nodes") && system.has("nodes"))
-    extent.cluster = parse_count(value_in(system, "nodes")).value();
   out.record =
       std::make_shared<const Record>(std::move(observed), system, extent, std::vector{system});
   out.origin.doubts = out.record->doubts();
@@ -141,6 +143,11 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
                      joined(log.releases, " and "), system.dial().name),
          true, true});
   out.cluster = static_cast<std::size_t>(out.record->extent().nodes);
+  if (system.dial().judge->of_team() && system.has("nodes") && !out.record->extent().is_of_leader &&
+      value_in(system, "nodes") != std::to_string(*out.cluster))
+    out.origin.left_aside.push_back(
+        fmt::format("The times are those of {} nodes. For another size, add  --set nodes=N",
+                    value_in(system, "nodes")));
   if (request.on_product) request.on_product(system, *out.cluster);
 
   Loaded loaded = load(system, rest);

@@ -127,6 +127,8 @@ std::string escaped(std::string_view text) {
         break;
       default:
         out += static_cast<unsigned char>(c) < 0x20 && c != '\n' && c != '\t' ? ' ' : c;
+        // XML forbids U+FFFE and U+FFFF, so they become U+FFFD.
+        if (out.ends_with("\xEF\xBF\xBE") || out.ends_with("\xEF\xBF\xBF")) out.back() = '\xBD';
     }
   }
   return out;

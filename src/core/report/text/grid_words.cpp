@@ -118,7 +118,7 @@ std::string format_detection_time(double seconds, double limit_s) {
 
 std::string format_detection_time(const Estimate& seconds, double limit_s) {
   constexpr double kNarrow = 1.04;  // two bins of the histogram of detection times
-  const std::string about = "about " + round_time(seconds.mean);
+  const std::string about = "about " + format_detection_time(seconds.mean, limit_s);
   if (!seconds.has_hi() && seconds.has_lo()) return about + " (no upper bound is known)";
   if (!(seconds.hi > kNarrow * seconds.mean)) return format_detection_time(seconds.mean, limit_s);
   if (std::isinf(seconds.hi)) return about + " (too few crashes to be sure)";

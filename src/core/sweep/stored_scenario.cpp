@@ -1,0 +1,61 @@
+// Makes the scenario that a results folder stores. It has all defaults written out, unless the
+// axes would then give other worlds: "profile", for example, changes the defaults of its protocol.
+#include <array>
+
+#include "flatline/scenario/stored.hpp"
+#include "scenario/places.hpp"
+#include "sweep/planner.hpp"
+
+namespace flatline::sweep {
+namespace {
+
+constexpr std::array kSections{"watch",     "link",   "links", "faults", "detectors",
+                               "reconnect", "clocks", "zones", "places", "nodes"};
+
+}  // namespace
+
+void Planner::note_sample(const Choice& choice, const World& world) {
+  constexpr std::size_t kMostValues = 16;  // A longer axis is a range, whose values act alike.
+  bool is_new = false;
+  for (std::size_t i = 0; i < axes_.size(); ++i) {
+    std::set<std::size_t>& seen = sampled_values_[{way_of(choice), i}];
+    if (!axes_[i].of_detectors && seen.size() < kMostValues)
+      is_new |= seen.insert(choice[i]).second;
+  }
+  if (is_new) samples_.emplace_back(choice, scenario::resolved_without_texts(world.scenario));
+}
+
+std::string Planner::samples_missed_by(const std::string& text) const {
+  if (samples_.empty()) return "";
+  Planner stored(scenario::Document::parse(text, "").value(), base_, base_folder_, options_);
+  Problems problems;
+  stored.place_axes(summary_.is_swept, problems);
+  std::string out;
+  for (const auto& [choice, resolved] : samples_) {
+    const Result<World> world = problems.empty() ? stored.read(choice) : problems;
+    if (!world || scenario::resolved_without_texts(world.value().scenario) != resolved)
+      out += resolved;
+  }
+  return out;
+}
+
+std::string Planner::stored_scenario() {
+  const auto listed = [&](const std::string& text) {
+    return document_.watches_in_several_ways() ? scenario::with_ways_listed(text) : text;
+  };
+  const std::string resolved =
+      scenario::with_faults_in_place(scenario::resolved_json(base_), document_, base_.sweep);
+  moved_defaults_ = samples_missed_by(listed(resolved));
+  if (moved_defaults_.empty()) return listed(resolved);
+  summary_.moves_defaults = true;
+  std::string all = resolved;
+  for (const char* name : kSections) {
+    all = with_section_as_written(all, document_, name);
+    for (const std::string& text : {with_section_as_written(resolved, document_, name), all}) {
+      if (samples_missed_by(listed(text)).empty()) return listed(text);
+    }
+  }
+  return listed(resolved);  // The caller has changed the base since it was read from the document.
+}
+
+}  // namespace flatline::sweep
