@@ -1,4 +1,4 @@
-# docs/guide/hosted.md shows how to use this hook.
+# docs/guide/ci.md shows how to use this hook.
 - id: flatline-check
   name: flatline check
   description: Holds the timeouts in your configurations against your targets.

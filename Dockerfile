@@ -1,4 +1,4 @@
-# docs/guide/hosted.md shows how to use this image.
+# docs/guide/ci.md shows how to use this image.
 FROM debian:12-slim AS build
 COPY . /flatline
 RUN /flatline/tools/standalone /out/flatline

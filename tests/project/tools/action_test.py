@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the steps of action.yml as GitHub would, and the jobs that docs/guide/hosted.md shows."""
+"""Runs the steps of action.yml as GitHub would, and the jobs that docs/guide/ci.md shows."""
 
 import re
 import shutil

@@ -18,8 +18,8 @@ def sentinel(wait):
 
 
 def page_file(name):
-    """The text that docs/guide/hosted.md shows for a file."""
-    page = (SOURCE / "docs/guide/hosted.md").read_text()
+    """The text that docs/guide/ci.md shows for a file."""
+    page = (SOURCE / "docs/guide/ci.md").read_text()
     return page.split(f"<!-- file: {name} -->\n```yaml\n")[1].split("```")[0]
 
 
