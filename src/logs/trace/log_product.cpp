@@ -219,6 +219,7 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
 }
 
 void blame_sleep(const std::vector<HostPauses>& hosts, AlarmLog& log) {
+  // If an alarm begins only as so long a pause ends, its observer has slept too.
   constexpr Duration kSleep = minutes(2), kAtOnce = seconds(5);
   for (const HostPauses& host : hosts) {
     if (!log.is_dated || !host.log.since_1970 || !host.log.exact_times) continue;

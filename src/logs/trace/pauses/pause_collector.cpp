@@ -107,6 +107,7 @@ std::vector<Pause> gaps_around(std::vector<std::int64_t> breaks, std::vector<Pau
 // Puts the files of one host on one clock, and sorts them. Returns how often the process started.
 // `breaks` gets an instant within each time that the files do not cover.
 std::int64_t align(std::vector<ToldPauses>& files, std::vector<std::int64_t>& breaks) {
+  // A gap between files was not watched if it is this many times as long as any gap within them.
   constexpr std::int64_t kFarLonger = 20;
   const auto first_of = [](const ToldPauses& file) {
     std::int64_t first = INT64_MAX;
