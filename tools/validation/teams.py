@@ -20,7 +20,8 @@ def compare(page: Any, lab: Any) -> None:
     pairs = [(record, trial.expected(lab.flatline, record)) for record in trial.records()]
     lines = []
     for program, least, most in GROUPS:
-        own = [pair for pair in pairs if pair[0]["program"] == program and least <= round(100 * pair[0]["loss"]) <= most]
+        own = [pair for pair in pairs if pair[0]["program"] == program
+               and least <= round(100 * pair[0]["loss"]) <= most]
         for name in own[0][1]:
             lines.append([program, f"{least} to {most} %", name.replace("_", " ").replace("to first", "to one member"),
                           f"{sum(record['counts'][name] for record, _ in own):,.0f}",

@@ -42,6 +42,9 @@ class ChangedCode(RepositoryTest):
     def test_a_new_source_counts(self):
         self.assertEqual(self.changed({"src/room/c.cpp": "int c;\n"}), ["src/room/c.cpp"])
 
+    def test_a_header_that_no_source_reads_stands_for_itself(self):
+        self.assertEqual(self.changed({"src/room/lone.hpp": "long lone;\n"}), ["src/room/lone.hpp"])
+
     def test_a_changed_header_brings_a_source_that_reads_it(self):
         self.assertEqual(self.changed({"src/room/inner.hpp": "long inner;\n"}), ["src/room/a.cpp"])
 

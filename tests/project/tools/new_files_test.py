@@ -26,6 +26,12 @@ class NewFiles(RepositoryTest):
         self.stage({"b/old.cpp": None, "c/old.cpp": text("rewritten"), "c/staged ü.cpp": text("staged")})
         self.assertEqual(self.new_since(release), ["b/new.cpp", "c/staged ü.cpp"])
 
+    def test_a_file_counts_before_it_is_added_unless_git_ignores_it(self):
+        release = self.commit({".gitignore": "made.cpp\n"})
+        for name in ("fresh.cpp", "made.cpp"):
+            (self.work / name).write_text(text(name))
+        self.assertEqual(self.new_since(release), ["fresh.cpp"])
+
     def test_an_unknown_commit_is_an_error(self):
         self.commit({"a.cpp": text("a")})
         self.assertNotEqual(self.attempt(SOURCE / "tools/new-files", "0c0a891").returncode, 0)
