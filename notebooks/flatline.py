@@ -713,6 +713,7 @@ def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
     for axes, ((title, _), lines) in zip(all_axes, panels.items()):
         for name, line in lines.items():
             _curve(axes, line, name, colours[name])
+        axes.tick_params(axis="x", which="both", labelbottom=True)
         axes.set_title(title, loc="left", fontweight="bold")
         axes.set(xlabel=WORDS[NOTICED], ylabel="false alarms per node" if axes in grid[:, 0] else "")
         if any(lines):

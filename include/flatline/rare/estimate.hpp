@@ -1,7 +1,7 @@
 #pragma once
 // Estimates rates of false alarms that are too rare to be counted. Short episodes of one watched
 // node are steered into trouble, and each false alarm is weighted by its likelihood ratio
-// (importance sampling). docs/reference/MODEL.md describes the method and its limits.
+// (importance sampling). docs/reference/ESTIMATES.md describes the method and its limits.
 
 #include <array>
 #include <functional>

@@ -56,6 +56,7 @@ struct GridPoint {
   bool splits = false;   ///< See Row::splits(). One-off faults count too.
   bool has_unforeseen_crashes = false;  ///< So `time` is that of the run's own crashes.
   double no_leader_share = kAbsent;     ///< Of the run, if one member leads.
+  double busiest = kAbsent;  ///< Messages a second that the busiest node sends and receives.
 };
 
 /// A value of a parameter.

@@ -14,6 +14,7 @@
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/request/logged_cluster.hpp"
 #include "tune/request/set_values.hpp"
 
 namespace flatline::study {
@@ -220,7 +221,11 @@ void judge_with_evidence(JudgedProduct& one) {
                       : one.record;
   };
   one.findings = findings_of(one.request, one.now, one.before, {written_by, has_alarms});
-  if (const auto& advice = one.weakest().now.advice) one.record = advice->record;
+  const auto& advice = one.weakest().now.advice;
+  if (!advice) return;
+  one.record = advice->record;
+  if (std::string note = note_on_size(*advice->system(), *one.record); !note.empty())
+    one.now.notes.push_back(std::move(note));
 }
 
 // The index of the product that wrote the log; nothing if the file does not show that.

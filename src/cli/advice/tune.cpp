@@ -397,9 +397,9 @@ int tune_command(const Command& command, const Arguments& arguments) {
          "--rules needs the metrics of a product; expected its name, or --system with traces");
   }
 
-  // Of a product, and of independent pairs, tune simulates only a few nodes.
-  if (!request.system && request.plans.front().worlds.front().coupled)
-    forecast_run(request.plans.front(), delivery.quiet);
+  // Of independent pairs tune simulates only a few, and of a product only short runs.
+  if (request.plans.front().worlds.front().coupled && (!request.system || request.base().team))
+    forecast_run(request.plans.front(), delivery.quiet || request.system);
   if (!request.dial_values.empty()) remark_on_axes(simulation.overrides.axes, request);
 
   // Nobody reads the names of sixty logs.

@@ -60,7 +60,9 @@ Delivery delivery_of(const po::variables_map& values, std::vector<std::string> s
 
 void remark_on_pages(const Delivery& delivery, const std::string& replaced) {
   if (!delivery.html.empty()) print_remark("page in " + delivery.html);
-  if (!replaced.empty()) print_remark("replaced in " + delivery.out + ": " + replaced);
+  if (!replaced.empty())
+    print_remark("the earlier page in " + delivery.out +
+                 " was overwritten; its title was: " + replaced);
   if (!delivery.out.empty()) print_remark("page in " + delivery.out + "/report.html");
 }
 

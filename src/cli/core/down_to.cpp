@@ -77,7 +77,7 @@ void count_only(scenario::Document& document, scenario::Scenario& scenario, cons
   scenario.down_to.reset();
 }
 
-std::string remark_on_estimates(const std::string& folder) {
+std::string remark_on_estimates(const std::string& folder, bool shows_rows) {
   constexpr std::size_t kBatchRows = 1000;
   std::uint64_t wide = 0, unheard = 0;
   std::map<std::string, std::uint64_t> counted;  // by reason
@@ -107,7 +107,7 @@ std::string remark_on_estimates(const std::string& folder) {
     out += "In " + report::plural(unheard, "row") +
            " no heartbeat ever arrives, so false alarms have no rate. Check the loss and the "
            "partitions. ";
-  if (wide > 0)
+  if (wide > 0 && shows_rows)  // A conclusion gives the interval of its choice instead.
     out += "The estimate reached its limit of work: in " + report::plural(wide, "row") +
            " of cells.csv, the rate of false alarms is not known within a factor of 2. ";
   return out.empty() ? out : out + "The column \"estimated\" marks these rows.";

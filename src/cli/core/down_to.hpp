@@ -27,6 +27,6 @@ void count_only(scenario::Document& document, scenario::Scenario& scenario, cons
                 bool quiet);
 
 /// A sentence if some estimates in a finished folder are less tight than promised; else empty.
-std::string remark_on_estimates(const std::string& folder);
+std::string remark_on_estimates(const std::string& folder, bool shows_rows);
 
 }  // namespace flatline::cli

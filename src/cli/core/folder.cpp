@@ -22,9 +22,10 @@ namespace {
 int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, View view) {
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
   const study::Judging judging = study::judging_of(plan.base, manifest.engine != study::kReplay);
-  const std::string wide =
-      plan.base.down_to && !view.quiet ? remark_on_estimates(folder.path()) : "";
-  if (!wide.empty()) print_remark(wide);
+  const std::string wide = plan.base.down_to && !view.quiet
+                               ? remark_on_estimates(folder.path(), view.prints_rows())
+                               : "";
+  if (!wide.empty() && !view.summary) print_remark(wide);
   if (view.prints_rows())
     print_cells(folder.path(), plan, judging, view.format, view.quiet || view.summary);
   if (!view.summary && judging.targets.empty()) return kOk;
@@ -38,6 +39,7 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
   if (!view.summary) return finish_with(conclusion, view);
   const std::string page = offer_page(folder.path(), conclusion, view);
   print_conclusion(conclusion, page + (view.prints_rows() ? "" : "\nEvery row: add --all"), view);
+  if (!wide.empty()) print_remark(wide);
   return finish_with(conclusion, view);
 }
 
@@ -66,6 +68,11 @@ std::optional<sweep::Plan> plan_with_doubts(const std::string& folder, bool quie
   return plan;
 }
 
+void remark_on_defaults(const std::string& folder) {
+  const std::string doubt = study::doubt_on_defaults(folder, study::noted_in(folder).edition);
+  if (!doubt.empty()) print_remark(doubt);
+}
+
 int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view) {
   const std::string remark = study::remark_on_edition(folder.path());
   // A folder that cannot be written keeps its old texts: its rows are none the worse. One of an
@@ -78,9 +85,7 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, c
   if (remark.empty() && before && before.value() != plan.resolved &&
       results::origin_of(conclusion) == results::Origin::own)
     std::filesystem::remove(conclusion, error);
-  const std::string doubt =
-      study::doubt_on_defaults(folder.path(), study::noted_in(folder.path()).edition);
-  if (!view.quiet && !doubt.empty()) print_remark(doubt);
+  if (!view.quiet) remark_on_defaults(folder.path());
   if (!view.quiet) print_status(folder.path() + " already contains this result");
   if (!view.quiet && !remark.empty()) print_remark(remark);
   // From now on it is the latest; where nothing may be written it is not, and no harm is done.

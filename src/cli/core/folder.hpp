@@ -30,6 +30,9 @@ int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
 /// The part of that after the files are written.
 int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view);
 
+/// Warns if an earlier flatline has stored the folder's scenario with wrong defaults.
+void remark_on_defaults(const std::string& folder);
+
 /// The plan of a finished folder. Says which of its files were changed or cannot be used.
 std::optional<sweep::Plan> plan_with_doubts(const std::string& folder, bool quiet);
 

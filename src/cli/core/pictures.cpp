@@ -124,6 +124,8 @@ std::vector<std::string> write_figure_pictures(const std::string& folder,
 }
 
 std::string picture_hint(const std::string& format) {
+  if (lower_case(format) == "pdf")
+    return "; for a figure to print, give the results folder to flatline figure, with --pdf";
   const std::vector<std::string> pictures = split_words("png|svg|jpg|jpeg");
   if (std::find(pictures.begin(), pictures.end(), lower_case(format)) == pictures.end()) return "";
   return "; for the charts of a results folder as SVG and PNG:" + on_a_line({"report", "--png"});

@@ -372,6 +372,8 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     print_remarks(loaded);
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
     if (request.axes) remark_on_large_grid(loaded.scenario);
+    if (request.axes && request.scenario.ends_with("/scenario.json"))
+      remark_on_defaults(loaded.folder);
     // A conclusion says itself if its count is too short.
     const bool is_mended =
         request.view.may_estimate ||
@@ -393,8 +395,9 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     print_plan(loaded, plan, engine_of(request.simulation, plan), request.view);
     return kOk;
   }
-  const sweep::WorkSize size = request.shard ? sweep::WorkSize{} : size_of(plan);
-  if (!request.shard) require_memory(size);  // A shard may get only the smaller worlds.
+  const sweep::WorkSize size = size_of(plan);
+  // A shard may get only the smaller worlds.
+  if (!request.shard || sweep::summary_of(plan).nodes.size() == 1) require_memory(size);
   for (std::size_t w = 0; sweep::summary_of(plan).strikes_leader && w < plan.worlds.size(); ++w) {
     const std::string left_out = story::left_out_fault(plan.world(w));
     if (left_out.empty()) continue;

@@ -105,8 +105,11 @@ int merge_command(const Command& command, const Arguments& arguments) {
   auto [plan, folder] = planned_in(path, plugins);
   if (folder.complete()) return show_stored(folder, plan, view);
   if (!begun) fail(kInputOutput, study::damaged(path));
-  if (begun->edition < results::kEdition && study::finish_older(folder, plan, begun->edition))
-    return show_stored(folder, plan, view);
+  if (begun->edition < results::kEdition && study::finish_older(folder, plan, begun->edition)) {
+    if (!quiet) remark_on_defaults(path);
+    if (!quiet) print_remark(study::remark_on_edition(path));
+    return show_new(folder, plan, view);
+  }
   if (begun->edition < results::kEdition)
     fail(kIncomplete, path + ": an earlier flatline (" + begun->version +
                           ") began this, whose numbers differ; to simulate it again: " +

@@ -25,7 +25,7 @@
 namespace flatline::study {
 namespace {
 
-constexpr std::size_t kFewestOfIncident = 3;
+constexpr std::size_t kFewestOfIncident = 3;  // Two nodes can have alarms together by chance.
 
 // For each node of a trial, the number of nodes that it stands for.
 using Weights = std::map<NodeId, double>;
@@ -239,6 +239,7 @@ report::Incident sum_of_similar(report::Incident own, const std::vector<report::
 
 std::optional<report::Incident> incident_in(const sweep::World& world, const std::string& state,
                                             double detection_s, double monthly) {
+  // Incidents with a smaller share of all false alarms would not change a reader's decision.
   constexpr double kHeartbeats = 6e6, kPings = 1e6, kNotableShare = 0.2, kMostNoise = 2;
   constexpr std::size_t kMostFaults = 32;
   if (!are_pairs_independent(world.scenario) || !std::isfinite(detection_s)) return std::nullopt;

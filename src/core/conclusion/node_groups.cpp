@@ -62,7 +62,7 @@ bool are_pairs_independent(const scenario::Scenario& scenario) {
 }
 
 std::string obstacle_to_groups(const scenario::Scenario& scenario) {
-  constexpr std::size_t kMostGroups = 12;
+  constexpr std::size_t kMostGroups = 12;  // Each group needs simulations of its own.
   const std::size_t groups = unlike_groups(scenario).size();
   if (groups > 0 && world::has_shared_queue(scenario.world))
     return "the nodes differ, and fill one queue";

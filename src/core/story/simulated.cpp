@@ -190,6 +190,32 @@ world::LinkRule first_link(const scenario::Scenario& scenario) {
   return link;
 }
 
+// Names the delays of a few entries of "links".
+Pieces other_links(const scenario::Scenario& scenario, const world::LinkRule& first) {
+  constexpr std::size_t kMostEntries = 4;
+  const auto who = [&](const std::vector<NodeId>& nodes) {
+    return nodes.empty() ? "any node" : format_nodes(scenario, nodes);
+  };
+  const auto loss = [](const world::LinkRule& link) {
+    return link.loss.value_or(world::Loss{}).probability;
+  };
+  Pieces out;
+  for (const world::LinkRule& rule : scenario.world.links) {
+    if (scenario.world.links.size() > kMostEntries || !rule.delay || rule.transport || rule.queue ||
+        (rule.loss && rule.loss->bursts))
+      return {"; other links may differ"};
+    const double mean_s = random::compile(*rule.delay).value().mean_seconds();
+    append(out, rule.both_ways
+                    ? Pieces{". Between ", who(rule.from), " and ", who(rule.to),
+                             ", a round trip takes about ", report::round_time(2 * mean_s)}
+                    : Pieces{". From ", who(rule.from), " to ", who(rule.to), ", a message takes ",
+                             format_length(*rule.delay)});
+    if (rule.loss && loss(rule) != loss(first))
+      append(out, {", and the link loses ", format_percent(loss(rule))});
+  }
+  return out;
+}
+
 Pieces link_pieces(const scenario::Scenario& scenario) {
   const world::Model& model = scenario.world;
   const world::LinkRule link = first_link(scenario);
@@ -209,7 +235,7 @@ Pieces link_pieces(const scenario::Scenario& scenario) {
   const auto delay = link.delay.value_or(random::Distribution::constant(world::kDefaultDelay));
   append(out, {" and take ", model.zones ? "as long as their zones need" : format_length(delay)});
   if (link.queue && link.queue->bytes_per_second > 0) append(out, {", behind a queue"});
-  if (!model.links.empty()) append(out, {"; other links may differ"});
+  if (!model.links.empty()) append(out, other_links(scenario, link));
   append(out, {model.clocks.empty() ? "." : ". Clocks are not exact."});
   return out;
 }

@@ -47,7 +47,7 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
   std::vector<std::string> notes;
   if (notable > 0) notes.emplace_back("Times count from the start of each fault.");
   if (!has_leaders(scenario) && scenario.push.most_monitors() > 1)
-    notes.emplace_back("Each monitor's suspicion counts by itself.");
+    notes.emplace_back("If two monitors suspect the same node, that counts twice.");
   if (retelling.from.ns > 0 || retelling.to.ns < scenario.duration.ns)
     notes.push_back("This is the part from " + format_clock(retelling, retelling.from) + " to " +
                     format_clock(retelling, retelling.to) + ".");
@@ -71,8 +71,8 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
   if (std::ranges::any_of(retelling.worlds,
                           [](const sweep::World& world) { return has_leaders(world.scenario); }))
     notes.emplace_back(
-        "A leader that pauses counts as none. One that is cut off still counts until it steps "
-        "down, so clients then wait as long as the majority is without a leader.");
+        "A leader that is cut off keeps its role until it steps down, but cannot serve the "
+        "majority.");
   for (const auto& fault : list_of(retelling.scenario().world.faults)) {
     if (fault.sides == nullptr || !fault.names_leader()) continue;
     const std::vector<NodeId>& other =

@@ -15,15 +15,19 @@ namespace {
 
 // The members of one group, by their numbers in it.
 std::vector<std::string> format_members(const world::NodeGroup& group, std::uint32_t in_fleet,
-                                        const std::vector<std::uint32_t>& numbers) {
+                                        const std::vector<std::uint32_t>& numbers, bool is_only) {
   constexpr std::size_t kMostRanges = 3;
-  // "workers", but "db nodes" and "proxy nodes".
-  const bool takes_s = group.name.size() > 2 &&
-                       std::string_view("adeklnprt").find(group.name.back()) != std::string::npos;
-  const std::string plural =
-      group.name + (takes_s                                                    ? "s"
-                    : group.name.ends_with("rs") || group.name.ends_with("es") ? ""
-                                                                               : " nodes");
+  // "workers", but "far nodes": only some endings are surely those of nouns.
+  const auto ends = [&](std::initializer_list<const char*> endings) {
+    return std::ranges::any_of(endings, [&](const char* end) { return group.name.ends_with(end); });
+  };
+  const std::string plural = group.name.size() == 1
+                                 ? (is_only ? "nodes" : "nodes of group " + group.name)
+                             : ends({"er", "or", "ent", "end", "ice", "node", "host", "replica",
+                                     "pod", "phone", "sentinel", "store", "app", "target"})
+                                 ? group.name + "s"
+                             : ends({"rs", "es", "ts"}) ? group.name
+                                                        : group.name + " nodes";
   if (numbers.size() == group.count && in_fleet > 1)
     return {report::readable_count(in_fleet) + " " + plural};
   std::vector<std::string> ranges;
@@ -61,7 +65,9 @@ std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vec
     if (numbers.empty()) continue;
     const std::uint32_t in_fleet =
         scenario.node_sample ? scenario.node_sample->groups[g].count : groups[g].count;
-    for (std::string& part : format_members(groups[g], in_fleet, numbers))
+    const bool is_only =
+        std::ranges::count_if(groups, [](const auto& one) { return one.count > 1; }) == 1;
+    for (std::string& part : format_members(groups[g], in_fleet, numbers, is_only))
       parts.push_back(std::move(part));
   }
   if (parts.size() <= kMostParts) return parts;
@@ -150,7 +156,14 @@ std::string format_setting(const Retelling& retelling, const Setting& setting) {
     for (std::size_t p = 0; p < judged.setting.size(); ++p) {
       const detect::ParameterInfo& parameter = judged.info->parameters[p];
       if (!parameter.dial || !judged.setting[p]) continue;
-      if (entry.label == "fixed_timeout") name.clear();
+      // The number in "fixed_timeout#2" is needed only if another detector has the same value.
+      const auto is_alike = [&](const scenario::DetectorEntry& other) {
+        return other.info == entry.info && other.setting[p] == entry.setting[p];
+      };
+      if (name.starts_with(judged.info->name + "#") &&
+          std::ranges::count_if(world.scenario.detectors, is_alike) == 1)
+        name = judged.info->name;
+      if (name == "fixed_timeout") name.clear();
       if (!name.empty()) name.append(", ");
       name.append(parameter.name).append(" ").append(format_parameter(*judged.setting[p]));
     }

@@ -193,6 +193,7 @@ std::vector<std::string> Estimated::one_offs(std::size_t row,
 // and a count of a few false alarms must be very unlikely too.
 bool Estimated::disagrees(std::size_t row, const std::vector<qos::Estimate>& measures,
                           const Exposure& exposure) const {
+  // One run has one phase of its checks, whereas the estimate is the average over all phases.
   constexpr double kApart = 1.25, kApartByPhases = 4;
   const qos::Estimate &estimate = rates_[row].rate.monthly, &counted = monthly_of(measures);
   if (!estimate.hi || !counted.hi) return false;

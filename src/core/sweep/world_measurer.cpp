@@ -137,14 +137,14 @@ double crash_budget_ns(const scenario::Scenario& scenario, double messages, std:
 }
 
 std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,
-                                            std::size_t worlds) {
+                                            std::size_t worlds, bool is_patient) {
   if (!world.scenario.team || !world.times_detection ||
       static_cast<double>(crashes_in(tally)) >=
           rare::kCrashesForBound * sim::crashes_together(world.scenario))
     return std::nullopt;
   std::optional<qos::Tally> found = rare::crash_experiments(
       world.scenario, settings_in(world.cells),
-      crash_budget_ns(world.scenario, static_cast<double>(tally.messages), worlds));
+      crash_budget_ns(world.scenario, static_cast<double>(tally.messages), worlds), is_patient);
   if (found && crashes_in(*found) <= crashes_in(tally)) found.reset();
   return found;
 }

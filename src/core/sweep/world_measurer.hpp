@@ -19,8 +19,9 @@ double crash_budget_ns(const scenario::Scenario& scenario, double messages, std:
 
 /// Further crashes for a team whose `tally` has too few. Empty for any other world, and if the
 /// budget allows for no more than it has. The plan has `worlds` worlds, which share a budget.
+/// With `is_patient`, more crashes narrow the interval of the 99 % time.
 std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,
-                                            std::size_t worlds);
+                                            std::size_t worlds, bool is_patient = false);
 
 class WorldMeasurer {
  public:

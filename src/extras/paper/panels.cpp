@@ -192,9 +192,9 @@ class PanelMaker {
   // time from the crash by the same amount at all points.
   void name_times(report::FigurePanel& panel, std::size_t condition, bool is_narrow) const {
     const std::string from_crash =
-        is_narrow ? "T_D from crash (s)" : "detection time T_D from the crash (s)";
-    const std::string from_beat =
-        is_narrow ? "T_D from heartbeat (s)" : "detection time T_D from the last heartbeat (s)";
+        is_narrow ? "mean T_D from crash (s)" : "mean detection time T_D from the crash (s)";
+    const std::string from_beat = is_narrow ? "mean T_D from heartbeat (s)"
+                                            : "mean detection time T_D from the last heartbeat (s)";
     panel.x_name = request_.time_from == TimeFrom::crash ? from_crash : from_beat;
     // A relative error of this size is narrower than a mark.
     constexpr double kUnseen = 0.03;

@@ -186,9 +186,9 @@ class CauseFinder {
                          " are of " + node_text(log_, node) + ". " + advice);
   }
 
-  // Whether at most a quarter of the nodes raise nine alarms in ten, each of them again and again.
+  // Whether at most a third of the nodes raise nine alarms in ten, each of them again and again.
   bool by_few_nodes(const std::map<std::string, std::int64_t>& counts) {
-    constexpr std::size_t kNamed = 3;
+    constexpr std::size_t kNamed = 6;
     std::vector<std::pair<std::string, std::int64_t>> worst(counts.begin(), counts.end());
     std::ranges::stable_sort(worst, std::greater{}, [](const auto& one) { return one.second; });
     std::vector<std::string> names;
@@ -199,13 +199,14 @@ class CauseFinder {
       names.push_back(node_text(log_, node));
     }
     const std::int64_t few = std::ssize(names);
-    if (few < 2 || 4 * few > log_.nodes || alarms < 3 * few || 10 * alarms < 9 * all_ ||
+    if (few < 2 || 3 * few > log_.nodes || alarms < 3 * few || 10 * alarms < 9 * all_ ||
         log_.is_of_lease)
       return false;
     names.resize(std::min(names.size(), kNamed));
     blames_a_node_ = !timeout_cannot_help_;
-    sentences_.push_back(of_all(alarms, all_) + " alarms are of only " + std::to_string(few) +
-                         " of the " + std::to_string(log_.nodes) + " nodes, most often of " +
+    sentences_.push_back(of_all(alarms, all_) + " alarms concern only " + std::to_string(few) +
+                         " of the " + std::to_string(log_.nodes) +
+                         (few > std::ssize(names) ? " nodes, above all " : " nodes: ") +
                          joined(names, " and ") +
                          ". Mend or replace those nodes first: their CPU, disk and network.");
     return true;

@@ -40,7 +40,8 @@ inline std::string likely_causes(AlarmSymptom symptom) {
       break;
   }
   return text +
-         "a timer that is not reset, a proxy's idle timeout, a busy monitor, or heartbeats behind "
+         "a timer that is not reset, a proxy's idle timeout, a firewall that blocks a port, a busy "
+         "monitor, or heartbeats behind "
          "data.";
 }
 

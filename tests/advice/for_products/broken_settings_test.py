@@ -29,7 +29,7 @@ class BrokenSettings(Asking):
     def test_a_timeout_below_the_interval_gives_way_to_the_default(self):
         for targets in ([], ["--within", "5m"], ["--survives", "2s"]):
             told = self.told("heartbeat", *TOO_SHORT, *targets)
-            self.assertRegex(told, r"^Set timeout to 75 s\. With timeout 20 s, your setting is broken: it makes ")
+            self.assertRegex(told, r"^Set timeout to 75 s\. Your setting, timeout 20 s, is broken: it makes ")
             self.assertIn("If 20 s is the wait for an answer, the timeout is 45 s.", told)
 
     @slow
@@ -42,7 +42,7 @@ class BrokenSettings(Asking):
     @slow
     def test_pauses_of_the_users_own_are_outlasted(self):
         told = self.told("heartbeat", "--set", "pause_length=5s..90s")
-        self.assertTrue(told.startswith("Set timeout to 100 s. With timeout 15 s, the default is broken"), told)
+        self.assertTrue(told.startswith("Set timeout to 100 s. The default, timeout 15 s, is broken"), told)
         self.assertIn("With timeout 100 s, it detects 99 % of crashes", told)
 
     @slow

@@ -119,7 +119,7 @@ class Configurations(GateTest):
                            (HELD, kube_vip(image="kube-vip:v1.1.0")), (CANNOT_TELL, kube_vip()),
                            (BROKEN, kube_vip(5, 3, 1, image="kube-vip:v1.1.0")), (HELD, kube_vip(15, 10, 2))):
             with self.subTest(text):
-                answer = self.judged(code, self.write("vip.yaml", text), "--survives", "10s")
+                answer = self.judged(code, self.write("vip.yaml", text), "--survives", "7s")
                 self.assertEqual([one["system"] for one in answer["systems"]], ["kube-vip"])
 
     def test_two_releases_in_one_file_leave_the_defaults_unknown(self):

@@ -74,7 +74,7 @@ class SameAsRun(ProductTest):
         for name in ("etcd", "redis-sentinel"):
             self.succeed("tune", name, *asked, "--out", name, "-q")
             page[name] = flowing((self.folder / name / "report.html").read_text())
-        self.assertRegex(page["etcd"], r"in a hundred is lost: [^<]* within 1\.9\d s, [^<]* about 0\.5 a month")
+        self.assertRegex(page["etcd"], r"in a hundred is lost: [^<]* within 1\.8\d s [^<]* about 0\.5 a month")
         self.assertRegex(page["etcd"], r"last twice as long: [^<]* about (0\.[89]|1) a month")
         self.assertRegex(page["redis-sentinel"], r"in a hundred is lost: [^<]* proves only at most")
 

@@ -27,8 +27,9 @@ class Claims(ProgramTest):
         ask = ("tune", self.write("consul.log", serf_log(40, 4)), "--system", "consul", "--axis", "suspicion_mult=6")
         self.assertEqual(*(json.loads(self.succeed(*ask, *more, "--format", "json").out)["detection_time_s"]
                            for more in ((), ("--set", "nodes=40"))))
-        self.assertRegex(self.said(*ask), "^All 20 alarms are of only 4 of the 40 nodes")
-        self.assertNotIn("of only", self.said("inspect", self.write("even.log", serf_log(40, 20))))
+        self.assertRegex(self.said(*ask), "^All 20 alarms concern only 4 of the 40 nodes")
+        self.assertIn("times are those of 10 nodes", self.said("tune", self.write("few.log", serf_log(3, 3)), *ask[2:]))
+        self.assertNotIn("concern only", self.said("inspect", self.write("even.log", serf_log(40, 20))))
 
     def test_the_total_time_of_ping_is_held_against_its_replies(self):
         def inspect(total_ms):

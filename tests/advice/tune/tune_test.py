@@ -94,7 +94,7 @@ class Tune(ProgramTest):
         done = self.flatline("tune", path, "--within", "30s", "--at-most", "1/month", "--quiet")
         self.assertEqual(done.code, 10, done)
         text = " ".join(done.out.split())
-        self.assertRegex(text, r"^Set timeout to 30 s\. That is an estimate[^.]*: the record is too short")
+        self.assertRegex(text, r"^The record is too short[^.]*\. The nearest is timeout 30 s, which may not be enough")
         self.assertIn("The longest silence was 7 s,", text)
         self.assertIn("in 33 minutes of ping to one host: none. That is at most 4,800 a month", text)
         self.assertIn("To prove your limit, watch 1 node for 120 days", text)

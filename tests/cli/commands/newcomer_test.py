@@ -58,6 +58,7 @@ class Reports(ProgramTest):
             sweep={"/zones/jitter/exponential/mean": ["20ms", "400ms"], "interval": ["1s", "500ms"],
                    "timeout": ["2s", "3s", "4s"]}))
         self.assertNotIn("jitter", re.search("<h1>(.*)</h1>", page)[1])
+        page = page.replace("\N{NO-BREAK SPACE}", " ")
         self.assertEqual(re.findall(r'"row">jitter exponential mean (\d+ ms): timeout \d s, every [\d ms]+<', page),
                          ["20 ms", "400 ms"])
 

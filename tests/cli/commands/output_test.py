@@ -206,13 +206,13 @@ class Output(ProgramTest):
         self.write("x/mine.svg", "<svg/>")
         bound = ["bound", "--in", "3h", "--out"]
         replaced = self.succeed(*bound, "x", "--seen", "0")
-        self.assertRegex(replaced.err, "replaced in x: .* - flatline tune")
+        self.assertRegex(replaced.err, "page in x was overwritten; .* -\\sflatline tune")
         fresh = self.succeed(*bound, "y", "--seen", "0")
         self.assertNotIn("replaced", fresh.err)
         names = {p.name for p in (self.folder / "y").iterdir()}
         self.assertEqual({p.name for p in (self.folder / "x").iterdir()}, names | {"notes.txt", "mine.svg"})
         self.assertNotIn("replaced", self.succeed(*bound, "x", "--seen", "0").err)
-        self.assertIn("replaced in x: What 3 hours", self.succeed(*bound, "x", "--seen", "9").err)
+        self.assertIn("its title was: What 3 hours", self.succeed(*bound, "x", "--seen", "9").err)
 
     def test_a_report_is_one_page_and_charts(self):
         self.succeed("run", "s.json")

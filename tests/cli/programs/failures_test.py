@@ -184,6 +184,10 @@ class Folders(WithPrograms):
         self.succeed(*sweep, "whole")
         self.assertEqual(self.tables("r"), self.tables("whole"))
 
+    def test_a_program_gets_no_headroom(self):
+        done = self.flatline(*SWEEP, *mine("timeout"), "--within", "9s", "--headroom", "2", "--summary")
+        self.assertIn("a program is not run in further worlds", flowing(done.out))
+
 
 if __name__ == "__main__":
     main()

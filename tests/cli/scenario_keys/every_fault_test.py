@@ -60,7 +60,7 @@ class EveryFault(ProgramTest):
         for kind in EXAMPLES:
             for place, world in {"rare/fault_sources.cpp": PUSH, "rare/teams/fault_bands.cpp": TEAM}.items():
                 if kind == "overload" and world is TEAM:
-                    continue  # This backlog outlasts a trial. MODEL.md names that limit under "Teams and gossip".
+                    continue  # This backlog outlasts a trial. ESTIMATES.md names that limit under "Teams and gossip".
                 with self.subTest(kind=kind, place=place):
                     rows = self.simulate(kind, world), self.simulate(kind, world, "--down-to", "1/day", duration="1m")
                     counted, estimated = (float(row["false_alarms_per_node_month"] or 0) for row in rows)

@@ -26,7 +26,7 @@ class StoredWords(ProgramTest):
     def verify(self, source, key, words):
         """Sweeps the words that fit the rest of the scenario. False if fewer than two do."""
         short = ("--set", "duration=2m")
-        words = [word for word in words if self.flatline("validate", source, *short, "--set", f"{key}={word}").code == 0]
+        words = [one for one in words if self.flatline("validate", source, *short, "--set", f"{key}={one}").code == 0]
         if len(words) < 2:
             return False
         with self.subTest(source=source, key=key):

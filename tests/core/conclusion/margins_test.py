@@ -58,6 +58,7 @@ class Margins(ProgramTest):
         scenario = json.loads((self.folder / "r/scenario.json").read_text())
         del scenario.get("detectors", [])[1:]
         scenario.pop("sweep", None)
+        self.assertIn("found", [margin["end"] for margin in conclusion["margins"]])
         for margin in conclusion["margins"]:
             self.assertTrue(margin["end"] != "unknown" or (margin["factor"] or 0) >= 4, margin)
             trials = [(1 + INSIDE * (margin["factor"] - 1), 0)]

@@ -195,7 +195,9 @@ TEST_CASE("a run says what it is too short for") {
   CHECK(said(kBusyAfternoons, "6h") == "stalls follow the hour of the day");
   CHECK(said(kBusyAfternoons, "1d").empty());
   CHECK(said(kBadForHours, "2d") == "bursts of loss come every 18h on average");
-  CHECK(said(kWindow, "40m") == "the detector \"phi_normal\" looks back over 17m");
+  CHECK(said(kWindow, "40m") ==
+        "the detector \"phi_normal\" learns from the last 17m, and a run needs several times as "
+        "long");
 }
 
 TEST_CASE("what a law says of durations agrees with what is drawn from it") {

@@ -181,7 +181,7 @@ class GivenTables(Concluding):
         self.table((0.5, 5, 5, quiet), (1, 6, 6, quiet))
         self.assertIn("this is the fastest.", self.summary("r"))
         self.table((0.5, 2.33, 2.33, (None, None, 900)), (1, 2.37, 2.37, (None, None, 900)))
-        self.assertRegex(self.summary("r"), "^The run is too short to choose a setting. Nearly the fastest without a "
+        self.assertRegex(self.summary("r"), "^The run is too short to choose a setting. A fast setting without a "
                          "false alarm: timeout 2.37 s.* within 3 %")
 
     def test_a_time_without_an_upper_bound_is_not_met(self):

@@ -120,6 +120,9 @@ class BesideDetectors(Answering):
 
 
 class Transport(Answering):
+    def page_text(self):
+        return re.sub("<[^>]*>", "", (self.folder / self.out / "report.html").read_text())
+
     def test_it_is_named_where_messages_are_lost_or_cut_off(self):
         cut = {"partition": {"a": "worker", "b": "monitor", "mean_time_between": "1h", "length": "5s"}}
         lossy = {"from": "worker/0", "to": "monitor", "loss": 0.1}
@@ -132,14 +135,16 @@ class Transport(Answering):
             with self.subTest(changes=changes):
                 text = self.answer(grid("s", duration="10m", **changes))
                 remarks = flowing(self.succeed("sweep", "s.json", "--out", self.out).err)
-                for place in (text, remarks):
+                self.assertNotIn("The links use", text)
+                for place in (self.page_text(), remarks):
                     self.assertIn(said or "", place)
                     self.assertEqual("The links use" in place, said is not None)
 
     def test_its_advice_works(self):
         scenario = grid("s", duration="10m")
-        option = re.search(r"simulate with --set (\S+)\.", self.answer(scenario))[1]
-        self.assertIn("The links use TCP", self.answer(scenario, "--set", option))
+        self.answer(scenario)
+        self.answer(scenario, "--set", re.search(r"simulate with --set (\S+)\.", self.page_text())[1])
+        self.assertIn("The links use TCP", self.page_text())
 
 
 class Fleet(Answering):

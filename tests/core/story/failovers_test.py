@@ -98,6 +98,10 @@ class Outcome(Failovers):
         self.assertIn("a new leader within", said)
         self.assertIn("needless election", said)
 
+    def test_a_missing_side_is_reported_once(self):
+        cut = {"partition": {"a": "leader", "at": "1m", "length": "20s"}}
+        self.assertEqual(self.flatline("validate", self.write("s.json", team(RAFT, cut))).err.count("missing key"), 1)
+
     def test_a_lost_majority_comes_first(self):
         scenario = team({"quorum": {"monitors": "sentinel", "of": "master", "votes": 1, "timeout": "2s"}},
                         {"crash": {"places": "site", "mean_time_between": "5m", "down": "1m"}}, duration="1h",

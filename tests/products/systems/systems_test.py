@@ -88,7 +88,9 @@ VALUES = {
         "group.consumer.max.heartbeat.interval.ms": ("20000", "0"),
         "group.consumer.session.timeout.ms": ("60000", "44999"),
         "group.consumer.heartbeat.interval.ms": ("15000", "4999")},
-    "keepalived": {"advert_int": ("2", "0"), "down_timer_adverts": ("5", "101"), "priority": ("150", "256")},
+    "keepalived": {
+        "advert_int": ("2", "soon"), "down_timer_adverts": ("5", "101"), "priority": ("150", "256"),
+        "version": ("3", "4"), "vrrp_version": ("3", "4")},
     "kube-vip": {"vip_leaseduration": ("30", "10"), "vip_renewdeadline": ("12", "15"), "vip_retryperiod": ("4", "9")},
     "kubernetes": {
         "hang": ("100s", "0s"),
@@ -180,6 +182,7 @@ class Systems(ProductTest):
     def test_what_a_product_silently_changes_is_said(self):
         done = self.succeed("validate", "zookeeper", "--set", "sessionTimeout=60000")
         self.assertIn("sessionTimeout 60000 is more than maxSessionTimeout (40000): 40000 is granted.", done.err)
+        self.assertIn("1 is granted", self.succeed("validate", "keepalived", "--set", "advert_int=0.5").err)
         self.assertIn("10 is granted", self.succeed("validate", "grpc", "--set", "Time=5").err)
         self.assertIn("1s is granted", self.succeed("validate", "consul-checks", "--set", "interval=500ms").err)
         self.assertEqual(self.succeed("validate", "zookeeper", "--set", "sessionTimeout=60s", "--set",

@@ -54,7 +54,8 @@ void AdviceWriter::close_on_basis() {
   if (advice_.record)
     close_on_length(*advice_.node_months, static_cast<double>(advice_.record->extent().nodes));
   if (has_cure && advice_.basis != Basis::recording && base_->count->expected >= 1)
-    say(out_.closing, "To find the cause, " + look, Need::some);
+    say(out_.closing, "To find the cause, " + look,
+        base_->is_broken() && leading_causes() == 0 ? Need::always : Need::some);
 }
 
 void AdviceWriter::close_on_count() {
@@ -120,8 +121,9 @@ void AdviceWriter::close_on_alarms() {
                            : "The log names only sessions, so one node is assumed. Add  --on N",
         advice_.standing == Standing::met ? Need::some : Need::always);
   if (!advice_.is_today_told)
-    say(out_.closing, fmt::format("This assumes that the default ran. If not, add  --now {}=VALUE",
-                                  advice_.dial));
+    say(out_.closing,
+        fmt::format("If the logged nodes did not have the default, add  --now {}=VALUE",
+                    advice_.dial));
   const trace::AlarmLog& log = advice_.record->observed().alarms();
   if (!log.alarms.empty() && log.alarms.front().at_ns == log.from_ns &&
       extent.seconds == Duration{log.span_ns}.seconds())

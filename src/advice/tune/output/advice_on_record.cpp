@@ -54,6 +54,7 @@ std::optional<double> extrapolated_s(const std::vector<Duration>& silences, Dura
 // Speaks of the pauses that --survives names, unless the usual sentence does so already.
 std::string comparison_with_named(const Advice& advice) {
   const Candidate& one = advice.choice();
+  if (advice.survives.empty() && !advice.is_explained) return "";
   std::string usual = survival_sentence(advice.survival);
   std::vector<std::string> met, missed;
   bool is_mentioned = true;

@@ -13,7 +13,9 @@
 #include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
+#include "flatline/study/survival.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "results/consequence.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/steps.hpp"
 
@@ -165,9 +167,13 @@ std::string variant_sentence(const Advice& advice, const Variant& variant) {
   const double most = limit != nullptr ? limit->most * monthly_per(*limit, advice.nodes) : 1;
   const bool is_open = advice.basis == Basis::assumed && variant.monthly.mean <= most &&
                        variant.monthly.hi > std::max(most, 2 * variant.monthly.mean.value_or(0));
+  const results::Consequence& done = results::consequence_of(advice.protocol, advice.state);
+  const std::string time = time_text(advice, variant.detection_p99.mean);
   return fmt::format(
-      "If {}: 99 % of crashes are detected within {}, and false alarms come {}.{}", variant.what,
-      time_text(advice, variant.detection_p99.mean), rates.phrase(variant.monthly),
+      "If {}: {}, and {}s come {}.{}", variant.what,
+      done.result != nullptr ? "the cluster " + done.within("99 % of crashes", time)
+                             : "99 % of crashes are detected within " + time,
+      done.alarm, rates.phrase(variant.monthly),
       is_open ? " The simulation proves only at most " + rates.bound(*variant.monthly.hi) + "."
               : "");
 }
@@ -239,6 +245,16 @@ void add_rerun_commands(const Advice& advice, report::ChartPage& page) {
   if (!commands.empty()) page.codes.push_back({"Run it yourself", lead, commands});
   if (!advice.scenario_files.empty())
     page.codes.push_back({"The scenario", "", advice.scenario_files.front().text, true});
+}
+
+// The answer itself compares the setting with well-known pauses only on request.
+void add_survival(const Advice& advice, report::ChartPage& page) {
+  if (!advice.chosen || advice.is_explained || !advice.survives.empty()) return;
+  const Candidate& one = advice.choice();
+  const std::string named = survival_sentence(advice.survival);
+  if (named.empty() || !one.survives_s || one.always_suspects) return;
+  const std::string longest = "The setting survives a pause of " + survives_text(one.survives_s);
+  page.sections.push_back({"What it survives", {longest + ". " + named}, false});
 }
 
 }  // namespace
@@ -325,6 +341,7 @@ Answer answer_of(const Advice& advice) {
     page.bars.push_back(std::move(*chart));
   page.beats = advice.first_mistake;
   if (page.is_record) add_decision_record(advice, page);
+  add_survival(advice, page);
   if (!advice.strains.empty()) page.sections.push_back({"What would break it", {}, false});
   for (const Variant& strain : advice.strains)
     page.sections.back().paragraphs.push_back(variant_sentence(advice, strain));

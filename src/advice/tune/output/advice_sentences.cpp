@@ -121,7 +121,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
   if (advice_.standing == Standing::missed && target_count() > 0 && !advice_.unexplained &&
       !has_other_cause())
-    say(out_.lead, other_settings_sentence(advice_));
+    say(out_.lead, other_settings_sentence(advice_), Need::much);
   if (advice_.standing != Standing::met && base_ != nullptr && base_->is_now &&
       base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
     say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",

@@ -87,11 +87,11 @@ void add_defects(const TuneRequest& request, Advice& advice) {
   advice.calls_base_broken =
       base.is_broken() && !one.is_broken() && !advice.judges_alarms() && !advice.unexplained;
   if (advice.calls_base_broken)
-    advice.reasons.push_back(fmt::format("With {}, {} is broken: it {}.", name_of(base, &one),
-                                         base.is_now               ? "today's setting"
-                                         : base.default_of.empty() ? "your setting"
-                                                                   : "the default",
-                                         defect_text(advice, base)));
+    advice.reasons.push_back(fmt::format("{}, {}, is broken: it {}.",
+                                         base.is_now               ? "Today's setting"
+                                         : base.default_of.empty() ? "Your setting"
+                                                                   : "The default",
+                                         name_of(base, &one), defect_text(advice, base)));
   if (const std::string hint = mistaken_timeout(base); !hint.empty())
     advice.reasons.push_back(hint);
   if (!request.system) return;
@@ -145,7 +145,8 @@ std::string other_causes_text(const Advice& advice, bool is_cycle) {
   std::string causes = likely_causes(has_peers  ? AlarmSymptom::among_peers
                                      : is_cycle ? AlarmSymptom::back_to_back
                                                 : AlarmSymptom::too_many);
-  if (interval >= minutes(1) && !is_cycle && !has_peers)
+  const bool is_own_service = advice.system() == nullptr || advice.system()->name() == "heartbeat";
+  if (interval >= minutes(1) && is_own_service && !has_peers)
     causes = fmt::format(
         "But if a scheduler such as cron sends the heartbeats, it may start late or skip a run, "
         "and a timeout well above {} helps. {}",
@@ -162,8 +163,14 @@ std::string other_settings_sentence(const Advice& advice) {
   std::vector<std::string> names;
   for (const systems::Parameter& other : one.system->parameters()) {
     const auto number = parse_number(other.value);
-    if (!other.is_setting || !(other.time || number) ||
-        std::ranges::count(one.values, other.name, &NamedValue::name) > 0)
+    const bool was_turned = other.name == advice.dial ||
+                            (other.value != other.usual &&
+                             std::ranges::count(one.values, other.name, &NamedValue::name) > 0);
+    const auto is_of_return = [](const systems::Place& place) {
+      return place.pointer.ends_with("/rise");
+    };
+    if (!other.is_setting || !(other.time || number) || was_turned ||
+        std::ranges::any_of(one.system->places(other.name), is_of_return))
       continue;
     const auto changes_run = [&](std::int64_t halves) {
       const auto changed = one.system->with(
@@ -175,10 +182,8 @@ std::string other_settings_sentence(const Advice& advice) {
     if (changes_run(4) || changes_run(3) || changes_run(1)) names.push_back(other.name);
   }
   if (names.empty()) return "";
-  return fmt::format(
-      "The wait also depends on {}, which tune did not search. To search with another value:  "
-      "--set {}=VALUE",
-      joined(names, " and "), names.size() == 1 ? names.front() : "NAME");
+  return fmt::format("The wait also depends on {}. To search with another value:  --set {}=VALUE",
+                     joined(names, " and "), names.size() == 1 ? names.front() : "NAME");
 }
 
 std::string why_no_quicker(const Advice& advice) {
@@ -196,10 +201,8 @@ std::string why_no_quicker(const Advice& advice) {
     return lower && lower->dial_value() < *one.dial;
   };
   if (!takes(2) && !takes(3) && range != "any")
-    return fmt::format(
-        "Nothing quicker was tried: for {}, {} takes {}, and nothing lower fits its other "
-        "settings.",
-        advice.dial, one.system->name(), range.substr(0, range.find(';')));
+    return fmt::format("Nothing quicker was tried: for {}, {} takes {}.", advice.dial,
+                       one.system->name(), range.substr(0, range.find(';')));
   constexpr double kFewBeats = 3;
   if (one.detection_p99.mean < kFewBeats * one.interval.seconds())
     return fmt::format("Nothing quicker can work while heartbeats come only every {}.",

@@ -143,11 +143,8 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
                      joined(log.releases, " and "), system.dial().name),
          true, true});
   out.cluster = static_cast<std::size_t>(out.record->extent().nodes);
-  if (system.dial().judge->of_team() && system.has("nodes") && !out.record->extent().is_of_leader &&
-      value_in(system, "nodes") != std::to_string(*out.cluster))
-    out.origin.left_aside.push_back(
-        fmt::format("The times are those of {} nodes. For another size, add  --set nodes=N",
-                    value_in(system, "nodes")));
+  if (std::string note = note_on_size(system, *out.record); !note.empty())
+    out.origin.left_aside.push_back(std::move(note));
   if (request.on_product) request.on_product(system, *out.cluster);
 
   Loaded loaded = load(system, rest);

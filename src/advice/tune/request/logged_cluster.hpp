@@ -8,14 +8,11 @@
 
 namespace flatline::study {
 
-/// A size that the user has set stays. A log that names one or two nodes does not show its cluster.
-inline systems::System with_logged_cluster(const systems::System& system, const Record& record) {
-  const AlarmExtent& extent = record.extent();
-  if (record.kind() != trace::Kind::alarms || !system.has("nodes") || system.is_given("nodes") ||
-      extent.is_of_leader || (extent.nodes < 3 && !extent.is_said))
-    return system;
-  const auto sized = system.with("nodes", std::to_string(extent.nodes));
-  return sized ? sized.value() : system;
-}
+/// A size that the user has set stays. A log that names only nodes with alarms does not show the
+/// whole cluster, so it cannot make the cluster smaller.
+systems::System with_logged_cluster(const systems::System& system, const Record& record);
+
+/// A sentence if a team is simulated with another size than its record has, or "".
+std::string note_on_size(const systems::System& system, const Record& record);
 
 }  // namespace flatline::study

@@ -141,7 +141,7 @@ std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>
       world.scenario.duration += host.scenario.duration;
     // The crash experiments then get the work that they have in a sweep with --down-to.
     if (options.is_patient) world.scenario.down_to = depth_for(options.down_to);
-    auto crashes = sweep::crash_experiments(world, sums[g], 1);
+    auto crashes = sweep::crash_experiments(world, sums[g], 1, options.is_patient);
     tables[g] = sweep::cells_with(plans[g], world, sums[g], std::move(crashes));
   });
   std::vector<Figures> out;

@@ -141,10 +141,15 @@ const Figures& SettingEvaluator::figures(Id id) {
 
 void SettingEvaluator::settle(Id id) {
   if (basis_ == Basis::assumed) is_quiet(id);
-  bool lacks_bound = false;
-  for (std::size_t t = 0; t < request_.targets.size(); ++t)
-    lacks_bound |= !request_.targets[t].is_rate() && !figures(id).asked[t].hi;
-  if (!lacks_bound || !has_stops_apart_ || !scenario(id).team) return;
+  is_quick(id);
+  for (std::size_t t = 0; t < request_.targets.size(); ++t) {
+    if (!request_.targets[t].is_rate() && !figures(id).asked[t].hi) time_longer(id);
+  }
+}
+
+void SettingEvaluator::time_longer(Id id) {
+  if (!has_stops_apart_ || !scenario(id).team || entries_[id].is_timed_longer) return;
+  entries_[id].is_timed_longer = true;
   TrialOptions options = options_;
   options.is_patient = true;
   const auto [site, line] = without_stops(id);

@@ -103,7 +103,7 @@ class SettingEvaluator {
     Step step;
     std::optional<Figures> figures = {};
     std::optional<Figures> network = {};
-    bool is_estimated_longer = false;
+    bool is_estimated_longer = false, is_timed_longer = false;
     std::optional<scenario::Scenario> scenario = {};
     std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
     std::optional<Count> count = {};
@@ -120,6 +120,7 @@ class SettingEvaluator {
   [[nodiscard]] std::pair<Site, Line> without_stops(Id id) const;
   TrialOptions options_for_network(Id id);
   void estimate_network_longer(Id id);
+  void time_longer(Id id);
   bool has_only_counted_bound(Id id, std::size_t target);
   bool bounds_network(Id quicker, Id id);
   const Figures& network(Id id);

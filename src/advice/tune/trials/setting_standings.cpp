@@ -94,7 +94,14 @@ JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& sil
 bool SettingEvaluator::is_quick(Id id) {
   for (std::size_t t = 0; t < request_.targets.size(); ++t) {
     const scenario::Target& target = request_.targets[t];
-    if (target.is_rate() || question_.standing_of_target(figures(id), t) == Standing::met) continue;
+    if (target.is_rate()) continue;
+    // One split vote among a few hundred crashes can put the bound far above the 99 % time.
+    constexpr double kFarAbove = 1.2;
+    if (const qos::Estimate first = figures(id).asked[t];
+        first.mean && *first.mean <= target.most &&
+        first.hi > std::max(target.most, kFarAbove * *first.mean))
+      time_longer(id);
+    if (question_.standing_of_target(figures(id), t) == Standing::met) continue;
     // A large team may have too few crashes for any upper bound, whatever its setting is.
     const qos::Estimate& time = figures(id).asked[t];
     if (time.hi || !time.mean || *time.mean > target.most) return false;

@@ -26,9 +26,10 @@ namespace {
 // A calm team that has not elected a leader or noticed a crash after so many paces never will.
 constexpr std::int64_t kMostPaces = 5000;
 // In crashes. With few more than kCrashesForBound, the upper bound is just the slowest crash. So
-// the trials continue beyond kEnough, up to kMost, while their work is below kCheapNs.
+// the trials continue beyond kEnough, up to kMost, while their work is below kCheapNs, or
+// below kPatientNs if a verdict waits for the bound.
 constexpr std::uint32_t kEnough = 450, kMost = 2000;
-constexpr double kCheapNs = 6e7;
+constexpr double kCheapNs = 6e7, kPatientNs = 1e9;
 
 // Members that crash together.
 struct Victims {
@@ -379,7 +380,7 @@ double expected_crashes_ns(const scenario::Scenario& scenario) {
 
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
                                             const std::vector<scenario::JudgedSetting>& settings,
-                                            double budget_ns) {
+                                            double budget_ns, bool is_patient) {
   const random::KeptLaws kept;
   const scenario::Scenario recurring = recurring_part(scenario);
   TeamWorld team(recurring, settings);
@@ -393,10 +394,11 @@ std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
     experiments.give_past(std::clamp(budget_ns / kEnough / calm.work - 1, 0.0,
                                      static_cast<double>(team.members.size())));
   }
+  const double cheap_ns = is_patient ? kPatientNs : kCheapNs;
   qos::Tally all;
   for (std::uint32_t number = 0; number == 0 || experiments.work() < budget_ns; ++number) {
     const std::uint32_t crashes = experiments.crashes();
-    if (crashes >= kMost || (crashes >= kEnough && experiments.work() > kCheapNs)) break;
+    if (crashes >= kMost || (crashes >= kEnough && experiments.work() > cheap_ns)) break;
     if (number == 2 * CrashExperiments::kClustersWithoutCrash && crashes == 0) break;
     qos::Tally one = experiments.run(number);
     one.first_batch = number % one.all_batches;

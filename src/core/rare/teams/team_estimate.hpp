@@ -40,7 +40,7 @@ inline constexpr std::int64_t kCrashesForBound = 368;
 /// once their events would take about `budget_ns`. Empty if none is detected. REQUIRES: a team.
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
                                             const std::vector<scenario::JudgedSetting>& settings,
-                                            double budget_ns);
+                                            double budget_ns, bool is_patient = false);
 /// About how many nanoseconds they take if their budget is enough.
 double expected_crashes_ns(const scenario::Scenario& scenario);
 

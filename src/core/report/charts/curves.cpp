@@ -277,18 +277,19 @@ std::string curves_heading(const Grid& grid) {
 
 std::string curves_caption(const Curves& curves) {
   const Grid& grid = *curves.grid;
-  std::string out = "Each point is a setting. Lower and further left is better.";
+  std::string out = "Each point is a setting, and lower and further left is better.";
+  const bool has_fronts = std::ranges::any_of(curves.panels, &ShownPanel::has_fronts);
+  if (!has_fronts && std::ranges::any_of(curves.panels, &ShownPanel::choice))
+    out += facts_about(grid).is_run ? " The ring marks the setting that the answer describes."
+                                    : " The ring marks the choice.";
+  if (curves.is_asked) out += " The shaded corner holds the targets.";
+  if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
   if (grid.is_estimated) {
     const std::size_t counted = only_counted(grid);
     out += " Rates are estimated, " +
            (counted == 0 ? "not counted."
                          : "but only counted for " + plural(counted, "setting") + ".");
   }
-  if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
-  const bool has_fronts = std::ranges::any_of(curves.panels, &ShownPanel::has_fronts);
-  if (!has_fronts && std::ranges::any_of(curves.panels, &ShownPanel::choice))
-    out += facts_about(grid).is_run ? " The ring marks the setting that the answer describes."
-                                    : " The ring marks the choice.";
   if (curves.robustness != nullptr) {
     const Headroom& headroom = *curves.robustness->headroom;
     out += std::string(" The faint line has the rates of the ") +
@@ -301,7 +302,6 @@ std::string curves_caption(const Curves& curves) {
     out +=
         " The rates leave out one-off faults. An upright line marks the fastest setting that "
         "outlasted them.";
-  if (curves.is_asked) out += " The shaded corner holds the targets.";
   if (curves.strip_bound > 0) {
     out += grid.is_estimated
                ? " Settings in the strip below the axis make a " + alarm_word(grid) + " "
@@ -312,6 +312,7 @@ std::string curves_caption(const Curves& curves) {
   if (grid.state != "suspected" && !state_in_words(grid.state).empty())
     out += " A node counts as called dead when " +
            (grid.state == "majority" ? "more than half of its monitors give it up"
+            : grid.state == "first"  ? "any of its monitors gives it up"
             : grid.state == "all"    ? "all of its monitors give it up"
                                      : state_in_words(grid.state)) +
            ".";

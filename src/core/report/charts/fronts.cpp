@@ -87,9 +87,10 @@ FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
   const std::string kind = compares_protocols(c.grid) ? "protocol" : "detector";
   FrontChart out{
       "contenders.svg", "The best of each " + kind,
-      "A line joins the settings of one " + kind +
-          " that none of its others beats in both figures. A ring marks its best setting, "
-          "which headroom or fewer messages can put off the line. The dark label is the choice." +
+      "Each line shows the fewest false alarms that one " + kind +
+          " reaches at each detection time. A ring marks its recommended setting, and the dark "
+          "label the overall choice. "
+          "A ring lies above its line if that setting won by headroom or by fewer messages." +
           (c.by_condition.empty() ? ""
                                   : " Each setting has its worst figures under all conditions."),
       fronts_in_one_panel(whole, std::move(lines), choice, contenders.size())};
@@ -110,7 +111,7 @@ FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
   return {"conditions.svg",
           c.asked.preferred ? "The choice under each condition"
                             : "The best setting under each condition",
-          std::string("A line joins the settings that no other beats in both figures under one "
+          std::string("Each line shows the fewest false alarms at each detection time under one "
                       "condition. A ring marks ") +
               (c.asked.preferred ? "the choice" : "the best setting") +
               " there. The dark label is the choice for all conditions, under its worst one.",

@@ -18,6 +18,8 @@
 namespace flatline::report {
 namespace {
 
+// Another seed can move times and rates by these factors, so smaller differences decide nothing. A
+// fixed timeout is easier to run than other detectors, and so wins if it is nearly as fast.
 constexpr double kSameTime = 1.03, kNearlyAsFast = 1.1, kSameMessages = 1.1, kSameRate = 1.5;
 constexpr double kClearlyFewer = 0.75;  // as a share of the best setting's messages
 constexpr std::size_t kNeighbours = 3;  // on each side of the best setting

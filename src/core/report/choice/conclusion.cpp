@@ -35,6 +35,7 @@ GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   out.cluster_rate.hi = higher_end(a.cluster_rate.hi, b.cluster_rate.hi);
   out.no_leader_share = std::fmax(a.no_leader_share, b.no_leader_share);
   out.bytes = std::fmax(a.bytes, b.bytes);
+  out.busiest = std::fmax(a.busiest, b.busiest);
   out.time = !b.time.has_mean() || b.time.mean > a.time.mean ? b.time : a.time;
   out.time.hi = higher_end(a.time.hi, b.time.hi);
   out.time_in_rate_state = std::fmax(a.time_in_rate_state, b.time_in_rate_state);

@@ -106,7 +106,7 @@ function size(text) {
   if (/^(none|never a)/.test(text)) return 0;
   if (/^never/.test(text)) return Infinity;
   /** @type {any} */
-  var found = /^[<>~]? ?(-?[\d,.]+(?:e-?\d+)?) ?([a-z]*)/.exec(text);
+  var found = /^[<>~]? ?(-?[\d,.]+(?:e-?\d+)?)\s?([a-z]*)/.exec(text);
   if (!found) return text === "-" || text === "" ? null : text;
   var unit = units.filter(function (u) { return u[0] === found[2]; })[0];
   return parseFloat(found[1].replace(/,/g, "")) * (unit ? unit[1] : 1);

@@ -207,6 +207,7 @@ class GridReader {
     point.tripped = number_in(trips_, tripped.by);
     point.messages = row.of(Measure::messages).mean;
     point.bytes = row.of(Measure::bytes).mean;
+    point.busiest = row.of(Measure::messages_busiest).mean;
     if (time_at) point.time = rows[*time_at].of(grid_.time_measure);
     if (rate_at) add_rate(row, point);
     point.has_two_states = time_at && rate_at && *time_at != *rate_at;

@@ -126,11 +126,11 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
   };
   std::stable_sort(detector.named.begin(), detector.named.end(),
                    [&](std::size_t a, std::size_t b) { return place(a) < place(b); });
-  if (!detector.dial) return;
   // The keys of a protocol that is listed once tell none of its settings apart.
   std::erase_if(detector.named, [&](std::size_t p) {
     return parameters[p].column == "watch" && used[p].size() == 1;
   });
+  if (!detector.dial) return;
   const std::size_t dial = *detector.dial, count = used[dial].size();
   std::erase_if(varying, [&](std::size_t p) {
     return used[p].size() == count && are_tied(grid, detector, p, dial, count);

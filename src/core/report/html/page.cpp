@@ -155,7 +155,7 @@ std::string curves_html(const Curves& curves, const Chart& chart, double width) 
   }
   const std::string id = id_of(chart.file);
   return section_opening(id, chart.heading, "first") + "<figure id=\"" + id + "\">\n" +
-         tiles_html(*curves.grid, std::move(tiles)) + element("figcaption", chart.caption) +
+         tiles_html(*curves.grid, std::move(tiles)) + caption_html(chart.caption) +
          "</figure></section>\n";
 }
 
@@ -215,7 +215,7 @@ std::string tables_html(const Grid& grid, const GridTables& tables, const std::s
   for (const GridTable& table : tables.tables)
     tiles.push_back({table.condition, grid_table_html(table)});
   return section_opening(id, heading) + "<figure id=\"" + id + "\">\n" +
-         element("figcaption", tables.caption) + tiles_html(grid, std::move(tiles)) +
+         caption_html(tables.caption) + tiles_html(grid, std::move(tiles)) +
          "</figure></section>\n";
 }
 
@@ -248,10 +248,15 @@ std::string source_html(const Source& source) {
   return out;
 }
 
-std::string estimate_html(const Facts& facts) {
-  if (!facts.is_beside_count) return "";
+std::string files_html(const Facts& facts) {
+  std::string out = element("p",
+                            "To share the result, this page is enough. latency_mistakes.svg beside "
+                            "it has the curves, and cells.csv has all "
+                            "figures; begin with its columns detection_time_p99_s and "
+                            "false_alarms_per_node_month. flatline figure makes a PDF for print.");
+  if (!facts.is_beside_count) return out;
   const std::string file = kEstimateFile;
-  return "<p>The run was too short to count rare " + facts.alarm() +
+  return out + "<p>The run was too short to count rare " + facts.alarm() +
          "s, so this page shows estimates. Their rows are in <a href=\"" + file + "\" download>" +
          file + "</a>, and cells.csv has the counts.</p>\n";
 }
@@ -381,7 +386,8 @@ ReportPage page_of(const Report& report) {
     if (remark.priority == Priority::page_only) frame.notes.push_back(remark.text);
   }
   body += question_html(source) + notes_html(frame, page.charts) +
-          section_opening("details", "Details") + estimate_html(facts) + folded("More charts", further) +
+          section_opening("details", "Details") + files_html(facts) +
+          folded("More charts", further) +
           folded("All rows", table_html(table_of(report), "rows")) +
           folded("How to reproduce this", source_html(source)) +
           folded(source.replayed ? "The settings, as a scenario" : "The scenario, as run",

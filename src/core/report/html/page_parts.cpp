@@ -76,7 +76,7 @@ std::string table_row(const std::vector<std::string>& cells, const std::vector<b
     const std::string tag = is_head || i == 0 ? "th" : "td";
     const std::string scope = is_head ? " scope=\"col\"" : i == 0 ? " scope=\"row\"" : "";
     out += "<" + tag + scope + (numbers[i] ? " class=\"n\"" : "") + ">" +
-           (is_brief ? heading_html(cells[i]) : escaped(cells[i])) + "</" + tag + ">";
+           (is_brief ? heading_html(cells[i]) : prose_html(cells[i])) + "</" + tag + ">";
   }
   return out + "</tr>\n";
 }
@@ -180,14 +180,24 @@ std::string id_of(const std::string& file) {
   return file.substr(0, file.find('.'));
 }
 
+std::string caption_html(std::string_view text) {
+  constexpr int kOpenSentences = 3;
+  std::size_t end = 0;
+  for (int i = 0; i < kOpenSentences; ++i) end = std::min(text.find(". ", end), text.size()) + 1;
+  if (end >= text.size()) return element("figcaption", text);
+  return "<figcaption>" + prose_html(text.substr(0, end)) +
+         " <details><summary>More about this chart</summary>" + prose_html(text.substr(end)) +
+         "</details></figcaption>\n";
+}
+
 std::string figure_html(const Chart& chart) {
   const std::string id = id_of(chart.file);
   std::string out = section_opening(id, chart.heading, "figure");
   const std::string drawing =
       chart.phone ? desk_and_phone(*chart.svg, *chart.phone)
                   : "<div class=\"still\" tabindex=\"0\">\n" + chart.svg->inline_text() + "</div>";
-  return out + "<figure id=\"" + id + "\">" + drawing + "<figcaption>" + escaped(chart.caption) +
-         "</figcaption></figure>\n</section>\n";
+  return out + "<figure id=\"" + id + "\">" + drawing + caption_html(chart.caption) +
+         "</figure>\n</section>\n";
 }
 
 std::string desk_and_phone(const Svg& desk, const Svg& phone) {

@@ -46,4 +46,7 @@ std::string check_list_html(const std::vector<Check>& checks);
 /// lie beside it, too.
 std::string whole_page(const ChartPage& page, const std::string& body, bool has_files);
 
+/// The caption of a chart. All but its first three sentences are folded.
+std::string caption_html(std::string_view text);
+
 }  // namespace flatline::report

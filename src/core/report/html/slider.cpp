@@ -280,7 +280,7 @@ std::string slider_html(const Slider& slider) {
   for (const Paper& paper : {kDesk, kPhone})
     out += "<div class=\"" + std::string(paper.css) + "\">" + draw(slider, paper).inline_text() +
            "</div>\n";
-  out += "<figcaption>" + escaped(caption_of(slider)) + "</figcaption></figure>\n";
+  out += caption_html(caption_of(slider)) + "</figure>\n";
   std::string spread;
   if (is_assumed(slider))
     spread = slider.spread == Slider::Spread::machines ? " data-spread=\"machines\""

@@ -147,10 +147,10 @@ class FigureSvg {
       svg_.print_shape({placed(printed.band), true}, printed.joined.size() == 1
                                                          ? Pen{colour, "", 2, 0.3}
                                                          : Pen{"", colour, 0, 0.12});
+      for (const Pixel& at : placed(printed.formulas)) add_cross(at);
       add_line(placed(printed.joined), style);
       for (const Pixel& at : placed(printed.seen)) add_mark(at, style, false);
       for (const Pixel& at : placed(printed.bounds)) add_mark(at, style, true);
-      for (const Pixel& at : placed(printed.formulas)) add_cross(at);
       svg_.end_group();
     }
     svg_.end_group();

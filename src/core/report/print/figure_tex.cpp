@@ -114,10 +114,10 @@ std::string lines_tex(const Figure& figure, const FigurePanel& panel, const Prin
         .append(printed.joined.size() == 1
                     ? plot_tex(colour + ", line width=2pt, opacity=.3", printed.band)
                     : plot_tex("draw=none, opacity=.12, fill=" + colour, printed.band, " -- cycle"))
+        .append(plot_tex(kCrossStyle, printed.formulas))
         .append(plot_tex(line_style(line.series), printed.joined))
         .append(plot_tex("only marks, " + mark_style(line.series, false), printed.seen))
-        .append(plot_tex("only marks, " + mark_style(line.series, true), printed.bounds))
-        .append(plot_tex(kCrossStyle, printed.formulas));
+        .append(plot_tex("only marks, " + mark_style(line.series, true), printed.bounds));
   }
   return out;
 }

@@ -28,12 +28,14 @@ void add_basis(const Conclusion& c, std::vector<Remark>& out) {
   const auto is_raft = [](const GridDetector& one) { return one.kind == "raft"; };
   const bool lacks_tcp =
       facts.has_udp && !facts.has_tcp && std::ranges::all_of(c.grid.detectors, is_raft);
-  for (const std::string& text :
-       {lacks_tcp ? "The links use UDP. etcd and Consul use TCP: add --set transport=tcp."
-                  : transport_sentence(facts.has_tcp, facts.has_udp),
-        format_sample(c)}) {
-    if (!text.empty()) out.push_back({Priority::essential, text});
+  if (lacks_tcp) {
+    out.push_back({Priority::essential,
+                   "The links use UDP. etcd and Consul use TCP: add --set transport=tcp."});
+  } else if (facts.has_tcp || facts.has_udp) {
+    out.push_back({Priority::page_only, transport_sentence(facts.has_tcp, facts.has_udp)});
   }
+  if (const std::string text = format_sample(c); !text.empty())
+    out.push_back({Priority::essential, text});
 }
 
 void add_idle_connection(const Conclusion& c, std::vector<Remark>& out) {
@@ -184,9 +186,9 @@ Remark deadline_tie_remark(const Conclusion& c) {
       names_other || ties.change_verdict || !c.choice.best || late.contains(c.choice.best->cell);
   return {matters ? Priority::essential : Priority::useful,
           tied + "late here, but as in time in the full table" +
-              (names_other
-                   ? ", where " + name_in_sentence(c.grid, *ties.choice_of_tables) + " is enough."
-                   : ".")};
+              (names_other ? ", where " + name_in_sentence(c.grid, *ties.choice_of_tables) +
+                                 " is enough. A slightly longer timeout than that avoids the tie."
+                           : ".")};
 }
 
 std::vector<Remark> cautions_of(const Conclusion& c) {
@@ -205,7 +207,7 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
   if (c.choice.best && c.choice.best->is_assumed)
     out.push_back({Priority::important,
                    "The rate is assumed: the record behind the scenario is too short to know it."});
-  constexpr double kSeveral = 1.5;
+  constexpr double kSeveral = 1.5, kMany = 30;
   if (const auto& best = c.choice.best; best && best->rate.has_mean() && best->watched > kSeveral &&
                                         !grid.is_of_cluster && !is_fleet(c)) {
     const Estimate all{best->rate.mean * best->watched, best->rate.lo * best->watched,
@@ -213,7 +215,7 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
     const bool is_asked =
         std::any_of(c.asked.limits.begin(), c.asked.limits.end(),
                     [](const Limit& limit) { return limit.measure == Measure::alarms_of_cluster; });
-    out.push_back({is_asked ? Priority::important : Priority::page_only,
+    out.push_back({is_asked || best->watched > kMany ? Priority::important : Priority::page_only,
                    "In the whole cluster, this setting makes a " + alarm_word(grid) + " " +
                        times_said(all) + "."});
   }

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "flatline/base/holds.hpp"
+#include "flatline/base/layout.hpp"
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
@@ -13,20 +14,32 @@
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/contender_words.hpp"
 #include "report/text/rough_rates.hpp"
-#include "report/text/traffic_words.hpp"
 
 namespace flatline::report {
 namespace {
 
+constexpr const char *kMessagesHeading = "messages\na second", *kBriefHeading = "msg/s",
+                     *kBytesHeading = "kB\na second";
+
+constexpr const char* kNow = ", now";
+
 std::string name_in_table(const Conclusion& c, const GridPoint& point) {
   std::string name = setting_name(c.grid, point);
-  // In "push (fixed_timeout): timeout 5 s", the value names the detector already.
-  constexpr std::string_view kImplied = " (fixed_timeout)";
-  if (const std::size_t at = name.find(std::string(kImplied) + ": timeout");
-      at != std::string::npos)
-    name.erase(at, kImplied.size());
-  return name + (is_today(c, point) ? ", now" : "");
+  const auto shorten = [&](const std::string& from, const std::string& to) {
+    if (const std::size_t at = name.find(from); at != std::string::npos)
+      name.replace(at, from.size(), to);
+  };
+  const std::string& kind = c.grid.detectors[point.detector].kind;
+  const bool has_other_phi = std::ranges::any_of(c.grid.detectors, [&](const GridDetector& one) {
+    return one.kind.starts_with("phi_") && one.kind != kind;
+  });
+  shorten(" (fixed_timeout): timeout", ": timeout");
+  if (kind.starts_with("phi_"))
+    shorten(" (" + kind + "): threshold", ": " + (has_other_phi ? kind : "phi"));
+  if (kind == "raft") shorten("election_timeout ", "timeout ");
+  return name + (is_today(c, point) ? kNow : "");
 }
 
 // The name of today's setting if the grid lacks it, and all its values are plain numbers.
@@ -57,7 +70,9 @@ void add_setting_row(const Conclusion& c, const std::string& name, const GridPoi
   if (c.asked.survives) row.push_back(c.asked.survives(point.cell));
   if (!c.input.source.replayed) row.push_back(messages_cell(point));
   if (compares_protocols(c.grid))
-    row.push_back(std::isfinite(point.bytes) ? format_bytes(point.bytes) : "unknown");
+    row.push_back(std::isfinite(point.bytes) ? plain_number(in_digits(point.bytes / 1000, 2))
+                                             : "unknown");
+  if (name.ends_with(kNow)) table.columns.front() = "setting\n(now = your scenario)";
   const auto& rivals = robustness_of(c).rivals;
   const bool lacks_headroom =
       rivals.contains(point.cell) && rivals.at(point.cell) == RivalHeadroom::less;
@@ -106,6 +121,7 @@ std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::
     if (kept.size() < most && !holds(kept, point.index)) kept.push_back(point.index);
   }
   if (c.choice.survivor) add(*c.choice.survivor);
+  std::erase_if(shown, [&](const GridPoint& point) { return repeats_protocol(c, point); });
   std::stable_sort(shown.begin(), shown.end(), is_sooner);
   // The rows that are furthest from the choice go first.
   const auto may_go = [&](const GridPoint& point) { return !holds(kept, point.index); };
@@ -167,15 +183,40 @@ void add_conditions(const Conclusion& c, std::size_t most, PageTable& table) {
                       table);
     }
   }
-  table.columns.front() = is_one_setting   ? "condition"
-                          : follows_choice ? "setting, under all conditions"
-                                           : "condition, and its best setting";
+  std::string heading = is_one_setting   ? "condition"
+                        : follows_choice ? "setting, under all conditions"
+                                         : "condition, and its best setting";
   if (shown < grid.conditions.size())
-    table.columns.front() += " (" + std::to_string(shown) + " of " +
-                             plural(grid.conditions.size(), "condition") + " shown)";
+    heading += " (" + std::to_string(shown) + " of " + plural(grid.conditions.size(), "condition") +
+               " shown)";
+  table.columns.front().replace(0, table.columns.front().find('\n'), heading);
 }
 
 }  // namespace
+
+PageTable on_single_lines(const PageTable& table, std::size_t width) {
+  PageTable out = table;
+  const auto fits = [&] {
+    std::size_t total = 0;
+    for (std::size_t i = 0; i < out.columns.size(); ++i) {
+      const std::string& heading = out.columns[i];
+      const std::size_t first = std::min(heading.find('\n'), heading.size());
+      std::size_t widest = i == 0 ? 0 : std::max(first + 1, heading.size() - first) - 1;
+      for (const auto& row : out.rows) widest = std::max(widest, layout::width_of(row[i]));
+      total += widest + 2;
+    }
+    return total <= width;
+  };
+  if (fits()) return out;
+  std::replace(out.columns.begin(), out.columns.end(), kMessagesHeading, kBriefHeading);
+  for (const char* heading : {kBytesHeading, kBriefHeading}) {
+    const auto at = std::ranges::find(out.columns, heading) - out.columns.begin();
+    if (fits() || at == std::ssize(out.columns)) continue;
+    out.columns.erase(out.columns.begin() + at);
+    for (auto& row : out.rows) row.erase(row.begin() + at);
+  }
+  return fits() ? out : table;
+}
 
 PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
   const Grid& grid = c.grid;
@@ -189,8 +230,8 @@ PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
     table.columns[2] = alarm_word(grid) + "s\nof " + grid.state;
   }
   if (c.asked.survives) table.columns.emplace_back("survives\npauses of");
-  if (!c.input.source.replayed) table.columns.emplace_back("messages\na second");
-  if (compares_protocols(grid)) table.columns.emplace_back("bytes\na second");
+  if (!c.input.source.replayed) table.columns.emplace_back(kMessagesHeading);
+  if (compares_protocols(grid)) table.columns.emplace_back(kBytesHeading);
   if (!c.asked.limits.empty()) table.columns.emplace_back("targets");
   if (!c.by_condition.empty()) add_conditions(c, most, table);
   if (!c.by_condition.empty() || is_single || !c.choice.best) return table;

@@ -194,7 +194,7 @@ class ConclusionWriter {
   }
 
   [[nodiscard]] std::string seemingly_quiet(const GridPoint& best) const {
-    return std::string(choice_.faster ? "Nearly the fastest" : "Fastest") +
+    return std::string(choice_.faster ? "A fast setting" : "Fastest") +
            (best.rate.has_mean() ? " with few " + alarm_word(grid_) + "s"
                                  : " without a " + alarm_word(grid_)) +
            (best.outlasts || best.tripped == 0 ? "" : ", apart from " + format_trips(grid_, best)) +
@@ -377,8 +377,8 @@ class ConclusionWriter {
     if (choice_.ground == Ground::seems_quiet)
       text = std::string(c_.input.source.replayed ? "The trace" : "The run") +
              (is_too_short(c_) ? " cannot" : " is too short to") +
-             " prove that any setting makes at most one " + alarm_word(grid_) +
-             " a node and month." + (tie.empty() ? "" : " This one is " + tie + ".");
+             " prove that any setting makes at most " + one_a_month() + "." +
+             (tie.empty() ? "" : " This one is " + tie + ".");
     if (choice_.ground == Ground::quietest)
       text = "No setting stayed below " + one_a_month() + ". Among " + of_quietest + how;
     if (choice_.ground == Ground::too_noisy)

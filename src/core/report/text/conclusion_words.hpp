@@ -43,4 +43,7 @@ std::string verdict_sentences(const Conclusion& conclusion);
 /// `most` are left out, but never that of a contender or a condition.
 PageTable short_table(const Conclusion& conclusion, std::size_t few, std::size_t most = SIZE_MAX);
 
+/// Narrows or drops the columns of traffic, if each row of a short table then fits on one line.
+PageTable on_single_lines(const PageTable& table, std::size_t width);
+
 }  // namespace flatline::report

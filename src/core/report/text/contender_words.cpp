@@ -7,6 +7,7 @@
 #include <functional>
 #include <utility>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
@@ -101,14 +102,51 @@ std::string reason_to_lose(const Conclusion& c, const Contender& rival, const st
   return name + " loses: " + figures;
 }
 
+std::string protocol_of(const Grid& grid, const GridPoint& point) {
+  const std::string& name = grid.detectors[point.detector].name;
+  return name.substr(0, name.find(", "));
+}
+
+// A central monitor bears all the load, which the total of all nodes does not show.
+std::string busiest_sentence(const Conclusion& c) {
+  std::vector<GridPoint> points{*c.choice.best};
+  for (const Contender& one : contenders_of(c)) points.push_back(one.best);
+  std::vector<std::string> protocols, parts;
+  for (const GridPoint& point : points) {
+    if (std::isnan(point.busiest) || holds(protocols, protocol_of(c.grid, point))) continue;
+    protocols.push_back(protocol_of(c.grid, point));
+    parts.push_back(plain_number(in_digits(point.busiest, 2)) +
+                    (parts.empty() ? " messages a second with " : " with ") + protocols.back());
+  }
+  return parts.size() < 2 ? "" : "The busiest node handles " + joined(parts, " and ") + ".";
+}
+
 }  // namespace
+
+bool repeats_protocol(const Conclusion& c, const GridPoint& point) {
+  const auto is_own = [&](const GridPoint& one) {
+    return c.grid.detectors[one.detector].name == protocol_of(c.grid, one);
+  };
+  return point.index != c.choice.best->index &&
+         std::ranges::any_of(c.grid.points, [&](const GridPoint& other) {
+           return other.detector != point.detector &&
+                  protocol_of(c.grid, other) == protocol_of(c.grid, point) &&
+                  (is_own(point) ? other.index == c.choice.best->index : is_own(other)) &&
+                  time_cell(c, other) == time_cell(c, point) &&
+                  rate_cell(other) == rate_cell(point) &&
+                  messages_cell(other) == messages_cell(point);
+         });
+}
 
 std::vector<Remark> contender_remarks(const Conclusion& c) {
   constexpr std::size_t kMostRemarks = 7;
   std::vector<Remark> out;
   bool is_close = false;
-  for (const Contender& rival : contenders_of(c)) {
-    if (rival.best.detector == c.choice.best->detector) continue;
+  std::vector<Contender> rivals = contenders_of(c);
+  // A full screen keeps only the first remarks.
+  std::ranges::stable_sort(rivals, is_sooner, &Contender::best);
+  for (const Contender& rival : rivals) {
+    if (rival.best.detector == c.choice.best->detector || repeats_protocol(c, rival.best)) continue;
     const std::string name = detector_said(c.grid.detectors[rival.best.detector]);
     if (is_close_call(c, rival)) {
       if (!std::exchange(is_close, true))
@@ -118,16 +156,17 @@ std::vector<Remark> contender_remarks(const Conclusion& c) {
              "The choice is too close to call: " + name + " is about as fast" +
                  (is_cheaper(*c.choice.best, rival.best) ? ", but needs more messages." : ".")});
     } else if (rival.ground != c.choice.ground && is_tripped_by_each_loss(c.grid, rival.best)) {
-      out.push_back({Priority::important,
-                     "The curve of " + name +
-                         " is flat, because each lost heartbeat trips it at low thresholds. A "
-                         "larger min_deviation would help."});
+      out.push_back(
+          {Priority::important, "At low thresholds, each lost heartbeat makes a false alarm with " +
+                                    name + ". A larger min_deviation would help."});
     } else if (const std::string reason = reason_to_lose(c, rival, name);
                !reason.empty() && !rival.best.always_suspects && !is_too_short(c)) {
       out.push_back({Priority::useful, reason + "."});
     }
   }
   out.resize(std::min(out.size(), kMostRemarks));
+  if (const std::string load = compares_protocols(c.grid) ? busiest_sentence(c) : ""; !load.empty())
+    out.push_back({Priority::important, load});
   return out;
 }
 

@@ -66,7 +66,8 @@ std::string format_margins(const Conclusion& c) {
     text += ", or " +
             (found[1].trouble == first.trouble ? format_worse(found[1]) : with_verb(found[1]));
   const double widest = found.size() > 1 ? found[1].factor : first.factor;
-  return text + (sure < widest ? ". Some margins are unknown, and may be tighter" + unknown : ".");
+  return text +
+         (sure < widest ? ". Faults that were not tried may break it sooner" + unknown : ".");
 }
 
 std::string format_gap(const Grid& grid, const GridGap& gap) {

@@ -84,7 +84,7 @@ void add_one_offs_in_time(const Conclusion& c, std::vector<Remark>& out) {
   }
   if (names.empty()) return;
   const std::string faults = joined(names, " and ");
-  out.push_back({Priority::essential,
+  out.push_back({facts_about(c.grid).has_roles ? Priority::essential : Priority::useful,
                  facts_about(c.grid).has_roles
                      ? "Detection times may leave out a crash during " + faults +
                            ". To time one, add a crash at that moment."

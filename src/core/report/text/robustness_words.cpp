@@ -84,8 +84,8 @@ std::string group_sentence(const Robustness& found, double average, bool is_met)
   // The groups have simulations of their own, so chance can put all below the average.
   constexpr double kNoise = 1.5;
   const bool is_below = worst.monthly.mean < average;
-  if (failing.empty() && is_below && most <= kNoise * average)
-    return "No group has measurably more.";
+  if (failing.empty() && (is_below || worst.monthly.lo <= average) && most <= kNoise * average)
+    return "No group of nodes has clearly more false alarms than the others.";
   // A small group with few counted alarms may be the worst all the same.
   const bool is_known = !is_below && most <= kNoise * worst.monthly.hi;
   const Estimate rate =

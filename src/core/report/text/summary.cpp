@@ -48,7 +48,9 @@ std::string laid_out(const ConclusionWords& words, const PageTable& rows, std::s
           summary_lines(remark.text, width) + layout::command(printable(remark.command), width, 2);
     }
   }
-  std::string table = rows.rows.empty() ? "" : fitted_table(rows, TableKind::summary, width);
+  std::string table = rows.rows.empty()
+                          ? ""
+                          : fitted_table(on_single_lines(rows, width), TableKind::summary, width);
   if (!rows.note.empty()) table += summary_lines(rows.note, width);
   return out + (table.empty() ? "" : "\n" + table) + (below.empty() ? "" : "\n" + below);
 }
@@ -61,7 +63,9 @@ std::size_t count_lines(const std::string& text) {
 std::size_t lines_allowed(const PageTable& least, std::size_t width) {
   constexpr std::size_t kUsualTable = 2 + kUsualRows;
   const std::size_t lines =
-      least.rows.empty() ? 0 : count_lines(fitted_table(least, TableKind::summary, width));
+      least.rows.empty()
+          ? 0
+          : count_lines(fitted_table(on_single_lines(least, width), TableKind::summary, width));
   return kSummaryLines + lines - std::min(lines, kUsualTable);
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <numeric>
 #include <optional>
+#include <sstream>
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/layout.hpp"
@@ -221,8 +222,11 @@ std::optional<TableForm> summary_form(const PageTable& table, std::vector<Column
   ColumnWidths least = form.widths;
   least.front() = kShortCell;
   if (!shrink_to(room, least, form.widths)) return std::nullopt;
-  form.columns.front().heading =
-      as_heading(lines_within(form.columns.front().heading, form.widths.front()));
+  std::vector<std::string> lines;
+  std::istringstream heading(table.columns.front());
+  for (std::string part; std::getline(heading, part);)
+    for (const std::string& line : lines_within(part, form.widths.front())) lines.push_back(line);
+  form.columns.front().heading = as_heading(lines);
   return form;
 }
 

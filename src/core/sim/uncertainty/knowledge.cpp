@@ -155,7 +155,8 @@ std::string too_short(const scenario::Scenario& scenario) {
   for (const scenario::DetectorEntry& entry : scenario.detectors) {
     const double looks_back_s = window_s(entry, scenario.push.interval);
     look_at(kFew * looks_back_s / scenario.replications,
-            "the detector \"" + entry.label + "\" looks back over " + roughly(looks_back_s));
+            "the detector \"" + entry.label + "\" learns from the last " + roughly(looks_back_s) +
+                ", and a run needs several times as long");
   }
   return why;
 }

@@ -49,12 +49,13 @@ std::uint32_t name_among_others(const NodeSign& sign, const std::set<std::uint32
 
 void drop_ignored(Signs& signs) {
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::int64_t> until;  // by observer and node
-  // A server that starts ends the sessions of its former life. A session that another line names
+  // A server that starts ends the sessions of its former life. A session that is established
   // after the start is not one of those.
   std::map<std::uint32_t, std::int64_t> last_named;
   std::int64_t start_ns = 0;
   for (const NodeSign& sign : signs.all) {
-    if (signs.capabilities.names_sessions && sign.node != 0 && sign.sign != Sign::down)
+    if (signs.capabilities.names_sessions && sign.node != 0 &&
+        (sign.sign == Sign::joins || sign.sign == Sign::self))
       last_named[sign.node] = sign.at_ns;
   }
   const auto is_ignored = [&](const NodeSign& sign, std::uint32_t node) {

@@ -66,10 +66,11 @@ std::optional<std::size_t> LayoutChooser::arrivals_by_name() const {
     if (!rank || (found.given() > 0 && !found.is_time() && !has_units)) continue;
     if (best_rank && *rank > *best_rank) continue;
     // Beside a column of stamps, "time_ms" may hold round trips, and "received" a flag or a count.
-    const bool repeats =
-        found.given() > 2 && found.distinct <= std::max<std::size_t>(2, found.given() / 10);
-    if (!found.is_stamp() && arrivals_by_contents() && (repeats || goes_up_and_down(contents_, i)))
-      continue;
+    const auto stamps = found.is_stamp() ? std::nullopt : arrivals_by_contents();
+    const bool is_count = stamps && found.given() > 2 &&
+                          (found.distinct <= 2 || (rank_of(name(*stamps), Meaning::arrival) &&
+                                                   !time_field(i, options_.unit, nullptr)));
+    if (stamps && (is_count || goes_up_and_down(contents_, i))) continue;
     several = best_rank && *rank == *best_rank;
     best = i;
     best_rank = rank;

@@ -1,0 +1,90 @@
+// Sentences of a conclusion whose states a quick sweep does not reach.
+#include <cmath>
+#include <memory>
+
+#include "report/choice/robustness.hpp"
+#include "report/text/conclusion_words.hpp"
+#include "report/text/robustness_words.hpp"
+#include "report/text/run_words.hpp"
+#include "sample.hpp"
+#include "support/catch.hpp"
+
+namespace flatline::report {
+namespace {
+
+void check_says(const Conclusion& conclusion, const std::string& wanted) {
+  const ConclusionWords words = words_of(conclusion);
+  std::string all = words.headline;
+  for (const auto* remarks : {&words.answer, &words.grounds, &words.doubts}) {
+    for (const Remark& remark : *remarks) all += " " + remark.text;
+  }
+  CAPTURE(all, wanted);
+  CHECK(all.find(wanted) != std::string::npos);
+}
+
+Conclusion with_time_limit() {
+  Asked asked;
+  asked.limits.push_back({Measure::detection_mean, 60, ""});
+  asked.judge = [](std::span<const Row>) { return Fit{}; };
+  return conclude(sample::conclusion().input, asked).value();
+}
+
+TEST_CASE("a conclusion says why it has no choice") {
+  Conclusion c = with_time_limit();
+  c.choice = {};
+  check_says(c, "No setting was tried under every condition So the exit code is 10.");
+  c.grid.time_state = "replaced";
+  for (GridDetector& detector : c.grid.detectors) detector.kind = "raft";
+  for (GridPoint& point : c.grid.points) {
+    point.time = {};
+    point.misses_crashes = true;
+  }
+  check_says(c, "No crashed node was replaced while it was down.");
+  c.grid.points.clear();
+  check_says(c, "The results hold no setting");
+}
+
+TEST_CASE("a conclusion names the figures that it does not know") {
+  Conclusion c = with_time_limit();
+  c.choice.best->is_assumed = true;
+  check_says(c, "The rate is assumed: the record behind the scenario is too short");
+  c.choice.best->time = {};
+  check_says(c, "The run cannot tell its detection time.");
+  c = sample::conclusion();
+  c.grid.points.front().time = {};
+  CHECK(run_headline(c) == "Detection times and false alarms of 10 settings");
+}
+
+TEST_CASE("a conclusion warns of the one-off faults of an older folder") {
+  Conclusion c = with_time_limit();
+  c.grid.mixed = 2;
+  check_says(c, "The rates of 2 settings may still include a one-off fault.");
+  c.input.source.earlier = true;
+  c.input.source.one_offs.emplace_back();
+  CHECK(verdict_sentences(c).find("older folder still count one-off faults") != std::string::npos);
+}
+
+TEST_CASE("a conclusion says what is unknown about another detector") {
+  Conclusion c = with_time_limit();
+  Robustness found;
+  for (GridPoint& point : c.grid.points) {
+    if (point.detector == c.choice.best->detector) continue;
+    point.time.mean *= 3;
+    point.time.hi = NAN;
+    point.apart.standing = Standing::undecided;
+    found.rivals[point.cell] = RivalHeadroom::unknown;
+  }
+  check_says(c, "saw too few crashes to prove its detection time");
+  c.robustness = std::make_shared<Robustness>(found);
+  check_says(c, "is not chosen, because its headroom is not known");
+}
+
+TEST_CASE("a choice can lack any headroom") {
+  Robustness found;
+  found.headroom.emplace();
+  CHECK(headroom_sentence(found, true).starts_with("It has no headroom: no setting is shown to"));
+  CHECK(headroom_sentence(found, false).starts_with("It has no headroom: it is not shown to"));
+}
+
+}  // namespace
+}  // namespace flatline::report
