@@ -11,6 +11,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
+#include "tune/output/reasons.hpp"
 #include "tune/output/spare_sentences.hpp"
 
 namespace flatline::study {
@@ -334,6 +335,7 @@ std::vector<std::string> write_screen(const CheckRequest& request,
   for (const ShownSetting& one : settings_of(request, *weakest.now.setup))
     settings.rows.push_back({one.name, one.value, one.from});
   if (shown) {
+    add_survival(*weakest.now.advice, page);
     page.sections.push_back(certainty(*shown));
     explain_product(*shown, page);
   }

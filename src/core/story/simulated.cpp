@@ -202,7 +202,8 @@ Pieces other_links(const scenario::Scenario& scenario, const world::LinkRule& fi
   Pieces out;
   for (const world::LinkRule& rule : scenario.world.links) {
     if (scenario.world.links.size() > kMostEntries || !rule.delay || rule.transport || rule.queue ||
-        (rule.loss && rule.loss->bursts))
+        (rule.loss ? rule.loss->bursts.has_value()
+                   : loss(first) != loss(scenario.world.default_link)))
       return {"; other links may differ"};
     const double mean_s = random::compile(*rule.delay).value().mean_seconds();
     append(out, rule.both_ways
@@ -213,6 +214,7 @@ Pieces other_links(const scenario::Scenario& scenario, const world::LinkRule& fi
     if (rule.loss && loss(rule) != loss(first))
       append(out, {", and the link loses ", format_percent(loss(rule))});
   }
+  if (loss(first) != loss(scenario.world.default_link)) append(out, {"; other links may differ"});
   return out;
 }
 

@@ -128,6 +128,12 @@ class Tune(Asking):
         self.says("this scenario needs a grid for it", "tune", self.scenario(evidence={"record": "9000d"}), *TARGETS,
                   "--headroom", "2")
 
+    @slow
+    def test_a_time_that_no_setting_reaches_is_not_promised(self):
+        self.says("depends on heartbeat-interval (here 50)", "tune", "etcd", "--within", "0.1s")
+        self.says("No setting is proved to meet your target. The nearest is election-timeout 50 ms",
+                  "tune", "etcd", "--within", "0.1s", "--set", "heartbeat-interval=10")
+
     def test_a_preview_may_find_no_wait(self):
         self.says("No wait of up to a day", "tune", "heartbeat", "--preview", "--set", "pause_every=10d",
                   "--set", "pause_length=2d..3d", "--at-most", "1/year")
@@ -164,6 +170,12 @@ class Check(Asking):
     def test_a_small_change_may_have_made_a_missed_target_worse(self):
         old, new = (self.write(f"{n}/sentinel.conf", sentinel(1).replace("5000", n)) for n in ("20000", "19500"))
         self.says("The change may have made that worse.", "check", new, "--against", "./" + old, "--survives", "1m")
+
+    @slow
+    def test_only_the_page_compares_the_setting_with_known_pauses(self):
+        for command in (("check", self.write("sentinel.conf", sentinel(1))), ("tune", "redis-sentinel")):
+            self.assertNotIn("enough", flowing(self.succeed(*command, "--within", "9s", "--html", "p.html").out))
+            self.assertRegex((self.folder / "p.html").read_text(), "That is (not )?enough")
 
     def test_rules_need_a_limit_on_false_alarms(self):
         self.write("etcd.yml", "heartbeat-interval: 100\nelection-timeout: 1000\n")

@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "report/choice/robustness.hpp"
+#include "report/html/page_parts.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/robustness_words.hpp"
 #include "report/text/run_words.hpp"
@@ -77,6 +78,11 @@ TEST_CASE("a conclusion says what is unknown about another detector") {
   check_says(c, "saw too few crashes to prove its detection time");
   c.robustness = std::make_shared<Robustness>(found);
   check_says(c, "is not chosen, because its headroom is not known");
+}
+
+TEST_CASE("a caption is folded after three sentences, and not within a command") {
+  const std::string html = caption_html("One. Two. Run flatline explain alarm . 1 there. Four.");
+  CHECK(html.find("alarm . 1 there. <details>") != std::string::npos);
 }
 
 TEST_CASE("a choice can lack any headroom") {

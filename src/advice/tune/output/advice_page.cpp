@@ -13,9 +13,9 @@
 #include "flatline/study/chain.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/study/survival.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "results/consequence.hpp"
+#include "tune/output/reasons.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/steps.hpp"
 
@@ -245,16 +245,6 @@ void add_rerun_commands(const Advice& advice, report::ChartPage& page) {
   if (!commands.empty()) page.codes.push_back({"Run it yourself", lead, commands});
   if (!advice.scenario_files.empty())
     page.codes.push_back({"The scenario", "", advice.scenario_files.front().text, true});
-}
-
-// The answer itself compares the setting with well-known pauses only on request.
-void add_survival(const Advice& advice, report::ChartPage& page) {
-  if (!advice.chosen || advice.is_explained || !advice.survives.empty()) return;
-  const Candidate& one = advice.choice();
-  const std::string named = survival_sentence(advice.survival);
-  if (named.empty() || !one.survives_s || one.always_suspects) return;
-  const std::string longest = "The setting survives a pause of " + survives_text(one.survives_s);
-  page.sections.push_back({"What it survives", {longest + ". " + named}, false});
 }
 
 }  // namespace

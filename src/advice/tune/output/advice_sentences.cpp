@@ -222,6 +222,10 @@ std::string AdviceWriter::headline(const Candidate& one) const {
   if (advice_.form == Advice::Form::choices && advice_.asked.size() == 1)
     return fmt::format("You asked about {}.", name);
   if (advice_.form == Advice::Form::choices) return headline_for_axis(one, name);
+  if (!beyond.empty() && !advice_.keeps() && advice_.basis == Basis::assumed &&
+      advice_.standing == Standing::undecided)
+    return fmt::format("No setting is proved to meet {}. The nearest is {}{}.", your_targets(),
+                       name, beyond);
   if (!beyond.empty() && !advice_.keeps())
     return fmt::format(
         "{} would need {}{}. Measure before you go there.",

@@ -11,6 +11,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/recordings/alarm_log.hpp"
 #include "flatline/study/months.hpp"
+#include "flatline/study/survival.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "recordings/likely_causes.hpp"
@@ -160,7 +161,7 @@ std::string other_settings_sentence(const Advice& advice) {
   const Candidate& one = advice.choice();
   if (!one.system) return "";
   const std::string scenario = one.system->scenario();
-  std::vector<std::string> names;
+  std::vector<std::string> names, with_values;
   for (const systems::Parameter& other : one.system->parameters()) {
     const auto number = parse_number(other.value);
     const bool was_turned = other.name == advice.dial ||
@@ -179,11 +180,23 @@ std::string other_settings_sentence(const Advice& advice) {
                           : format_number(number.value() * static_cast<double>(halves) / 2, 9));
       return changed && changed.value().scenario() != scenario;
     };
-    if (changes_run(4) || changes_run(3) || changes_run(1)) names.push_back(other.name);
+    if (!changes_run(4) && !changes_run(3) && !changes_run(1)) continue;
+    names.push_back(other.name);
+    with_values.push_back(other.name +
+                          (other.value == other.usual ? "" : " (here " + other.value + ")"));
   }
   if (names.empty()) return "";
   return fmt::format("The wait also depends on {}. To search with another value:  --set {}=VALUE",
-                     joined(names, " and "), names.size() == 1 ? names.front() : "NAME");
+                     joined(with_values, " and "), names.size() == 1 ? names.front() : "NAME");
+}
+
+void add_survival(const Advice& advice, report::ChartPage& page) {
+  if (!advice.chosen || advice.is_explained || !advice.survives.empty()) return;
+  const Candidate& one = advice.choice();
+  const std::string named = survival_sentence(advice.survival);
+  if (named.empty() || !one.survives_s || one.always_suspects) return;
+  const std::string longest = "The setting survives a pause of " + survives_text(one.survives_s);
+  page.sections.push_back({"What it survives", {longest + ". " + named}, false});
 }
 
 std::string why_no_quicker(const Advice& advice) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "flatline/report/page_of_charts.hpp"
 #include "flatline/tune/advice.hpp"
 
 namespace flatline::study {
@@ -29,6 +30,9 @@ std::string other_settings_sentence(const Advice& advice);
 /// Why the ladder has no quicker step than the chosen one; empty if that is plain. REQUIRES:
 /// advice.chosen.
 std::string why_no_quicker(const Advice& advice);
+
+/// Compares the choice with well-known pauses, unless the answer itself has done so.
+void add_survival(const Advice& advice, report::ChartPage& page);
 
 /// For a search in which a shorter interval spared no false alarms.
 std::string why_not_more_often(const TuneRequest& request);

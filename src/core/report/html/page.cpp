@@ -249,13 +249,12 @@ std::string source_html(const Source& source) {
 }
 
 std::string files_html(const Facts& facts) {
-  std::string out = element("p",
-                            "To share the result, this page is enough. latency_mistakes.svg beside "
-                            "it has the curves, and cells.csv has all "
-                            "figures; begin with its columns detection_time_p99_s and "
-                            "false_alarms_per_node_month. flatline figure makes a PDF for print.");
+  const std::string file = facts.is_beside_count ? kEstimateFile : "cells.csv";
+  std::string out =
+      element("p", "To share the result, this page is enough. " + file +
+                       " has its figures; begin with the columns detection_time_p99_s and "
+                       "false_alarms_per_node_month. flatline figure draws curves for print.");
   if (!facts.is_beside_count) return out;
-  const std::string file = kEstimateFile;
   return out + "<p>The run was too short to count rare " + facts.alarm() +
          "s, so this page shows estimates. Their rows are in <a href=\"" + file + "\" download>" +
          file + "</a>, and cells.csv has the counts.</p>\n";

@@ -183,7 +183,10 @@ std::string id_of(const std::string& file) {
 std::string caption_html(std::string_view text) {
   constexpr int kOpenSentences = 3;
   std::size_t end = 0;
-  for (int i = 0; i < kOpenSentences; ++i) end = std::min(text.find(". ", end), text.size()) + 1;
+  for (int sentences = 0; sentences < kOpenSentences && end < text.size();) {
+    end = std::min(text.find(". ", end), text.size()) + 1;
+    if (!text.substr(0, end).ends_with(" .")) ++sentences;  // That dot is a command's folder.
+  }
   if (end >= text.size()) return element("figcaption", text);
   return "<figcaption>" + prose_html(text.substr(0, end)) +
          " <details><summary>More about this chart</summary>" + prose_html(text.substr(end)) +

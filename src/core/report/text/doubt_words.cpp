@@ -67,7 +67,9 @@ std::string format_margins(const Conclusion& c) {
             (found[1].trouble == first.trouble ? format_worse(found[1]) : with_verb(found[1]));
   const double widest = found.size() > 1 ? found[1].factor : first.factor;
   return text +
-         (sure < widest ? ". Faults that were not tried may break it sooner" + unknown : ".");
+         (sure < widest
+              ? ". The margins of the other faults are not known, and may be smaller" + unknown
+              : ".");
 }
 
 std::string format_gap(const Grid& grid, const GridGap& gap) {

@@ -67,9 +67,11 @@ std::optional<std::size_t> LayoutChooser::arrivals_by_name() const {
     if (best_rank && *rank > *best_rank) continue;
     // Beside a column of stamps, "time_ms" may hold round trips, and "received" a flag or a count.
     const auto stamps = found.is_stamp() ? std::nullopt : arrivals_by_contents();
-    const bool is_count = stamps && found.given() > 2 &&
-                          (found.distinct <= 2 || (rank_of(name(*stamps), Meaning::arrival) &&
-                                                   !time_field(i, options_.unit, nullptr)));
+    const bool repeats = found.distinct <= found.given() / 10;
+    const bool is_count =
+        stamps && found.given() > 2 &&
+        (found.distinct <= 2 || ((repeats || rank_of(name(*stamps), Meaning::arrival)) &&
+                                 !time_field(i, options_.unit, nullptr)));
     if (stamps && (is_count || goes_up_and_down(contents_, i))) continue;
     several = best_rank && *rank == *best_rank;
     best = i;
