@@ -185,7 +185,8 @@ class Folders(WithPrograms):
         self.assertEqual(self.tables("r"), self.tables("whole"))
 
     def test_a_program_gets_no_headroom(self):
-        done = self.flatline(*SWEEP, *mine("timeout"), "--within", "9s", "--headroom", "2", "--summary")
+        done = self.flatline(*SWEEP, *mine("timeout", settings="9"), "--at-most", "3/hour", "--headroom", "2",
+                             "--summary")
         self.assertIn("a program is not run in further worlds", flowing(done.out))
 
 

@@ -95,6 +95,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "study/plan_facts.hpp", "study/program_records.hpp", "study/small_cluster.hpp", "sweep/axes.hpp",
           "sweep/cells_in_memory.hpp", "sweep/cores.hpp", "sweep/estimated.hpp", "sweep/estimated_plan.hpp",
           "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp",
+          "tune/output/reasons.hpp",
           "tune/output/spare_sentences.hpp", "tune/request/set_values.hpp", "world/connection.hpp",
           "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp",
           "sim/check_exchange.hpp", "sweep/counted_checks.hpp", "scenario/axis_places.hpp",
