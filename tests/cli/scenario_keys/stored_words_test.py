@@ -2,6 +2,7 @@
 """A folder stores what was swept: `verify` accepts a fresh sweep over each key that takes words."""
 
 import json
+import re
 
 from program import SOURCE, ProgramTest, main
 from protocol_values import protocol_cases
@@ -22,6 +23,12 @@ def word_axes(node, place="", shape=""):
                 yield f"{place}/{key}", about.get("enum", ["false", "true"])
 
 
+def parameters_of(name):
+    """Those of a product's file, and of the file that it builds on."""
+    product = json.loads(re.sub(r"(?m)^ *//.*", "", (SOURCE / f"scenarios/systems/{name}.json").read_text()))
+    return {**(parameters_of(product["like"]) if "like" in product else {}), **product.get("parameters", {})}
+
+
 class StoredWords(ProgramTest):
     def verify(self, source, key, words):
         """Sweeps the words that fit the rest of the scenario. False if fewer than two do."""
@@ -32,6 +39,9 @@ class StoredWords(ProgramTest):
         with self.subTest(source=source, key=key):
             out = f"out-{len(list(self.folder.iterdir()))}"
             swept = self.flatline("sweep", source, *short, "--axis", f"{key}={','.join(words)}", "--out", out)
+            if (source, key) == ("envoy", "/link/transport"):  # An axis cannot drop its own timers of TCP.
+                self.assertIn('"tcp" stands beside the transport "udp"', swept.err)
+                return False
             self.assertIn(swept.code, (0, 10), swept)
             self.succeed("verify", out)
         return True
@@ -49,8 +59,7 @@ class StoredWords(ProgramTest):
 
     def sweep_product(self, name):
         resolved = json.loads(self.succeed("validate", name, "--resolved").out)
-        own = json.loads((SOURCE / f"scenarios/systems/{name}.json").read_text()).get("parameters", {})
-        axes = [(key, about["words"]) for key, about in own.items() if about and "words" in about]
+        axes = [(key, about["words"]) for key, about in parameters_of(name).items() if about and "words" in about]
         axes += word_axes({part: resolved[part] for part in ("link", "watch")})
         return sum(self.verify(name, key, words) for key, words in axes)
 
@@ -60,13 +69,15 @@ class StoredWords(ProgramTest):
                   ("ring", "/link/transport")}
         self.assertEqual(self.sweep_protocols(lambda *one: one in wanted), wanted)
         self.assertTrue(self.verify("consul", "profile", ["lan", "wan"]))
+        self.assertGreater(self.sweep_product("envoy"), 0)
 
     @exhaustive
     def test_every_protocol(self):
         seen = set()
         done = self.sweep_protocols(lambda *one: seen.add(one) or True)
         self.assertGreater(len(done), 80)
-        self.assertEqual({key for _, key in seen - done if key.startswith("/watch")}, set())
+        # No scenario takes both styles of gossip, because one needs detectors and the other refuses them.
+        self.assertEqual({key for _, key in seen - done if key.startswith("/watch")}, {"/watch/gossip/style"})
 
     @exhaustive
     def test_every_product(self):
