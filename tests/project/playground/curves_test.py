@@ -107,10 +107,11 @@ class Desk(CurvesTest):
 
     def test_remarks_of_the_program_are_shown_whole(self):
         self.visit("")
-        rare = [{"stall": {"nodes": "worker", "mean_time_between": "30d", "length": "10s"}}]
-        self.edit(json.dumps(small(faults=rare, sweep={"interval": ["500ms", "1s"], "timeout": ["2s", "3s"]})))
+        cut = {"a": "worker", "b": "monitor", "mean_time_between": "4h", "length": "3h", "diurnal": {"amplitude": 1}}
+        self.edit(json.dumps(small(faults=[{"partition": cut}], down_to="1/year",
+                                   sweep={"interval": ["500ms", "1s"], "timeout": ["2s", "3s"]})))
         remarks = self.page.evaluate("[...document.querySelectorAll('#remarks li')].map(one => one.textContent)")
-        self.assertIn("too short", remarks[0])
+        self.assertIn("only counted", remarks[0])
         self.assertEqual(remarks, self.assert_same_as_terminal().err.splitlines())
 
     def test_a_new_scenario_from_other_values_and_the_way_back(self):

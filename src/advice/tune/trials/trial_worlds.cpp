@@ -210,7 +210,7 @@ std::vector<std::vector<sweep::World>> trial_worlds(const Site& site,
     std::vector<sweep::World>& hosts = out[met.condition];
     hosts.push_back(trial_world(met, cells, run, options));
     // Each host gets its own faults. All sites get the same ones.
-    hosts.back().scenario.seed += (hosts.size() - 1) << 32;
+    hosts.back().scenario.seed += std::uint64_t{hosts.size() - 1} << 32;
   }
   return out;
 }
