@@ -26,10 +26,9 @@ std::string time_clause(const Advice& advice, const scenario::Target& target,
   if (target.measure == "detection_time_mean_s")
     return fmt::format("a crash is detected after {} on average", when);
   const results::Consequence& done = results::consequence_of(advice.protocol, target.state);
-  if (done.result != nullptr)
-    return "the cluster " + done.within(share_of_crashes(target) + " of crashes", when);
-  if (target.measure == "detection_time_max_s") return "a crash is detected within " + when;
-  return fmt::format("{} of crashes are detected within {}", share_of_crashes(target), when);
+  if (done.result == nullptr && target.measure == "detection_time_max_s")
+    return "a crash is detected within " + when;
+  return done.clause(share_of_crashes(target) + " of crashes", when);
 }
 
 std::string counted_clause(const Record& record, const Count& count, const scenario::Target& target,

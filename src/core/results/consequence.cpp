@@ -19,6 +19,11 @@ std::string Consequence::within(const std::string& crashes, const std::string& t
   return (is_plural ? "have " : "has ") + (result + (" within " + time)) + " after " + crashes;
 }
 
+std::string Consequence::clause(const std::string& crashes, const std::string& time) const {
+  if (result == nullptr) return crashes + " are detected within " + time;
+  return "the cluster " + within(crashes, time);
+}
+
 const Consequence& consequence_of(std::string_view kind, std::string_view state) {
   static constexpr Consequence kElection{"needless election", "a healthy leader is replaced",
                                          "a new leader", "new leader"};

@@ -22,6 +22,8 @@ struct Consequence {
   /// "detects 99 % of crashes within 2 s", "has a new leader within 2 s after 99 % of crashes".
   [[nodiscard]] std::string within(const std::string& crashes, const std::string& time,
                                    bool is_plural = false) const;
+  /// The same with a subject: "99 % of crashes are detected within 2 s", "the cluster has ...".
+  [[nodiscard]] std::string clause(const std::string& crashes, const std::string& time) const;
 };
 inline constexpr Consequence kMereDetection;
 

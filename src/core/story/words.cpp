@@ -57,6 +57,8 @@ std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vec
   const std::vector<world::NodeGroup>& groups = scenario.world.cluster.groups();
   std::vector<std::string> parts;
   if (!nodes.empty() && nodes.back() == kTheLeader) parts.emplace_back("the leader");
+  const bool is_only =
+      std::ranges::count_if(groups, [](const auto& one) { return one.count > 1; }) == 1;
   auto node = nodes.begin();
   for (std::uint32_t g = 0, first = 0; g < groups.size(); first += groups[g++].count) {
     std::vector<std::uint32_t> numbers;
@@ -65,8 +67,6 @@ std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vec
     if (numbers.empty()) continue;
     const std::uint32_t in_fleet =
         scenario.node_sample ? scenario.node_sample->groups[g].count : groups[g].count;
-    const bool is_only =
-        std::ranges::count_if(groups, [](const auto& one) { return one.count > 1; }) == 1;
     for (std::string& part : format_members(groups[g], in_fleet, numbers, is_only))
       parts.push_back(std::move(part));
   }

@@ -170,9 +170,7 @@ std::string variant_sentence(const Advice& advice, const Variant& variant) {
   const results::Consequence& done = results::consequence_of(advice.protocol, advice.state);
   const std::string time = time_text(advice, variant.detection_p99.mean);
   return fmt::format(
-      "If {}: {}, and {}s come {}.{}", variant.what,
-      done.result != nullptr ? "the cluster " + done.within("99 % of crashes", time)
-                             : "99 % of crashes are detected within " + time,
+      "If {}: {}, and {}s come {}.{}", variant.what, done.clause("99 % of crashes", time),
       done.alarm, rates.phrase(variant.monthly),
       is_open ? " The simulation proves only at most " + rates.bound(*variant.monthly.hi) + "."
               : "");

@@ -108,9 +108,9 @@ std::string protocol_of(const Grid& grid, const GridPoint& point) {
 }
 
 // A central monitor bears all the load, which the total of all nodes does not show.
-std::string busiest_sentence(const Conclusion& c) {
+std::string busiest_sentence(const Conclusion& c, const std::vector<Contender>& contenders) {
   std::vector<GridPoint> points{*c.choice.best};
-  for (const Contender& one : contenders_of(c)) points.push_back(one.best);
+  for (const Contender& one : contenders) points.push_back(one.best);
   std::vector<std::string> protocols, parts;
   for (const GridPoint& point : points) {
     if (std::isnan(point.busiest) || holds(protocols, protocol_of(c.grid, point))) continue;
@@ -143,6 +143,7 @@ std::vector<Remark> contender_remarks(const Conclusion& c) {
   std::vector<Remark> out;
   bool is_close = false;
   std::vector<Contender> rivals = contenders_of(c);
+  const std::string load = compares_protocols(c.grid) ? busiest_sentence(c, rivals) : "";
   // A full screen keeps only the first remarks.
   std::ranges::stable_sort(rivals, is_sooner, &Contender::best);
   for (const Contender& rival : rivals) {
@@ -165,8 +166,7 @@ std::vector<Remark> contender_remarks(const Conclusion& c) {
     }
   }
   out.resize(std::min(out.size(), kMostRemarks));
-  if (const std::string load = compares_protocols(c.grid) ? busiest_sentence(c) : ""; !load.empty())
-    out.push_back({Priority::important, load});
+  if (!load.empty()) out.push_back({Priority::important, load});
   return out;
 }
 

@@ -35,6 +35,11 @@ ConclusionWords run_together(ConclusionWords words) {
   return words;
 }
 
+std::string table_text(const PageTable& table, std::size_t width) {
+  if (table.rows.empty()) return "";
+  return fitted_table(on_single_lines(table, width), TableKind::summary, width);
+}
+
 std::string laid_out(const ConclusionWords& words, const PageTable& rows, std::size_t width) {
   std::string out = summary_lines(words.headline + ".", width), below;
   for (const Remark& remark : words.answer) out += summary_lines(remark.text, width);
@@ -48,9 +53,7 @@ std::string laid_out(const ConclusionWords& words, const PageTable& rows, std::s
           summary_lines(remark.text, width) + layout::command(printable(remark.command), width, 2);
     }
   }
-  std::string table = rows.rows.empty()
-                          ? ""
-                          : fitted_table(on_single_lines(rows, width), TableKind::summary, width);
+  std::string table = table_text(rows, width);
   if (!rows.note.empty()) table += summary_lines(rows.note, width);
   return out + (table.empty() ? "" : "\n" + table) + (below.empty() ? "" : "\n" + below);
 }
@@ -62,10 +65,7 @@ std::size_t count_lines(const std::string& text) {
 // The rows of contenders and conditions are never left out. Many of them make the screen longer.
 std::size_t lines_allowed(const PageTable& least, std::size_t width) {
   constexpr std::size_t kUsualTable = 2 + kUsualRows;
-  const std::size_t lines =
-      least.rows.empty()
-          ? 0
-          : count_lines(fitted_table(on_single_lines(least, width), TableKind::summary, width));
+  const std::size_t lines = count_lines(table_text(least, width));
   return kSummaryLines + lines - std::min(lines, kUsualTable);
 }
 
