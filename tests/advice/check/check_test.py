@@ -132,7 +132,8 @@ class Screen(CheckTest):
     @slow
     def test_the_verdict_and_the_facts_come_first(self):
         out = self.screen(self.sentinel(3000), "--against", self.sentinel(30000), *TARGETS, "--survives", "vmotion")
-        self.assertRegex(flowing(out), r"failed over within [\d.]+ s after 99 % of crashes,? and survives a pause")
+        self.assertRegex(flowing(out),
+                         r"failed over within [\d.]+ s after 99 % of crashes and survives a pause of [\d.]+ s")
         self.assertRegex(out, r"calm +usual +rough machines\n  30000, before .*\n> 3000, after ")
         self.assertNotIn("interval", out)
         # A long command continues as a shell reads it.

@@ -78,8 +78,8 @@ class EveryProduct(ProductTest):
 
     def assert_one_screen(self, told, beginning):
         self.assertRegex(told, f"^({beginning})")
-        self.assertRegex(flowing(told), r"It (detects 99 % of crashes|has a new leader|has failed over) within "
-                                        r".* and survives ")
+        self.assertRegex(flowing(told), r"It (detects 99 % of crashes within .*|has (a new leader|failed over) "
+                                        r"within .* after 99 % of crashes) and survives ")
         self.assertIn("assumed", told.lower())
         self.assertLessEqual(len(told.splitlines()), 23, told)  # The prompt needs a line too.
         self.assertLessEqual(max(map(len, told.splitlines())), 80, told)

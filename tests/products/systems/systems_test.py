@@ -182,7 +182,8 @@ class Systems(ProductTest):
     def test_what_a_product_silently_changes_is_said(self):
         done = self.succeed("validate", "zookeeper", "--set", "sessionTimeout=60000")
         self.assertIn("sessionTimeout 60000 is more than maxSessionTimeout (40000): 40000 is granted.", done.err)
-        self.assertIn("1 is granted", self.succeed("validate", "keepalived", "--set", "advert_int=0.5").err)
+        for given in ("advert_int=0", "advert_int=0.5"):
+            self.assertIn("1 is granted", self.succeed("validate", "keepalived", "--set", given).err)
         self.assertIn("10 is granted", self.succeed("validate", "grpc", "--set", "Time=5").err)
         self.assertIn("1s is granted", self.succeed("validate", "consul-checks", "--set", "interval=500ms").err)
         self.assertEqual(self.succeed("validate", "zookeeper", "--set", "sessionTimeout=60s", "--set",
