@@ -42,6 +42,18 @@ class Products(ConnectionTest):
         self.assertIn("use TCP", answer["text"])
 
     @slow
+    def test_a_dead_network_does_not_pass_for_a_quiet_one(self):
+        check = ["check", self.write("haproxy.cfg", "backend a\n  server s 192.0.2.1:80 check\n"), "--at-most", "1/day"]
+        for words, loss, percent in ((["tune", "zookeeper"], "1", 100), (["tune", "etcd"], "90%", 90), (check, 1, 100)):
+            with self.subTest(words):
+                self.assertIn(f"Do not rely on this answer: with a loss of {percent} %",
+                              flowing(self.flatline(*words, *sets(f"loss={loss}")).out))
+                self.assertNotEqual(self.flatline(*words, *sets(f"loss={loss}"), "--within", "1m").code, 0)
+                self.assertNotIn("Do not rely", flowing(self.succeed(*words, *sets("loss=0.01")).out))
+        self.assertRegex(flowing(self.flatline(*check, *sets("loss=1"), "--within", "1m").out),
+                         "^Cannot tell: .* could time no crash; the limit is 60 s. The time is unknown")
+
+    @slow
     def test_a_library_has_its_own_defaults(self):
         files = "".join((FILES / f"{name}.json").read_text() for name in NAMES)
         self.assertEqual(set(re.findall(r'^    "(\w+)": \{\n      "title"', files, re.MULTILINE)), set(VARIANTS))

@@ -85,6 +85,14 @@ void add_defects(const TuneRequest& request, Advice& advice) {
     advice.reasons.push_back((follows_warning ? "It " : "But it ") + defect_text(advice, one) +
                              ".");
   }
+  // A node that is never trusted is never given up wrongly, so a dead network looks quiet.
+  if (advice.basis == Basis::assumed && !one.detection_p99.mean && !one.is_broken()) {
+    if (const auto& loss = request.base().world.default_link.loss; loss && loss->probability > 0)
+      advice.reasons.push_back(fmt::format(
+          "Do not rely on this answer: with a loss of {} %, the cluster may not work at all, and "
+          "then nobody raises a false alarm.",
+          report::plain_number(100 * loss->probability)));
+  }
   advice.calls_base_broken =
       base.is_broken() && !one.is_broken() && !advice.judges_alarms() && !advice.unexplained;
   if (advice.calls_base_broken)
