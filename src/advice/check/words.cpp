@@ -21,7 +21,7 @@ namespace {
 std::string time_clause(const Advice& advice, const scenario::Target& target,
                         const std::optional<double>& seconds) {
   if (!seconds && advice.choice().survives_s == 0.0) return "nodes are suspected before they crash";
-  if (!seconds) return "the simulation could time no crash";
+  if (!seconds) return "no simulated crash is detected";
   const std::string when = time_text(advice, seconds);
   if (target.measure == "detection_time_mean_s")
     return fmt::format("a crash is detected after {} on average", when);
@@ -68,7 +68,8 @@ std::string why_unsure(const Finding& finding) {
     return "The change may have made that worse.";
   const scenario::Target& target = advice.targets[finding.target];
   if (!target.is_rate() && !advice.choice().detection_p99.mean)
-    return advice.choice().survives_s == 0.0 ? "Is the unit right?" : "The time is unknown.";
+    return advice.choice().survives_s == 0.0 ? "Is the unit right?"
+                                             : "The detection time is unknown.";
   if (!target.is_rate() || !advice.record) return "That is too close to tell.";
   const Record& record = *advice.record;
   const Count& count = *advice.choice().count;

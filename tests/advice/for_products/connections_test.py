@@ -46,12 +46,14 @@ class Products(ConnectionTest):
         check = ["check", self.write("haproxy.cfg", "backend a\n  server s 192.0.2.1:80 check\n"), "--at-most", "1/day"]
         for words, loss, percent in ((["tune", "zookeeper"], "1", 100), (["tune", "etcd"], "90%", 90), (check, 1, 100)):
             with self.subTest(words):
-                self.assertIn(f"Do not rely on this answer: with a loss of {percent} %",
+                self.assertIn(f"Do not rely on these rates: with a loss of {percent} %",
                               flowing(self.flatline(*words, *sets(f"loss={loss}")).out))
                 self.assertNotEqual(self.flatline(*words, *sets(f"loss={loss}"), "--within", "1m").code, 0)
                 self.assertNotIn("Do not rely", flowing(self.succeed(*words, *sets("loss=0.01")).out))
         self.assertRegex(flowing(self.flatline(*check, *sets("loss=1"), "--within", "1m").out),
-                         "^Cannot tell: .* could time no crash; the limit is 60 s. The time is unknown")
+                         "^Cannot tell: .* no simulated crash is detected; .* 60 s. The detection time is unknown")
+        self.assertIn("the default. The detection time is unknown",
+                      flowing(self.flatline("tune", "keepalived", *sets("loss=1"), "--within", "1m").out))
 
     @slow
     def test_a_library_has_its_own_defaults(self):

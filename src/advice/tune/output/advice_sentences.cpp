@@ -276,6 +276,7 @@ std::string AdviceWriter::caveat(const Candidate& one) const {
     return " That holds only if the files were read rightly; see the doubt below.";
   switch (advice_.basis) {
     case Basis::assumed:
+      if (!one.detection_p99.mean) return " The detection time is unknown.";
       if (!one.detection_p99.hi && is_too_slow(advice_, one))
         return " That is probably quick enough, but too few crashes could be simulated to prove "
                "it.";

@@ -89,8 +89,7 @@ void add_defects(const TuneRequest& request, Advice& advice) {
   if (advice.basis == Basis::assumed && !one.detection_p99.mean && !one.is_broken()) {
     if (const auto& loss = request.base().world.default_link.loss; loss && loss->probability > 0)
       advice.reasons.push_back(fmt::format(
-          "Do not rely on this answer: with a loss of {} %, the cluster may not work at all, and "
-          "then nobody raises a false alarm.",
+          "Do not rely on these rates: with a loss of {} %, this setting may not work at all.",
           report::plain_number(100 * loss->probability)));
   }
   advice.calls_base_broken =
