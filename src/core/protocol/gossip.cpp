@@ -17,6 +17,7 @@ struct GossipTeam {
 
   const GossipSettings settings;
   Roster roster;
+  std::vector<std::uint32_t> grown = std::vector<std::uint32_t>(roster.size());  // by one message
 };
 
 class GossipMember : public Member {
@@ -53,13 +54,22 @@ class GossipMember : public Member {
     context.set_timer(kRound, std::max(next_round_, now));
   }
 
+  // About half of the counters have grown, which no processor can predict. So they are listed first.
   void on_message(Context& context, NodeId, std::span<const std::byte> payload) override {
+    const std::uint64_t own = counters_[self()];
+    std::uint32_t* last = team_->grown.data();
     for (std::uint32_t about = 0; about < counters_.size(); ++about) {
       std::uint64_t counter = 0;
       std::memcpy(&counter, payload.data() + about * sizeof counter, sizeof counter);
-      if (counter <= counters_[about] || about == self()) continue;
-      counters_[about] = counter;
-      grown_[about] = context.now();
+      *last = about;
+      last += counter > counters_[about] ? 1 : 0;
+      counters_[about] = std::max(counter, counters_[about]);
+    }
+    counters_[self()] = own;
+    const LocalInstant now = context.now();
+    for (const std::uint32_t about : std::span(team_->grown.data(), last)) {
+      if (about == self()) continue;
+      grown_[about] = now;
       believe(context, about, Belief::alive);
     }
   }

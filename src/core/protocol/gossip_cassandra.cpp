@@ -170,14 +170,20 @@ class CassandraMember final : public NodeProgram {
   // Tells what is newer here, and asks for what is older.
   void answer(Context& context, NodeId to, Received& theirs) {
     begin_letter(Title::Step::answers);
-    wanted_.clear();
+    // No processor can predict who knows more, so both lists grow without a branch.
+    wanted_.resize(2 * counts_.size());
+    std::uint32_t *const older = wanted_.data(), *const newer = older + counts_.size();
+    std::size_t asked = 0, told = 0;
     for (std::uint32_t about = 0; about < counts_.size(); ++about) {
       const auto count = theirs.next<Count>();
-      if (count < counts_[about]) tell(about);
-      if (count > counts_[about]) wanted_.push_back(about);
+      older[asked] = newer[told] = about;
+      asked += count > counts_[about] ? 1U : 0U;
+      told += count < counts_[about] ? 1U : 0U;
     }
-    for (const std::uint32_t about : wanted_) write(about);
-    send(context, to, static_cast<std::int64_t>(wanted_.size()));
+    for (const std::uint32_t about : std::span(newer, told)) tell(about);
+    const auto questions = std::as_bytes(std::span(older, asked));
+    letter_.insert(letter_.end(), questions.begin(), questions.end());
+    send(context, to, static_cast<std::int64_t>(asked));
   }
 
   // Only what is new counts, whoever tells it.
