@@ -15,8 +15,8 @@
     flatline.table(flatline.replay("mine.csv.gz", detector="fixed_timeout", axis={"timeout": ["1s", "2s"]}))
 
 A row is a dict with the names of `flatline list measures`. What nobody knows is None. Where nothing was seen the value
-is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name. With `down_to` the
-rates are estimated, and the row has `estimated`, `share_by_CAUSE` and `tripped_by`. A rate far below that one has only
+is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name. Where the
+rates are estimated, the row has `estimated`, `share_by_CAUSE` and `tripped_by`. A rate far below that one has only
 its bound, too. Charts leave out faults that happen once, as flatline's page does; recurring() gives those rates.
 If a sweep has conditions, which are axes that no operator sets, each row names its `condition`: "loss 0.01".
 Whatever takes rows also takes a result, its folder, or a DataFrame.
@@ -68,6 +68,8 @@ TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting",
 JUDGED = ["first", "dead", "suspected", "acted", "replaced"]
 # These protocols are judged by their outcome, since the edition that has the column no_leader_share.
 OUTCOMES = {"raft": "replaced", "quorum": "acted"}
+RECURRING = ("mistake_rate_per_hour", "false_alarms_per_", "mistakes_per_heartbeat", "query_accuracy",
+             "lasting_mistake_share")
 NUMBER = re.compile(r"-?(\d+(\.\d*)?(e[-+]?\d+)?|inf)")
 SCENARIO_TEXT = re.compile(r'\s*(\{\s*["/]|/[/*].*\n)')
 # flatline starts this for a class. It hands its streams to a fork of this process, and waits for the exit code.
@@ -321,7 +323,7 @@ def sweep(scenario, out=None, **options):
             folder, owner = tempfile.mkdtemp(prefix="flatline-"), os.getpid()
             stack.callback(lambda: os.getpid() == owner and shutil.rmtree(folder, ignore_errors=True))  # not in a fork
             out = Path(folder) / "results"
-        said = run("sweep", scenario, **{**options, "out": out, "quiet": True})
+        said = run("sweep", scenario, **{"estimate": True, **options, "out": out, "quiet": True})
         results = read(out)
         if options.get("summary"):
             results._view = _view_of(said, results.folder)
@@ -430,6 +432,8 @@ class _Results(_Result):
             with tempfile.TemporaryDirectory(prefix="flatline-") as copy:  # A look must not change the folder.
                 shutil.copytree(self.folder, copy, copy_function=shutil.copyfile, dirs_exist_ok=True)
                 os.chmod(copy, 0o700)
+                if not _has_estimate(self.folder, self.manifest):  # The text must have the figures of the rows.
+                    Path(copy, "manifest.json").write_text(json.dumps({**self.manifest, "down_to": "none"}))
                 said = run("report", copy, summary=True, no_margins=True)
                 self._view = _view_of(said.replace(copy, shlex.quote(str(self.folder))), Path(copy))
         return self._view
@@ -465,14 +469,39 @@ def read(folder):
     or none after --no-detection-csv."""
     folder = Path(folder).absolute()
     manifest = json.loads(_existing(folder / "manifest.json").read_bytes())
-    return _Results(folder=folder, manifest=manifest, rows=read_rows(folder / "cells.csv"))
+    return _Results(folder=folder, manifest=manifest, rows=_table_of(folder, manifest))
 
 
-def frame(folder: str, name: str = "cells.csv") -> "pandas.DataFrame":  # noqa: F821
-    """A table of the folder as a pandas.DataFrame. For a large sweep this is much quicker than table(read().rows)."""
+def _has_estimate(folder: Path, manifest: Row) -> bool:
+    return (folder / "estimate.csv").is_file() and not manifest.get("down_to")
+
+
+def _table_of(folder: Path, manifest: Row) -> list[Row]:
+    """The counted rows, with the estimate where there is one. study/folder_table.cpp has the same rule: a row that a
+    one-off fault trips keeps its counted rates, and has the estimate in its recurring_ columns."""
+    counted = read_rows(folder / "cells.csv")
+    rows = read_rows(folder / "estimate.csv") if _has_estimate(folder, manifest) else []
+    if not rows or len(rows) != len(counted):
+        return counted
+    has_trips = any(row.get("tripped_by") for row in rows + counted)
+    for row, count in zip(rows, counted):
+        row.pop("none_seen", None)
+        row["tripped_by"] = row["tripped_by"] or count.get("tripped_by")
+        for name in [name for name in count if has_trips and name.startswith((*RECURRING, "mistake_recurrence"))]:
+            if name.startswith(RECURRING):
+                row.setdefault("recurring_" + name, row[name])
+            if row["tripped_by"]:
+                row[name] = count[name]
+    return list(_with_none_seen(list(rows[0]), (row.values() for row in rows)))
+
+
+def frame(folder: str, name: Optional[str] = None) -> "pandas.DataFrame":  # noqa: F821
+    """The folder's rows, or its file `name`, as a pandas.DataFrame. For a large sweep this is quicker than table()."""
     import pandas
 
-    path = _existing(Path(folder) / name)
+    if name is None and Path(folder, "estimate.csv").is_file():
+        return table(folder)
+    path = _existing(Path(folder) / (name or "cells.csv"))
     data = pandas.read_csv(path, dtype=dict.fromkeys(TEXTS, str), keep_default_na=False, na_values=[""])
     if not (names := _condition_columns(path)):
         return data
@@ -489,7 +518,7 @@ def read_rows(path):
 def _condition_columns(path: Path) -> list[str]:
     """The columns of a table that are conditions. Only the manifest beside a cells.csv knows them."""
     manifest = path.parent / "manifest.json"
-    is_known = path.name == "cells.csv" and manifest.is_file()
+    is_known = path.name in ("cells.csv", "estimate.csv") and manifest.is_file()
     return json.loads(manifest.read_bytes()).get("conditions") or [] if is_known else []
 
 
@@ -639,7 +668,8 @@ def recurring(rows: Any) -> list[Row]:
         unseen += [name for name in own if "recurring_" + name in unseen]
         return {**row, **own, "none_seen": unseen}
 
-    return [row if row.get("one_off_mistakes") is None else one(row) for row in _rows(rows)]
+    return [row if row.get("one_off_mistakes", row.get("recurring_query_accuracy")) is None else one(row)
+            for row in _rows(rows)]
 
 
 def front(rows, x=NOTICED, y=ALARMS):

@@ -13,6 +13,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sweep/execute.hpp"
+#include "results/one_off_columns.hpp"
 #include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
@@ -60,7 +61,8 @@ void note_only_counts(const std::string& folder, bool only_counts) {
   Result<results::Manifest> read = results::read_manifest(folder);
   if (!read) return;
   results::Manifest& manifest = read.value();
-  if (manifest.edition != results::kEdition || manifest.down_to.has_value() == only_counts) return;
+  if (manifest.edition < results::kFirstWithEstimate || manifest.down_to.has_value() == only_counts)
+    return;
   manifest.down_to = only_counts ? std::optional<std::string>(scenario::kNoEstimate) : std::nullopt;
   // The rows of a folder that cannot be written are none the worse.
   std::ignore = results::write_file(folder + "/manifest.json", to_json(manifest));
@@ -77,8 +79,7 @@ void count_only(scenario::Document& document, scenario::Scenario& scenario, cons
   scenario.down_to.reset();
 }
 
-std::string remark_on_estimates(const std::string& folder, bool shows_rows) {
-  constexpr std::size_t kBatchRows = 1000;
+std::string remark_on_estimates(const report::TableLots& table, bool shows_rows) {
   std::uint64_t wide = 0, unheard = 0;
   std::map<std::string, std::uint64_t> counted;  // by reason
   const auto count = [&](const results::Table& batch) -> Result<std::monostate> {
@@ -97,7 +98,7 @@ std::string remark_on_estimates(const std::string& folder, bool shows_rows) {
     }
     return std::monostate{};
   };
-  value_or_fail(results::read_csv_lots(folder + "/cells.csv", kBatchRows, count), kInputOutput);
+  value_or_fail(table(count), kInputOutput);
   std::string out;
   for (const auto& [reason, rows] : counted)
     out += "In " + report::plural(rows, "row") + " false alarms are only counted, because " +
@@ -109,7 +110,7 @@ std::string remark_on_estimates(const std::string& folder, bool shows_rows) {
            "partitions. ";
   if (wide > 0 && shows_rows)  // A conclusion gives the interval of its choice instead.
     out += "The estimate reached its limit of work: in " + report::plural(wide, "row") +
-           " of cells.csv, the rate of false alarms is not known within a factor of 2. ";
+           ", the rate of false alarms is not known within a factor of 2. ";
   return out.empty() ? out : out + "The column \"estimated\" marks these rows.";
 }
 

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "flatline/report/grid.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "study/loading.hpp"
 
@@ -26,7 +27,7 @@ void note_only_counts(const std::string& folder, bool only_counts);
 void count_only(scenario::Document& document, scenario::Scenario& scenario, const std::string& who,
                 bool quiet);
 
-/// A sentence if some estimates in a finished folder are less tight than promised; else empty.
-std::string remark_on_estimates(const std::string& folder, bool shows_rows);
+/// A sentence if some estimates are less tight than promised; else empty.
+std::string remark_on_estimates(const report::TableLots& table, bool shows_rows);
 
 }  // namespace flatline::cli

@@ -11,7 +11,7 @@
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/sweep/slice.hpp"
-#include "sweep/estimated.hpp"
+#include "sweep/measure.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -94,27 +94,29 @@ double seconds_per_planned_ns(const sweep::Plan& plan) {
   constexpr double kTrialSeconds = 0.3, kAsPlanned = 1e-9, kMostOff = 3;
   constexpr std::size_t kMostWorlds = 3;
   if (!plan.base.down_to) return kAsPlanned;
-  double all_planned = 0, all_seconds = 0;
+  double all_planned = 0, all_seconds = 0, affordable_ns = 3.5e9;
   for (const std::size_t w : evenly(plan.worlds.size(), kMostWorlds)) {
     const sweep::World world = plan.world(w);
-    const double planned = sweep::planned_estimate_ns(world), begin = core_seconds();
-    double done = 0;
+    const double planned = estimate_ns(world), begin = core_seconds();
+    // A cheap estimate is tried until it proves to be hard. It then ends anywhere between that and
+    // its limit of work, so the geometric mean of the two is least wrong.
+    const double hard = kMostOff * planned;
+    const bool is_cheap = hard < affordable_ns;
+    double done = 0, used = 0;
     const auto go_on = [&](double share) {
       done = share;
-      return core_seconds() - begin < kTrialSeconds;
+      return is_cheap ? used < hard : core_seconds() - begin < kTrialSeconds;
     };
-    const bool is_whole = sweep::Estimated::of(world, go_on).has_value();
+    const bool is_whole = sweep::Estimated::of(world, {}, {go_on, nullptr, &used}, HUGE_VAL).has_value();
     const double seconds = core_seconds() - begin, usual = planned * kAsPlanned;
+    affordable_ns -= used;
     all_planned += planned;
-    all_seconds += is_whole   ? seconds
-                   : done > 0 ? std::clamp(seconds / done, usual / kMostOff, usual * kMostOff)
-                              : usual;
+    all_seconds += is_whole               ? seconds
+                   : is_cheap && used > 0 ? seconds * std::sqrt(rare::kMostWork / used)
+                   : done > 0             ? std::clamp(seconds / done, usual / kMostOff, usual * kMostOff)
+                                          : usual;
   }
   return all_planned > 0 ? all_seconds / all_planned : kAsPlanned;
-}
-
-double estimates_ns(const sweep::Plan& plan) {
-  return plan.base.down_to ? sweep::planned_estimate_ns(plan) : 0;
 }
 
 }  // namespace
@@ -128,8 +130,8 @@ double share_before_margins(const sweep::Plan& plan, const View& view) {
   const random::KeptLaws kept;
   const sweep::Plan whole = as_concluded(plan, view);
   const double runs = sweep::expected_ns(plan);
-  return (runs + estimates_ns(plan)) /
-         std::max(1.0, runs + estimates_ns(whole) + study::planned_robustness_ns(whole) +
+  return (runs + price_of(plan).estimate_ns) /
+         std::max(1.0, runs + price_of(whole).estimate_ns + study::planned_robustness_ns(whole) +
                            study::planned_margins_ns(whole));
 }
 
@@ -158,7 +160,9 @@ sweep::WorkSize size_of(const sweep::Plan& plan) {
 }
 
 double guessed_ns(const sweep::Plan& plan, const sweep::WorkSize& size) {
-  double further_ns = sweep::planned_crashes_ns(plan);
+  sweep::Plan counted = plan;  // The price of an estimate needs trials, which may be large too.
+  counted.base.down_to.reset();
+  double further_ns = price_of(counted).crashes_ns;
   for (const sweep::WorldOutline& world : plan.worlds) further_ns += world.estimate_ns;
   return size.ns + further_ns;
 }
@@ -172,7 +176,6 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const Vi
   constexpr double kLargeTrialNs = 1e7;
   const sweep::WorkSize size = how.size ? *how.size : size_of(plan);
   if (!allows_trial(size)) return guessed_ns(plan, size) * 1e-9;
-  double further_ns = sweep::planned_crashes_ns(plan);
   const bool takes_one = how.is_brief || size.trial_ns > kLargeTrialNs;
   const std::vector<std::size_t> samples = samples_of(plan, takes_one ? 1 : kMostSamples);
   const double all = sweep::expected_ns(plan);
@@ -194,7 +197,8 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const Vi
   // The trials above must not keep distributions, because each world of the sweep compiles its own.
   const random::KeptLaws kept;
   const sweep::Plan whole = as_concluded(plan, view);
-  further_ns += estimates_ns(whole) + study::planned_robustness_ns(whole) +
+  const double further_ns = price_of(whole).crashes_ns + price_of(whole).estimate_ns +
+                study::planned_robustness_ns(whole) +
                 (view.summary && view.has_margins ? study::planned_margins_ns(whole) : 0);
   return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(whole)) +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;

@@ -14,6 +14,7 @@
 #include "report/text/conclusion_json.hpp"
 #include "study/older_folder.hpp"
 #include "study/plan_facts.hpp"
+#include "sweep/kept_counts.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -22,23 +23,27 @@ namespace {
 int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, View view) {
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
   const study::Judging judging = study::judging_of(plan.base, manifest.engine != study::kReplay);
-  const std::string wide = plan.base.down_to && !view.quiet
-                               ? remark_on_estimates(folder.path(), view.prints_rows())
+  const study::FolderTable table = table_to_show(folder.path(), plan, judging, view);
+  const std::string wide = (plan.base.down_to || !table.estimate.empty()) && !view.quiet
+                               ? remark_on_estimates(table.input.cells, view.prints_rows())
                                : "";
   if (!wide.empty() && !view.summary) print_remark(wide);
   if (view.prints_rows())
-    print_cells(folder.path(), plan, judging, view.format, view.quiet || view.summary);
+    print_cells(table, judging, view.format, view.quiet || view.summary);
   if (!view.summary && judging.targets.empty()) return kOk;
   const study::Effort brief{view.jobs, &interrupted(), {}, false, false};
   const report::Conclusion conclusion =
-      view.summary ? whole_conclusion(folder.path(), &plan, judging, view)
-                   : study::conclude(folder.path(), &plan, judging, view.quiet ? nullptr : &brief);
+      view.summary ? whole_conclusion(table, judging, view)
+                   : study::conclude(table, judging, view.quiet ? nullptr : &brief);
   if (interrupted())
     fail(kInterrupted, "interrupted; the results are saved in " + folder.path() +
                            ", the same command shows them");
   if (!view.summary) return finish_with(conclusion, view);
   const std::string page = offer_page(folder.path(), conclusion, view);
-  print_conclusion(conclusion, page + (view.prints_rows() ? "" : "\nEvery row: add --all"), view);
+  const std::string next = !view.comparison.empty() ? "\nWhat changed: " + view.comparison
+                           : view.prints_rows()     ? ""
+                                                    : "\nEvery row: add --all";
+  print_conclusion(conclusion, page + next, view);
   if (!wide.empty()) print_remark(wide);
   return finish_with(conclusion, view);
 }
@@ -97,6 +102,8 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, c
 int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
                   const results::FinishedFiles& files, const study::MadeBy& made_by,
                   const View& view) {
+  if (made_by.missing.empty() && made_by.engine != study::kReplay && !made_by.only_counts)
+    keep_counts(plan, folder);
   study::finish_folder(folder, plan, files, made_by);
   return show_new(folder, plan, view);
 }
@@ -108,8 +115,22 @@ int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, cons
   print_status("results in " + folder.path() + " (" + manifest.engine +
                (manifest.engine == study::kReplay ? "" : " engine") + ", digest " +
                manifest.digest.substr(0, 12) + "); for the report: flatline report " +
-               path_for_shell(folder.path()));
+               path_for_shell(folder.path()) +
+               (view.comparison.empty() ? "" : "; what changed: " + view.comparison));
   return code;
+}
+
+std::string comparison_for(const std::string& folder, const sweep::Plan& plan) {
+  std::pair<std::filesystem::file_time_type, std::string> last{std::filesystem::file_time_type::min(), ""};
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(study::kResults, error)) {
+    const auto other = results::read_manifest(entry.path().string());
+    if (other && other.value().complete && other.value().name == plan.base.name &&
+        other.value().swept == true && entry.path() != folder)
+      last = std::max(last, {entry.last_write_time(error), entry.path().string()});
+  }
+  if (last.second.empty()) return "";
+  return "flatline compare " + path_for_shell(last.second) + " " + path_for_shell(folder);
 }
 
 }  // namespace flatline::cli

@@ -14,7 +14,6 @@
 #include "report/input/facts.hpp"
 #include "report/text/fitted_rows.hpp"
 #include "report/text/traffic_words.hpp"
-#include "study/plan_facts.hpp"
 
 namespace flatline::cli {
 
@@ -83,12 +82,12 @@ std::string format_of(const po::variables_map& values) {
   return word_of(values, "format", kFormats);
 }
 
-void print_cells(const std::string& folder, const sweep::Plan& plan, const study::Judging& judging,
+void print_cells(const study::FolderTable& table, const study::Judging& judging,
                  const std::string& format, bool quiet) {
-  const std::string path = folder + "/cells.csv";
-  const auto survival = format == "csv" ? std::nullopt : study::add_on::survival_in(folder);
-  if (format != "csv" || !judging.targets.empty())
-    return print_cells(study::input_of(folder, &plan), judging, format, quiet,
+  const std::string path = table.folder + "/cells.csv";
+  const auto survival = format == "csv" ? std::nullopt : study::add_on::survival_in(table.folder);
+  if (format != "csv" || !judging.targets.empty() || !table.estimate.empty())
+    return print_cells(table.input, judging, format, quiet,
                        survival ? &*survival : nullptr);
   value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
                 kInputOutput);
@@ -165,6 +164,9 @@ std::string TimeLeft::text(double elapsed, double worked, double done) {
   constexpr double kNotable = 0.3;  // of what is left
   const double enough = elapsed < kLong ? kTooEarly : kTooEarly / 10;
   if (worked < enough || elapsed < kFirstSeconds) return "";
+  // An estimate stands still while it looks for rare ways to a false alarm.
+  if (done > std::exchange(done_, done)) moved_at_ = elapsed;
+  if (elapsed - moved_at_ > kFirstSeconds + kNotable * moved_at_) return "time left unknown";
   const double end = elapsed + elapsed * (1 - done) / worked;
   const double told = std::max(end_ - elapsed, kFirstSeconds);
   if (end_ < 0 || std::fabs(end - end_) > kNotable * told) end_ = end;

@@ -11,6 +11,7 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/tune/judging.hpp"
 #include "study/add_ons.hpp"
+#include "study/folder_table.hpp"
 
 namespace flatline::cli {
 
@@ -31,7 +32,7 @@ void print_cells(report::GridInput input, const study::Judging& judging, const s
                  bool quiet, const study::add_on::Survival* survival = nullptr);
 /// The same for a results folder. The rows of a product also get the pause that they survive,
 /// except in CSV, which stays the stored table.
-void print_cells(const std::string& folder, const sweep::Plan& plan, const study::Judging& judging,
+void print_cells(const study::FolderTable& table, const study::Judging& judging,
                  const std::string& format, bool quiet);
 
 /// A line on work that goes on: rewritten on a terminal, a new one every ten seconds elsewhere,
@@ -67,6 +68,7 @@ class TimeLeft {
   std::string text(double elapsed, double worked, double done);
 
  private:
+  double done_ = 0, moved_at_ = 0;
   double end_ = -1;  // in seconds since the begin
 };
 

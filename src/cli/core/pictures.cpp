@@ -82,7 +82,7 @@ std::vector<std::string> write_pictures(const std::string& folder, const results
   std::vector<std::string> problems(charts.size());
   std::atomic<bool> lacks_converter = false;
   sweep::Cores(std::max(1U, jobs) - 1).for_each(charts.size(), [&](std::size_t i) {
-    if (lacks_converter) return;
+    if (lacks_converter || interrupted()) return;
     const std::string &svg = charts[i], scratch = folder + "/" + std::string(kScratch) +
                                                   std::to_string(::getpid()) + "-" +
                                                   std::to_string(i);
@@ -99,6 +99,7 @@ std::vector<std::string> write_pictures(const std::string& folder, const results
   std::erase_if(pictures, [](const results::OwnFile& one) { return one.name.empty(); });
   std::erase(problems, "");
   const auto written = results::OwnFiles(folder, kind.group).replace(pictures);
+  if (interrupted()) fail(kInterrupted, "interrupted; the same command makes the missing pictures");
   if (required && !problems.empty())
     fail(kInputOutput, "the charts in " + folder + " are written as SVG, but " + problems.front());
   if (required && !written) fail(kInputOutput, written.problems());
@@ -111,7 +112,8 @@ std::vector<std::string> write_pictures(const std::string& folder, const results
 
 std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
                                     bool quiet, unsigned jobs, bool required) {
-  return write_pictures(folder, page, {"png", "2", "pictures"}, quiet, jobs, required);
+  // Pictures that nobody has asked for are about 1,100 pixels wide, which takes a third less time.
+  return write_pictures(folder, page, {"png", required ? "2" : "1.5", "pictures"}, quiet, jobs, required);
 }
 
 std::vector<std::string> write_figure_pictures(const std::string& folder,

@@ -74,6 +74,7 @@ int report_command(const Command& command, const Arguments& arguments) {
   add_targets(options);
   add_headroom_option(options);
   add_margins_option(options);
+  add_jobs_option(options);
   options.add_options()(
       "summary",
       "print the conclusion in place of the names of the charts (default on a terminal)")(
@@ -85,14 +86,15 @@ int report_command(const Command& command, const Arguments& arguments) {
   const std::string folder = folder_of(values, command);
   const bool quiet = values.contains("quiet");
   View view{"table",     quiet, values.contains("summary") || (is_terminal(Stream::out) && !quiet),
-            all_cores(), {},    !values.contains("no-margins")};
+            jobs_of(values), {}, !values.contains("no-margins")};
   study::Judging judging = study::judging_in(folder, targets);
   take_headroom(option_or(values, "headroom"), judging.headroom);
   const std::optional<sweep::Plan> plan = plan_with_doubts(folder, quiet);
   if (plan && values.contains("headroom"))
     view.origin.emplace(study::origin_of(folder, *plan)).headroom = option_or(values, "headroom");
   const report::Conclusion conclusion =
-      whole_conclusion(folder, plan ? &*plan : nullptr, judging, view);
+      whole_conclusion(table_to_show(folder, plan, judging, view), judging, view);
+  if (interrupted()) fail(kInterrupted, "interrupted; the same command makes the page");
   const report::WrittenPage written = write_page(folder, conclusion, view);
   tell_of(written.files, quiet);
   const bool wants_png = values.contains("png");

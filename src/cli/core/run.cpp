@@ -84,6 +84,7 @@ void add_options(po::options_description& options, bool sweep) {
     options.add_options()("axis", takes_many("KEY=VALUES"),
                           "try every value: timeout=3s,5s,10s, timeout=1s:10s:500ms (steps) or "
                           "timeout=log:1s:1m:64 (points); repeatable")(
+        "estimate", "estimate rare false alarms as for a conclusion, also in a pipe")(
         "dry-run",
         "list the simulations and their cost, which a short trial measures; save nothing");
   }
@@ -367,7 +368,10 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     count_only(loaded.document, loaded.scenario, "--until-decided", request.view.quiet);
   }
   if (request.until_decided) lengthen_runs(loaded);
-  request.view.may_estimate = request.view.summary && request.axes && !request.shard;
+  request.view.may_estimate =
+      request.axes && !request.shard &&
+      (request.view.chooses || std::ranges::any_of(study::with_given(loaded.scenario.targets, request.targets),
+                                                   &scenario::Target::is_rate));
   if (!request.view.quiet) {
     print_remarks(loaded);
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
@@ -431,6 +435,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     print_notes(request, loaded);
     return code;
   }
+  if (request.out.empty() && request.axes) request.view.comparison = comparison_for(folder.path(), plan);
   const bool is_new = !request.shard && is_untouched(folder.path());
   try {
     return simulate_into(folder, request, loaded, plan, size);

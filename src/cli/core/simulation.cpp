@@ -1,8 +1,8 @@
 #include "cli/core/simulation.hpp"
 
 #include <algorithm>
-#include <thread>
 
+#include "base/platform.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
 #include "flatline/base/shell.hpp"
@@ -52,13 +52,18 @@ unsigned jobs_of(const po::variables_map& values) {
 }
 
 unsigned all_cores() {
-  return std::max(1u, std::thread::hardware_concurrency());
+  return platform::usable_cores();
+}
+
+void add_jobs_option(po::options_description& options) {
+  options.add_options()("jobs,j", takes("N"), "threads (default: all cores); the result does not depend on it");
 }
 
 void add_simulation_options(po::options_description& options) {
   options.add_options()("seed", takes("N"),
-                        "seed of all randomness (default: the scenario's, else 1)")(
-      "jobs,j", takes("N"), "threads (default: all cores); the result does not depend on it")(
+                        "seed of all randomness (default: the scenario's, else 1)");
+  add_jobs_option(options);
+  options.add_options()(
       "engine", takes(kEngines)->default_value("auto"),
       "simulation engine; the results are the same");
 }

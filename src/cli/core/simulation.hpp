@@ -50,4 +50,6 @@ sweep::ExecuteOptions execute_options(const Simulation& simulation, sweep::Engin
 /// The engine asked for, or the one that suits the plan.
 sweep::Engine engine_of(const Simulation& simulation, const sweep::Plan& plan);
 
+void add_jobs_option(boost::program_options::options_description& options);
+
 }  // namespace flatline::cli

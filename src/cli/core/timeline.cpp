@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <iostream>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "build_info.hpp"
 #include "cli/core/answer_folder.hpp"
@@ -63,17 +64,12 @@ std::size_t chosen_cell(const std::string& folder, const sweep::Plan& plan, unsi
     if (stored.contains(cell) && stored[cell].is_number_unsigned() && stored[cell] < plan.cells)
       return stored[cell];
   }
-  ProgressMeter meter(quiet);
-  const study::Effort effort{jobs, &interrupted(), [&](double done) { meter.advance(done); }, false,
-                             false};
-  const study::Judging judging = study::judging_in(folder, {});
-  const auto estimate = own_estimate(folder, plan, judging, effort, meter, quiet);
   const report::Conclusion conclusion =
-      estimate ? study::conclude(folder, &estimate->plan(), judging, &effort, &*estimate)
-               : study::conclude(folder, &plan, judging, &effort);
-  meter.finish();
+      choice_in(table_to_show(folder, plan_with_doubts(folder, true), study::judging_in(folder, {}),
+                              {"table", quiet, false, jobs}),
+                {jobs, &interrupted()});
   if (interrupted()) fail(kInterrupted, "interrupted");
-  if (!conclusion.choice.best)
+  if (!conclusion.choice.best || std::cmp_greater_equal(conclusion.choice.best->cell, plan.cells))
     fail(kInvalid, folder + " has no choice, because none of its settings is usable; expected a " +
                        "sweep with a choice, or its scenario with --set");
   return static_cast<std::size_t>(conclusion.choice.best->cell);
@@ -118,6 +114,9 @@ std::vector<sweep::World> worlds_in(const std::string& source, const study::Over
   if (std::filesystem::exists(source + "/manifest.json", error)) {
     const sweep::Plan plan = study::repeatable_plan(source);
     plan_with_doubts(source, quiet);
+    if (!study::remark_on_edition(source).empty())
+      notes.emplace_back(
+          "An earlier flatline wrote this folder, so the story can differ from its tables.");
     const bool is_changed = !overrides.set.empty() || !overrides.seed.empty();
     if (sweep::summary_of(plan).is_swept) {
       const std::size_t cell = chosen_cell(source, plan, jobs, quiet);
@@ -187,8 +186,8 @@ int timeline_command(const Command& command, const Arguments& arguments) {
       "to", takes("TIME"), "show it up to this time")(
       "node", takes_many("NAME"),
       "show only this node or group, as its monitors see it; repeatable")(
-      "seed", takes("N"), "seed of all randomness (default: the scenario's, else 1)")(
-      "jobs,j", takes("N"), "threads (default: all cores); the result does not depend on it");
+      "seed", takes("N"), "seed of all randomness (default: the scenario's, else 1)");
+  add_jobs_option(options);
   add_set_option(options);
   add_plugin_option(options);
   add_delivery_options(options);

@@ -1,6 +1,9 @@
 // Shows finished results as a conclusion with a page, and derives the exit code from the targets.
 #include "cli/core/view.hpp"
 
+#include <unistd.h>
+
+#include <filesystem>
 #include <iostream>
 
 #include "base/shell_path.hpp"
@@ -15,6 +18,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
+#include "report/input/facts.hpp"
 #include "report/text/summary_lead.hpp"
 #include "story/story.hpp"
 #include "study/listed_alarm.hpp"
@@ -36,12 +40,14 @@ View view_of(const po::variables_map& values) {
     fail(kUsage, "--summary and --all contradict each other; expected one of them");
   const bool is_for_reader =
       !values.contains("all") && values["format"].defaulted() && is_terminal(Stream::out);
-  return {format_of(values),
-          values.contains("quiet"),
-          values.contains("summary") || is_for_reader,
-          jobs_of(values),
-          {},
-          !values.contains("no-margins")};
+  View view{format_of(values),
+            values.contains("quiet"),
+            values.contains("summary") || is_for_reader,
+            jobs_of(values),
+            {},
+            !values.contains("no-margins")};
+  view.chooses = view.summary || values.contains("estimate");
+  return view;
 }
 
 void add_margins_option(po::options_description& options) {
@@ -66,47 +72,53 @@ void take_headroom(const std::string& given, std::optional<double>& headroom) {
   headroom = factor.value();
 }
 
-std::optional<study::FolderEstimate> own_estimate(const std::string& folder,
-                                                  const sweep::Plan& plan,
-                                                  const study::Judging& judging,
-                                                  const study::Effort& effort, ProgressMeter& meter,
-                                                  bool quiet) {
+study::FolderTable table_to_show(const std::string& folder, std::optional<sweep::Plan> plan,
+                                 const study::Judging& judging, const View& view) {
   constexpr double kShareOfWait = 0.7;
-  std::optional<study::FolderEstimate> estimate = study::FolderEstimate::of(folder, plan, judging);
-  if (!estimate || estimate->is_complete()) return estimate;
-  if (!quiet)
-    print_remark("Some alarms are too rare to count. Estimating down to " +
-                 estimate->plan().base.down_to.value_or("") + "; Ctrl-C is safe.");
-  catch_signals();
-  meter.restart_clock();
-  meter.enter(kShareOfWait, "estimating rare false alarms");
-  estimate->complete(effort);
+  ProgressMeter own(view.quiet);
+  ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
+  const auto announce = [&](const std::string& down_to) {
+    if (!view.quiet)
+      print_remark("Some alarms are too rare to count. Estimating down to " + down_to +
+                   "; Ctrl-C is safe.");
+    catch_signals();
+    meter.restart_clock();
+    meter.enter(view.summary ? kShareOfWait : 1, "estimating rare false alarms");
+  };
+  study::FolderTable table = with_needed_estimate(
+      study::counted_table(folder, std::move(plan)), judging, view.chooses,
+      {view.jobs, &interrupted(), [&](double done) { meter.advance(done); }}, announce);
   meter.finish();
-  if (!estimate->is_complete())
-    fail(kInterrupted, "interrupted; the counted tables in " + folder +
-                           " are whole, and the same command continues the estimate");
-  return estimate;
+  // Scripts take estimate.csv where it exists, so it must not outlive the estimate.
+  const results::OwnFiles files(folder, "estimate");
+  const std::string path = folder + "/" + report::kEstimateFile;
+  if (table.estimate.empty()) {
+    std::error_code error;
+    if (results::origin_of(path) == results::Origin::own) std::filesystem::remove(path, error);
+  } else if (const auto written = files.add({{report::kEstimateFile, table.estimate, true}})) {
+    tell_of(written.value(), view.quiet);
+  } else if (::access(folder.c_str(), W_OK) == 0) {
+    fail(kInputOutput, written.problems());
+  }
+  return table;
 }
 
-report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan* plan,
-                                    const study::Judging& judging, View& view) {
+report::Conclusion whole_conclusion(const study::FolderTable& table, const study::Judging& judging,
+                                    View& view) {
+  const std::string& folder = table.folder;
+  const std::optional<sweep::Plan>& plan = table.plan;
   ProgressMeter own(view.quiet);
   ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
   study::Effort effort{view.jobs, &interrupted(), [&](double done) { meter.advance(done); },
                        view.has_margins};
-  std::optional<study::FolderEstimate> estimate;
-  if (plan != nullptr) estimate = own_estimate(folder, *plan, judging, effort, meter, view.quiet);
-  if (estimate) {
-    plan = &estimate->plan();
-    if (view.origin) view.origin->overrides.down_to = plan->base.down_to;
-  }
+  if (view.origin && plan && !table.estimate.empty())
+    view.origin->overrides.down_to = plan->base.down_to;
   std::optional<study::KeptFindings> kept;
-  if (plan != nullptr) effort.findings = &kept.emplace(folder, *plan, judging).findings();
+  if (plan) effort.findings = &kept.emplace(folder, *plan, judging).findings();
   meter.enter(view.has_margins ? 0.5 : 1, "looking for headroom");
-  report::Conclusion conclusion =
-      study::conclude(folder, plan, judging, &effort, estimate ? &*estimate : nullptr);
+  report::Conclusion conclusion = study::conclude(table, judging, &effort);
   meter.finish();
-  if (plan == nullptr || interrupted()) return conclusion;
+  if (!plan || interrupted()) return conclusion;
   view.story = story::story_for_page(folder, *plan, conclusion, view.jobs, &interrupted());
   if (!view.prints_rows() && view.story.is_of_run)
     print_as("table", report::story_text(view.story, terminal_width(Stream::out)) + "\n");

@@ -22,8 +22,10 @@ struct View {
   bool has_margins = true;
   ProgressMeter* meter = nullptr;                   ///< Of the simulation that came before, if any.
   std::optional<std::size_t> width_of_choice = {};  ///< Set once the choice has been printed.
-  bool may_estimate = false;  ///< For forecasts: an estimate may come by itself.
-  report::Story story = {};   ///< whole_conclusion() sets it, for the page.
+  bool chooses = true;          ///< Rare false alarms are estimated, even if no target is open.
+  bool may_estimate = false;    ///< For forecasts: an estimate may come by itself.
+  std::string comparison = {};  ///< The command that compares a new folder with the last one.
+  report::Story story = {};     ///< whole_conclusion() sets it, for the page.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
@@ -40,19 +42,15 @@ void add_headroom_option(boost::program_options::options_description& options);
 /// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
 void take_headroom(const std::string& given, std::optional<double>& headroom);
 
-/// The complete estimate, if one comes by itself. The terminal says so, and shows its progress.
+/// The table of a folder, with the estimate that it needs. The terminal shows the progress of that.
 /// Throws Failure.
-std::optional<study::FolderEstimate> own_estimate(const std::string& folder,
-                                                  const sweep::Plan& plan,
-                                                  const study::Judging& judging,
-                                                  const study::Effort& effort, ProgressMeter& meter,
-                                                  bool quiet);
+study::FolderTable table_to_show(const std::string& folder, std::optional<sweep::Plan> plan,
+                                 const study::Judging& judging, const View& view);
 
-/// The whole conclusion of a folder, with the estimate that it needs. Its margins take time, so a
-/// terminal gets the choice first. The story of a run is printed before that. `plan` is null if it
-/// is unknown. Throws Failure.
-report::Conclusion whole_conclusion(const std::string& folder, const sweep::Plan* plan,
-                                    const study::Judging& judging, View& view);
+/// The whole conclusion of a folder. Its margins take time, so a
+/// terminal gets the choice first. The story of a run is printed before that. Throws Failure.
+report::Conclusion whole_conclusion(const study::FolderTable& table, const study::Judging& judging,
+                                    View& view);
 
 /// Prints the conclusion and `last_lines`: on stdout, or on stderr if stdout has the rows.
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,

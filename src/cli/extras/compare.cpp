@@ -10,7 +10,10 @@
 #include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/simulation.hpp"
+#include "conclusion/decision.hpp"
 #include "flatline/base/text.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/text/grid_words.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::cli {
@@ -29,6 +32,20 @@ study::Compared compared(const std::string& name, const study::Overrides& overri
   sweep::Plan plan = study::plan_of(loaded, false);
   forecast_run(plan, quiet);
   return {name, std::move(plan)};
+}
+
+// Empty unless the side is the folder of a sweep that has a choice.
+std::string choice_sentence(const std::string& letter, const study::Compared& side, unsigned jobs) {
+  if (side.plan) return "";
+  const study::FolderTable table = study::table_of_folder(side.name);
+  if (table.manifest.engine == study::kReplay || table.manifest.swept == false) return "";
+  const report::Conclusion c = choice_in(table, {jobs, &interrupted()});
+  if (interrupted()) fail(kInterrupted, "interrupted");
+  if (!c.choice.best || c.choice.settings < 2) return "";
+  const report::GridPoint& best = *c.choice.best;
+  return letter + (is_proved(c.choice) ? " chooses " : " proves no setting. Its nearest is ") +
+         name_in_sentence(c.grid, best) + ". " + report::capitalised(time_heading(c.grid, " ")) + ": " +
+         time_cell(c, best) + ". False alarms of " + rate_unit(c.grid) + ": " + rate_cell(best) + ".";
 }
 
 int compare_command(const Command& command, const Arguments& arguments) {
@@ -71,8 +88,14 @@ int compare_command(const Command& command, const Arguments& arguments) {
   ProgressMeter meter(delivery.quiet);
   meter.begin("");
   request.execute = execute_options(simulation, engine, meter);
-  const study::Answer answer = study::compare(request);
+  study::Answer answer = study::compare(request);
   meter.finish();
+  if (delivery.format == "table" || delivery.format == "markdown" || !delivery.out.empty() || !delivery.html.empty()) {
+    std::vector<std::string>& lines = answer.page.summary;
+    lines.insert(lines.begin() + (answer.targets_met ? 0 : 1),
+                 {choice_sentence("A", request.a, simulation.jobs), choice_sentence("B", request.b, simulation.jobs)});
+    std::erase(lines, "");
+  }
   return deliver(answer, delivery);
 }
 

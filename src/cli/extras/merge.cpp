@@ -70,12 +70,12 @@ std::string shard_to_begin_with(const std::string& path) {
 
 // Worlds that several shards shared are put together, and estimated if the scenario asks for it.
 void combine(const sweep::Plan& plan, const results::ResultsFolder& folder,
-             const std::vector<std::size_t>& missing, bool quiet) {
+             const std::vector<std::size_t>& missing, const View& view) {
   if (!plan.base.down_to)
     return void(value_or_fail(sweep::combine(plan, folder, missing), kInputOutput));
   Simulation simulation;
-  simulation.jobs = all_cores();
-  ProgressMeter meter(quiet);
+  simulation.jobs = view.jobs;
+  ProgressMeter meter(view.quiet);
   const auto options = execute_options(simulation, sweep::suitable_engine(plan), meter);
   const sweep::Executed done =
       value_or_fail(sweep::combine(plan, folder, missing, options), kInputOutput);
@@ -89,6 +89,7 @@ int merge_command(const Command& command, const Arguments& arguments) {
   add_detection_option(options);
   add_plugin_option(options);
   add_view_options(options);
+  add_jobs_option(options);
   options.add_options()("quiet,q", "no progress, no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"folder"}, values)) return kOk;
@@ -121,7 +122,7 @@ int merge_command(const Command& command, const Arguments& arguments) {
   const std::vector<std::size_t> missing = sweep::missing_worlds(plan, folder);
   if (!missing.empty() && (!values.contains("partial") || missing.size() == plan.worlds.size()))
     fail(kIncomplete, incomplete(path, missing.size(), plan.worlds.size()));
-  combine(plan, folder, missing, quiet);
+  combine(plan, folder, missing, view);
   const int code = finish_folder(folder, plan, sweep::stored_files(plan, folder, missing),
                                  {begun->engine,
                                   begun->command,

@@ -4,6 +4,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 #ifdef __linux__
+#include <sched.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/sysinfo.h>
@@ -20,27 +21,55 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <vector>
 
 #include "flatline/base/text.hpp"
 
 namespace flatline::platform {
+
+#ifdef __linux__
+// A container is a control group of version 2 or 1. Each group above it may have a limit too.
+static std::vector<std::filesystem::path> control_groups(const std::string& controller) {
+  std::vector<std::filesystem::path> out;
+  std::ifstream groups("/proc/self/cgroup");
+  for (std::string id, names, path;
+       std::getline(std::getline(std::getline(groups, id, ':'), names, ':'), path);) {
+    if (!names.empty() && ("," + names + ",").find("," + controller + ",") == std::string::npos)
+      continue;
+    const std::filesystem::path top = "/sys/fs/cgroup/" + (names.empty() ? "" : controller);
+    for (auto group = std::filesystem::path(path).relative_path();; group = group.parent_path()) {
+      out.push_back(top / group);
+      if (group.empty()) break;
+    }
+  }
+  return out;
+}
+#endif
+
+unsigned usable_cores() {
+  auto cores = static_cast<double>(sysconf(_SC_NPROCESSORS_ONLN));
+#ifdef __linux__
+  if (cpu_set_t allowed; sched_getaffinity(0, sizeof allowed, &allowed) == 0)
+    cores = CPU_COUNT(&allowed);
+  for (const std::filesystem::path& group : control_groups("cpu")) {
+    double quota = 0, period = 0;
+    std::ifstream(group / "cpu.max") >> quota >> period;
+    std::ifstream(group / "cpu.cfs_quota_us") >> quota;
+    std::ifstream(group / "cpu.cfs_period_us") >> period;
+    if (quota > 0 && period > 0) cores = std::min(cores, std::ceil(quota / period));
+  }
+#endif
+  return static_cast<unsigned>(std::max(1.0, cores));
+}
 
 double memory_limit() {
   double bytes = HUGE_VAL;
 #ifdef __linux__
   if (struct sysinfo machine{}; sysinfo(&machine) == 0)
     bytes = static_cast<double>(machine.totalram + machine.totalswap) * machine.mem_unit;
-  // A container is a control group of version 2 or 1. Each group above it may have a limit too.
-  std::ifstream groups("/proc/self/cgroup");
-  for (std::string line; std::getline(groups, line);) {
-    const bool is_unified = line.starts_with("0::/");
-    if (!is_unified && line.find(":memory:/") == std::string::npos) continue;
-    const std::filesystem::path top = is_unified ? "/sys/fs/cgroup" : "/sys/fs/cgroup/memory";
-    for (std::filesystem::path group = line.substr(line.find('/') + 1);;
-         group = group.parent_path()) {
-      std::ifstream file(top / group / (is_unified ? "memory.max" : "memory.limit_in_bytes"));
-      if (double limit = 0; file >> limit) bytes = std::min(bytes, limit);
-      if (!group.has_relative_path()) break;
+  for (const std::filesystem::path& group : control_groups("memory")) {
+    for (const char* name : {"memory.max", "memory.limit_in_bytes"}) {
+      if (double limit = 0; std::ifstream(group / name) >> limit) bytes = std::min(bytes, limit);
     }
   }
 #endif

@@ -21,6 +21,9 @@ std::string program_path();
 /// The bytes that this process can get at most: the machine's memory, or a lower limit of its own.
 double memory_limit();
 
+/// The cores that this process may use, by its affinity and by the CPU quota of its container.
+unsigned usable_cores();
+
 /// From now on, descendants whose parent ends become children of this process. Only Linux can.
 void adopt_orphans();
 /// Empty on systems that cannot adopt orphans.

@@ -10,6 +10,7 @@
 #include "conclusion/conclusion_world.hpp"
 #include "conclusion/deadline_ties.hpp"
 #include "conclusion/decision.hpp"
+#include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "flatline/base/evenly.hpp"
@@ -37,7 +38,7 @@
 #include "study/listed_alarm.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/axes.hpp"
-#include "sweep/estimated.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::study {
 namespace {
@@ -116,8 +117,9 @@ void prepare_proposal(const sweep::Plan& plan, report::Conclusion& c) {
   const bool estimates = may_estimate(plan);
   c.asked.can_estimate = c.asked.can_estimate && estimates;
   report::Facts facts = *c.input.facts;
-  facts.proposal_s =
-      1e-9 * (sweep::expected_ns(plan) + (estimates ? sweep::planned_estimate_ns(plan) : 0));
+  sweep::Plan priced = plan;
+  if (estimates && !plan.base.down_to) priced.base.down_to = "1/year";
+  facts.proposal_s = 1e-9 * (sweep::expected_ns(plan) + price_of(priced).estimate_ns);
   c.grid.situation = c.input.facts = std::make_shared<const report::Facts>(std::move(facts));
 }
 
@@ -210,37 +212,39 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
   return out;
 }
 
-report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
-                            const Judging& judging, const Effort* effort,
-                            const FolderEstimate* estimate) {
+report::Conclusion conclude(const FolderTable& table, const Judging& judging,
+                            const Effort* effort) {
   report::Asked asked = asked_by(judging);
-  if (const auto survival = add_on::survival_in(folder)) asked.survives = survival->text;
-  report::GridInput input = input_of(folder, plan);
-  if (estimate != nullptr) {
-    report::Facts facts = *input.facts;
-    facts.is_beside_count = true;
-    input.facts = std::make_shared<const report::Facts>(std::move(facts));
-    input.cells = estimate->rows();
-  }
-  report::Conclusion c =
-      decide(std::move(input), std::move(asked), plan,
-             value_or_fail(results::read_manifest(folder), kInputOutput), judging, effort);
-  if (estimate != nullptr) c.meeting = estimate->meeting();
-  return c;
+  if (const auto survival = add_on::survival_in(table.folder)) asked.survives = survival->text;
+  return decide(table.input, std::move(asked), table.plan ? &*table.plan : nullptr, table.manifest,
+                judging, effort);
+}
+
+report::Conclusion choice_in(const FolderTable& table, Effort effort) {
+  const Judging judging = judging_in(table.folder, {});
+  std::optional<KeptFindings> kept;
+  if (table.plan) effort.findings = &kept.emplace(table.folder, *table.plan, judging).findings();
+  effort.has_details = false;
+  return conclude(table, judging, &effort);
 }
 
 report::Conclusion conclude(const std::string& folder, const Judging& judging) {
-  const std::optional<sweep::Plan> plan = plan_in(folder);
-  const Effort effort;
-  return conclude(folder, plan ? &*plan : nullptr, judging, &effort);
+  const FolderTable table = table_of_folder(folder);
+  Findings findings;
+  const Effort effort{.findings = &findings};
+  report::Conclusion c = conclude(table, judging, &effort);
+  if (table.plan) add_minor_remarks(c, *table.plan, effort);
+  return c;
 }
 
 report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
                             const Judging& judging, const Effort& effort) {
   results::Manifest manifest = manifest_for(plan, {});
   manifest.complete = true;
-  return decide(input_of(plan, manifest, cells), asked_by(judging), &plan, manifest, judging,
-                &effort);
+  report::Conclusion c =
+      decide(input_of(plan, manifest, cells), asked_by(judging), &plan, manifest, judging, &effort);
+  if (effort.has_details) add_minor_remarks(c, plan, effort);
+  return c;
 }
 
 report::Conclusion conclude(const report::TableLots& cells, const results::Manifest& manifest,
@@ -257,13 +261,13 @@ report::Conclusion conclude(const report::TableLots& cells, const results::Manif
 }
 
 std::optional<std::int64_t> preferred_in(const std::string& folder, const Judging& judging) {
-  const std::optional<sweep::Plan> plan = plan_in(folder);
+  const FolderTable table = table_of_folder(folder);
+  const std::optional<sweep::Plan>& plan = table.plan;
   bool may_move = judging.headroom.has_value();
   for (std::size_t w = 0; plan && !may_move && w < plan->worlds.size(); ++w)
     may_move = has_ties(plan->world(w));
   if (!plan || !may_move) return std::nullopt;
-  const Effort only_choice{.has_details = false};
-  const report::Conclusion c = conclude(folder, &*plan, judging, &only_choice);
+  const report::Conclusion c = choice_in(table);
   return robustness_of(c).deadline_ties.choice_of_tables ? c.choice.best.value().cell
                                                          : c.asked.preferred;
 }

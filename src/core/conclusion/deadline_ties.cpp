@@ -124,8 +124,7 @@ bool add_late_rows(sweep::World world, const report::Grid& grid, const Judging& 
   for (const scenario::Target& target : judging.targets) {
     if (target.is_rate()) wanted.push_back({target.state});
   }
-  const auto found =
-      ordinary_ns(world) <= kMostRerunNs ? rerun(world, wanted, effort) : std::nullopt;
+  const auto found = rerun(world, wanted, effort);
   for (std::size_t i = 0; found && i < tied.size(); ++i) {
     const auto cell = static_cast<std::int64_t>(first_cell + tied[i]);
     const auto point = std::ranges::lower_bound(grid.points, cell, {}, &GridPoint::cell);

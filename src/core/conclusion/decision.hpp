@@ -14,12 +14,12 @@ namespace flatline::study {
 /// Concludes from result rows in memory. REQUIRES: make_plan() made the plan. Throws Failure.
 report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
                             const Judging& judging, const Effort& effort);
-/// Concludes from a results folder. `plan` is null if the plan is unknown. Without `effort` nothing
-/// is simulated, so the verdicts are valid but the choice is not. A complete `estimate` takes the
-/// place of the counted rows, and `plan` is then its plan. Throws Failure.
-report::Conclusion conclude(const std::string& folder, const sweep::Plan* plan,
-                            const Judging& judging, const Effort* effort,
-                            const FolderEstimate* estimate = nullptr);
+/// Concludes from a results folder. Without `effort` nothing is simulated, so the verdicts are
+/// valid but the choice is not. Throws Failure.
+report::Conclusion conclude(const FolderTable& table, const Judging& judging, const Effort* effort);
+
+/// The same by the folder's own targets, with only the simulations that the choice needs.
+report::Conclusion choice_in(const FolderTable& table, Effort effort = {});
 
 /// Returns the cell (setting) that is chosen once headroom is required, or once a heartbeat exactly
 /// on its deadline counts as late. Empty if the folder's tables alone decide the choice.

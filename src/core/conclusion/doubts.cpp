@@ -21,15 +21,15 @@
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
-#include "sweep/estimated.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::study {
 namespace {
 
 // Each trial of a margin simulates every condition.
 constexpr std::size_t kMostConditions = 4;
-// The part of the budget for side questions that the margins get. The fragility gets the rest.
-constexpr double kShareOfMargins = 0.8;
+// The part of the budget for side questions that the margins get. The other remarks get the rest.
+constexpr double kShareOfMargins = 0.8, kLeastForOthersNs = 2e9;
 
 // The worlds of the chosen setting, each with that setting as its only cell. Of many conditions
 // only some are taken, and the worst comes first. Empty if the plan lacks one of the cells.
@@ -89,7 +89,7 @@ double planned_probe_ns(const sweep::Plan& plan, const sweep::World& world) {
   if (!may_prove || conditions > kMostConditions || is_too_costly(world)) return 0;
   Judging judging;
   judging.targets = plan.base.targets;
-  return static_cast<double>(conditions) * Prober({world}, judging, 1, {}, 0).planned_ns();
+  return static_cast<double>(conditions) * Prober({world}, judging, 1, {}).planned_ns();
 }
 
 // The user waits for the choice. Margins and fragility only add remarks, so they share half of the
@@ -97,14 +97,13 @@ double planned_probe_ns(const sweep::Plan& plan, const sweep::World& world) {
 double side_budget_ns(const sweep::Plan& plan) {
   constexpr double kOfMarginNs = 8e8;
   const auto margins = static_cast<double>(worsenings_of(middle_setting(plan).scenario).size());
-  return std::max(kOfMarginNs * margins,
-                  plan.base.down_to ? sweep::planned_estimate_ns(plan) / 2 : 0);
+  return std::max(kOfMarginNs * margins, price_of(plan).estimate_ns / 2);
 }
 
 // A choice is fragile if it lacks the usual headroom. A tight margin, or a group that misses the
 // targets, proves that without a further simulation.
 void mark_if_fragile(report::Conclusion& c, const std::vector<sweep::World>& worlds,
-                     const sweep::Plan& plan, const Judging& judging, Effort effort) {
+                     const Judging& judging, const Effort& effort) {
   using report::Margin;
   report::Robustness found = robustness_of(c);
   if (found.headroom || c.choice.settings == 1) return;
@@ -119,10 +118,8 @@ void mark_if_fragile(report::Conclusion& c, const std::vector<sweep::World>& wor
       std::ranges::any_of(c.doubts.margins, is_tight) ||
       (!found.groups.empty() && found.groups.front().standing == report::Standing::missed) ||
       (std::ranges::any_of(c.doubts.margins, is_known) &&
-       find_once(effort, &Findings::is_fragile, [&] {
-         effort.rerun_ns = (1 - kShareOfMargins) * side_budget_ns(plan);
-         return is_fragile(worlds, judging, effort);
-       }));
+       find_once(effort, &Findings::is_fragile,
+                 [&] { return is_fragile(worlds, judging, effort); }));
   c.robustness = std::make_shared<const report::Robustness>(std::move(found));
 }
 
@@ -185,12 +182,18 @@ void add_doubts(const ScenarioOrigin& origin, report::Conclusion& c, const sweep
   add_examples(worlds, doubts);
   const bool is_proved = c.choice.ground == report::Ground::met ||
                          (c.choice.ground == report::Ground::surely_quiet && c.choice.settings > 1);
+  const double whole_ns = side_budget_ns(plan);
+  double left_ns = kShareOfMargins * whole_ns;
+  Effort shared = effort;
+  shared.budget_ns = &left_ns;
   if (effort.has_margins && is_proved && source.complete && !source.earlier &&
       c.grid.conditions.size() <= kMostConditions && std::ranges::none_of(worlds, is_too_costly))
-    doubts.margins = find_once(effort, &Findings::margins, [&] {
-      return margins_of(c, worlds, asked, effort, kShareOfMargins * side_budget_ns(plan));
-    });
-  mark_if_fragile(c, worlds, plan, asked, effort);
+    doubts.margins =
+        find_once(effort, &Findings::margins, [&] { return margins_of(c, worlds, asked, shared); });
+  // The rest is the same with and without margins, so that cached findings fit both.
+  left_ns = std::max(kLeastForOthersNs, (1 - kShareOfMargins) * whole_ns);
+  mark_if_fragile(c, worlds, asked, shared);
+  add_minor_remarks(c, plan, shared);
 }
 
 }  // namespace flatline::study

@@ -27,6 +27,8 @@ struct Effort {
   Findings* findings = nullptr;  ///< Caches the further simulations. May be null.
   /// The work after which the estimate of a further simulation is given up.
   double rerun_ns = 1.5e10;
+  double* budget_ns =
+      nullptr;  ///< What the remarks have left. Each rerun draws on it. May be null.
 };
 
 /// How another command can load the scenario of some results.
@@ -48,18 +50,17 @@ double planned_margins_ns(const sweep::Plan& plan);
 /// The same for its headroom and its groups.
 double planned_robustness_ns(const sweep::Plan& plan);
 
-/// Adds the doubts to a conclusion whose rows come from `plan`. Margins take further
-/// simulations of the chosen setting, which share one budget with the check of its fragility.
+/// Adds the doubts to a conclusion whose rows come from `plan`. Their simulations share one budget,
+/// in the order of their worth: margins, fragility, and the minor remarks.
 void add_doubts(const ScenarioOrigin& origin, report::Conclusion& conclusion,
                 const sweep::Plan& plan, const Judging& judging, const Effort& effort);
 
 /// How much worse each fault may be before the choice misses its targets, tightest first.
-/// `worlds`: one for each condition, with the choice as its only cell. All trials together take at
-/// most about `budget_ns`.
-/// REQUIRES: the choice meets the targets of `judging`, and there are some.
+/// `worlds`: one for each condition, with the choice as its only cell. The effort must have a
+/// budget. REQUIRES: the choice meets the targets of `judging`, and there are some.
 std::vector<report::Margin> margins_of(const report::Conclusion& conclusion,
                                        std::vector<sweep::World> worlds, const Judging& judging,
-                                       const Effort& effort, double budget_ns);
+                                       const Effort& effort);
 
 /// The `tune` command that searches a gap of the grid, with the same options and targets. `tune`
 /// searches only the dial of a detector or product, so the command lists the values of other keys.

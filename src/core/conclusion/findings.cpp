@@ -1,6 +1,5 @@
 // Caches the further simulations of a conclusion in the results folder. The file begins with a
-// digest of all inputs, and then has the values in the order of their fields. Its own digest stands
-// in the list of flatline's files, so a changed file is not read.
+// digest of all inputs, and then has the values in the order of their fields.
 #include "conclusion/findings.hpp"
 
 #include <bit>
@@ -12,9 +11,9 @@
 
 #include "build_info.hpp"
 #include "flatline/results/edition.hpp"
-#include "flatline/results/own_files.hpp"
 #include "flatline/results/sha256.hpp"
 #include "flatline/results/store.hpp"
+#include "results/caches.hpp"
 
 namespace flatline::study {
 namespace {
@@ -123,12 +122,10 @@ std::string input_digest(const std::string& folder, const sweep::Plan& plan, Jud
 
 KeptFindings::KeptFindings(std::string folder, const sweep::Plan& plan, const Judging& judging)
     : plan_(plan), judging_(judging), folder_(std::move(folder)) {
-  const std::string path = folder_ + "/" + kFindingsFile;
-  if (results::origin_of(path) != results::Origin::own) return;
+  stored_ = results::read_cache(folder_, kFindingsFile);
+  if (stored_.empty()) return;
   input_digest_ = input_digest(folder_, plan, judging);
-  const Result<std::string> stored = results::read_file(path);
-  if (!stored || !stored.value().starts_with(input_digest_)) return;
-  stored_ = stored.value();
+  if (!stored_.starts_with(input_digest_)) return;
   std::stringstream text(stored_.substr(input_digest_.size()));
   Archive(text, true).pass(findings_);
   if (!text) findings_ = {};
@@ -140,8 +137,7 @@ void KeptFindings::keep() {
   std::stringstream text;
   text << input_digest_;
   Archive(text, false).pass(findings_);
-  if (text.str() != stored_)
-    std::ignore = results::OwnFiles(folder_, "findings").replace({{kFindingsFile, text.str()}});
+  if (text.str() != stored_) results::write_cache(folder_, kFindingsFile, text.str());
 }
 
 }  // namespace flatline::study

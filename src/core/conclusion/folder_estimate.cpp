@@ -1,18 +1,13 @@
 // The cache begins with a line that has the digest of its inputs. Rows of CSV follow, for the
-// worlds that are done. Its own digest stands in the list of flatline's files, so a changed file is
-// not read.
+// worlds that are done.
 #include "conclusion/folder_estimate.hpp"
 
 #include <algorithm>
 #include <cmath>
-#include <memory>
-#include <mutex>
-#include <tuple>
 
 #include "build_info.hpp"
 #include "conclusion/decision.hpp"
 #include "flatline/base/evenly.hpp"
-#include "flatline/random/kept_laws.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/results/own_files.hpp"
 #include "flatline/results/sha256.hpp"
@@ -20,13 +15,15 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "report/input/facts.hpp"
 #include "report/text/next_step.hpp"
-#include "results/counted_mark.hpp"
+#include "results/caches.hpp"
 #include "results/one_off_columns.hpp"
 #include "scenario/node_sample.hpp"
-#include "sim/external/programs.hpp"
+#include "sweep/cells_in_memory.hpp"
 #include "sweep/estimated_plan.hpp"
-#include "sweep/estimated_rows.hpp"
+#include "sweep/kept_counts.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::study {
 namespace {
@@ -49,6 +46,67 @@ std::string depth_for(const sweep::Plan& plan, const Judging& judging) {
   return report::format_depth(monthly * report::kOnceAMonth);
 }
 
+// Whether an estimate could decide a verdict. A team also gets more crash experiments with it.
+bool has_open_target(const report::Grid& grid, bool has_teams) {
+  return std::ranges::any_of(grid.points, [&](const report::GridPoint& point) {
+    return (point.apart.standing == Standing::undecided ||
+            point.counted.standing == Standing::undecided) &&
+           (!point.is_surely_quiet || (has_teams && !point.time.has_hi()));
+  });
+}
+
+bool needs_estimate(const FolderTable& count, const Judging& judging, bool has_to_choose) {
+  if (!count.plan || (!has_to_choose && judging.targets.empty()) || !takes_estimate(count))
+    return false;
+  const report::Grid grid = value_or_fail(read_grid(count.input, asked_by(judging)), kInputOutput);
+  if (has_open_target(grid, price_of(*count.plan).crashes_ns > 0)) return true;
+  if (!has_to_choose) return false;
+  const auto cells = value_or_fail(results::read_file(count.folder + "/cells.csv"), kInputOutput);
+  return has_few_alarms(grid, value_or_fail(results::read_csv(cells), kInputOutput));
+}
+
+// By world. A world that is not done has no lines.
+std::vector<std::string> cached_lines(const std::string& folder, const sweep::Plan& plan,
+                                      const std::string& key) {
+  std::vector<std::string> lines(plan.worlds.size());
+  const std::string stored = results::read_cache(folder, results::kEstimateCache);
+  const auto table = results::read_csv(stored.starts_with(key) ? stored.substr(key.size()) : "");
+  if (!table || table.value().columns != cell_columns(plan)) return lines;
+  for (const std::vector<results::Cell>& row : table.value().rows) {
+    const auto cell = static_cast<std::size_t>(results::cell_number(row.front()).value_or(0));
+    const auto later =
+        std::ranges::upper_bound(plan.worlds, cell, {}, &sweep::WorldOutline::first_cell);
+    results::append_csv_row(lines[static_cast<std::size_t>(later - plan.worlds.begin()) - 1], row);
+  }
+  return lines;
+}
+
+// Runs the plan with "down_to", from the sums that its count has kept.
+std::string estimate_csv(const FolderTable& count, const std::string& down_to,
+                         const Effort& effort) {
+  auto counts = sweep::kept_counts(count.folder);
+  const sweep::Plan plan = with_estimate(count.plan.value(), down_to, counts.empty()).value();
+  const std::string key =
+      results::sha256_hex(count.manifest.digest + plan.sha256(FLATLINE_VERSION)) + "\n";
+  std::vector<std::string> lines = cached_lines(count.folder, plan, key);
+  std::vector<sweep::Portion> open = all_portions(plan);
+  std::erase_if(open, [&](const sweep::Portion& one) { return !lines[one.world].empty(); });
+  const auto tell = [&](const sweep::Progress& progress) {
+    if (effort.on_progress) effort.on_progress(progress.done);
+  };
+  const bool is_whole =
+      measure_lines(plan, open, {suitable_engine(plan), effort.jobs, effort.stop, tell},
+                    {.most_ns = 2 * kLongestNs, .follows_count = true}, std::move(counts),
+                    [&](std::size_t w, std::string own) { lines[w] = std::move(own); });
+  std::string csv = results::write_csv({cell_columns(plan), {}});
+  for (const std::string& own : lines) csv += own;
+  results::write_cache(count.folder, results::kEstimateCache, key + csv);
+  if (!is_whole)
+    fail(kInterrupted, "interrupted; the counted tables in " + count.folder +
+                           " are whole, and the same command continues the estimate");
+  return csv;
+}
+
 }  // namespace
 
 // Ten false alarms give a rate within a factor of two.
@@ -66,98 +124,25 @@ bool has_few_alarms(const report::Grid& grid, const results::Table& rows) {
 }
 
 std::optional<sweep::Plan> plan_of_own_estimate(const sweep::Plan& plan, const Judging& judging) {
-  const double of_rows = kOfRowNs * static_cast<double>(plan.rows);
-  if (plan.base.down_to || sweep::declines_estimate(plan) || sim::has_program(plan.base) ||
-      of_rows > kLongestNs)
-    return std::nullopt;
+  if (!may_estimate_by_itself(plan)) return std::nullopt;
   std::optional<sweep::Plan> out = sweep::with_estimate(plan, depth_for(plan, judging));
-  if (out && of_rows + sweep::planned_estimate_ns(*out) > kLongestNs) out.reset();
+  if (out && kOfRowNs * static_cast<double>(plan.rows) + price_of(*out).estimate_ns > kLongestNs)
+    out.reset();
   return out;
 }
 
-std::optional<FolderEstimate> FolderEstimate::of(const std::string& folder, const sweep::Plan& plan,
-                                                 const Judging& judging) {
-  const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
-  if (manifest.down_to || manifest.engine == kReplay || !manifest.complete ||
-      manifest.edition != results::kEdition)
-    return std::nullopt;
-  std::optional<sweep::Plan> estimated = plan_of_own_estimate(plan, judging);
-  if (!estimated) return std::nullopt;
-  const report::Conclusion count = conclude(folder, &plan, judging, nullptr);
-  const std::string cells = value_or_fail(results::read_file(folder + "/cells.csv"), kInputOutput);
-  // Rows that somebody has edited may be others than those of the plan.
-  if (results::sha256_hex(cells) != manifest.digest) return std::nullopt;
-  FolderEstimate out;
-  out.counted_ = value_or_fail(results::read_csv(cells), kInputOutput);
-  if (!has_few_alarms(count.grid, out.counted_)) return std::nullopt;
-  out.folder_ = folder;
-  out.plan_ = *std::move(estimated);
-  out.meeting_ = count.meeting;
-  out.key_ = results::sha256_hex(manifest.digest + plan.sha256(FLATLINE_VERSION) +
-                                 out.plan_.base.down_to.value_or("")) +
-             "\n";
-  out.lines_.resize(plan.worlds.size());
-  out.read_cache();
-  return out;
-}
-
-void FolderEstimate::read_cache() {
-  const std::string path = folder_ + "/" + results::kEstimateCache;
-  if (results::origin_of(path) != results::Origin::own) return;
-  const Result<std::string> stored = results::read_file(path);
-  if (!stored || !stored.value().starts_with(key_)) return;
-  const auto table = results::read_csv(std::string_view(stored.value()).substr(key_.size()));
-  if (!table) return;
-  for (const std::vector<results::Cell>& row : table.value().rows) {
-    const auto cell = static_cast<std::size_t>(results::cell_number(row.front()).value_or(0));
-    const auto later =
-        std::ranges::upper_bound(plan_.worlds, cell, {}, &sweep::WorldOutline::first_cell);
-    results::append_csv_row(lines_[static_cast<std::size_t>(later - plan_.worlds.begin()) - 1],
-                            row);
-  }
-}
-
-bool FolderEstimate::is_complete() const {
-  return std::ranges::none_of(lines_, &std::string::empty);
-}
-
-void FolderEstimate::complete(const Effort& effort) {
-  if (is_complete()) return;
-  const random::KeptLaws kept;
-  std::vector<std::size_t> first_rows{0};
-  double all_ns = 0, done_ns = 0;
-  for (std::size_t w = 0; w < lines_.size(); ++w) {
-    first_rows.push_back(first_rows.back() + plan_.worlds[w].rows);
-    all_ns += lines_[w].empty() ? plan_.worlds[w].estimate_ns : 0;
-  }
-  std::mutex one_at_a_time;
-  sweep::Cores cores(std::max(1U, effort.jobs) - 1);
-  cores.for_each(lines_.size(), [&](std::size_t w) {
-    double before = 0;
-    const auto go_on = [&](double done) {
-      const std::lock_guard lock(one_at_a_time);
-      done_ns += plan_.worlds[w].estimate_ns * (done - std::exchange(before, done));
-      if (effort.on_progress) effort.on_progress(done_ns / all_ns);
-      return effort.stop == nullptr || !*effort.stop;
-    };
-    if (!lines_[w].empty() || !go_on(0)) return;
-    lines_[w] =
-        sweep::estimated_lines(plan_, w, counted_, first_rows[w], go_on, cores).value_or("");
-    go_on(1);
-  });
-  std::ignore =
-      results::OwnFiles(folder_, "estimate").replace({{results::kEstimateCache, key_ + csv()}});
-}
-
-std::string FolderEstimate::csv() const {
-  std::string text = results::write_csv({sweep::cell_columns(plan_), {}});
-  for (const std::string& lines : lines_) text += lines;
-  return text;
-}
-
-report::TableLots FolderEstimate::rows() const {
-  const auto table = std::make_shared<const results::Table>(results::read_csv(csv()).value());
-  return [table](const report::UseLot& use) { return use(*table); };
+FolderTable with_needed_estimate(FolderTable count, const Judging& judging, bool has_to_choose,
+                                 const Effort& effort,
+                                 const std::function<void(const std::string&)>& announce) {
+  FolderTable stored = with_stored_estimate(count);
+  if (!needs_estimate(count, judging, has_to_choose)) return stored;
+  const std::string down_to = depth_for(count.plan.value(), judging);
+  if ((stored.plan && stored.plan->base.down_to == down_to) ||
+      !plan_of_own_estimate(*count.plan, judging))
+    return stored;
+  announce(down_to);
+  add_estimate(count, estimate_csv(count, down_to, effort));
+  return count;
 }
 
 }  // namespace flatline::study

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <map>
 #include <memory>
+#include <utility>
 
 #include "conclusion/deadline_ties.hpp"
 #include "conclusion/findings.hpp"
@@ -126,13 +127,6 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
   c.asked.preferred = meeting[found.setting]->cell;
   if (c.choice.best->cell != c.asked.preferred) out.without_headroom = c.choice.best;
   c.choice = choose(c.grid, c.asked, all);
-  if (!effort.has_details || !found.headroom.has_faults || found.headroom.asked <= 1) return;
-  const auto find_rates = [&] { return worse_rates(c, plan, found, effort); };
-  for (const auto& [cell, rate] : find_once(effort, &Findings::worse_rates, find_rates)) {
-    const auto point = std::ranges::find(c.grid.points, cell, &GridPoint::cell);
-    if (point != c.grid.points.end()) out.worse_line.emplace_back(*point).rate.mean = rate;
-  }
-  std::ranges::stable_sort(out.worse_line, report::is_sooner);
 }
 
 // If the timeout is a multiple of the interval, a heartbeat is due just at the deadline. This tries
@@ -151,7 +145,7 @@ std::optional<report::TimeoutTie> find_timeout_tie(sweep::World world, const std
     world.cells.emplace_back(own).judged.setting.front() = timeout + step;
   prepare_rerun(world, {});
   constexpr double kMostNs = 5e8, kNearlyAsGood = 0.9;
-  if (ordinary_ns(world) > kMostNs) return std::nullopt;
+  if (count_ns(world) > kMostNs) return std::nullopt;
   const auto rows = rerun(world, {{state, rare::Precision::rough}}, effort);
   std::optional<report::TimeoutTie> out;
   const auto rate_of = [&](std::size_t cell) {
@@ -221,8 +215,6 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
   sweep::Cores(effort.jobs > 1 ? 1 : 0).for_each(2, [&](std::size_t job) {
     job == 0 ? add_groups() : add_incident();
   });
-  if (effort.has_details && !c.asked.survives)
-    out.tie = find_once(effort, &Findings::tie, [&] { return timeout_tie_in(c, plan, effort); });
 }
 
 }  // namespace
@@ -253,6 +245,29 @@ void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judgin
   }
   if (obstacle.empty() && plan != nullptr && c.choice.best)
     add_details(c, *plan, judging, effort, out);
+  c.robustness = std::make_shared<const report::Robustness>(std::move(out));
+}
+
+void add_minor_remarks(report::Conclusion& c, const sweep::Plan& plan, const Effort& effort) {
+  if (!c.choice.best || c.input.source.earlier || !c.input.source.complete ||
+      c.grid.situation != c.input.facts ||
+      std::cmp_greater_equal(c.grid.points.back().cell, plan.cells))
+    return;
+  const random::KeptLaws kept;
+  report::Robustness out = robustness_of(c);
+  if (c.asked.preferred && effort.findings != nullptr && out.headroom && out.headroom->has_faults &&
+      out.headroom->asked > 1) {
+    const auto find_rates = [&] {
+      return worse_rates(c, plan, effort.findings->headroom.value(), effort);
+    };
+    for (const auto& [cell, rate] : find_once(effort, &Findings::worse_rates, find_rates)) {
+      const auto point = std::ranges::find(c.grid.points, cell, &GridPoint::cell);
+      if (point != c.grid.points.end()) out.worse_line.emplace_back(*point).rate.mean = rate;
+    }
+    std::ranges::stable_sort(out.worse_line, report::is_sooner);
+  }
+  if (!c.asked.survives && c.grid.detectors[c.choice.best->detector].kind != detect::kProgram)
+    out.tie = find_once(effort, &Findings::tie, [&] { return timeout_tie_in(c, plan, effort); });
   c.robustness = std::make_shared<const report::Robustness>(std::move(out));
 }
 

@@ -16,6 +16,10 @@ Judging with_usual_limit(Judging judging);
 void add_robustness(report::Conclusion& conclusion, const sweep::Plan* plan, const Judging& judging,
                     const Effort& effort);
 
+/// Adds the faint line of a worse world if the effort has findings, and a slightly longer timeout.
+void add_minor_remarks(report::Conclusion& conclusion, const sweep::Plan& plan,
+                       const Effort& effort);
+
 /// How many heartbeats in a row the world's only cell can miss without a false alarm in `state`.
 /// The next heartbeat may be as late as jitter and 99 % of the delays make it. Empty unless nodes
 /// push their heartbeats over UDP to a fixed timeout.

@@ -168,8 +168,8 @@ class HeadroomSearch {
     std::optional<RerunResult> found;
     // Faults that overlap leave no gap, so no setting holds.
     const bool has_gaps = apply_stress(world, stress, factor, judging);
-    if (has_gaps && ordinary_ns(world) <= kMostRerunNs)
-      found = rerun(world, wanted_for(judging, world.scenario), effort_);
+    if (has_gaps)
+      found = rerun(world, wanted_for(judging, world.scenario), effort_, judging, Times::if_quiet);
     for (std::size_t i = 0; i < batch.size(); ++i) {
       Tried& own = tried_[batch[i]];
       own.holds = found.has_value();
@@ -274,7 +274,7 @@ bool is_fragile(const std::vector<sweep::World>& worlds, const Judging& judging,
                       [&](const Numbers&) { return worlds; },
                       [](const Numbers& left) { return left; }};
   Effort silent{effort.jobs, effort.stop};
-  silent.rerun_ns = effort.rerun_ns / static_cast<double>(stresses_in(worlds, judging).size());
+  silent.budget_ns = effort.budget_ns;
   HeadroomSearch search(alone, judging, silent);
   return !search.best_at(report::kUsualHeadroom) && search.tried().front().load > 1;
 }

@@ -103,7 +103,7 @@ report::TableLots judged(const report::TableLots& rows, const Judging& judging) 
       std::vector<report::Row> own = value_or_fail(report::read_rows(lot), kInvalid).rows;
       const LotJudge with_one_offs(own, judging);
       results::Table out = lot;
-      if (lot.index_of(results::kOneOffMistakes)) {
+      if (lot.index_of(results::kRecurringRate)) {
         for (report::Row& row : own) row = report::without_one_offs(std::move(row));
         add_verdicts(report::kRecurringTargets, LotJudge(own, judging), judging, out);
       }

@@ -54,7 +54,7 @@ std::vector<Worsening> worsenings_in(const std::vector<sweep::World>& worlds) {
 class MarginFinder {
  public:
   MarginFinder(const report::Conclusion& c, std::vector<sweep::World> worlds,
-               const Judging& judging, const Effort& effort, double budget_ns)
+               const Judging& judging, const Effort& effort)
       : grid_(c.grid),
         best_(*c.choice.best),
         all_(worsenings_in(worlds)),
@@ -62,7 +62,7 @@ class MarginFinder {
         silence_s_(std::max(best_.time.mean / 2, best_.time.mean - interval_s_ / 2)),
         load_(load_of(best_, judging)),
         headroom_(robustness_of(c).headroom.value_or(report::Headroom{}).factor.value_or(1)),
-        prober_(std::move(worlds), judging, load_, effort, budget_ns),
+        prober_(std::move(worlds), judging, load_, effort),
         effort_(effort) {}
 
   std::vector<Margin> find() {
@@ -228,10 +228,9 @@ class MarginFinder {
 
 std::vector<Margin> margins_of(const report::Conclusion& conclusion,
                                std::vector<sweep::World> worlds, const Judging& judging,
-                               const Effort& effort, double budget_ns) {
+                               const Effort& effort) {
   const random::KeptLaws kept;
-  std::vector<Margin> margins =
-      MarginFinder(conclusion, std::move(worlds), judging, effort, budget_ns).find();
+  std::vector<Margin> margins = MarginFinder(conclusion, std::move(worlds), judging, effort).find();
   for (const std::string& faults : robustness_of(conclusion).without_margin) {
     margins.push_back({faults, Margin::Aspect::rate});
     margins.push_back({faults, Margin::Aspect::length});

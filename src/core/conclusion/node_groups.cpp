@@ -100,8 +100,9 @@ std::vector<report::GroupRate> group_rates(const std::vector<sweep::World>& worl
       sweep::World world = whole;
       watch_only(world.scenario, group);
       prepare_rerun(world, judging);
-      if (constexpr double kMostNs = 3e9; ordinary_ns(world) > kMostNs) return {};
-      const std::optional<RerunResult> found = rerun(world, {{state}}, effort);
+      if (constexpr double kMostNs = 3e9; count_ns(world) > kMostNs) return {};
+      const std::optional<RerunResult> found =
+          rerun(world, {{state}}, effort, of_node, Times::always);
       if (!found) return {};
       const std::vector<report::Row>& rows = found->cells.front();
       report::GroupRate own{names_of_group(whole.scenario, group),

@@ -17,19 +17,16 @@ constexpr double kUsedOfLimit = 0.95;
 
 }  // namespace
 
-Prober::Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, Effort effort,
-               double budget_ns)
+Prober::Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, Effort effort)
     : worlds_(std::move(worlds)),
       judging_(judging),
       effort_(std::move(effort)),
-      ceiling_(std::fmax(kUsedOfLimit, std::sqrt(load))),
-      budget_ns_(budget_ns) {
+      ceiling_(std::fmax(kUsedOfLimit, std::sqrt(load))) {
   for (sweep::World& world : worlds_) {
     prepare_rerun(world, judging);
     is_memoryless_ = is_memoryless_ && is_memoryless_in(world);
-    planned_ns_ += ordinary_ns(world);
-    if (world.scenario.down_to)
-      planned_ns_ += sweep::planned_estimate_ns(world, rare::Precision::side_unseen);
+    planned_ns_ += count_ns(world);
+    if (world.scenario.down_to) planned_ns_ += estimate_ns(world, rare::Precision::side_unseen);
   }
 }
 
@@ -53,10 +50,10 @@ ProbeResult Prober::probe(const std::vector<Worsening>& worse, double factor,
 // A setting fails only if an estimate itself exceeds its limit. A wide interval proves nothing.
 ProbeResult Prober::judge(const sweep::World& world) {
   using Shown = ProbeResult::Outcome;
-  effort_.rerun_ns = (budget_ns_ - used_ns_) / 2;
+  effort_.rerun_ns = *effort_.budget_ns / 2;
   if (planned_ns_ > effort_.rerun_ns * static_cast<double>(worlds_.size())) return {};
   const auto found =
-      rerun(world, wanted_for(judging_, world.scenario, ceiling_), effort_, judging_, &used_ns_);
+      rerun(world, wanted_for(judging_, world.scenario, ceiling_), effort_, judging_);
   if (!found) return {};
   const std::vector<report::Row>& rows = found->cells.front();
   const LotJudge row_judge(rows, judging_);

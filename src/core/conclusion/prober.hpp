@@ -16,9 +16,9 @@ class Prober {
  public:
   /// `worlds`: one for each condition, with the chosen setting as its only cell. A probe ends at
   /// the first that fails, so the worst should come first. `load`: the upper bound of the choice's
-  /// false alarms over the limit. All probes share `budget_ns`. REQUIRES: `judging` outlives this.
-  Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, Effort effort,
-         double budget_ns);
+  /// false alarms over the limit. All probes share the effort's budget. REQUIRES: `judging`
+  /// outlives this.
+  Prober(std::vector<sweep::World> worlds, const Judging& judging, double load, Effort effort);
 
   /// Whether the detector remembers nothing, and no fault strikes a monitor. Rare faults then
   /// neither move its detection time nor change how it takes the next fault.
@@ -43,8 +43,8 @@ class Prober {
   std::vector<sweep::World> worlds_;
   const Judging& judging_;
   Effort effort_;
-  double ceiling_, budget_ns_;
-  double used_ns_ = 0, planned_ns_ = 0;
+  double ceiling_;
+  double planned_ns_ = 0;
   bool is_memoryless_ = true;
 };
 

@@ -17,16 +17,16 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/scripted.hpp"
-#include "rare/teams/team_estimate.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/axes.hpp"
-#include "sweep/estimated.hpp"
+#include "sweep/measure.hpp"
 #include "sweep/world_measurer.hpp"
 
 namespace flatline::study {
 namespace {
 
-constexpr double kPingNs = 300;  // of a ping, or of any heartbeat on the event engine
+// The longest count. A report must not repeat the work of many machines.
+constexpr double kMostRerunNs = 6e10;
 // So many heartbeats give the detection time of a detector without memory.
 constexpr double kHeartbeatsForTimes = 1e5;
 
@@ -42,9 +42,10 @@ void shorten_run(sweep::World& world) {
       std::min(scenario.duration, std::max(enough, scenario.push.interval * kFewestIntervals));
 }
 
-RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
-                          const sweep::WorldMeasurer& measurer,
-                          const std::optional<sweep::Estimated>& estimated) {
+RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& measured) {
+  const qos::Tally& tally = measured.count.tally;
+  const std::optional<sweep::Estimated>& estimated = measured.rates;
+  const sweep::WorldMeasurer measurer(world, tally, measured.crashes);
   RowsOfCells rows(world.cells.size());
   for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
     const std::vector<qos::Estimate> all = measurer.measure(judged.tallied, 0, estimated).measures;
@@ -69,9 +70,9 @@ RowsOfCells measured_rows(const sweep::World& world, const qos::Tally& tally,
   return rows;
 }
 
-bool fails_a_time_limit(const std::vector<report::Row>& rows, const Judging& judging) {
+bool fails_a_limit(const std::vector<report::Row>& rows, const Judging& judging, bool on_rate) {
   for (std::size_t t = 0; t < judging.targets.size(); ++t) {
-    if (!judging.targets[t].is_rate() &&
+    if (judging.targets[t].is_rate() == on_rate &&
         LotJudge(rows, judging).judge({0, rows.size()}, t).standing != Standing::met)
       return true;
   }
@@ -101,12 +102,6 @@ bool is_memoryless_in(const sweep::World& world) {
   return true;
 }
 
-double ordinary_ns(const sweep::World& world) {
-  const sweep::WorldOutline outline = sweep::plan_of({world}).worlds.front();
-  return outline.coupled || world.scenario.push.asks ? kPingNs * outline.heartbeats
-                                                     : sweep::expected_ns(outline);
-}
-
 void prepare_rerun(sweep::World& world, const Judging& judging) {
   // A limit on the 99.9th percentile or on the maximum needs the whole run.
   const bool needs_tail = std::ranges::any_of(judging.targets, [](const auto& target) {
@@ -132,43 +127,56 @@ std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
   return wanted;
 }
 
-std::optional<RerunResult> rerun(const sweep::World& world,
-                                 const std::vector<sweep::WantedRate>& wanted, const Effort& effort,
-                                 const Judging& judging, double* work) {
+namespace {
+
+std::optional<RerunResult> measure_again(const sweep::World& world,
+                                         const std::vector<sweep::WantedRate>& wanted,
+                                         const Effort& effort, const Judging& judging, Times times,
+                                         double& work) {
   const bool estimates = world.scenario.down_to && !wanted.empty();
   if (estimates && !rare::obstacle_in(world.scenario).empty()) return std::nullopt;
-  const sweep::Plan plan = sweep::plan_of({world});
-  sweep::ExecuteOptions options;
-  options.engine = sweep::suitable_engine(plan);
-  options.stop = effort.stop;
-  options.jobs = std::max(1U, effort.jobs);
-  std::optional<qos::Tally> tally;
-  const auto keep = [&](std::size_t, const sweep::World&, const qos::Tally& sum) { tally = sum; };
-  if (sweep::execute_in_memory(std::span(&plan, 1), keep, options).outcome !=
-          sweep::Outcome::finished ||
-      !tally)
-    return std::nullopt;
-  double unread = 0;
-  if (work == nullptr) work = &unread;
-  *work += ordinary_ns(world);
+  const unsigned jobs = std::max(1U, effort.jobs);
+  std::optional<qos::Tally> tally = count_world(world, {{}, jobs, effort.stop, {}});
+  if (!tally) return std::nullopt;
+  sweep::Measured measured{{{}, *std::move(tally)}};
+  work += count_ns(world);
   const bool has_time_limit = !std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
-  const bool needs_times = judging.targets.empty() || has_time_limit;
-  auto crashes = needs_times ? sweep::crash_experiments(world, *tally, 1) : std::nullopt;
-  if (crashes) *work += rare::expected_crashes_ns(world.scenario);
-  const sweep::WorldMeasurer measurer(world, *tally, std::move(crashes));
-  if (!estimates || has_time_limit) {
-    RerunResult counted{measured_rows(world, *tally, measurer, std::nullopt), estimates};
-    const auto is_slow = [&](const auto& rows) { return fails_a_time_limit(rows, judging); };
-    if (!estimates || std::ranges::all_of(counted.cells, is_slow)) return counted;
-  }
-  const auto go_on = [&, most = *work + effort.rerun_ns](double) {
-    return *work < most && (effort.stop == nullptr || !*effort.stop);
+  const auto add_times = [&] {
+    measure(world, {.times = has_time_limit, .one_offs = false, .rates = false}, measured,
+            {.used_ns = &work});
+    return measured_rows(world, measured);
   };
-  sweep::Cores cores(options.jobs - 1);
-  const std::optional<sweep::Estimated> estimated =
-      sweep::Estimated::of(world, go_on, &cores, wanted, work);
-  if (!estimated) return std::nullopt;
-  return RerunResult{measured_rows(world, *tally, measurer, estimated)};
+  if (!estimates) return RerunResult{add_times()};
+  if (has_time_limit && times == Times::first) {
+    RerunResult counted{add_times(), true};
+    const auto is_slow = [&](const auto& rows) { return fails_a_limit(rows, judging, false); };
+    if (std::ranges::all_of(counted.cells, is_slow)) return counted;
+  }
+  const auto go_on = [&, most = work + effort.rerun_ns](double) {
+    return work < most && (effort.stop == nullptr || !*effort.stop);
+  };
+  sweep::Cores cores(jobs - 1);
+  if (!measure(world, {.times = false, .states = wanted}, measured, {go_on, &cores, &work}))
+    return std::nullopt;
+  RerunResult out{measured_rows(world, measured)};
+  const auto is_noisy = [&](const auto& rows) { return fails_a_limit(rows, judging, true); };
+  if (times == Times::always ||
+      (times == Times::if_quiet && !std::ranges::all_of(out.cells, is_noisy)))
+    out.cells = add_times();
+  return out;
+}
+
+}  // namespace
+
+std::optional<RerunResult> rerun(const sweep::World& world,
+                                 const std::vector<sweep::WantedRate>& wanted, Effort effort,
+                                 const Judging& judging, Times times) {
+  if (effort.budget_ns != nullptr) effort.rerun_ns = std::min(effort.rerun_ns, *effort.budget_ns);
+  if (effort.rerun_ns <= 0 || count_ns(world) > kMostRerunNs) return std::nullopt;
+  double work = 0;
+  std::optional<RerunResult> out = measure_again(world, wanted, effort, judging, times, work);
+  if (effort.budget_ns != nullptr) *effort.budget_ns -= work;
+  return out;
 }
 
 }  // namespace flatline::study

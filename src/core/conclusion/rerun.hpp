@@ -9,6 +9,7 @@
 #include "conclusion/doubts.hpp"
 #include "results/consequence.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::study {
 
@@ -17,10 +18,6 @@ using RowsOfCells = std::vector<std::vector<report::Row>>;
 
 /// Whether no detector remembers anything, and no fault strikes a monitor.
 bool is_memoryless_in(const sweep::World& world);
-/// No rerun may take longer than this, because a report must not repeat the work of many machines.
-inline constexpr double kMostRerunNs = 6e10;
-/// About how many nanoseconds of a core with 2 GHz the ordinary run takes.
-double ordinary_ns(const sweep::World& world);
 
 /// Takes out the one-off faults, makes ties late, and shortens the run as far as the targets allow.
 void prepare_rerun(sweep::World& world, const Judging& judging);
@@ -34,12 +31,14 @@ struct RerunResult {
   bool is_estimate_skipped = false;  ///< All cells miss a time limit, so rates are only counted.
 };
 
+/// When a team gets crash experiments, if a target limits the time. A verdict needs only one miss.
+enum class Times : std::uint8_t { first, if_quiet, always };
+
 /// Estimates the `wanted` rates if the scenario has "down_to". Returns nothing if that is
-/// impossible, or if the effort's `rerun_ns` are used up. `judging` supplies the time limits.
-/// `work`, if it is given, grows by the nanoseconds that were used.
+/// impossible, or if it takes more work than the effort allows.
 std::optional<RerunResult> rerun(const sweep::World& world,
-                                 const std::vector<sweep::WantedRate>& wanted, const Effort& effort,
-                                 const Judging& judging = {}, double* work = nullptr);
+                                 const std::vector<sweep::WantedRate>& wanted, Effort effort,
+                                 const Judging& judging = {}, Times times = Times::first);
 
 /// Picks among the rows of one setting. An empty `state` means the state that a cluster acts on.
 template <typename Row, typename StateOf>

@@ -82,11 +82,14 @@ class WorldEstimate {
  private:
   bool run_group(const Group& group) {
     const Subset own(steady_, settings_, group.settings);
-    const double share = (1 - done_) * usual_work(steady_, classes_.size(), group) / work_left();
+    const double usual = usual_work(steady_, classes_.size(), group), left = work_left();
+    const double share = (1 - done_) * usual / left;
     Task task{
         task_.down_to,
         [&, before = done_](double done) { return task_.go_on(done_ = before + share * done); },
-        task_.for_each, std::vector<RowGoal>(own.rows.size()), task_.work};
+        task_.for_each, std::vector<RowGoal>(own.rows.size()), work_};
+    // A hard group leaves the later groups their usual work.
+    task.most_work = std::max(usual, last_work_ - *work_ - (left - usual));
     std::vector<RowEstimate> so_far(own.rows.size(), RowEstimate(0));
     for (const Subset::Row& row : own.rows) {
       so_far[row.own] = estimates_[row.among_all];
@@ -166,7 +169,9 @@ class WorldEstimate {
   std::set<std::size_t> open_;                     // the settings without rates
   std::vector<VouchedRate> rates_;
   std::vector<RowEstimate> estimates_;
-  double done_ = 0;
+  double done_ = 0, own_work_ = 0;
+  double* work_ = task_.work != nullptr ? task_.work : &own_work_;
+  double last_work_ = *work_ + task_.most_work;
 };
 
 }  // namespace

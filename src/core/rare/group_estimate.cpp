@@ -24,7 +24,7 @@ constexpr double kWorkOfEvent = 200, kWorkOfEpisode = 2000, kWorkOfRun = 1e5;
 // Up to kWorkForSmooth, a group aims at kSmooth, which gives a smooth curve. After that it aims at
 // kPromised, up to kMostWork (at most about a minute). It seeks ways that it has hardly seen up to
 // kWorkForSeeking.
-constexpr double kWorkForSmooth = 1e8, kWorkForSeeking = 8e8, kMostWork = 2e10;
+constexpr double kWorkForSmooth = 1e8, kWorkForSeeking = 8e8;
 // Effective counts of false alarms at which the ends of an interval differ by a factor of 1.25 and
 // of 1.8.
 constexpr double kSmooth = 400, kPromised = 60;
@@ -160,13 +160,14 @@ bool GroupEstimate::run() {
   constexpr std::size_t kAtOnce = 16;  // runs between two looks at the limit of work
   constexpr double kNearEnd = 0.8;     // The usual work alone moves the progress no further.
   const double before = work_, usual = usual_work(scenario_, classes_.size(), group_);
+  const double most = std::min(kMostWork, before + task_.most_work);
   double done = 0;
-  while (work_ < kMostWork && !is_too_large_ && !can_end_early()) {
+  while (work_ < most && !is_too_large_ && !can_end_early()) {
     const std::vector<std::size_t> runs = next_runs();
     if (runs.empty() || leave_hard_settings_open()) break;
     done = std::max({done, std::min(kNearEnd, (work_ - before) / usual),
                      std::min(share_tried(), share_done())});
-    for (std::size_t i = 0; i < runs.size() && work_ < kMostWork; i += kAtOnce) {
+    for (std::size_t i = 0; i < runs.size() && work_ < most; i += kAtOnce) {
       if (!add_runs(std::span(runs).subspan(i, std::min(kAtOnce, runs.size() - i)), done))
         return false;
     }

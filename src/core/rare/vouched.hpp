@@ -2,6 +2,7 @@
 // Estimates the rates of rare false alarms to the precision asked for each row of results. A rate
 // is either trusted ("vouched for"), or comes with the reason why it may be too low.
 
+#include <cmath>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -38,6 +39,9 @@ struct RowGoal {
 /// Calls job(0) to job(count - 1), in any order and on any threads.
 using ForEach = std::function<void(std::size_t count, const std::function<void(std::size_t)>& job)>;
 
+/// The limit of work for settings that share their episodes.
+inline constexpr double kMostWork = 2e10;
+
 struct Task {
   double down_to = 0;
   GoOn go_on;             ///< Called at least once for each batch of runs.
@@ -46,6 +50,7 @@ struct Task {
   /// Grows by the work that is done, in about nanoseconds. It follows from counts and changes only
   /// between batches of runs, so `go_on` may decide by it. May be null.
   double* work = nullptr;
+  double most_work = HUGE_VAL;  ///< After this much, the intervals stay as wide as they are.
 };
 
 /// The same as estimate(), which leaves a rate with a doubt empty.

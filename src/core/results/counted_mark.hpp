@@ -1,6 +1,5 @@
 #pragma once
-// How the column "estimated" marks a row whose rate is imprecise, or only counted, and where a
-// folder keeps its estimate.
+// How the column "estimated" marks a row whose rate is imprecise, or only counted.
 
 #include <string_view>
 
@@ -10,8 +9,5 @@ namespace flatline::results {
 inline constexpr std::string_view kShortOfGoal = "short of ";
 /// The reason follows, as a clause.
 inline constexpr std::string_view kCountedBecause = "; counted, because ";
-
-/// Unlike other files with this prefix, it outlives a change of the targets.
-inline constexpr const char* kEstimateCache = ".flatline-estimate";
 
 }  // namespace flatline::results

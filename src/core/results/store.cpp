@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "counted_mark.hpp"
+#include "caches.hpp"
 #include "files.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/results/own_files.hpp"
@@ -171,7 +171,8 @@ Result<std::monostate> remove_work(const std::string& path) {
   std::vector<fs::path> left;
   for (const auto& entry : fs::directory_iterator(path, error)) {
     const std::string name = entry.path().filename().string();
-    if ((name.starts_with(kWorking) && name != kListOfFiles && name != kEstimateCache) ||
+    if ((name.starts_with(kWorking) && name != kListOfFiles && name != kEstimateCache &&
+         name != kCountsCache) ||
         shard_of(name))
       left.push_back(entry.path());
   }

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 #include <tuple>
+#include <utility>
 
 #include "detect/program.hpp"
 #include "flatline/study/answer.hpp"
@@ -61,7 +62,8 @@ std::optional<qos::Mistake> mistake_in(const AlarmRow& row, const scenario::Scen
   return std::nullopt;
 }
 
-ListedAlarm repeat_alarm(sweep::Plan plan, const AlarmRow& row, const std::string& where) {
+ListedAlarm repeat_alarm(sweep::Plan plan, const AlarmRow& row, const std::string& where,
+                         bool must_recur = true) {
   const double cell = row.number("cell");
   if (cell < 0 || cell >= static_cast<double>(plan.cells))
     fail(kInvalid, where + " names no cell of the scenario");
@@ -80,6 +82,10 @@ ListedAlarm repeat_alarm(sweep::Plan plan, const AlarmRow& row, const std::strin
     if (!wanted || name_of(judged.state) != row.text("state")) continue;
     if (auto found = sim::retrace(world.scenario, world.warm_up, setting, judged.tallied, *wanted))
       return {std::move(plan), std::move(world), judged.state, *std::move(found)};
+    if (must_recur) break;
+    ListedAlarm stored{std::move(plan), std::move(world), judged.state, {}, false};
+    stored.retraced.mistake = *wanted;
+    return stored;
   }
   fail(kInvalid, where +
                      " does not recur with the same start, end and cause; expected the files and "
@@ -148,15 +154,14 @@ std::optional<report::ShownAlarm> nearest_alarm(const std::string& folder, const
 }  // namespace
 
 sweep::Plan repeatable_plan(const std::string& folder) {
-  const results::Manifest manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
+  results::Manifest manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
   if (manifest.engine == kReplay)
     fail(kInvalid, folder +
                        " holds a replay, and a recording does not tell the fate of each heartbeat; "
                        "expected a folder of run or sweep");
-  if (manifest.edition != results::kEdition)
-    fail(kInvalid, folder + " holds the numbers of another edition of flatline (" +
-                       manifest.version +
-                       "), and this one gives others; run the same command with a new --out");
+  // Today's run of an older scenario need not fit the stored rows.
+  if (std::exchange(manifest.edition, results::kEdition) < results::kEdition)
+    manifest.complete = false;
   return stored_plan(folder, manifest);
 }
 
@@ -182,7 +187,7 @@ ListedAlarm listed_alarm(const std::string& folder, std::int64_t number) {
   if (number > count)
     fail(kUsage, "there is no " + where + "; it lists " +
                      report::plural(static_cast<std::uint64_t>(count), "false alarm"));
-  return repeat_alarm(std::move(plan), row, where);
+  return repeat_alarm(std::move(plan), row, where, remark_on_edition(folder).empty());
 }
 
 std::optional<report::ShownAlarm> alarm_for_page(const std::string& folder,

@@ -14,6 +14,7 @@ struct ListedAlarm {
   sweep::World world;  ///< With the alarm's cell alone.
   State state = State::suspected;
   sim::RetracedAlarm retraced;
+  bool recurs = true;  ///< Otherwise an earlier flatline has listed it, and only that row is known.
 
   [[nodiscard]] report::BeatChart chart(const std::string& setting) const;
   [[nodiscard]] std::string cause_in_words() const;
@@ -23,7 +24,7 @@ struct ListedAlarm {
 sweep::Plan repeatable_plan(const std::string& folder);
 
 /// Rows count from 1. Throws Failure with the reason if the alarm cannot be simulated again, or
-/// does not recur.
+/// does not recur in a folder of this edition.
 ListedAlarm listed_alarm(const std::string& folder, std::int64_t number);
 
 /// A false alarm with the choice's main cause, of the choice or of the nearest setting. Empty if

@@ -9,7 +9,6 @@
 
 #include "flatline/sweep/rows.hpp"
 #include "sweep/executor.hpp"
-#include "sweep/tables.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -28,23 +27,10 @@ class CellLines {
   // the work is stopped.
   bool fill(std::vector<Portion> worlds, const std::vector<WantedRate>& wanted) {
     std::erase_if(worlds, [&](const Portion& portion) { return take_shared(portion.world); });
-    if (worlds.empty()) return true;
-    Store store{[&](const Portion& portion, const World& world, const Sum& sum) {
-                  return keep(portion.world, cell_lines(plan_, world, sum, std::nullopt));
-                },
-                {},
-                {},
-                {}};
-    store.keep_estimated = [&](const Portion& portion, const World& world, const Sum& sum,
-                               Estimated estimated) {
-      return keep(portion.world, cell_lines(plan_, world, sum, std::move(estimated)));
-    };
-    store.wants_recurring = true;
-    store.wanted_rates = wanted;
-    // Nothing is written, so nothing can go wrong.
-    return run_portions(std::span(&plan_, 1), std::move(worlds), std::move(store), options_, true)
-               .value()
-               .outcome == Outcome::finished;
+    return worlds.empty() || measure_lines(plan_, std::move(worlds), options_, {.states = wanted},
+                                           {}, [&](std::size_t world, std::string lines) {
+                                             keep(world, std::move(lines));
+                                           });
   }
 
   [[nodiscard]] results::Table table() const {
@@ -68,11 +54,10 @@ class CellLines {
     return true;
   }
 
-  Result<std::monostate> keep(std::size_t world, std::string lines) {
+  void keep(std::size_t world, std::string lines) {
     const std::lock_guard lock(one_at_a_time_);
     if (options_.together != nullptr) options_.together->write(piece_name(world), lines);
     lines_[world] = std::move(lines);
-    return std::monostate{};
   }
 
   const Plan& plan_;
@@ -85,9 +70,8 @@ class CellLines {
 
 }  // namespace
 
-std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& options,
+std::optional<results::Table> cells_in_memory(const Plan& plan, const ExecuteOptions& options,
                                               const std::vector<WantedRate>& wanted) {
-  plan.with_detection = false;
   const results::Shard shard =
       options.together == nullptr ? results::Shard{} : options.together->shard;
   std::vector<Portion> own, others;
@@ -97,6 +81,32 @@ std::optional<results::Table> cells_in_memory(Plan plan, const ExecuteOptions& o
   if (!lines.fill(std::move(own), wanted) || !lines.fill(std::move(others), wanted))
     return std::nullopt;
   return lines.table();
+}
+
+bool measure_lines(const Plan& plan, std::vector<Portion> worlds, const ExecuteOptions& options,
+                   const Want& want, std::map<std::size_t, Measured> counts,
+                   const std::function<void(std::size_t, std::string)>& use) {
+  const auto keep = [&](const Portion& portion, const World& world, const Measured& measured) {
+    std::string lines;
+    for (const auto& row : cells_with(plan, world, measured).rows)
+      results::append_csv_row(lines, row);
+    use(portion.world, std::move(lines));
+    return Result<std::monostate>(std::monostate{});
+  };
+  const auto begun = [&](const Portion& portion) {
+    return counts.contains(portion.world) ? std::move(counts.at(portion.world)) : Measured{};
+  };
+  // Nothing is written, so nothing can go wrong.
+  return run_portions(std::span(&plan, 1), std::move(worlds), {keep, {}, begun, {}, false, want},
+                      options, true)
+             .value()
+             .outcome == Outcome::finished;
+}
+
+results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
+  Measured measured{{{}, tally}};
+  measure(world, {.one_offs = false, .rates = false, .worlds = plan.worlds.size()}, measured);
+  return cells_with(plan, world, measured);
 }
 
 }  // namespace flatline::sweep

@@ -7,7 +7,6 @@
 
 #include "base/time_units.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/evenly.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/qos/measures.hpp"
@@ -102,39 +101,6 @@ std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows,
 
 }  // namespace
 
-double planned_estimate_ns(const World& world, rare::Precision precision) {
-  constexpr std::size_t kMostSettings = 32;
-  std::vector<sim::JudgedSetting> settings;
-  for (const std::size_t c : evenly(world.cells.size(), kMostSettings)) {
-    if (!detect::is_program(*world.cells[c].judged.info)) settings.push_back(world.cells[c].judged);
-  }
-  return rare::planned_ns(
-      world.scenario, settings,
-      scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value(), precision);
-}
-
-double planned_estimate_ns(const Plan& plan) {
-  // The forecast for a team is a formula. That for pairs simulates a little, so it takes few
-  // worlds.
-  constexpr std::size_t kMostWorlds = 50, kMostOfPairs = 3;
-  const std::vector<std::size_t> some = evenly(plan.worlds.size(), kMostWorlds);
-  std::vector<World> of_pairs;
-  double sum = 0;
-  for (const std::size_t w : some) {
-    World world = plan.world(w);
-    if (rare::is_coupled(world.scenario)) {
-      sum += planned_estimate_ns(world);
-    } else {
-      of_pairs.push_back(std::move(world));
-    }
-  }
-  const std::vector<std::size_t> tried = evenly(of_pairs.size(), kMostOfPairs);
-  for (const std::size_t i : tried)
-    sum += planned_estimate_ns(of_pairs[i]) * static_cast<double>(of_pairs.size()) /
-           static_cast<double>(tried.size());
-  return sum * static_cast<double>(plan.worlds.size()) / static_cast<double>(some.size());
-}
-
 std::vector<std::string> estimate_columns() {
   std::vector<std::string> columns{"estimated"};
   for (std::size_t c = 0; c < qos::kCauses; ++c)
@@ -143,8 +109,8 @@ std::vector<std::string> estimate_columns() {
   return columns;
 }
 
-std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_on, Cores* cores,
-                                       const std::vector<WantedRate>& wanted, double* work) {
+std::optional<Estimated> Estimated::of(const World& world, const std::vector<WantedRate>& wanted,
+                                       const Work& work, double most_ns, const Trips& known) {
   const auto is_program = [](const Cell& cell) { return detect::is_program(*cell.judged.info); };
   std::vector<sim::JudgedSetting> settings;
   for (const Cell& cell : world.cells) {
@@ -164,13 +130,17 @@ std::optional<Estimated> Estimated::of(const World& world, const rare::GoOn& go_
       rare::recurring_part(world.scenario).world.faults.scheduled_crashes.size() < set_crashes;
   if (settings.empty()) return out;
   const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
-  rare::Task task{out.down_to_, go_on, {}, goals_of(estimated, wanted)};
-  task.work = work;
-  if (cores != nullptr)
+  rare::Task task{out.down_to_, work.go_on, {}, goals_of(estimated, wanted), work.used_ns, most_ns};
+  if (Cores* const cores = work.cores)
     task.for_each = [cores](std::size_t count, const auto& job) { cores->for_each(count, job); };
   auto rates = rare::estimate_with_doubts(world.scenario, settings, task);
   if (!rates) return std::nullopt;
-  auto tripped = rare::tripped_by(world.scenario, settings, world.warm_up);
+  // The count has tried the faults that come once. An estimate adds those that repeat a few times.
+  Trips tripped =
+      rare::tripped_by(known.empty() ? world.scenario : rare::without_one_offs(world.scenario),
+                       settings, world.warm_up);
+  for (std::size_t row = 0; row < known.size(); ++row)
+    tripped[row].insert(tripped[row].begin(), known[row].begin(), known[row].end());
   auto own = estimated.begin();
   for (const sim::JudgedRow& row : rows) {
     if (is_program(world.cells[row.setting])) continue;
@@ -188,6 +158,31 @@ std::vector<std::string> Estimated::one_offs(std::size_t row,
     faults.emplace_back(results::kRestart);
   return faults;
 }
+
+// What the ordinary run of a row adds to its measures.
+struct Estimated::Exposure {
+  // The false alarms of the cluster in a week, and those of a heartbeat, if the row has one an
+  // hour. 0 if that is unknown.
+  double weekly = 0, of_heartbeat = 0;
+  double months = 0;  // in which the row could err
+  double events = 0;  // the separate times at which it did
+
+  static Exposure in(const qos::Tally& tally, std::size_t row, const scenario::Scenario& scenario) {
+    double watched_s = 0, heartbeats = 0, events = 0;
+    for (const qos::CommonBatch& batch : row < tally.pair_rows ? tally.common : tally.of_nodes)
+      watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;
+    for (const qos::RowBatch& batch : tally.rows[row].batches) {
+      watched_s -= static_cast<double>(batch.unknown_ns) * 1e-9;
+      events += batch.mistakes > 0 ? 1 : 0;
+    }
+    for (const qos::CommonBatch& batch : tally.common)
+      heartbeats += static_cast<double>(batch.heartbeats);
+    const double at_once = watched_s / (scenario.duration.seconds() * scenario.replications);
+    return {units::kHoursPerWeek * at_once,
+            heartbeats > 0 ? watched_s / units::kSecondsPerHour / heartbeats : 0,
+            watched_s / units::kSecondsPerMonth, events};
+  }
+};
 
 // Two 95 % intervals lie apart now and then, and a sweep has many rows. So the gap must be wide,
 // and a count of a few false alarms must be very unlikely too.
@@ -209,24 +204,9 @@ bool Estimated::disagrees(std::size_t row, const std::vector<qos::Estimate>& mea
          is_too_many(exposure.events, *estimate.hi * exposure.months);
 }
 
-Exposure exposure_in(const qos::Tally& tally, std::size_t row, const scenario::Scenario& scenario) {
-  double watched_s = 0, heartbeats = 0, events = 0;
-  for (const qos::CommonBatch& batch : row < tally.pair_rows ? tally.common : tally.of_nodes)
-    watched_s += static_cast<double>(batch.both_up_ns) * 1e-9;
-  for (const qos::RowBatch& batch : tally.rows[row].batches) {
-    watched_s -= static_cast<double>(batch.unknown_ns) * 1e-9;
-    events += batch.mistakes > 0 ? 1 : 0;
-  }
-  for (const qos::CommonBatch& batch : tally.common)
-    heartbeats += static_cast<double>(batch.heartbeats);
-  const double at_once = watched_s / (scenario.duration.seconds() * scenario.replications);
-  return {units::kHoursPerWeek * at_once,
-          heartbeats > 0 ? watched_s / units::kSecondsPerHour / heartbeats : 0,
-          watched_s / units::kSecondsPerMonth, events};
-}
-
 void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,
-                              const Exposure& exposure) const {
+                              const qos::Tally& tally) const {
+  const Exposure exposure = Exposure::in(tally, row, world_->scenario);
   qos::Estimate monthly = rates_[row].rate.monthly;
   if (qos::Estimate counted = monthly_of(measures);
       !rates_[row].doubt.empty() || disagrees(row, measures, exposure)) {

@@ -23,35 +23,28 @@ struct WantedRate {
   double limit = 0;  ///< Per node and month; 0 if the precision needs none.
 };
 
-/// About how many nanoseconds a core of 2 GHz takes for the estimate of a world, and for those of
-/// a plan. Without "down_to" they go down to once a year. REQUIRES: no obstacle to an estimate.
-double planned_estimate_ns(const World& world, rare::Precision precision = rare::Precision::tight);
-double planned_estimate_ns(const Plan& plan);
+/// By row of a tally: the one-off faults that trip it in trials.
+using Trips = std::vector<std::vector<std::string>>;
 
-/// What the ordinary run of a row adds to its measures.
-struct Exposure {
-  /// The false alarms of the cluster in a week, and those of a heartbeat, if the row has one an
-  /// hour. 0 if that is unknown.
-  double weekly = 0, of_heartbeat = 0;
-  double months = 0;  ///< In which the row could err.
-  double events = 0;  ///< The separate times at which it did.
+/// How a measurement is carried out.
+struct Work {
+  rare::GoOn go_on = [](double) { return true; };
+  Cores* cores = nullptr;
+  double* used_ns = nullptr;  ///< As rare::Task::work.
 };
-Exposure exposure_in(const qos::Tally& tally, std::size_t row, const scenario::Scenario& scenario);
 
 /// The estimate of one world.
 class Estimated {
  public:
-  /// Without `wanted`, all rows get intervals as tight as promised. `work`: as rare::Task has it.
-  /// Empty if `go_on` stops the work. REQUIRES: the world's scenario has "down_to".
-  static std::optional<Estimated> of(const World& world, const rare::GoOn& go_on,
-                                     Cores* cores = nullptr,
-                                     const std::vector<WantedRate>& wanted = {},
-                                     double* work = nullptr);
+  /// Without `wanted`, all rows get intervals as tight as promised. Empty if the work is stopped.
+  /// REQUIRES: the world's scenario has "down_to".
+  static std::optional<Estimated> of(const World& world, const std::vector<WantedRate>& wanted,
+                                     const Work& work, double most_ns, const Trips& known = {});
 
   /// Puts the estimate of a row in place of the rates that were counted. The counted
   /// rates stay if the estimate cannot vouch for the row, or if the two disagree.
   void replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,
-                     const Exposure& exposure) const;
+                     const qos::Tally& tally) const;
   /// Why the row has the counted rates, as a clause; empty if it has the estimate. `measures` are
   /// what replace_rates() has left.
   [[nodiscard]] std::string why_counted(std::size_t row,
@@ -65,6 +58,7 @@ class Estimated {
                                                   const std::vector<qos::Estimate>& measures) const;
 
  private:
+  struct Exposure;
   [[nodiscard]] bool disagrees(std::size_t row, const std::vector<qos::Estimate>& measures,
                                const Exposure& exposure) const;
 
@@ -73,7 +67,7 @@ class Estimated {
   bool omits_crashes_ = true;     // The estimate leaves out some crashes of the scenario.
   std::vector<bool> is_of_pair_;  // by row, like the next two
   std::vector<rare::VouchedRate> rates_;
-  std::vector<std::vector<std::string>> tripped_by_;
+  Trips tripped_by_;
 };
 
 }  // namespace flatline::sweep

@@ -7,6 +7,7 @@
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/scenario/node.hpp"
+#include "sim/external/programs.hpp"
 #include "sweep/planner.hpp"
 
 namespace flatline::sweep {
@@ -51,7 +52,14 @@ bool declines_estimate(const Plan& plan) {
          plan.planner->document().root().find("down_to") != nullptr;
 }
 
-std::optional<Plan> with_estimate(Plan plan, const std::string& down_to) {
+bool may_estimate_by_itself(const Plan& plan) {
+  // The forecast of a larger plan is always too long.
+  constexpr std::size_t kMostWorlds = 300, kMostRows = 15'000;
+  return !plan.base.down_to && !declines_estimate(plan) && !sim::has_program(plan.base) &&
+         plan.worlds.size() <= kMostWorlds && plan.rows <= kMostRows;
+}
+
+std::optional<Plan> with_estimate(Plan plan, const std::string& down_to, bool may_shorten) {
   if (!plan.not_estimable.empty()) return std::nullopt;
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     const scenario::Scenario scenario = plan.world(w).scenario;
@@ -59,7 +67,7 @@ std::optional<Plan> with_estimate(Plan plan, const std::string& down_to) {
     plan.worlds[w].estimate_ns = rare::expected_ns(scenario, plan.worlds[w].cells);
   }
   plan.base.down_to = down_to;
-  const std::optional<Duration> shorter = shorter_duration(plan);
+  const std::optional<Duration> shorter = may_shorten ? shorter_duration(plan) : std::nullopt;
   if (shorter) {
     for (WorldOutline& world : plan.worlds)
       world.heartbeats *= shorter->seconds() / plan.base.duration.seconds();

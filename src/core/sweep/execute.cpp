@@ -4,7 +4,11 @@
 #include <mutex>
 #include <vector>
 
+#include "flatline/results/edition.hpp"
+#include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/strands.hpp"
+#include "flatline/sweep/timeline.hpp"
+#include "sweep/cells_in_memory.hpp"
 #include "sweep/executor.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/tables.hpp"
@@ -49,22 +53,18 @@ Store store_in(const results::ResultsFolder& folder, const Plan& plan) {
   const auto keep_begun = [&folder](const Portion& portion, const Sum& sum) {
     return folder.write_part(portion.world, to_bytes(sum), results::Kept::begun);
   };
-  return {[&folder, &plan, keep_begun](const Portion& portion, const World& world, const Sum& sum) {
-            if (sum.strands.size() < plan.worlds[portion.world].strands)
-              return keep_begun(portion, sum);
-            return store_part(folder, plan, world, portion.world, sum, std::nullopt);
+  return {[&folder, &plan, keep_begun](const Portion& portion, const World& world, const Measured& found) {
+            if (found.count.strands.size() < plan.worlds[portion.world].strands)
+              return keep_begun(portion, found.count);
+            return store_part(folder, plan, world, portion.world, found);
           },
           keep_begun,
-          [&folder](const Portion& portion) { return sum_in(folder, portion); },
+          [&folder](const Portion& portion) { return Measured{sum_in(folder, portion)}; },
           [&folder, &plan](const Portion& portion) {
             return stored_part(folder, plan, portion.world).has_value();
           },
           false,
-          [&folder, &plan](const Portion& portion, const World& world, const Sum& sum,
-                           Estimated estimated) {
-            return store_part(folder, plan, world, portion.world, sum, std::move(estimated));
-          },
-          true};
+          Want{}};
 }
 
 }  // namespace
@@ -153,9 +153,9 @@ Executed execute_in_memory(std::span<const Plan> plans, const UseTally& use,
   if (options.together != nullptr && is_worth_sharing(plans))
     return execute_together(plans, portions, use, options);
   std::mutex one_at_a_time;
-  const auto keep = [&](const Portion& portion, const World& world, const Sum& sum) {
+  const auto keep = [&](const Portion& portion, const World& world, const Measured& measured) {
     const std::lock_guard lock(one_at_a_time);
-    use(portion.plan, world, sum.tally);
+    use(portion.plan, world, measured.count.tally);
     return Result<std::monostate>(std::monostate{});
   };
   // Nothing is written, so nothing can go wrong.
@@ -168,19 +168,26 @@ Result<std::monostate> keep_world(const Plan& plan, const results::ResultsFolder
                                   std::size_t w, const qos::Tally& tally) {
   if (auto refused = refusal_of(plan)) return *std::move(refused);
   const World world = plan.world(w);
-  const auto go_on = [](double) { return true; };
-  Sum sum{{}, tally};
-  if (const std::optional<World> recurring = recurring_world(plan, world)) {
-    const Plan second = plan_of({*recurring});
-    ExecuteOptions options;
-    options.engine = suitable_engine(second);
-    const auto keep = [&](std::size_t, const World&, const qos::Tally& own) {
-      sum.recurring = own;
-    };
-    execute_in_memory(std::span(&second, 1), keep, options);
-  }
-  return store_part(folder, plan, world, w, sum,
-                    world.scenario.down_to ? Estimated::of(world, go_on) : std::nullopt);
+  Measured measured{{{0, plan.worlds[w].strands}, tally}};
+  if (const std::optional<World> recurring = recurring_world(plan, world))
+    measured.count.recurring = count_world(*recurring).value();
+  measure(world, {.worlds = plan.worlds.size()}, measured);
+  return store_part(folder, plan, world, w, measured);
+}
+
+results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFolder& folder,
+                                    const std::vector<std::size_t>& missing) {
+  results::FinishedFiles files = files_of_edition(results::kEdition, plan, folder, missing);
+  files.timeline = simulated_timeline(plan);
+  return files;
+}
+
+results::FinishedFiles executed_files(const Plan& plan, const results::ResultsFolder& folder,
+                                      const Executed& executed) {
+  if (!executed.timeline) return stored_files(plan, folder);
+  results::FinishedFiles files = files_of_edition(results::kEdition, plan, folder, {});
+  files.timeline = *executed.timeline;
+  return files;
 }
 
 }  // namespace flatline::sweep

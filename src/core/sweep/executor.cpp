@@ -31,7 +31,8 @@ struct Running {
   std::unique_ptr<sim::PreparedWorld> prepared, prepared_recurring;
   std::vector<sim::JudgedSetting> settings;
   std::vector<sim::Block> blocks;
-  Sum sum;
+  Measured measured;
+  Sum& sum = measured.count;
   std::uint64_t kept = 0;    // strands of the sum that are on disk
   std::size_t next = 0;      // first block not handed out
   std::size_t finished = 0;  // blocks
@@ -54,6 +55,9 @@ class Executor {
         lists_mistakes_(lists_mistakes) {
     progress_.worlds = portions_.size();
     for (const Portion& portion : portions_) total_ += work_of(portion);
+    for (const Plan& plan : plans_) {
+      for (const WorldOutline& world : plan.worlds) of_estimates_ += world.estimate_ns;
+    }
   }
 
   Result<Executed> run() {
@@ -106,12 +110,11 @@ class Executor {
 
   [[nodiscard]] double work_of(const Portion& portion) const {
     return expected_ns(outline(portion)) * share(portion, portion.last - portion.first) +
-           (is_estimated(portion) ? outline(portion).estimate_ns : 0);
+           (is_measured(portion) ? outline(portion).estimate_ns : 0);
   }
 
-  [[nodiscard]] bool is_estimated(const Portion& portion) const {
-    return store_.keep_estimated && outline(portion).estimate_ns > 0 &&
-           portion.last - portion.first == outline(portion).strands;
+  [[nodiscard]] bool is_measured(const Portion& portion) const {
+    return store_.want && portion.last - portion.first == outline(portion).strands;
   }
 
   void work() {
@@ -144,16 +147,18 @@ class Executor {
         ++being_made_;
         lock.unlock();
         auto running = start(portion);
-        const bool all_done = running->blocks.empty();
-        const bool kept = all_done && keep(*running);
         lock.lock();
         --being_made_;
-        if (kept) ++progress_.worlds_done;
-        if (!all_done) {
+        changed_.notify_all();
+        if (running->blocks.empty()) {
+          lock.unlock();
+          const bool kept = keep(*running);
+          lock.lock();
+          if (kept) ++progress_.worlds_done;
+        } else {
           unfinished_.insert(running);
           ready_.push_back(std::move(running));
         }
-        changed_.notify_all();
       } else if (being_made_ > 0) {
         changed_.wait(lock);
       } else {
@@ -173,12 +178,12 @@ class Executor {
         lists_mistakes_ ? sim::mistakes_to_keep(judged_rows(world).size(), plan.worlds.size()) : 0;
     running->prepared = std::make_unique<sim::PreparedWorld>(world.scenario, world.warm_up,
                                                              mistakes, world.times_detection);
-    if (store_.wants_recurring) running->recurring = recurring_world(plan, world);
+    if (store_.want) running->recurring = recurring_world(plan, world);
     if (running->recurring)
       running->prepared_recurring = std::make_unique<sim::PreparedWorld>(
           running->recurring->scenario, world.warm_up, 0, world.times_detection);
     for (const Cell& cell : world.cells) running->settings.push_back(cell.judged);
-    if (store_.begun) running->sum = store_.begun(portion);
+    if (store_.begun) running->measured = store_.begun(portion);
     running->kept = running->sum.strands.size();
     running->blocks = blocks_of(world.scenario, portion.strands().without(running->sum.strands));
     if (running->kept > 0) {
@@ -233,8 +238,12 @@ class Executor {
     report_progress();
   }
 
-  // Nothing if the run is stopped meanwhile.
-  std::optional<Estimated> estimate(Running& running) {
+  // False if the run is stopped meanwhile.
+  bool complete(Running& running) {
+    Want want = *store_.want;
+    want.worlds = plans_[running.portion.plan].worlds.size();
+    if (const double own = outline(running.portion).estimate_ns; own > 0)
+      want.most_ns *= own / of_estimates_;
     double counted = 0;
     const auto go_on = [&](double done) {
       const std::lock_guard lock(mutex_);
@@ -242,23 +251,19 @@ class Executor {
       report_progress();
       return !stopped();
     };
-    std::optional<Estimated> estimated =
-        Estimated::of(running.world, go_on, &cores_, store_.wanted_rates);
-    if (estimated) {
+    const bool is_whole = measure(running.world, want, running.measured, {go_on, &cores_});
+    if (is_whole) {
       go_on(1);
     } else {
       const std::lock_guard lock(mutex_);
       keep_begun(running);
     }
-    return estimated;
+    return is_whole;
   }
 
   bool keep(Running& running) {
-    std::optional<Estimated> estimated;
-    if (is_estimated(running.portion) && !(estimated = estimate(running))) return false;
-    const auto stored = estimated ? store_.keep_estimated(running.portion, running.world,
-                                                          running.sum, *std::move(estimated))
-                                  : store_.keep(running.portion, running.world, running.sum);
+    if (is_measured(running.portion) && !complete(running)) return false;
+    const auto stored = store_.keep(running.portion, running.world, running.measured);
     if (stored.ok()) return true;
     const std::lock_guard lock(mutex_);
     problems_.insert(problems_.end(), stored.problems().begin(), stored.problems().end());
@@ -293,7 +298,7 @@ class Executor {
   std::set<std::shared_ptr<Running>> unfinished_;  // have blocks that are not done
   std::size_t being_made_ = 0;
   std::size_t next_ = 0;  // first portion not begun
-  double done_ = 0, total_ = 0;
+  double done_ = 0, total_ = 0, of_estimates_ = 0;
   Progress progress_;
   Problems problems_;
   std::exception_ptr error_;

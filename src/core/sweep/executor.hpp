@@ -10,7 +10,7 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "flatline/sweep/strands.hpp"
-#include "sweep/estimated.hpp"
+#include "sweep/measure.hpp"
 #include "sweep/portions.hpp"
 
 namespace flatline::sweep {
@@ -18,22 +18,17 @@ namespace flatline::sweep {
 /// Where it goes what worlds add up to. Called from several threads; only `keep` must be there.
 struct Store {
   /// A portion is done.
-  std::function<Result<std::monostate>(const Portion&, const World&, const Sum&)> keep;
+  std::function<Result<std::monostate>(const Portion&, const World&, const Measured&)> keep;
   /// A portion is not done yet. Empty: it is not kept until then.
   std::function<Result<std::monostate>(const Portion&, const Sum&)> keep_begun;
   /// What is done of it already. Empty: nothing.
-  std::function<Sum(const Portion&)> begun;
+  std::function<Measured(const Portion&)> begun;
   /// Whether there is nothing left to do for it, not even to keep it. Empty: there is.
   std::function<bool(const Portion&)> is_done;
   /// Whether Executed::timeline is of use.
   bool wants_timeline = false;
-  /// Takes the place of `keep` for a whole world whose scenario says "down_to". Empty: nothing is
-  /// estimated.
-  std::function<Result<std::monostate>(const Portion&, const World&, const Sum&, Estimated)>
-      keep_estimated = {};
-  /// Whether Sum::recurring is of use.
-  bool wants_recurring = false;
-  std::vector<WantedRate> wanted_rates = {};  ///< As Estimated::of() takes them.
+  /// For each whole world. Want::most_ns is that of all worlds together. Empty: only the count.
+  std::optional<Want> want = {};
 };
 
 /// Runs these portions. `lists_mistakes`: whether what is kept names them one by one.

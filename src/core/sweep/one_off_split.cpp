@@ -50,34 +50,16 @@ std::vector<std::string> one_off_columns() {
   return columns;
 }
 
-OneOffSplit::OneOffSplit(const Plan& plan, const World& world, const qos::Tally& with,
-                         const qos::Tally& without)
-    : world_(world),
-      with_(with),
-      without_(without),
+OneOffSplit::OneOffSplit(const Plan& plan, const World& world, const Measured& measured)
+    : measured_(measured),
+      with_(measured.count.tally),
+      without_(measured.count.recurring),
       recurring_(recurring_world(plan, world)),
       faults_(rare::one_offs_in(world.scenario)),
-      is_program_(with.rows.size()) {
+      is_program_(with_.rows.size()) {
   for (const sim::JudgedRow& row : judged_rows(world))
     is_program_[row.tallied] = detect::is_program(*world.cells[row.setting].judged.info);
-  if (recurring_) measurer_.emplace(*recurring_, without);
-}
-
-// The run tries a fault at one phase, beside other faults, and only until its end. So short trials
-// decide.
-std::vector<std::string> OneOffSplit::tripped_in_trials(std::size_t row) {
-  if (faults_.empty() || is_program_[row]) return {};
-  if (!trials_.empty()) return trials_[row];
-  std::vector<sim::JudgedSetting> settings;
-  for (const Cell& cell : world_.cells) {
-    sim::JudgedSetting& own = settings.emplace_back(cell.judged);
-    if (!detect::is_program(*own.info)) continue;
-    // Tables are also made where no program may start. Any detector can keep the place of its rows.
-    own.info = detect::find_detector("fixed_timeout");
-    own.setting = detect::read_setting(*own.info, {{"timeout", "1d"}}).value();
-  }
-  trials_ = rare::tripped_in_trials(world_.scenario, settings, world_.warm_up);
-  return trials_[row];
+  if (recurring_) measurer_.emplace(*recurring_, without_);
 }
 
 // The faults whose causes have false alarms only in the first run. Crashes and programs have no
@@ -104,10 +86,11 @@ std::vector<std::string> OneOffSplit::tripped_in_run(std::size_t row) const {
 }
 
 void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& measures,
-                            const std::optional<Estimated>& estimated,
-                            std::vector<results::Cell>& cells) {
-  std::vector<std::string> names =
-      estimated ? estimated->one_offs(row, measures) : tripped_in_trials(row);
+                            std::vector<results::Cell>& cells) const {
+  const std::optional<Estimated>& estimated = measured_.rates;
+  std::vector<std::string> names;
+  if (estimated) names = estimated->one_offs(row, measures);
+  if (!estimated && !measured_.trips.empty() && !is_program_[row]) names = measured_.trips[row];
   const bool is_named = !names.empty() && names.front() != results::kRestart;
   for (const std::string& name : tripped_in_run(row)) {
     if (!holds(names, name) && (!is_named || name == results::kRestart)) names.push_back(name);

@@ -8,6 +8,7 @@
 
 #include "flatline/sweep/plan.hpp"
 #include "rare/scripted.hpp"
+#include "sweep/measure.hpp"
 #include "sweep/world_measurer.hpp"
 
 namespace flatline::sweep {
@@ -20,26 +21,23 @@ std::vector<std::string> one_off_columns();
 
 class OneOffSplit {
  public:
-  /// `with` and `without` are the tallies of both runs. REQUIRES: all arguments outlive this.
-  OneOffSplit(const Plan& plan, const World& world, const qos::Tally& with,
-              const qos::Tally& without);
+  /// REQUIRES: all arguments outlive this.
+  OneOffSplit(const Plan& plan, const World& world, const Measured& measured);
 
   /// Adds the cells of one_off_columns() for a row that has these measures. Before them stands
   /// "tripped_by", which an estimate has added already.
   void add_cells(std::size_t row, const std::vector<qos::Estimate>& measures,
-                 const std::optional<Estimated>& estimated, std::vector<results::Cell>& cells);
+                 std::vector<results::Cell>& cells) const;
 
  private:
-  std::vector<std::string> tripped_in_trials(std::size_t row);
   [[nodiscard]] std::vector<std::string> tripped_in_run(std::size_t row) const;
 
-  const World& world_;
+  const Measured& measured_;
   const qos::Tally &with_, &without_;
   std::optional<World> recurring_;
   std::optional<WorldMeasurer> measurer_;  // of the second run
   std::vector<rare::ScriptedFaults> faults_;
-  std::vector<bool> is_program_;                  // by row
-  std::vector<std::vector<std::string>> trials_;  // by row, once they are needed
+  std::vector<bool> is_program_;  // by row
 };
 
 }  // namespace flatline::sweep

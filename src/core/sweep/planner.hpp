@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <set>
 #include <string>
@@ -14,6 +15,7 @@
 #include "flatline/results/sha256.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::sweep {
 
@@ -53,6 +55,13 @@ class Planner : public std::enable_shared_from_this<Planner> {
   [[nodiscard]] bool accepts(const std::string& axis) const;
   /// The values of a world as its rows show them.
   [[nodiscard]] std::vector<std::string> shown(std::vector<std::string> values) const;
+
+  /// Keeps what `find` returns, for price_of().
+  Price price(const std::optional<std::string>& down_to, const std::function<Price()>& find) const {
+    const std::lock_guard lock(pricing_);
+    if (!prices_.contains(down_to)) prices_.emplace(down_to, find());
+    return prices_.at(down_to);
+  }
 
  private:
   using Choice =
@@ -111,6 +120,8 @@ class Planner : public std::enable_shared_from_this<Planner> {
   scenario::Condition where_;
   PlanSummary summary_;
   std::string moved_defaults_;
+  mutable std::mutex pricing_;
+  mutable std::map<std::optional<std::string>, Price> prices_;
 
   // While the worlds are counted.
   bool names_files_ = false;  // the scenario or an axis does

@@ -13,10 +13,11 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/slice.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "results/caches.hpp"
 #include "results/one_off_columns.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cells_in_memory.hpp"
-#include "sweep/estimated.hpp"
+#include "sweep/kept_counts.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/world_measurer.hpp"
 
@@ -44,7 +45,7 @@ std::string pack(results::TablePiece part) {
   return std::move(detection);
 }
 
-std::optional<results::TablePiece> unpack(std::string bytes) {
+std::optional<results::TablePiece> unpack(std::string bytes, std::string* rest = nullptr) {
   std::array<std::string_view, results::kTables.size()> texts;
   std::size_t text = bytes.find('\n') + 1, at = 0;
   if (text == 0) return std::nullopt;
@@ -57,6 +58,7 @@ std::optional<results::TablePiece> unpack(std::string bytes) {
     text += out.size();
     at = end + 1;
   }
+  if (rest != nullptr) rest->append(bytes, text);
   const auto [cells, detection, mistakes] = texts;
   results::TablePiece part{std::string(cells), {}, std::string(mistakes)};
   bytes.erase(0, static_cast<std::size_t>(detection.data() - bytes.data()));
@@ -224,40 +226,45 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
   return csv;
 }
 
-// The rows of one world in the tables.
-results::TablePiece piece_of(const Plan& plan, const World& world, const qos::Tally& tally,
-                             const std::optional<Estimated>& estimated = std::nullopt,
-                             const qos::Tally* recurring = nullptr, bool adds_crashes = true) {
-  const WorldMeasurer measurer(
-      world, tally,
-      adds_crashes ? crash_experiments(world, tally, plan.worlds.size()) : std::nullopt);
+// Calls use(cells, distribution of so many `points`) for each row of a world.
+template <typename Use>
+void for_each_row(const Plan& plan, const World& world, const Measured& found, std::size_t points,
+                  const Use& use) {
+  const WorldMeasurer measurer(world, found.count.tally, found.crashes);
   std::optional<OneOffSplit> split;
-  if (recurring != nullptr && summary_of(plan).has_one_offs)
-    split.emplace(plan, world, tally, *recurring);
+  if (summary_of(plan).has_one_offs &&
+      (!found.count.recurring.rows.empty() || !rare::has_one_offs(world.scenario)))
+    split.emplace(plan, world, found);
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
-  const scenario::Scenario& scenario = world.scenario;
   const std::vector<std::string> columns = columns_of_cells(plan, summary_of(plan).has_one_offs);
   const std::vector<std::size_t> added = added_in(columns);
   std::vector<std::vector<results::Cell>> parameters = parameter_rows(plan, world);
+  for (std::size_t r = 0; r < judged.size(); ++r) {
+    std::vector<results::Cell> row = std::move(parameters[r]);
+    const std::size_t tallied = judged[r].tallied;
+    const qos::MeasuredRow measured = measurer.measure(tallied, points, found.rates);
+    add_measures(row, measured.measures, world, tallied, found.rates);
+    if (split) split->add_cells(tallied, measured.measures, row);
+    put_in_order(row, columns.size(), added);
+    use(row, measured.distribution);
+  }
+}
+
+// The rows of one world in the tables.
+results::TablePiece piece_of(const Plan& plan, const World& world, const Measured& measured) {
+  const std::vector<sim::JudgedRow> judged = judged_rows(world);
+  const std::size_t points = plan.with_detection ? kDetectionPoints : 0;
   std::vector<std::string> keys;
   std::string cells, detection;
   // Growing would copy it several times, and leave holes in memory. Room that stays empty is free.
   constexpr std::size_t kUsualLine = 72;
-  if (plan.with_detection)
-    detection.reserve((judged.size() + 2) * 2 * kDetectionPoints * kUsualLine);
-  for (std::size_t r = 0; r < judged.size(); ++r) {
-    std::vector<results::Cell> row = std::move(parameters[r]);
-    const std::size_t tallied = judged[r].tallied;
-    const qos::MeasuredRow measured =
-        measurer.measure(tallied, plan.with_detection ? kDetectionPoints : 0, estimated);
-    add_measures(row, measured.measures, world, tallied, estimated);
-    if (split) split->add_cells(tallied, measured.measures, estimated, row);
-    put_in_order(row, columns.size(), added);
+  detection.reserve((judged.size() + 2) * 2 * points * kUsualLine);
+  for_each_row(plan, world, measured, points, [&](const auto& row, const auto& distribution) {
     results::append_csv_row(cells, row);
-    append_detection(detection, keys.emplace_back(row_key(row)), measured.distribution);
-  }
+    append_detection(detection, keys.emplace_back(row_key(row)), distribution);
+  });
   return {std::move(cells), std::move(detection),
-          mistakes_of(plan, scenario.world.cluster, judged, keys, tally)};
+          mistakes_of(plan, world.scenario.world.cluster, judged, keys, measured.count.tally)};
 }
 
 }  // namespace
@@ -268,28 +275,11 @@ std::vector<std::string> cell_columns(const Plan& plan) {
   return columns;
 }
 
-std::string cell_lines(const Plan& plan, const World& world, const Sum& sum,
-                       const std::optional<Estimated>& estimated) {
-  return piece_of(plan, world, sum.tally, estimated, &sum.recurring).front();
-}
-
-results::Table cells_with(const Plan& plan, const World& world, const qos::Tally& tally,
-                          std::optional<qos::Tally> crashes) {
-  const WorldMeasurer measurer(world, tally, std::move(crashes));
-  const std::vector<sim::JudgedRow> judged = judged_rows(world);
-  results::Table table{cell_columns(plan), parameter_rows(plan, world)};
-  const std::vector<std::size_t> added =
-      added_in(columns_of_cells(plan, summary_of(plan).has_one_offs));
-  for (std::size_t r = 0; r < table.rows.size(); ++r) {
-    const std::size_t tallied = judged[r].tallied;
-    add_measures(table.rows[r], measurer.measure(tallied, 0, std::nullopt).measures, world, tallied, std::nullopt);
-    put_in_order(table.rows[r], table.columns.size(), added);
-  }
+results::Table cells_with(const Plan& plan, const World& world, const Measured& measured) {
+  results::Table table{cell_columns(plan), {}};
+  for_each_row(plan, world, measured, 0,
+               [&](auto& row, const auto&) { table.rows.push_back(std::move(row)); });
   return table;
-}
-
-results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
-  return cells_with(plan, world, tally, crash_experiments(world, tally, plan.worlds.size()));
 }
 
 results::FinishedFiles files_of(const Plan& plan, const World& world, const qos::Tally& tally,
@@ -299,7 +289,7 @@ results::FinishedFiles files_of(const Plan& plan, const World& world, const qos:
                   next = 0]() mutable -> Result<std::optional<results::TablePiece>> {
     ++next;
     if (next == 1) return std::optional(headers(cell_columns(plan)));
-    if (next == 2) return std::optional(piece_of(plan, world, tally));
+    if (next == 2) return std::optional(piece_of(plan, world, {{{}, tally}}));
     return std::optional<results::TablePiece>();
   };
   files.timeline = timeline_csv(world, timeline);
@@ -353,21 +343,6 @@ results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFol
   return files_of_edition(results::kFirstWithOneOffs - 1, plan, folder, missing);
 }
 
-results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFolder& folder,
-                                    const std::vector<std::size_t>& missing) {
-  results::FinishedFiles files = files_of_parts(plan, folder, missing, cell_columns(plan));
-  files.timeline = simulated_timeline(plan);
-  return files;
-}
-
-results::FinishedFiles executed_files(const Plan& plan, const results::ResultsFolder& folder,
-                                      const Executed& executed) {
-  if (!executed.timeline) return stored_files(plan, folder);
-  results::FinishedFiles files = files_of_parts(plan, folder, {}, cell_columns(plan));
-  files.timeline = *executed.timeline;
-  return files;
-}
-
 std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, const Plan& plan,
                                          std::size_t w) {
   if (folder.has_part(w)) return w;
@@ -383,16 +358,25 @@ bool lacks_detection(const Plan& plan, const results::ResultsFolder& folder) {
 }
 
 Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
-                                  const World& world, std::size_t w, const Sum& sum,
-                                  const std::optional<Estimated>& estimated) {
+                                  const World& world, std::size_t w, const Measured& measured) {
   return folder.write_part(plan.with_detection ? w : kWithoutDetection + w,
-                           pack(piece_of(plan, world, sum.tally, estimated, &sum.recurring)));
+                           pack(piece_of(plan, world, measured)) + count_to_keep(plan, w, measured));
+}
+
+void keep_counts(const Plan& plan, const results::ResultsFolder& folder) {
+  std::string counts;
+  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
+    const auto part = is_worth_keeping(plan, w) ? stored_part(folder, plan, w) : std::nullopt;
+    if (!part) continue;
+    if (auto bytes = folder.read_part(*part)) unpack(std::move(bytes).value(), &counts);
+  }
+  if (!counts.empty()) results::write_cache(folder.path(), results::kCountsCache, counts);
 }
 
 void tabulate(const Plan& plan, const Slice& slice) {
   // Hashing is what a part costs, when it is kept and when it goes into the tables.
   results::Sha256 hash;
-  const std::string part = pack(piece_of(plan, slice.world, slice.tally, {}, nullptr, false));
+  const std::string part = pack(piece_of(plan, slice.world, {{{}, slice.tally}}));
   for (int times = 0; times < 2; ++times) hash.update(part);
 }
 

@@ -99,9 +99,9 @@ std::optional<std::string> simulate(std::span<const Plan> plans, const results::
                                     const ExecuteOptions& options) {
   Piece done;
   std::mutex one_at_a_time;
-  const auto keep = [&](const Portion& portion, const World&, const Sum& sum) {
+  const auto keep = [&](const Portion& portion, const World&, const Measured& measured) {
     const std::lock_guard lock(one_at_a_time);
-    done.add(portion, sum);
+    done.add(portion, measured.count);
     return Result<std::monostate>(std::monostate{});
   };
   const auto executed =

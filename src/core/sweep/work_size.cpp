@@ -6,12 +6,14 @@
 #include <algorithm>
 #include <variant>
 
+#include "detect/program.hpp"
 #include "flatline/base/evenly.hpp"
+#include "flatline/random/kept_laws.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "rare/groups.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "sim/least_memory.hpp"
-#include "sweep/world_measurer.hpp"
+#include "sweep/planner.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sweep {
@@ -62,6 +64,38 @@ UnitCosts costs_of_pairs(const scenario::Scenario& scenario, const WorldOutline&
           std::min(judging_ns, kEventNs) + of_engine + kUnderWayNs * under_way};
 }
 
+// The forecast for a team is a formula. That for pairs simulates a little, so it takes few worlds.
+Price forecast_of(const Plan& plan) {
+  constexpr std::size_t kMostWorlds = 50, kMostOfPairs = 3;
+  const random::KeptLaws kept;
+  const std::vector<std::size_t> some =
+      evenly(plan.worlds.size(), plan.base.down_to ? kMostWorlds : 4);
+  const double weight = static_cast<double>(plan.worlds.size()) / static_cast<double>(some.size());
+  std::vector<World> of_pairs;
+  Price out;
+  for (const std::size_t w : some) {
+    if (!plan.base.down_to && !plan.worlds[w].coupled) continue;
+    World world = plan.world(w);
+    scenario::Scenario& scenario = world.scenario;
+    scenario.down_to = plan.base.down_to;
+    if (scenario.team)
+      out.crashes_ns += weight * std::min(rare::expected_crashes_ns(scenario),
+                                          crash_budget_ns(scenario, plan.worlds[w].heartbeats,
+                                                          plan.worlds.size()));
+    if (!plan.base.down_to) continue;
+    if (rare::is_coupled(scenario)) {
+      out.estimate_ns += weight * estimate_ns(world);
+    } else {
+      of_pairs.push_back(std::move(world));
+    }
+  }
+  const std::vector<std::size_t> tried = evenly(of_pairs.size(), kMostOfPairs);
+  for (const std::size_t i : tried)
+    out.estimate_ns += weight * estimate_ns(of_pairs[i]) * static_cast<double>(of_pairs.size()) /
+                       static_cast<double>(tried.size());
+  return out;
+}
+
 }  // namespace
 
 WorkSize size_of(const World& world, const WorldOutline& outline) {
@@ -88,18 +122,34 @@ WorkSize size_of(const World& world, const WorldOutline& outline) {
           sim::least_bytes_of(scenario)};
 }
 
-double planned_crashes_ns(const Plan& plan) {
-  constexpr std::size_t kMostWorlds = 4;
-  const std::vector<std::size_t> some = evenly(plan.worlds.size(), kMostWorlds);
-  double sum = 0;
-  for (const std::size_t w : some) {
-    if (!plan.worlds[w].coupled) continue;
-    const scenario::Scenario scenario = plan.world(w).scenario;
-    if (!scenario.team) continue;
-    sum += std::min(rare::expected_crashes_ns(scenario),
-                    crash_budget_ns(scenario, plan.worlds[w].heartbeats, plan.worlds.size()));
+// The budget counts events, so that no clock decides a result.
+double crash_budget_ns(const scenario::Scenario& scenario, double messages, std::size_t worlds) {
+  constexpr double kOfMessageNs = 100, kOfSweepNs = 2e9, kOfEstimateNs = 1e10;
+  return std::max(kOfMessageNs * messages,
+                  scenario.down_to ? kOfEstimateNs : kOfSweepNs / static_cast<double>(worlds));
+}
+
+double count_ns(const World& world) {
+  constexpr double kPingNs = 300;  // of a ping, or of any heartbeat on the event engine
+  const WorldOutline outline = plan_of({world}).worlds.front();
+  return outline.coupled || world.scenario.push.asks ? kPingNs * outline.heartbeats
+                                                     : expected_ns(outline);
+}
+
+double estimate_ns(const World& world, rare::Precision precision) {
+  constexpr std::size_t kMostSettings = 32;
+  std::vector<sim::JudgedSetting> settings;
+  for (const std::size_t c : evenly(world.cells.size(), kMostSettings)) {
+    if (!detect::is_program(*world.cells[c].judged.info)) settings.push_back(world.cells[c].judged);
   }
-  return sum * static_cast<double>(plan.worlds.size()) / static_cast<double>(some.size());
+  return rare::planned_ns(
+      world.scenario, settings,
+      scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value(), precision);
+}
+
+Price price_of(const Plan& plan) {
+  const auto find = [&] { return forecast_of(plan); };
+  return plan.planner ? plan.planner->price(plan.base.down_to, find) : find();
 }
 
 }  // namespace flatline::sweep

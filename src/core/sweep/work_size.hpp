@@ -1,8 +1,9 @@
 #pragma once
-// Predicts the time and memory to simulate one variant of a scenario (a "world"). It uses counts
-// alone, so it is instant even where a trial takes minutes. The time may be off by a factor of 5.
+// Prices the simulations of measure.hpp, in nanoseconds of a core with 2 GHz. No clock takes part,
+// so a price may decide a result. It may be off by a factor of 5.
 
 #include "flatline/sweep/plan.hpp"
+#include "rare/vouched.hpp"
 
 namespace flatline::sweep {
 
@@ -19,8 +20,19 @@ struct WorkSize {
 
 WorkSize size_of(const World& world, const WorldOutline& outline);
 
-/// About how many nanoseconds the crash experiments of a plan's teams take.
-double planned_crashes_ns(const Plan& plan);
+double count_ns(const World& world);
+/// It simulates a little. REQUIRES: the scenario has "down_to", and no obstacle to an estimate.
+double estimate_ns(const World& world, rare::Precision precision = rare::Precision::tight);
+/// The most work that the crash experiments of one of so many `worlds` may take. `messages` are
+/// those of its ordinary run.
+double crash_budget_ns(const scenario::Scenario& scenario, double messages, std::size_t worlds);
+
+/// What all worlds of a plan need beyond their counts.
+struct Price {
+  double crashes_ns = 0, estimate_ns = 0;
+};
+/// A plan and its copies work this out once for each "down_to".
+Price price_of(const Plan& plan);
 
 /// What a row of the tables takes: the time to make it, and its room on disk with detection.csv.
 inline constexpr double kRowNs = 1.2e5, kRowBytes = 12e3;

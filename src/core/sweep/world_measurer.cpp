@@ -11,7 +11,6 @@
 #include "flatline/base/plain_math.hpp"
 #include "flatline/qos/scaled.hpp"
 #include "flatline/sim/knowledge.hpp"
-#include "rare/teams/team_estimate.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/uncertainty/ping_phases.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
@@ -26,12 +25,6 @@ using scenario::NodeSample;
 
 qos::Knowledge knowledge_for(const scenario::Scenario& scenario, const std::vector<Cell>& cells) {
   return sim::knowledge_of(scenario, settings_in(cells));
-}
-
-std::int64_t crashes_in(const qos::Tally& of_team) {
-  qos::Wide crashes = 0;
-  for (const qos::CommonBatch& batch : of_team.of_nodes) crashes += batch.span_ns;
-  return static_cast<std::int64_t>(crashes);
 }
 
 // How many crashes of the run took clearly longer than every experiment. That is 0 if chance
@@ -129,24 +122,10 @@ double seconds_watched(const qos::Tally& tally, std::size_t row) {
 
 }  // namespace
 
-// The budget counts events, so that no clock decides a result.
-double crash_budget_ns(const scenario::Scenario& scenario, double messages, std::size_t worlds) {
-  constexpr double kOfMessageNs = 100, kOfSweepNs = 2e9, kOfEstimateNs = 1e10;
-  return std::max(kOfMessageNs * messages,
-                  scenario.down_to ? kOfEstimateNs : kOfSweepNs / static_cast<double>(worlds));
-}
-
-std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,
-                                            std::size_t worlds, bool is_patient) {
-  if (!world.scenario.team || !world.times_detection ||
-      static_cast<double>(crashes_in(tally)) >=
-          rare::kCrashesForBound * sim::crashes_together(world.scenario))
-    return std::nullopt;
-  std::optional<qos::Tally> found = rare::crash_experiments(
-      world.scenario, settings_in(world.cells),
-      crash_budget_ns(world.scenario, static_cast<double>(tally.messages), worlds), is_patient);
-  if (found && crashes_in(*found) <= crashes_in(tally)) found.reset();
-  return found;
+std::int64_t crashes_in(const qos::Tally& of_team) {
+  qos::Wide crashes = 0;
+  for (const qos::CommonBatch& batch : of_team.of_nodes) crashes += batch.span_ns;
+  return static_cast<std::int64_t>(crashes);
 }
 
 WorldMeasurer::WorldMeasurer(const World& world, const qos::Tally& tally,
@@ -212,7 +191,7 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
   }
   if (row >= tally_->pair_rows) sim::allow_for_ping_phases(scenario_, out.measures);
   if (!strata_.empty()) blend_strata(out.measures, row);
-  if (estimated) estimated->replace_rates(out.measures, row, exposure_in(*tally_, row, scenario_));
+  if (estimated) estimated->replace_rates(out.measures, row, *tally_);
   if (!scenario_.node_sample) return out;
   // The interval keeps its relative width: the fleet tells no more than its sample.
   out.measures[kOfCluster] = qos::times(out.measures[kOfCluster], fleet_factor_);

@@ -13,15 +13,7 @@
 
 namespace flatline::sweep {
 
-/// The most work that the crash experiments of one of so many `worlds` may take. `messages` are
-/// those of its ordinary run.
-double crash_budget_ns(const scenario::Scenario& scenario, double messages, std::size_t worlds);
-
-/// Further crashes for a team whose `tally` has too few. Empty for any other world, and if the
-/// budget allows for no more than it has. The plan has `worlds` worlds, which share a budget.
-/// With `is_patient`, more crashes narrow the interval of the 99 % time.
-std::optional<qos::Tally> crash_experiments(const World& world, const qos::Tally& tally,
-                                            std::size_t worlds, bool is_patient = false);
+std::int64_t crashes_in(const qos::Tally& of_team);
 
 class WorldMeasurer {
  public:

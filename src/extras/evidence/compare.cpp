@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "build_info.hpp"
+#include "evidence/compare_alarms.hpp"
 #include "evidence/compare_pairs.hpp"
 #include "evidence/compare_words.hpp"
 #include "evidence/numbers_json.hpp"
@@ -25,14 +26,15 @@ void add_lines(report::PageTable& table, const SettingPair& pair, const Contrast
   const auto line = [&](const std::string& side, const std::string& set, const SideRow& row) {
     return std::vector<std::string>{side + (set.empty() ? "" : ": " + set), row.state,
                                     time_said(row.detection_mean), time_said(row.detection_p99),
-                                    in_short(row.monthly)};
+                                    in_short(row.estimate.value_or(row.monthly))};
   };
   std::vector<std::string> a = line("A", set_a, *contrast.a);
   std::vector<std::string> b = line("B", set_b, *contrast.b);
-  a.insert(a.begin(), pair.a->label);
+  a.insert(a.begin(), pair.a->name);
   b.insert(b.begin(), pair.b->label == pair.a->label ? "" : pair.b->label);
   a.emplace_back("");
-  b.push_back(in_short(contrast.alarms.ratio));
+  b.push_back(in_short(contrast.a->estimate || contrast.b->estimate ? ratio_of_estimates(*contrast.a, *contrast.b)
+                                                                    : contrast.alarms.ratio));
   table.rows.push_back(std::move(a));
   table.rows.push_back(std::move(b));
 }
@@ -43,8 +45,13 @@ report::PageTable table_of(const Comparison& comparison) {
                    "state",       "mean detection time",
                    "99 % within", "false alarms per node per month",
                    "B to A"};
+  if (const Contrast& first = comparison.pairs.front().judged; first.a->estimate || first.b->estimate) {
+    table.note = "Rare rates are estimates, without one-off faults, as on the page of a sweep.";
+    if (first.a->is_counted && first.b->is_counted) table.note += " The verdict above tests only the counted alarms.";
+  }
   for (const SettingPair& pair : comparison.pairs) {
     add_lines(table, pair, pair.judged);
+    if (pair.a->name != pair.a->label) table.columns.front() = "setting";
     for (const Contrast& contrast : pair.others) add_lines(table, pair, contrast);
   }
   return table;
@@ -70,7 +77,8 @@ results::Table rows_of(const Comparison& comparison) {
                         "later_s_lo",
                         "later_s_hi",
                         "worse",
-                        "slower"},
+                        "slower",
+                        "setting"},
                        {}};
   const auto add = [&](const SettingPair& pair, const Contrast& c) {
     const qos::Estimate& ratio = c.alarms.ratio;
@@ -93,7 +101,8 @@ results::Table rows_of(const Comparison& comparison) {
                           results::cell_of(c.later.lo),
                           results::cell_of(c.later.hi),
                           std::int64_t{c.is_worse()},
-                          std::int64_t{c.is_slower()}});
+                          std::int64_t{c.is_slower()},
+                          pair.a->name});
   };
   for (const SettingPair& pair : comparison.pairs) {
     add(pair, pair.judged);
@@ -176,15 +185,16 @@ Answer compare(const CompareRequest& request) {
   Answer answer;
   answer.page.kind = "flatline compare";
   answer.page.title = a.name == b.name ? a.name : a.name + " and " + b.name;
-  answer.page.summary = sentences_of(a, b, comparison);
+  answer.page.summary = sentences_of(a, b, comparison, &SideSetting::name);
+  std::vector<std::string> by_label = sentences_of(a, b, comparison, &SideSetting::label);
   for (const Side* side : {&a, &b}) {
     const std::string remark = side->is_stored ? remark_on_edition(side->name) : std::string();
-    if (!remark.empty()) answer.page.summary.push_back(remark + ".");
+    if (!remark.empty()) answer.page.summary.push_back(by_label.emplace_back(remark + "."));
   }
   answer.page.tables = {table_of(comparison)};
   answer.page.version = FLATLINE_VERSION;
   answer.rows = rows_of(comparison);
-  answer.json = json_of(a, b, comparison, is_worse, is_slower, answer.page.summary);
+  answer.json = json_of(a, b, comparison, is_worse, is_slower, by_label);
   const bool fails_worse = request.fail_if_worse && is_worse;
   const bool fails_slower = request.fail_if_slower && is_slower;
   answer.targets_met = !fails_worse && !fails_slower;

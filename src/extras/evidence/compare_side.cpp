@@ -19,7 +19,9 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/sweep/rows.hpp"
+#include "report/input/recurring.hpp"
 #include "scenario/node_sample.hpp"
+#include "study/folder_table.hpp"
 
 namespace flatline::study {
 namespace {
@@ -55,8 +57,11 @@ std::vector<SideSetting> settings_in(const report::Rows& all) {
   std::vector<SideSetting> out;
   for (std::size_t r = 0; r < all.rows.size(); ++r) {
     const report::Row& row = all.rows[r];
-    if (r == 0 || row.cell != all.rows[r - 1].cell)
-      out.push_back({row.kind, row.label, values_of(all, row), {}});
+    if (r == 0 || row.cell != all.rows[r - 1].cell) {
+      const std::string own = report::setting_text(all, row);
+      out.push_back({row.kind, row.label, values_of(all, row), {},
+                     own.empty() ? row.label : all.labels.size() > 1 ? row.label + ": " + own : own});
+    }
     out.back().rows.push_back({row.state, row.measured(Measure::detection_mean),
                                row.measured(Measure::detection_p99),
                                row.measured(Measure::alarms_of_node),
@@ -156,7 +161,24 @@ std::string replayed_in(const std::string& folder) {
   return out;
 }
 
-Side stored(const std::string& folder) {
+void add_estimates(const std::string& folder, Side& side) {
+  const FolderTable table = table_of_folder(folder);
+  report::RowsReader reader({});
+  value_or_fail(table.input.cells([&](const results::Table& batch) { return reader.add(batch); }), kInvalid);
+  const report::Rows all = reader.take();
+  auto read = all.rows.begin();
+  for (SideSetting& setting : side.settings) {
+    for (SideRow& row : setting.rows) {
+      if (!read->estimated.empty()) row.estimate = without_one_offs(*read).measured(Measure::alarms_of_node);
+      row.is_counted = !row.estimate || !table.estimate.empty();
+      if (!row.is_counted) row.watched_s = report::kAbsent;
+      ++read;
+    }
+  }
+}
+
+// A gate needs counts, because only those have a test of chance.
+Side stored(const std::string& folder, bool is_gate) {
   const results::Manifest manifest = manifest_of(folder);
   Side side{true,
             folder,
@@ -174,7 +196,7 @@ Side stored(const std::string& folder) {
                                        [&](const results::Table& lot) { return reader.add(lot); }),
                 kInvalid);
   const report::Rows all = reader.take();
-  if (!all.rows.empty() && !all.rows.front().estimated.empty()) {
+  if (!all.rows.empty() && !all.rows.front().estimated.empty() && (is_gate || manifest.swept != true)) {
     fail(kInvalid,
          folder +
              ": its false alarms are estimated, and compare holds counted ones against each other; "
@@ -183,6 +205,7 @@ Side stored(const std::string& folder) {
              "/scenario.json, which compare simulates, or a folder made with --down-to none");
   }
   side.settings = settings_in(all);
+  if (manifest.swept == true && !is_gate) add_estimates(folder, side);
   // The listed false alarms of a sample may differ in weight, which only the intervals know.
   if (side.duration.ns <= 0 || may_be_sampled(folder)) return side;
   const Listed listed = mistakes_listed(folder);
@@ -191,7 +214,7 @@ Side stored(const std::string& folder) {
     for (SideRow& row : setting.rows) {
       const report::Row& read = all.rows[at++];
       // What a short record leaves open, only the intervals know.
-      if (read.has_record) continue;
+      if (read.has_record || !row.is_counted) continue;
       const auto found = listed.find({std::to_string(read.cell), read.label, read.state});
       row.alarms_at_ns =
           alarms_at(side, row, found == listed.end() ? Listed::mapped_type{} : found->second);
@@ -257,7 +280,7 @@ std::pair<Side, Side> sides_of(const CompareRequest& request) {
   Duration warm_up{};
   for (std::size_t i = 0; i < compared.size(); ++i) {
     if (!compared[i]->plan) {
-      sides[i] = stored(compared[i]->name);
+      sides[i] = stored(compared[i]->name, request.fail_if_worse || request.fail_if_slower);
       continue;
     }
     plans.push_back(*compared[i]->plan);

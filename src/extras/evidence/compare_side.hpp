@@ -26,6 +26,8 @@ struct SideRow {
   std::optional<std::vector<std::int64_t>> alarms_at_ns = {};
   qos::Estimate accuracy = {};  ///< The share of time in which a healthy node is trusted.
   bool counts = false;          ///< As report::Row::counts.
+  std::optional<qos::Estimate> estimate = {};  ///< In place of `monthly`, if the folder has one.
+  bool is_counted = true;                      ///< Otherwise `monthly` is that estimate too.
 };
 
 struct SideSetting {
@@ -33,6 +35,7 @@ struct SideSetting {
   std::string label;                                        ///< Its name in the scenario.
   std::vector<std::pair<std::string, std::string>> values;  ///< What is set: "timeout", "3 s".
   std::vector<SideRow> rows;
+  std::string name = {};  ///< The label, and the values that a sweep varies.
 
   /// The row of the state that counts.
   [[nodiscard]] const SideRow& acted_on() const;

@@ -80,7 +80,7 @@ std::string described(const Side& side) {
   const bool is_named = side.title.empty() || side.title == side.name;
   const std::string title = is_named ? "" : " (" + side.title + ")";
   const double watched = side.settings.empty() ? 0 : side.settings.front().acted_on().watched_s;
-  return side.name + title + ", " + long_time(watched) + " of a node, seed " +
+  return side.name + title + (std::isnan(watched) ? "" : ", " + long_time(watched) + " of a node") + ", seed " +
          std::to_string(side.seed);
 }
 
@@ -99,11 +99,11 @@ std::string worlds_said(const Side& a, const Side& b) {
 }
 
 std::string alone(const std::string& side, const std::string& other,
-                  const std::vector<const SideSetting*>& settings) {
+                  const std::vector<const SideSetting*>& settings, std::string SideSetting::*name) {
   if (settings.empty()) return "";
   std::string out = "Only " + side + " has ";
   for (std::size_t i = 0; i < std::min(settings.size(), kFew); ++i)
-    out += (i > 0 ? ", " : "") + settings[i]->label;
+    out += (i == 0 ? "" : settings[i]->*name == settings[i]->label ? ", " : "; ") + settings[i]->*name;
   if (settings.size() > kFew) out += " and " + std::to_string(settings.size() - kFew) + " more";
   return out + "; nothing in " + other + " to compare with.";
 }
@@ -131,6 +131,11 @@ std::string alarms_said(const Contrast& contrast, double level) {
     return std::string(is_b ? "B" : "A") + " suspects healthy nodes " +
            format_number(100 * wrong, 3) +
            " % of the time, so its count of false alarms says nothing";
+  }
+  if (!contrast.a->is_counted || !contrast.b->is_counted) {
+    return contrast.is_worse()    ? "B makes more false alarms"
+           : contrast.is_better() ? "B makes fewer false alarms"
+                                  : "the estimates show no difference";
   }
   if (!contrast.is_worse() && !contrast.is_better()) return no_difference(contrast, level);
   if (contrast.a->false_alarms == 0) {
@@ -183,7 +188,8 @@ std::pair<std::string, std::string> differing(const SideSetting& a, const SideSe
   return {first(a), first(b)};
 }
 
-std::vector<std::string> sentences_of(const Side& a, const Side& b, const Comparison& comparison) {
+std::vector<std::string> sentences_of(const Side& a, const Side& b, const Comparison& comparison,
+                                      std::string SideSetting::*name) {
   std::vector<std::string> out;
   const std::vector<SettingPair>& pairs = comparison.pairs;
   if (pairs.size() == 1) {
@@ -192,7 +198,7 @@ std::vector<std::string> sentences_of(const Side& a, const Side& b, const Compar
   } else {
     out.push_back(overview(comparison));
     for (std::size_t i = 0; i < pairs.size() && pairs.size() <= kFew; ++i) {
-      out.push_back("  " + pairs[i].a->label + ": " +
+      out.push_back("  " + pairs[i].a->*name + ": " +
                     alarms_said(pairs[i].judged, comparison.level) + "; " +
                     delay_said(pairs[i].judged) + ".");
     }
@@ -200,14 +206,15 @@ std::vector<std::string> sentences_of(const Side& a, const Side& b, const Compar
   out.push_back("A is " + described(a) + ". B is " + described(b) + ".");
   const std::string worlds = worlds_said(a, b);
   if (!worlds.empty()) out.push_back(worlds);
-  if (comparison.level > qos::kLevel) {
+  if (const Contrast& first = pairs.front().judged;
+      comparison.level > qos::kLevel && first.a->is_counted && first.b->is_counted) {
     out.push_back(
         "With " + std::to_string(pairs.size()) + " settings compared, each interval is a " +
         format_number(comparison.level * 100, 3) +
         " % one: chance alone makes B look worse in any of them in at most 5 % of cases.");
   }
   for (const std::string& text :
-       {alone("A", "B", comparison.a_alone), alone("B", "A", comparison.b_alone)}) {
+       {alone("A", "B", comparison.a_alone, name), alone("B", "A", comparison.b_alone, name)}) {
     if (!text.empty()) out.push_back(text);
   }
   return out;

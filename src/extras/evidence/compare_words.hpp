@@ -21,6 +21,7 @@ std::string in_short(const qos::Estimate& estimate);
 std::pair<std::string, std::string> differing(const SideSetting& a, const SideSetting& b);
 
 /// The verdict first; then setting by setting, if they are few; what was compared; what was left.
-std::vector<std::string> sentences_of(const Side& a, const Side& b, const Comparison& comparison);
+std::vector<std::string> sentences_of(const Side& a, const Side& b, const Comparison& comparison,
+                                      std::string SideSetting::*name);
 
 }  // namespace flatline::study

@@ -153,6 +153,12 @@ std::vector<std::string> alarm_summary(const ListedAlarm& alarm, const std::stri
           scenario.world.cluster.name(mistake.monitored) + ". The false alarm lasted " +
           report::readable_time((mistake.end - mistake.start).seconds()) + ".",
       "Setting: " + setting + ". Cause: " + alarm.cause_in_words() + "."};
+  if (!alarm.recurs) {
+    out.emplace_back(
+        "An earlier flatline listed this alarm, and today's run lacks it. So its heartbeats are "
+        "unknown.");
+    return out;
+  }
   if (const auto wait = alarm.world.cells.front().judged.dead_after;
       wait && alarm.state != State::suspected)
     out.back() += " The deadline includes dead_after, " + report::exact_time(wait->seconds()) + ".";
@@ -181,7 +187,8 @@ Answer explain_alarm(const std::string& folder, std::int64_t number) {
   const ListedAlarm alarm = listed_alarm(folder, number);
   const scenario::Scenario& scenario = alarm.world.scenario;
   const qos::Mistake& mistake = alarm.retraced.mistake;
-  const std::vector<AlarmEvent> story = story_of(alarm.retraced);
+  const std::vector<AlarmEvent> story =
+      alarm.recurs ? story_of(alarm.retraced) : std::vector<AlarmEvent>();
   const std::string setting = setting_of_alarm(alarm);
   Answer answer;
   answer.page.kind = "flatline explain alarm";
@@ -189,9 +196,9 @@ Answer explain_alarm(const std::string& folder, std::int64_t number) {
   answer.page.version = FLATLINE_VERSION;
   answer.page.facts = story::simulated_in(std::vector{alarm.world});
   answer.page.summary = alarm_summary(alarm, setting);
-  answer.page.tables = {story_table(alarm, story)};
-  answer.page.beats = alarm.chart(setting);
-  if (sweep::summary_of(alarm.plan).is_swept && !scenario.warm_up)
+  if (alarm.recurs) answer.page.tables = {story_table(alarm, story)};
+  if (alarm.recurs) answer.page.beats = alarm.chart(setting);
+  if (alarm.recurs && sweep::summary_of(alarm.plan).is_swept && !scenario.warm_up)
     answer.remarks = {"for the same events, run needs this setting and --set warm_up=" +
                       format_duration(alarm.world.warm_up)};
 

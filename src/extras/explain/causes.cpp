@@ -106,7 +106,7 @@ std::vector<results::Table> simulate(const std::vector<sweep::Plan>& plans,
   const sweep::Executed done = sweep::execute_in_memory(
       plans,
       [&](std::size_t plan, const sweep::World& world, const qos::Tally& tally) {
-        pieces[plan].emplace_back(world.first_cell, sweep::cells_with(plans[plan], world, tally));
+        pieces[plan].emplace_back(world.first_cell, sweep::cells_with(plans[plan], world, {{{}, tally}}));
       },
       options);
   if (done.outcome == sweep::Outcome::interrupted)

@@ -88,7 +88,7 @@ Load simulated(const Way& way, int members) {
   const std::array plans{plan_of(load_text(scenario, "load", {}, {}), false)};
   Load load;
   const auto use = [&](std::size_t, const sweep::World& world, const qos::Tally& tally) {
-    const results::Table rows = sweep::cells_with(plans[0], world, tally);
+    const results::Table rows = sweep::cells_with(plans[0], world, {{{}, tally}});
     const auto at = [&](const char* column) {
       return results::cell_number(rows.at(0, column)).value_or(0);
     };

@@ -8,7 +8,7 @@
 #include "flatline/report/printed_curves.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
-#include "study/plan_facts.hpp"
+#include "study/folder_table.hpp"
 
 namespace flatline::study {
 namespace {
@@ -20,8 +20,7 @@ report::Conclusion conclusion_among(const PaperPoints& all, const FigureRequest&
   for (const PaperPoint& point : all.points) {
     if (point.folder == folder) cells.insert(point.cell);
   }
-  const std::optional<sweep::Plan> plan = plan_in(request.folders[folder]);
-  report::GridInput input = input_of(request.folders[folder], plan ? &*plan : nullptr);
+  report::GridInput input = table_of_folder(request.folders[folder]).input;
   input.cells = [cells, batches = input.cells](const report::UseLot& use) {
     return batches([&](const results::Table& batch) {
       results::Table kept = batch;

@@ -22,7 +22,7 @@
 #include "report/input/facts.hpp"
 #include "report/input/judged_row.hpp"
 #include "report/input/recurring.hpp"
-#include "study/plan_facts.hpp"
+#include "study/folder_table.hpp"
 
 namespace flatline::study {
 namespace {
@@ -71,7 +71,6 @@ void note_replay(PaperFolder& folder) {
 }
 
 PaperFolder read_paper_folder(const std::string& path) {
-  constexpr std::size_t kRowsAtOnce = 1000;
   std::error_code error;
   if (!std::filesystem::exists(path + "/manifest.json", error))
     fail(kInputOutput, path + ": there are no finished results of run, sweep or replay here");
@@ -83,10 +82,10 @@ PaperFolder read_paper_folder(const std::string& path) {
     note_failed_probes(batch, out);
     return reader.add(batch);
   };
-  value_or_fail(results::read_csv_lots(path + "/cells.csv", kRowsAtOnce, add), kInputOutput);
+  const FolderTable table = table_of_folder(path);
+  value_or_fail(table.input.cells(add), kInputOutput);
   out.rows = reader.take();
-  if (const auto plan = plan_in(path))
-    report::facts_for(input_of(path, &*plan), out.rows.parameters);
+  if (table.plan) report::facts_for(table.input, out.rows.parameters);
   out.subject = out.manifest.name;
   if (out.manifest.engine == kReplay) note_replay(out);
   return out;

@@ -128,7 +128,7 @@ Crashes crashes_of(const systems::System& system, const std::vector<std::string>
   Crashes crashes;
   sweep::execute_in_memory(plans,
                            [&](std::size_t, const sweep::World& world, const qos::Tally& tally) {
-                             crashes = crashes_in(sweep::cells_with(plans[0], world, tally),
+                             crashes = crashes_in(sweep::cells_with(plans[0], world, {{{}, tally}}),
                                                   system.dial().state);
                            },
                            {sweep::suitable_engine(plans[0]), 1, nullptr, {}});

@@ -38,11 +38,12 @@ class Estimates(ProgramTest):
         self.succeed("run", "s.json", "--down-to", "1/year", "--out", "short")
         self.assertIn("Verified", self.succeed("verify", "short").out)
 
-    def test_compare_refuses_estimates(self):
+    def test_a_gate_of_compare_refuses_estimates(self):
         self.write("s.json", GRID)
         self.succeed("sweep", "s.json", "--out", "counted")
         self.succeed("sweep", "s.json", "--out", "estimated", "--down-to", "once a year")
-        self.refuse(3, ["compare", "counted", "estimated"], "are estimated", "estimated/scenario.json")
+        self.refuse(3, ["compare", "counted", "estimated", "--fail-if", "worse"], "are estimated",
+                    "estimated/scenario.json")
 
 
 if __name__ == "__main__":

@@ -1,13 +1,15 @@
 #!/usr/bin/env python3
-"""A sweep whose count is too short estimates by itself, and its tables and exit code stay counted."""
+"""A sweep whose count is too short estimates by itself, and every output has that one answer."""
 
 import csv
 import json
+import runpy
 import signal
 import subprocess
 
 import program
 from program import WIDE, ProgramTest, flowing, main, small
+from tiers import slow
 
 LOSS = 0.05
 GRID = small(link={"delay": "1ms..20ms", "loss": LOSS}, duration="20m", faults=[
@@ -38,11 +40,7 @@ class ByItself(ProgramTest):
         self.assertEqual([self.conclusion(one)["estimated"] for one in ("own", "none")], [True, False])
         self.assertEqual(self.rows("own/cells.csv"), self.rows("none/cells.csv"))
         self.assertIn('href="estimate.csv"', (self.folder / "own/report.html").read_text())
-        for own, asked in zip(self.rows("own/estimate.csv"), self.rows("asked/cells.csv"), strict=True):
-            self.assertEqual(list(own), list(asked))
-            for column, cell in asked.items():
-                if own[column] != cell:  # A ratio of two cells has only nine digits.
-                    self.assertAlmostEqual(float(own[column]) / float(cell), 1, 6, column)
+        self.assertEqual(self.rows("own/estimate.csv"), self.rows("asked/cells.csv"))
 
     def test_the_rows_agree_with_the_formula_within_a_third(self):
         self.sweep("own", "--summary")
@@ -64,11 +62,64 @@ class ByItself(ProgramTest):
             self.assertEqual(self.conclusion("a")["estimated"], is_estimated)
             self.assertEqual((self.folder / "a/estimate.csv").exists(), is_estimated)
 
-    def test_the_exit_code_follows_the_count_and_a_rare_target_deepens_the_estimate(self):
-        done = self.sweep("a", "--summary", "--at-most", "0.2/year")
-        self.assertEqual((done.code, self.conclusion("a")["choice"]["targets"]), (10, "met"))
+    def test_the_exit_code_follows_the_estimate_and_a_rare_target_deepens_it(self):
+        done = self.sweep("a", "--summary", "--at-most", "0.2/year", scenario={**GRID, "faults": []})
+        self.assertEqual((done.code, self.conclusion("a")["choice"]["targets"]), (0, "met"))
         self.assertIn("down to 0.2/year", done.err)
-        self.assertIn("The exit code of the sweep is 10, because it follows the count", done.out)
+        self.assertNotIn("exit code", done.out)
+
+    def test_a_terminal_a_pipe_shards_and_python_have_the_same_rows(self):
+        asked = ["--at-most", "1/month", "--format", "json"]
+        shown, piped = self.sweep("shown", "--summary", *asked), self.sweep("piped", *asked)
+        for shard in ("1/2", "2/2"):
+            self.sweep("shared", "--shard", shard, *asked)
+        merged = self.succeed("merge", "shared", "--format", "json", "-j1")
+        self.assertEqual([(done.code, done.out) for done in (piped, merged)], [(shown.code, shown.out)] * 2)
+        self.assert_python_reads("piped", piped.out)
+        self.assertNotIn("--down-to", self.succeed("figure", "piped", "--out", "figure").err)
+        for name in (".flatline-counts", ".flatline-estimate", "estimate.csv"):
+            (self.folder / "piped" / name).unlink()
+        self.assertEqual(self.sweep("piped", *asked).out, piped.out)
+
+    def assert_python_reads(self, folder, printed):
+        read = runpy.run_path(str(program.SOURCE / "notebooks/flatline.py"))["read"]
+        for own, row in zip(read(self.folder / folder).rows, json.loads(printed), strict=True):
+            self.assertEqual(own, {name: value for name, value in row.items() if not name.startswith("targets")})
+
+    def test_a_fault_without_a_rate_that_trips_every_setting_fails_the_sweep(self):
+        for folder, repeat in (("once", {}), ("twice", {"every": "2m", "times": 2})):
+            cut = {**GRID["faults"][0]["partition"], "length": "30s", **repeat}
+            scenario = {**GRID, "faults": [{"partition": cut}]}
+            asked = [folder, "--at-most", "1/month", "--format", "json"]
+            self.assertEqual(self.sweep(*asked, scenario=scenario).code, 10)
+            done = self.sweep(*asked, "--summary", scenario=scenario)
+            self.assertEqual((done.code, self.conclusion(folder)["choice"]["targets"]), (10, "met"))
+            self.assertIn("because it counts one-off faults", done.err)
+            self.assert_python_reads(folder, done.out)
+
+    @slow
+    def test_a_team_gets_the_crashes_that_bound_its_time(self):
+        scenario = {"nodes": {"node": 100}, "watch": {"swim": {"members": "node", "suspicion": "5s"}}, "duration": "2m",
+                    "link": {"round_trip": "20ms"}, "sweep": {"suspicion": [f"{s}s" for s in range(8, 16)]}}
+        self.assertEqual(self.sweep("a", "--within", "30s", scenario=scenario).code, 0)
+        self.assertEqual([{bool(row["detection_time_p99_s_hi"]) for row in self.rows(table) if row["state"] == "first"}
+                          for table in ("a/cells.csv", "a/estimate.csv")], [{False}, {True}])
+
+    def test_a_second_round_offers_a_comparison_that_names_choices_and_settings(self):
+        for name, options in (("own", []), ("asked", ["--down-to", "1/year"])):
+            for loss in (0.01, LOSS):
+                self.write("s.json", {**GRID, "name": name, "faults": [], "link": {"loss": loss}})
+                said = self.succeed("sweep", "s.json", "--summary", "--no-margins", *options, **WIDE).out
+            lines = self.succeed(*said.partition("What changed: flatline ")[2].split(), **WIDE).out.splitlines()
+            self.assertRegex(lines[0], "^A chooses timeout 4.5 s, every 1 s")
+            self.assertRegex(lines[1], "^B chooses timeout 6.5 s, every 1 s")
+            self.assertEqual(sum("interval 2 s, timeout" in line and " A " in line and ":" not in line
+                                 for line in lines), 4, lines)
+
+    def test_a_faster_setting_at_the_limit_is_named(self):
+        limit = (1 - LOSS) * LOSS ** 4 * 30 * 86400
+        said = self.sweep("a", "--summary", "--at-most", f"{limit}/month", scenario={**GRID, "faults": []}).out
+        self.assertIn("Faster, but undecided: timeout 4.5 s, every 1 s", said)
 
     def test_another_target_takes_the_cache_and_tune_names_the_same_setting(self):
         scenario = {**GRID, "faults": [], "duration": "10d", "sweep": {"timeout": ["2.5s", "4.5s", "6.5s"]}}
@@ -84,8 +135,11 @@ class ByItself(ProgramTest):
         cache = self.folder / "a/.flatline-estimate"
         for spoil in (cache.unlink, lambda: cache.write_text(cache.read_text()[:-500])):
             spoil()
+            (self.folder / "a/estimate.csv").unlink()
             self.assertIn(ESTIMATING, self.sweep("a", "--summary", "-j3").err)
             self.assertEqual((self.folder / "a/estimate.csv").read_bytes(), first)
+        (self.folder / "a/estimate.csv").unlink()
+        self.assertNotIn(ESTIMATING, self.sweep("a", "--summary").err)
 
     def test_ctrl_c_leaves_the_count_whole(self):
         self.write("s.json", {**GRID, "link": {"loss": LOSS, "transport": "tcp"}})

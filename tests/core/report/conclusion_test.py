@@ -102,8 +102,7 @@ class GivenTables(Concluding):
 
     def test_the_next_best_is_named_even_if_it_does_not_meet_the_targets(self):
         self.usual()
-        self.assertIn("Next best: timeout 4 s, every 250 ms, which may miss the targets. It takes only 4 s, but seems "
-                      "to have more false alarms (11 a year).",
+        self.assertIn("Faster, but undecided: timeout 4 s, every 250 ms (4 s, 11 a year).",
                       self.summary("r", "--within", "6s", "--at-most", "1/month"))
 
     def test_where_all_miss_it_names_both_ends(self):

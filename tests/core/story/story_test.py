@@ -122,7 +122,7 @@ class Story(ProgramTest):
         self.succeed("run", name, "--out", "old", "-q")
         manifest = json.loads((self.folder / "old/manifest.json").read_text())
         self.write("old/manifest.json", {**manifest, "edition": 7})
-        self.refuse(3, ["timeline", "old"], "another edition")
+        self.assertIn("An earlier flatline", self.succeed("timeline", "old").out)
 
 
 if __name__ == "__main__":

@@ -58,7 +58,8 @@ class Alarm(ProgramTest):
             self.write("r/mistakes.csv", listed.replace(*change))
             self.refuse(3, ["explain", "alarm", "r", "1"], "does not recur")
         self.write("r/manifest.json", {**json.loads((self.folder / "r/manifest.json").read_text()), "edition": 7})
-        self.refuse(3, ["explain", "alarm", "r", "1"], "edition")
+        self.write("r/mistakes.csv", listed.replace("103.01", "103.02"))
+        self.assertRegex(self.succeed("explain", "alarm", "r", "1").out, r"(?s)At 103.02.*An earlier flatline")
         team = small(watch={"swim": {"members": "worker"}})
         del team["detectors"]
         self.mistakes(team, out="team")

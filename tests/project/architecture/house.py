@@ -105,10 +105,11 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "rare/teams/team_estimate.hpp", "sim/short_run.hpp", "world/message_steering.hpp",
           "world/fault_history.hpp", "report/text/conclusion_json.hpp", "report/text/grid_words.hpp",
           "systems/gaps.hpp", "recordings/likely_causes.hpp", "recordings/column_options.hpp",
-          "conclusion/folder_estimate.hpp", "sweep/estimated_rows.hpp", "sim/verdicts/panel.hpp",
-          "sim/stream/forgetful_steering.hpp", "rare/teams/team_world.hpp", "results/consequence.hpp",
+          "conclusion/folder_estimate.hpp", "sweep/measure.hpp", "sim/verdicts/panel.hpp",
+          "sim/stream/forgetful_steering.hpp", "results/caches.hpp", "results/consequence.hpp",
           "report/input/judged_row.hpp", "scenario/lost_majority.hpp", "sim/leader_faults.hpp",
-          "product_study/store_outage.hpp", "tune/request/logged_cluster.hpp"}
+          "product_study/store_outage.hpp", "tune/request/logged_cluster.hpp", "sweep/kept_counts.hpp",
+          "study/folder_table.hpp"}
 
 # The folders of a module that has layers, from the lowest up. A file includes only its own folder and lower ones.
 LAYERS = {"tune": ["settings", "request", "trials", "products", "search", "output"]}

@@ -15,7 +15,7 @@
 #include "report/input/recurring.hpp"
 #include "results/consequence.hpp"
 #include "sweep/cells_in_memory.hpp"
-#include "sweep/world_measurer.hpp"
+#include "sweep/measure.hpp"
 #include "tune/request/prepared.hpp"
 
 namespace flatline::study {
@@ -141,8 +141,9 @@ std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>
       world.scenario.duration += host.scenario.duration;
     // The crash experiments then get the work that they have in a sweep with --down-to.
     if (options.is_patient) world.scenario.down_to = depth_for(options.down_to);
-    auto crashes = sweep::crash_experiments(world, sums[g], 1, options.is_patient);
-    tables[g] = sweep::cells_with(plans[g], world, sums[g], std::move(crashes));
+    sweep::Measured measured{{{}, std::move(sums[g])}};
+    measure(world, {.one_offs = false, .rates = false, .is_patient = options.is_patient}, measured);
+    tables[g] = sweep::cells_with(plans[g], world, measured);
   });
   std::vector<Figures> out;
   for (const results::Table& table : tables) {

@@ -107,6 +107,7 @@ class TeamEstimate {
     }
     if (!begin()) return std::nullopt;
     while (const std::optional<std::size_t> next = next_stratum()) {
+      if (work_ >= task_.most_work) break;
       const auto [runs, work, number] = spent_[*next];
       if (!add_runs(*next,
                     std::min(4 + runs / 2.0, work > 0 ? usual_budget_ / 8 * runs / work : 2)))

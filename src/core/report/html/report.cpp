@@ -148,16 +148,6 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
   const ReportPage page = page_of(report);
   std::vector<results::OwnFile> files = files_of_page(page.html, page.charts);
   files.insert(files.begin(), {kConclusionFile, conclusion_json(conclusion), true});
-  if (facts_about(conclusion.grid).is_beside_count) {
-    std::string csv;
-    const auto done = conclusion.input.cells([&](const results::Table& batch) {
-      if (csv.empty()) csv = results::write_csv({batch.columns, {}});
-      for (const std::vector<results::Cell>& row : batch.rows) results::append_csv_row(csv, row);
-      return Result<std::monostate>(std::monostate{});
-    });
-    if (!done) return done.problems();
-    files.insert(files.begin(), {kEstimateFile, std::move(csv), true});
-  }
   return write_page_files(folder, files);
 }
 

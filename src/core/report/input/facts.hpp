@@ -12,7 +12,7 @@
 
 namespace flatline::report {
 
-/// The page's copy of the rows of an estimate that came by itself.
+/// The rows of an estimate that came by itself.
 inline constexpr const char* kEstimateFile = "estimate.csv";
 
 struct ColumnFacts {
@@ -52,8 +52,7 @@ struct Facts {
   std::optional<std::int64_t> sample_nodes;
   double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
   double down_to = kAbsent;       ///< Per second.
-  /// The rows are those of an estimate that came by itself. cells.csv and the exit code are
-  /// counted.
+  /// The rows are those of an estimate that came by itself. cells.csv is counted.
   bool is_beside_count = false;
   /// About how long one core takes for the grid with an estimate, if the answer proposes that.
   double proposal_s = 0;

@@ -102,11 +102,12 @@ void place_recurring(const std::vector<std::string>& columns,
                      const std::vector<std::string>& causes, FurtherPlaces& more) {
   using results::recurring_column;
   more.one_off_mistakes = index_of(columns, results::kOneOffMistakes);
-  if (more.one_off_mistakes < 0) return;
+  if (index_of(columns, results::kRecurringRate) < 0) return;
   more.recurring_targets = index_of(columns, kRecurringTargets);
-  more.recurring.emplace_back(Measure::mistakes, place_of(columns, recurring_column("mistakes")));
   for (const std::string_view name : results::kRecurringMeasures)
     more.recurring.emplace_back(measure_named(name), place_of(columns, recurring_column(name)));
+  if (more.one_off_mistakes < 0) return void(more.recurring_causes = more.causes);
+  more.recurring.emplace_back(Measure::mistakes, place_of(columns, recurring_column("mistakes")));
   for (const std::string& cause : causes)
     more.recurring_causes.push_back(index_of(columns, recurring_column(kCausePrefix) + cause));
 }
@@ -271,7 +272,8 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
   for (std::size_t m = 0; m < places.size(); ++m) row.measures[m] = measure_at(places[m]);
   for (const int column : more.causes) row.causes.push_back(number_at(column));
   for (const int column : more.shares) row.shares.push_back(number_at(column));
-  if (const double count = number_at(more.one_off_mistakes); count >= 0) {
+  if (const double count = number_at(more.one_off_mistakes);
+      count >= 0 || (more.one_off_mistakes < 0 && !more.recurring.empty())) {
     Recurring own{count, {}, {}, text_at(more.recurring_targets)};
     for (const auto& [measure, place] : more.recurring)
       own.measures.emplace_back(measure, measure_at(place));

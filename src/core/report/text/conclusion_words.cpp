@@ -52,9 +52,12 @@ class ConclusionWriter {
       explain_lack_of_choice();
       parts = {out_.headline + ".", out_.answer.empty() ? "" : out_.answer.front().text};
     } else if (choice_.ground == Ground::met) {
-      parts = {lost_majority(), format_meeting(*choice_.best),
-               headroom_sentence(robustness_of(c_), !is_single()), failing_group(robustness_of(c_)),
-               outlasting_sentences(c_)};
+      parts = {lost_majority(),
+               format_meeting(*choice_.best),
+               headroom_sentence(robustness_of(c_), !is_single()),
+               failing_group(robustness_of(c_)),
+               outlasting_sentences(c_),
+               undecided_rivals(c_)};
     } else {
       const GridPoint& best = *choice_.best;
       parts = {headline(best) + ".", is_single() ? "" : "The nearest is " + name(best) + ".",
@@ -288,6 +291,7 @@ class ConclusionWriter {
     add(Priority::essential, outlasting_sentences(c_));
     // Only the margins show that a choice is fragile, and a terminal has printed the rest by then.
     if (!found.headroom) add(Priority::essential, headroom);
+    add(Priority::important, undecided_rivals(c_));
     add(Priority::important, incident_sentence(found));
     add(found.tie && found.tie->is_of_choice ? Priority::important : Priority::useful,
         tie_sentence(found));
@@ -309,7 +313,9 @@ class ConclusionWriter {
       out_.answer.push_back(
           {priority, "Next best: " + name(*next) + ". " + gain_and_price(c_, *next, best)});
     }
-    if (const auto& next = choice_.runner_up; next && is_acceptable && next->time.has_mean()) {
+    if (const auto& next = choice_.runner_up;
+        next && is_acceptable && next->time.has_mean() &&
+        (next->apart.standing != Standing::undecided || undecided_rivals(c_).empty())) {
       const char* verdict = c_.asked.limits.empty() ? ""
                             : next->apart.standing == Standing::missed
                                 ? ", which misses the targets"

@@ -8,6 +8,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
@@ -115,6 +116,29 @@ std::string next_step(const Conclusion& c) {
     return "Add --down-to 1/year to measure rare " + alarm_word(c.grid) + "s" + format_cost(c) +
            ".";
   return is_too_short(c) ? "A longer duration can tell." : "";
+}
+
+std::string undecided_rivals(const Conclusion& c) {
+  if (c.choice.ground != Ground::met || facts_about(c.grid).is_run) return "";
+  const std::deque<GridPoint> settings = settings_of(c.grid);
+  Candidates faster, cheaper;
+  for (const GridPoint& point : settings) {
+    if (point.apart.standing != Standing::undecided || point.always_suspects) continue;
+    if (is_faster(point, *c.choice.best)) {
+      faster.push_back(&point);
+    } else if (is_cheaper(point, *c.choice.best)) {
+      cheaper.push_back(&point);
+    }
+  }
+  std::string out;
+  for (const auto& [gain, some] : {std::pair("Faster", faster), std::pair("Cheaper", cheaper)}) {
+    if (some.empty()) continue;
+    const GridPoint& rival = *fastest_of(c.grid, some);
+    out += (out.empty() ? "" : " ") + std::string(gain) +
+           ", but undecided: " + name_in_sentence(c.grid, rival) + " (" + time_cell(c, rival) +
+           ", " + rate_cell(rival) + ").";
+  }
+  return out;
 }
 
 }  // namespace flatline::report

@@ -25,4 +25,7 @@ std::string format_depth(double most);
 /// Whether a sweep has only counted, and seen too little to tell which setting is quiet enough.
 bool is_too_short(const Conclusion& c);
 
+/// Names the settings that beat a proved choice in time or in messages, but are only undecided.
+std::string undecided_rivals(const Conclusion& conclusion);
+
 }  // namespace flatline::report

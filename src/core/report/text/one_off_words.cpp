@@ -11,7 +11,6 @@
 #include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
-#include "report/text/next_step.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/outside_kind.hpp"
 
@@ -123,15 +122,12 @@ std::string exit_code_sentence(const Conclusion& c) {
            "pings, and take no part in the choice.";
   const bool is_met = c.choice.ground == Ground::met;
   if (is_met == (c.meeting > 0)) return "";
-  if (facts_about(c.grid).is_beside_count)
-    return std::string("The exit code of the sweep is ") + (is_met ? "10" : "0") +
-           ", because it follows the count of the run, and not the estimate above. To change that, "
-           "add --down-to " +
-           format_depth(c.grid.down_to) + ".";
   if (robustness_of(c).deadline_ties.change_verdict)
     return "The exit code is 0, because it follows that table.";
-  return is_met ? "The exit code is 10, because it counts one-off faults. With them, no setting "
-                  "surely meets the targets."
+  const std::string faults =
+      one_off_names(c).empty() ? "false alarms after restarts" : "one-off faults";
+  return is_met ? "The exit code is 10, because it counts " + faults +
+                      ". With them, no setting surely meets the targets."
                 : "The exit code is 0, because a setting meets the targets in the run with one-off "
                   "faults.";
 }

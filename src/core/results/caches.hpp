@@ -1,0 +1,32 @@
+#pragma once
+// Hidden files of a results folder that only save time. Their digests stand in the list of
+// flatline's files, so a damaged one is not read.
+
+#include <filesystem>
+#include <string>
+#include <tuple>
+
+#include "flatline/results/own_files.hpp"
+#include "flatline/results/store.hpp"
+
+namespace flatline::results {
+
+/// Unlike other files with this prefix, these two outlive a change of the targets.
+inline constexpr const char* kEstimateCache = ".flatline-estimate";
+inline constexpr const char* kCountsCache = ".flatline-counts";
+
+/// Empty if the file is missing or damaged.
+inline std::string read_cache(const std::string& folder, const std::string& name) {
+  const std::string path = folder + "/" + name;
+  Result<std::string> bytes = read_file(path);
+  return bytes && origin_of(path) == Origin::own ? std::move(bytes).value() : "";
+}
+
+/// A folder that cannot be written only loses time, so that is no error.
+inline void write_cache(const std::string& folder, const std::string& name, std::string bytes) {
+  std::error_code error;
+  if (!check_replaceable(folder + "/" + name)) std::filesystem::remove(folder + "/" + name, error);
+  std::ignore = OwnFiles(folder, "cache").add({{name, std::move(bytes)}});
+}
+
+}  // namespace flatline::results

@@ -1,0 +1,75 @@
+// Starts the simulations of one world: the count, crash experiments, the estimate, and the trials
+// of one-off faults.
+
+#include "sweep/measure.hpp"
+
+#include <algorithm>
+
+#include "detect/program.hpp"
+#include "flatline/detect/registry.hpp"
+#include "rare/scripted.hpp"
+#include "rare/teams/team_estimate.hpp"
+#include "sim/uncertainty/team_crashes.hpp"
+#include "sweep/axes.hpp"
+#include "sweep/work_size.hpp"
+#include "sweep/world_measurer.hpp"
+
+namespace flatline::sweep {
+namespace {
+
+// Returns whether it has added any. Experiments that already bound the 99 % time stay.
+bool add_crashes(const World& world, const Want& want, Measured& measured) {
+  if (!world.scenario.team || !world.times_detection) return false;
+  const qos::Tally& run = measured.count.tally;
+  const std::int64_t known = crashes_in(measured.crashes ? *measured.crashes : run);
+  if (static_cast<double>(known) >= rare::kCrashesForBound * sim::crashes_together(world.scenario))
+    return false;
+  std::optional<qos::Tally> found = rare::crash_experiments(
+      world.scenario, settings_in(world.cells),
+      crash_budget_ns(world.scenario, static_cast<double>(run.messages), want.worlds),
+      want.is_patient);
+  if (!found || crashes_in(*found) <= known) return false;
+  measured.crashes = std::move(found);
+  return true;
+}
+
+// The run tries a fault at one phase, beside other faults, and only until its end. So short trials
+// decide.
+Trips trips_in(const World& world) {
+  std::vector<sim::JudgedSetting> settings = settings_in(world.cells);
+  const auto is_program = [](const auto& one) { return detect::is_program(*one.info); };
+  if (!rare::has_one_offs(world.scenario) || std::ranges::all_of(settings, is_program)) return {};
+  for (sim::JudgedSetting& own : settings) {
+    if (!is_program(own)) continue;
+    // Tables are also made where no program may start. Any detector can keep the place of its rows.
+    own.info = detect::find_detector("fixed_timeout");
+    own.setting = detect::read_setting(*own.info, {{"timeout", "1d"}}).value();
+  }
+  return rare::tripped_in_trials(world.scenario, settings, world.warm_up);
+}
+
+}  // namespace
+
+std::optional<qos::Tally> count_world(const World& world, ExecuteOptions options) {
+  const Plan plan = plan_of({world});
+  options.engine = suitable_engine(plan);
+  std::optional<qos::Tally> tally;
+  const auto keep = [&](std::size_t, const World&, const qos::Tally& sum) { tally = sum; };
+  execute_in_memory(std::span(&plan, 1), keep, options);
+  return tally;
+}
+
+bool measure(const World& world, const Want& want, Measured& measured, Work work) {
+  double used_ns = 0;
+  if (work.used_ns == nullptr) work.used_ns = &used_ns;
+  if (want.times && add_crashes(world, want, measured))
+    *work.used_ns += rare::expected_crashes_ns(world.scenario);
+  const bool estimates = want.rates && world.scenario.down_to;
+  if (want.one_offs && (!estimates || want.follows_count) && measured.trips.empty())
+    measured.trips = trips_in(world);
+  if (!estimates) return true;
+  measured.rates = Estimated::of(world, want.states, work, want.most_ns - used_ns, measured.trips);
+  return measured.rates.has_value();
+}
+
+}  // namespace flatline::sweep

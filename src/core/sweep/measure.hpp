@@ -1,0 +1,42 @@
+#pragma once
+// Measures one world. Every figure of a table comes from here, for a sweep and for the reruns of
+// its conclusion alike. work_size.hpp has the price.
+
+#include <cmath>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "flatline/sweep/execute.hpp"
+#include "flatline/sweep/strands.hpp"
+#include "sweep/estimated.hpp"
+
+namespace flatline::sweep {
+
+/// What is needed beyond the count.
+struct Want {
+  bool times = true;                    ///< Crash experiments, if a team has too few crashes.
+  bool one_offs = true;                 ///< Which one-off faults trip each row.
+  bool rates = true;                    ///< The estimate, if the scenario has "down_to".
+  std::vector<WantedRate> states = {};  ///< Empty: all rows get the promised precision.
+  std::size_t worlds = 1;               ///< So many share the budget of crash experiments.
+  bool is_patient = false;              ///< More crashes narrow the interval of the 99 % time.
+  double most_ns = HUGE_VAL;            ///< The estimate ends short of its goal after this work.
+  bool follows_count = false;           ///< The estimate does not repeat the trials of the count.
+};
+
+struct Measured {
+  Sum count;
+  std::optional<qos::Tally> crashes = {};
+  std::optional<Estimated> rates = {};
+  Trips trips = {};
+};
+
+/// The ordinary run. It chooses its own engine. Empty if it is stopped.
+std::optional<qos::Tally> count_world(const World& world, ExecuteOptions options = {});
+
+/// Adds what is wanted to the count. Returns false if the work is stopped. REQUIRES: `world`
+/// outlives `measured`.
+bool measure(const World& world, const Want& want, Measured& measured, Work work = {});
+
+}  // namespace flatline::sweep
