@@ -25,6 +25,7 @@ Only table(), overview(), frame() and timeline() need pandas, and only curves() 
 
 import base64
 import csv
+import hashlib
 import html
 import io
 import json
@@ -40,6 +41,7 @@ import sys
 import tempfile
 import threading
 import traceback
+import warnings
 import weakref
 from collections.abc import Iterable, Mapping, Set
 from contextlib import ExitStack, suppress
@@ -432,10 +434,13 @@ class _Results(_Result):
             with tempfile.TemporaryDirectory(prefix="flatline-") as copy:  # A look must not change the folder.
                 shutil.copytree(self.folder, copy, copy_function=shutil.copyfile, dirs_exist_ok=True)
                 os.chmod(copy, 0o700)
-                if not _has_estimate(self.folder, self.manifest):  # The text must have the figures of the rows.
+                # The text must have the figures of the rows, so a short count gets no estimate here.
+                if any("estimated" not in row and row.get("mistakes", 0) < 10 for row in main_state(recurring(self))):
                     Path(copy, "manifest.json").write_text(json.dumps({**self.manifest, "down_to": "none"}))
                 said = run("report", copy, summary=True, no_margins=True)
                 self._view = _view_of(said.replace(copy, shlex.quote(str(self.folder))), Path(copy))
+                if Path(copy, "curves.csv").is_file():
+                    self.lines = read_rows(Path(copy, "curves.csv"))
         return self._view
 
     def _shown(self) -> tuple[str, bytes]:
@@ -473,15 +478,21 @@ def read(folder):
 
 
 def _has_estimate(folder: Path, manifest: Row) -> bool:
-    return (folder / "estimate.csv").is_file() and not manifest.get("down_to")
+    """An edited cells.csv is taken as it is."""
+    return ((folder / "estimate.csv").is_file() and not manifest.get("down_to")
+            and hashlib.sha256((folder / "cells.csv").read_bytes()).hexdigest() == manifest.get("digest"))
 
 
 def _table_of(folder: Path, manifest: Row) -> list[Row]:
     """The counted rows, with the estimate where there is one. study/folder_table.cpp has the same rule: a row that a
     one-off fault trips keeps its counted rates, and has the estimate in its recurring_ columns."""
     counted = read_rows(folder / "cells.csv")
-    rows = read_rows(folder / "estimate.csv") if _has_estimate(folder, manifest) else []
-    if not rows or len(rows) != len(counted):
+    if not _has_estimate(folder, manifest):
+        return counted
+    rows = read_rows(folder / "estimate.csv")
+    if len(rows) != len(counted) or any((row.get("cell"), row.get("state")) != (count["cell"], count["state"])
+                                        or "tripped_by" not in row for row, count in zip(rows, counted)):
+        warnings.warn(f"{folder}/estimate.csv was changed, so these rows are the counts of cells.csv")
         return counted
     has_trips = any(row.get("tripped_by") for row in rows + counted)
     for row, count in zip(rows, counted):
@@ -723,7 +734,9 @@ def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
 
     Bands are 95 % intervals, and a hollow point is an upper bound. Every further axis, such as loss, makes panels of
     its own. The targets `within` and `at_most` are shaded. They are written as for sweep(), or as numbers: seconds,
-    and false alarms a month. Gives back matplotlib's axes."""
+    and false alarms a month. A result or its folder brings the lines that were measured between the settings.
+    Other lines are thin. Gives back matplotlib's axes."""
+    between = _between(rows)
     rows = recurring(_rows(rows, NOTICED, ALARMS))
     within, at_most = _targets(main_state(rows), within, at_most)
     panels = _panels(main_state(rows))
@@ -742,13 +755,13 @@ def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
     colours = {name: COLOURS[number % len(COLOURS)] for number, name in enumerate(names)}
     for axes, ((title, _), lines) in zip(all_axes, panels.items()):
         for name, line in lines.items():
-            _curve(axes, line, name, colours[name])
+            _curve(axes, line, name, colours[name], _on_line(between, line))
         axes.tick_params(axis="x", which="both", labelbottom=True)
         axes.set_title(title, loc="left", fontweight="bold")
         axes.set(xlabel=WORDS[NOTICED], ylabel="false alarms per node" if axes in grid[:, 0] else "")
         if any(lines):
             axes.legend(frameon=False, loc="upper right")
-    heights = [_height(row, ALARMS) for row in _placed(main_state(rows), NOTICED, ALARMS)] + [at_most or 0]
+    heights = [_height(row, ALARMS) for row in _placed(main_state(rows) + between, NOTICED, ALARMS)] + [at_most or 0]
     _scale(all_axes[0].xaxis)
     _say_rates(all_axes[0], min(filter(None, heights)) / 3, max(heights) * 3)
     (left, right), (bottom, top) = all_axes[0].set_xlim(all_axes[0].get_xlim()), all_axes[0].get_ylim()
@@ -775,16 +788,43 @@ def _panels(rows: list[Row]) -> dict[tuple[str, Optional[str]], dict[str, list[R
     return panels
 
 
-def _curve(axes: Any, rows: list[Row], name: str, colour: str) -> None:
-    rows = sorted(rows, key=lambda row: row[NOTICED])
+def _between(given: Any) -> list[Row]:
+    """The points of curves.csv that are no listed settings. A result without a page measures them now."""
+    if isinstance(given, (str, os.PathLike)) and not isinstance(given, _Results) and os.path.isdir(given):
+        given = read(given)
+    if not isinstance(given, _Results) or given.manifest.get("down_to"):
+        return []
+    if (given.folder / "curves.csv").is_file():
+        given.lines = read_rows(given.folder / "curves.csv")
+    elif not hasattr(given, "lines"):
+        given._shown()
+    return [row for row in getattr(given, "lines", []) if row["cell"] is None]
+
+
+def _on_line(between: list[Row], line: list[Row]) -> list[Row]:
+    """The points that share all values which the settings of a line share. A lone setting's dial may differ."""
+    def differing(rows: list[Row], point: Row) -> set[str]:
+        names = takewhile(lambda name: not name.startswith("detection_time_"), point)
+        return {name for name in names if name != "cell" and any(row[name] != rows[0][name] for row in rows)}
+
+    own = [point for point in between if all(point[name] == line[0][name] for name in ("label", "state"))]
+    dial = set() if not own else differing(line if len(line) > 1 else own[:2], own[0])
+    if not own or dial != differing(own[:2], own[0]):
+        return []
+    return [point for point in own if differing([line[0], point], point) <= dial]
+
+
+def _curve(axes: Any, marks: list[Row], name: str, colour: str, between: list[Row]) -> None:
+    marks = sorted(marks, key=lambda row: row[NOTICED])
+    rows = sorted(marks + _placed(between, NOTICED, ALARMS), key=lambda row: row[NOTICED])
     times, heights = [row[NOTICED] for row in rows], [_height(row, ALARMS) for row in rows]
     highs = [row.get(ALARMS + "_hi") or height for row, height in zip(rows, heights)]
     # Zero has no place on a logarithmic axis.
     lows = [max(row.get(ALARMS + "_lo", height) or 0, height / 1000) for row, height in zip(rows, heights)]
     axes.fill_between(times, lows, highs, color=colour, alpha=0.15, linewidth=0)
-    _join(axes, rows, NOTICED, ALARMS, colour)
-    axes.scatter(times, heights, s=24, edgecolors=colour, zorder=3, label=name,
-                 c=[colour if row[ALARMS] else "white" for row in rows])
+    _join(axes, rows, NOTICED, ALARMS, colour, 1.8 if between else 0.9)
+    axes.scatter([row[NOTICED] for row in marks], [_height(row, ALARMS) for row in marks], s=24, edgecolors=colour,
+                 zorder=3, label=name, c=[colour if row[ALARMS] else "white" for row in marks])
 
 
 def _write_values(axes: Any, knob: str, points: list[tuple[str, Row]]) -> None:
@@ -818,6 +858,7 @@ def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
     Hollow with an arrow: none seen, and the rate is below that. A colour for each value of the column `by`, usually the
     detector. A line joins the front, or with `joined` the settings of a colour. Each condition has its own line,
     and with one detector its own colour. Gives back matplotlib's axes."""
+    between = _between(rows) if joined and y == ALARMS and x in (NOTICED, "detection_time_mean_s") else []
     rows = _placed(main_state(recurring(_rows(rows, x, y))), x, y)
     if not rows:
         raise ValueError(f"nothing to draw: no row has {x} and {y}, or a bound of it")
@@ -834,7 +875,8 @@ def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
 
     def join(some: list[Row], colour: str) -> None:
         for condition, line in _by_condition(some, x).items():
-            _join(axes, line, x, y, colour)
+            more = _placed(_on_line(between, line), x, y)
+            _join(axes, sorted(line + more, key=lambda row: row[x]), x, y, colour, 1.8 if more else 0.9)
             if has_conditions and by != "condition":
                 axes.annotate(condition, (line[0][x], _height(line[0], y)), (6, 2), textcoords="offset points", size=8)
 
@@ -859,10 +901,10 @@ def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
     return axes
 
 
-def _join(axes, rows, x, y, colour):
+def _join(axes, rows, x, y, colour, width=0.9):
     """Dashed where it leads to a mere bound."""
     for a, b in zip(rows, rows[1:]):
-        axes.plot([a[x], b[x]], [_height(a, y), _height(b, y)], color=colour, alpha=0.75, linewidth=1.5,
+        axes.plot([a[x], b[x]], [_height(a, y), _height(b, y)], color=colour, alpha=0.75, linewidth=width,
                   linestyle="-" if a[y] and b[y] else "--", zorder=1.5)
 
 

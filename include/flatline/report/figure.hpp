@@ -20,8 +20,9 @@ struct FigurePoint {
 };
 
 struct FigureLine {
-  std::size_t series = 0;           ///< In Figure::series.
-  std::vector<FigurePoint> points;  ///< By ascending x.
+  std::size_t series = 0;               ///< In Figure::series.
+  std::vector<FigurePoint> points;      ///< By ascending x.
+  std::vector<FigurePoint> curve = {};  ///< If it has any, the line joins these instead.
 };
 
 /// In the names of axes, "_" makes the next letter a subscript.

@@ -1,7 +1,6 @@
 // flatline timeline: simulates one run again, and shows its faults and who suspected whom.
 #include <filesystem>
 #include <iostream>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "build_info.hpp"
@@ -56,14 +55,7 @@ std::optional<Duration> time_option(const po::variables_map& values, const char*
 // The choice that the folder's page shows. A folder without a page is concluded now.
 std::size_t chosen_cell(const std::string& folder, const sweep::Plan& plan, unsigned jobs,
                         bool quiet) {
-  const std::string path = folder + "/" + report::kConclusionFile;
-  if (const auto text = results::read_file(path);
-      text && results::origin_of(path) == results::Origin::own) {
-    const auto stored = nlohmann::json::parse(text.value(), nullptr, false);
-    const nlohmann::json::json_pointer cell("/choice/cell");
-    if (stored.contains(cell) && stored[cell].is_number_unsigned() && stored[cell] < plan.cells)
-      return stored[cell];
-  }
+  if (const auto cell = report::stored_choice(folder); cell && *cell < plan.cells) return *cell;
   const report::Conclusion conclusion =
       choice_in(table_to_show(folder, plan_with_doubts(folder, true), study::judging_in(folder, {}),
                               {"table", quiet, false, jobs}),

@@ -15,6 +15,7 @@
 #include "cli/core/terminal.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/findings.hpp"
+#include "conclusion/whole_curves.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
@@ -115,7 +116,7 @@ report::Conclusion whole_conclusion(const study::FolderTable& table, const study
     view.origin->overrides.down_to = plan->base.down_to;
   std::optional<study::KeptFindings> kept;
   if (plan) effort.findings = &kept.emplace(folder, *plan, judging).findings();
-  meter.enter(view.has_margins ? 0.5 : 1, "looking for headroom");
+  meter.enter(0.3, "looking for headroom");
   report::Conclusion conclusion = study::conclude(table, judging, &effort);
   meter.finish();
   if (!plan || interrupted()) return conclusion;
@@ -124,9 +125,13 @@ report::Conclusion whole_conclusion(const study::FolderTable& table, const study
     print_as("table", report::story_text(view.story, terminal_width(Stream::out)) + "\n");
   if (!view.prints_rows() && is_terminal(Stream::out)) {
     view.width_of_choice = terminal_width(Stream::out);
-    print_as("table", report::summary_lead(conclusion, *view.width_of_choice));
+    const std::string lead = report::summary_lead(conclusion, *view.width_of_choice);
+    view.printed = lead.size();
+    print_as("table", lead);
     std::cout.flush();
   }
+  meter.enter(view.has_margins ? 0.6 : 1, "measuring the curves");
+  add_curves(conclusion, table, judging, effort);
   meter.enter(1, "trying worse faults");
   study::add_doubts(view.origin ? *view.origin : study::origin_of(folder, *plan), conclusion, *plan,
                     judging, effort);
@@ -139,9 +144,7 @@ void print_conclusion(const report::Conclusion& conclusion, const std::string& l
                       const View& view) {
   if (!view.prints_rows()) {
     const std::size_t width = view.width_of_choice.value_or(terminal_width(Stream::out));
-    const std::size_t shown =
-        view.width_of_choice ? report::summary_lead(conclusion, width).size() : 0;
-    print_as("table", report::summary_text(conclusion, width).substr(shown));
+    print_as("table", report::summary_text(conclusion, width).substr(view.printed));
     if (!last_lines.empty()) print_text(last_lines);
   } else if (!view.quiet) {
     print_remark(report::summary_text(conclusion, terminal_width(Stream::err)) + last_lines);

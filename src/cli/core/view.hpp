@@ -22,6 +22,7 @@ struct View {
   bool has_margins = true;
   ProgressMeter* meter = nullptr;                   ///< Of the simulation that came before, if any.
   std::optional<std::size_t> width_of_choice = {};  ///< Set once the choice has been printed.
+  std::size_t printed = 0;      ///< The bytes of the summary that the terminal has already.
   bool chooses = true;          ///< Rare false alarms are estimated, even if no target is open.
   bool may_estimate = false;    ///< For forecasts: an estimate may come by itself.
   std::string comparison = {};  ///< The command that compares a new folder with the last one.

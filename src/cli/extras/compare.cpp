@@ -2,6 +2,7 @@
 
 #include "flatline/evidence/compare.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "cli/core/command.hpp"
@@ -13,6 +14,7 @@
 #include "conclusion/decision.hpp"
 #include "flatline/base/text.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/text/conclusion_json.hpp"
 #include "report/text/grid_words.hpp"
 #include "study/add_ons.hpp"
 
@@ -36,14 +38,19 @@ study::Compared compared(const std::string& name, const study::Overrides& overri
 
 // Empty unless the side is the folder of a sweep that has a choice.
 std::string choice_sentence(const std::string& letter, const study::Compared& side, unsigned jobs) {
-  if (side.plan) return "";
+  if (side.plan || !report::read_source(side.name)) return "";
   const study::FolderTable table = study::table_of_folder(side.name);
   if (table.manifest.engine == study::kReplay || table.manifest.swept == false) return "";
   const report::Conclusion c = choice_in(table, {jobs, &interrupted()});
   if (interrupted()) fail(kInterrupted, "interrupted");
   if (!c.choice.best || c.choice.settings < 2) return "";
-  const report::GridPoint& best = *c.choice.best;
-  return letter + (is_proved(c.choice) ? " chooses " : " proves no setting. Its nearest is ") +
+  // A report with other targets may have made the page.
+  const auto cell = static_cast<std::int64_t>(report::stored_choice(side.name).value_or(SIZE_MAX));
+  const auto shown = std::ranges::find(c.grid.points, cell, &report::GridPoint::cell);
+  const bool differs = shown != c.grid.points.end() && cell != c.choice.best->cell;
+  const report::GridPoint& best = differs ? *shown : *c.choice.best;
+  return letter +
+         (differs ? "'s page marks " : is_proved(c.choice) ? " chooses " : " proves no setting. Its nearest is ") +
          name_in_sentence(c.grid, best) + ". " + report::capitalised(time_heading(c.grid, " ")) + ": " +
          time_cell(c, best) + ". False alarms of " + rate_unit(c.grid) + ": " + rate_cell(best) + ".";
 }

@@ -13,6 +13,7 @@
 #include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/lot_judge.hpp"
+#include "conclusion/whole_curves.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/printable.hpp"
@@ -54,36 +55,6 @@ void describe_faults(const scenario::Scenario& world, report::Source& source) {
     for (const qos::Cause cause : faults.causes) out.causes.emplace_back(name_of(cause));
     out.spans = faults.spans;
   }
-}
-
-// Returns the KEY=VALUE arguments that select a cell. A product has its own names and units, so
-// they come from its --axis options, which have the same order as the axes of the plan.
-std::optional<std::vector<std::string>> set_arguments_of(const sweep::Plan& plan, std::size_t cell,
-                                                         const results::Manifest& manifest) {
-  const std::vector<sweep::PlacedAxis>& axes = sweep::axes_of(plan);
-  const bool is_product = manifest.product && !manifest.product->empty();
-  if (is_product && (!manifest.axes || manifest.axes->size() != axes.size())) return std::nullopt;
-  std::vector<std::string> out;
-  std::vector<sweep::Assignment> all = sweep::assignments_of(plan, cell);
-  // Another way to watch may have a key of the same name as a detector, such as "timeout".
-  if (std::ranges::any_of(axes, [](const auto& axis) { return axis.places.front() == "/watch"; }))
-    std::stable_partition(all.begin(), all.end(), [](const auto& one) {
-      return one.axis->places.front().starts_with("/detectors");
-    });
-  for (const auto& [axis, value] : all) {
-    if (!axis->is_setting) continue;
-    const std::vector<std::string>& values = axis->axis.values;
-    const auto own =
-        is_product
-            ? scenario::parse_axis((*manifest.axes)[static_cast<std::size_t>(axis - axes.data())])
-            : Result<scenario::Axis>(axis->axis);
-    if (!own || own.value().values.size() != values.size()) return std::nullopt;
-    const auto place =
-        static_cast<std::size_t>(std::find(values.begin(), values.end(), value) - values.begin());
-    out.push_back((is_product ? own.value().name : axis->name_in_cell()) + "=" +
-                  own.value().values[place]);
-  }
-  return out;
 }
 
 // cells.csv has ten digits, but a threshold just below 1 may need more.
@@ -233,6 +204,7 @@ report::Conclusion conclude(const std::string& folder, const Judging& judging) {
   Findings findings;
   const Effort effort{.findings = &findings};
   report::Conclusion c = conclude(table, judging, &effort);
+  add_curves(c, table, judging, effort);
   if (table.plan) add_minor_remarks(c, *table.plan, effort);
   return c;
 }
@@ -288,6 +260,36 @@ report::WrittenPage write_report(const std::string& folder, const report::Conclu
   const report::Story story =
       plan ? story::story_for_page(folder, *plan, conclusion) : report::Story{};
   return value_or_fail(write_page_with_beats(folder, conclusion, story), kInputOutput);
+}
+
+// A product has its own names and units, so
+// they come from its --axis options, which have the same order as the axes of the plan.
+std::optional<std::vector<std::string>> set_arguments_of(const sweep::Plan& plan, std::size_t cell,
+                                                         const results::Manifest& manifest) {
+  const std::vector<sweep::PlacedAxis>& axes = sweep::axes_of(plan);
+  const bool is_product = manifest.product && !manifest.product->empty();
+  if (is_product && (!manifest.axes || manifest.axes->size() != axes.size())) return std::nullopt;
+  std::vector<std::string> out;
+  std::vector<sweep::Assignment> all = sweep::assignments_of(plan, cell);
+  // Another way to watch may have a key of the same name as a detector, such as "timeout".
+  if (std::ranges::any_of(axes, [](const auto& axis) { return axis.places.front() == "/watch"; }))
+    std::stable_partition(all.begin(), all.end(), [](const auto& one) {
+      return one.axis->places.front().starts_with("/detectors");
+    });
+  for (const auto& [axis, value] : all) {
+    if (!axis->is_setting) continue;
+    const std::vector<std::string>& values = axis->axis.values;
+    const auto own =
+        is_product
+            ? scenario::parse_axis((*manifest.axes)[static_cast<std::size_t>(axis - axes.data())])
+            : Result<scenario::Axis>(axis->axis);
+    if (!own || own.value().values.size() != values.size()) return std::nullopt;
+    const auto place =
+        static_cast<std::size_t>(std::find(values.begin(), values.end(), value) - values.begin());
+    out.push_back((is_product ? own.value().name : axis->name_in_cell()) + "=" +
+                  own.value().values[place]);
+  }
+  return out;
 }
 
 }  // namespace flatline::study

@@ -28,4 +28,8 @@ std::optional<std::int64_t> preferred_in(const std::string& folder, const Judgin
 /// Returns the summary below the table of results: how many settings meet the targets, and which.
 Outcome outcome_of(const report::Conclusion& conclusion);
 
+/// The KEY=VALUE arguments that select a cell. Empty if the names of a product are unknown.
+std::optional<std::vector<std::string>> set_arguments_of(const sweep::Plan& plan, std::size_t cell,
+                                                         const results::Manifest& manifest);
+
 }  // namespace flatline::study

@@ -50,8 +50,8 @@ double planned_margins_ns(const sweep::Plan& plan);
 /// The same for its headroom and its groups.
 double planned_robustness_ns(const sweep::Plan& plan);
 
-/// Adds the doubts to a conclusion whose rows come from `plan`. Their simulations share one budget,
-/// in the order of their worth: margins, fragility, and the minor remarks.
+/// Adds the doubts to a conclusion whose rows come from `plan`. Their simulations share one budget.
+/// The margins come first, and leave a fixed part for fragility and the minor remarks.
 void add_doubts(const ScenarioOrigin& origin, report::Conclusion& conclusion,
                 const sweep::Plan& plan, const Judging& judging, const Effort& effort);
 

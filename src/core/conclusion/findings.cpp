@@ -53,9 +53,13 @@ auto fields_of(report::Margin& all) {
   auto& [fault, aspect, factor, end] = all;
   return std::tie(fault, aspect, factor, end);
 }
+auto fields_of(report::Between& all) {
+  auto& [setting, label, set, time_s] = all;
+  return std::tie(setting, label, set, time_s);
+}
 auto fields_of(Findings& all) {
-  auto& [headroom, worse_rates, groups, incident, tie, margins, is_fragile] = all;
-  return std::tie(headroom, worse_rates, groups, incident, tie, margins, is_fragile);
+  auto& [headroom, worse_rates, groups, incident, tie, margins, is_fragile, between] = all;
+  return std::tie(headroom, worse_rates, groups, incident, tie, margins, is_fragile, between);
 }
 template <typename First, typename Second>
 auto fields_of(std::pair<First, Second>& all) {
@@ -132,7 +136,8 @@ KeptFindings::KeptFindings(std::string folder, const sweep::Plan& plan, const Ju
 }
 
 void KeptFindings::keep() {
-  if (!findings_.headroom && !findings_.margins) return;
+  if (!findings_.headroom && !findings_.margins && !findings_.between.value_or(std::nullopt))
+    return;
   if (input_digest_.empty()) input_digest_ = input_digest(folder_, plan_, judging_);
   std::stringstream text;
   text << input_digest_;

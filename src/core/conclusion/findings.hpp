@@ -22,6 +22,7 @@ struct Findings {
   std::optional<std::optional<report::TimeoutTie>> tie;
   std::optional<std::vector<report::Margin>> margins;
   std::optional<bool> is_fragile;
+  std::optional<std::optional<report::Between>> between;
 };
 
 /// Gives this part of the effort's findings. It calls `find` only if the part is not known yet.

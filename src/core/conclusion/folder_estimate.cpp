@@ -49,8 +49,8 @@ std::string depth_for(const sweep::Plan& plan, const Judging& judging) {
 // Whether an estimate could decide a verdict. A team also gets more crash experiments with it.
 bool has_open_target(const report::Grid& grid, bool has_teams) {
   return std::ranges::any_of(grid.points, [&](const report::GridPoint& point) {
-    return (point.apart.standing == Standing::undecided ||
-            point.counted.standing == Standing::undecided) &&
+    return (point.apart.standing == report::Standing::undecided ||
+            point.counted.standing == report::Standing::undecided) &&
            (!point.is_surely_quiet || (has_teams && !point.time.has_hi()));
   });
 }
@@ -63,6 +63,15 @@ bool needs_estimate(const FolderTable& count, const Judging& judging, bool has_t
   if (!has_to_choose) return false;
   const auto cells = value_or_fail(results::read_file(count.folder + "/cells.csv"), kInputOutput);
   return has_few_alarms(grid, value_or_fail(results::read_csv(cells), kInputOutput));
+}
+
+// Version 1.1.0 gave its estimates no further crash experiments.
+bool lacks_crashes(const FolderTable& stored, const Judging& judging) {
+  if (stored.manifest.edition == results::kEdition) return false;
+  const report::Grid grid = value_or_fail(read_grid(stored.input, asked_by(judging)), kInputOutput);
+  return std::ranges::any_of(grid.points, [](const report::GridPoint& point) {
+    return point.apart.standing == report::Standing::undecided && !point.time.has_hi();
+  });
 }
 
 // By world. A world that is not done has no lines.
@@ -137,7 +146,7 @@ FolderTable with_needed_estimate(FolderTable count, const Judging& judging, bool
   FolderTable stored = with_stored_estimate(count);
   if (!needs_estimate(count, judging, has_to_choose)) return stored;
   const std::string down_to = depth_for(count.plan.value(), judging);
-  if ((stored.plan && stored.plan->base.down_to == down_to) ||
+  if ((stored.plan && stored.plan->base.down_to == down_to && !lacks_crashes(stored, judging)) ||
       !plan_of_own_estimate(*count.plan, judging))
     return stored;
   announce(down_to);

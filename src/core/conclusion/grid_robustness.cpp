@@ -52,7 +52,7 @@ std::vector<std::pair<std::int64_t, double>> worse_rates(const report::Conclusio
       middle = point;
   }
   std::map<std::size_t, std::vector<GridPoint>> by_world;
-  for (const GridPoint& point : report::line_around(grid, middle, 2, 1))
+  for (const GridPoint& point : report::line_around(grid, middle, 1, 1))
     by_world[sweep::outline_of_cell(plan, static_cast<std::size_t>(point.cell)).first_cell]
         .push_back(point);
   std::vector<std::pair<std::int64_t, double>> rates;
@@ -248,11 +248,16 @@ void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judgin
   c.robustness = std::make_shared<const report::Robustness>(std::move(out));
 }
 
+bool can_be_rerun(const report::Conclusion& c, const sweep::Plan& plan) {
+  const auto is_planned = [&](const GridPoint& point) {
+    return static_cast<std::size_t>(point.cell) < plan.cells;
+  };
+  return !c.input.source.earlier && c.input.source.complete && c.grid.situation == c.input.facts &&
+         std::ranges::all_of(c.grid.points, is_planned);
+}
+
 void add_minor_remarks(report::Conclusion& c, const sweep::Plan& plan, const Effort& effort) {
-  if (!c.choice.best || c.input.source.earlier || !c.input.source.complete ||
-      c.grid.situation != c.input.facts ||
-      std::cmp_greater_equal(c.grid.points.back().cell, plan.cells))
-    return;
+  if (!c.choice.best || !can_be_rerun(c, plan)) return;
   const random::KeptLaws kept;
   report::Robustness out = robustness_of(c);
   if (c.asked.preferred && effort.findings != nullptr && out.headroom && out.headroom->has_faults &&
@@ -266,7 +271,8 @@ void add_minor_remarks(report::Conclusion& c, const sweep::Plan& plan, const Eff
     }
     std::ranges::stable_sort(out.worse_line, report::is_sooner);
   }
-  if (!c.asked.survives && c.grid.detectors[c.choice.best->detector].kind != detect::kProgram)
+  if (!c.asked.survives && !is_on_measured_line(c, *c.choice.best) &&
+      c.grid.detectors[c.choice.best->detector].kind != detect::kProgram)
     out.tie = find_once(effort, &Findings::tie, [&] { return timeout_tie_in(c, plan, effort); });
   c.robustness = std::make_shared<const report::Robustness>(std::move(out));
 }

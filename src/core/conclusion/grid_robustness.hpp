@@ -16,6 +16,9 @@ Judging with_usual_limit(Judging judging);
 void add_robustness(report::Conclusion& conclusion, const sweep::Plan* plan, const Judging& judging,
                     const Effort& effort);
 
+/// Whether today's simulation of the plan gives the rows of the conclusion.
+bool can_be_rerun(const report::Conclusion& conclusion, const sweep::Plan& plan);
+
 /// Adds the faint line of a worse world if the effort has findings, and a slightly longer timeout.
 void add_minor_remarks(report::Conclusion& conclusion, const sweep::Plan& plan,
                        const Effort& effort);

@@ -268,6 +268,11 @@ HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const 
   return out;
 }
 
+std::optional<std::size_t> best_with_headroom(const Contest& contest, double factor,
+                                              const Judging& judging, const Effort& effort) {
+  return HeadroomSearch(contest, judging, effort).best_at(factor);
+}
+
 bool is_fragile(const std::vector<sweep::World>& worlds, const Judging& judging,
                 const Effort& effort) {
   const Contest alone{{Contest::Setting{}},

@@ -122,7 +122,7 @@ std::vector<sweep::WantedRate> wanted_for(const Judging& judging,
   for (const scenario::Target& target : judging.targets) {
     if (!target.is_rate()) continue;
     const double limit = target.most * monthly_per(target, watched_in_all(scenario)) * share;
-    wanted.push_back({target.state, rare::Precision::side_unseen, limit});
+    wanted.push_back({target.state, rare::Precision::side_unseen, limit, false});
   }
   return wanted;
 }

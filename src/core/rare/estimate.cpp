@@ -80,7 +80,7 @@ class WorldEstimate {
   }
 
  private:
-  bool run_group(const Group& group) {
+  bool run_group(Group group) {
     const Subset own(steady_, settings_, group.settings);
     const double usual = usual_work(steady_, classes_.size(), group), left = work_left();
     const double share = (1 - done_) * usual / left;
@@ -95,6 +95,14 @@ class WorldEstimate {
       so_far[row.own] = estimates_[row.among_all];
       if (!task_.goals.empty()) task.goals[row.own] = task_.goals[row.among_all];
     }
+    for (const Subset::Row& row : own.rows) {
+      group.unread.insert(row.state);
+    }
+    for (const Subset::Row& row : own.rows) {
+      if (task.goals[row.own].is_read) group.unread.erase(row.state);
+    }
+    // The check of monitors that agree needs their own false alarms.
+    if (group.needs_agreement()) group.unread.clear();
     GroupEstimate found(steady_, classes_, group, own.settings, std::move(task), std::move(so_far));
     if (!found.run()) return false;
     for (std::size_t s = 0; s < group.settings.size(); ++s) {
@@ -114,6 +122,7 @@ class WorldEstimate {
   // If a timeout has too few false alarms for a figure, the longer ones need no episodes.
   void bound_longer_timeouts() {
     const auto is_too_rare = [&](const sim::JudgedRow& row) {
+      if (!task_.goals.empty() && !task_.goals[row.tallied].is_read) return true;
       const VouchedRate& own = rates_[row.tallied];
       return own.doubt.empty() && !own.rate.monthly.mean && own.rate.monthly.hi;
     };

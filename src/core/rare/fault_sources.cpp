@@ -181,7 +181,7 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
     : sender(of_sender),
       is_connected(probe.scenario.push.asks && probe.scenario.push.asks->connected),
       proposals({group.episodes.is_remembered, probe.scenario.push.asks.has_value(),
-                 probe.scenario.push.monitors_of(sender).size() > 1,
+                 probe.scenario.push.monitors_of(sender).size() > 1 && group.needs_agreement(),
                  world::any_link_rule(probe.scenario.world,
                                       [](const auto& rule) { return rule.loss.has_value(); })}),
       probe_(&probe),
@@ -220,7 +220,7 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
   }
   for (Pair& pair : pairs) pair.struck_briefly = share_struck_briefly(pair.monitor);
   // The hidden chain of a link is all that a single monitor of heartbeats needs.
-  if (!push.asks && pairs.size() == 1) return;
+  if (!push.asks && (pairs.size() == 1 || !group.needs_agreement())) return;
   for (Pair& pair : pairs) add_attempts(pair);
 }
 

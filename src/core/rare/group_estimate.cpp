@@ -9,7 +9,6 @@
 
 #include "base/time_units.hpp"
 #include "rare/steered_run.hpp"
-#include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -18,9 +17,6 @@ namespace {
 // hundredth of the lowest rate that gets a figure.
 constexpr double kRarest = 1e-3;
 
-// Work follows from counts, so that it is the same on every machine. Its unit is about a nanosecond
-// of a core with 2 GHz.
-constexpr double kWorkOfEvent = 200, kWorkOfEpisode = 2000, kWorkOfRun = 1e5;
 // Up to kWorkForSmooth, a group aims at kSmooth, which gives a smooth curve. After that it aims at
 // kPromised, up to kMostWork (at most about a minute). It seeks ways that it has hardly seen up to
 // kWorkForSeeking.
@@ -60,25 +56,6 @@ double part_of_class(std::size_t classes) {
   constexpr double kOfFew = 0.4, kOfMany = 0.1, kOfAll = 4.8;
   const auto count = static_cast<double>(classes);
   return std::max(1 / count, std::clamp(kOfAll / count, kOfMany, kOfFew));
-}
-
-double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {
-  struct OfHeartbeat {
-    double plain = 0, steered = 0;
-  };
-  // The work of a heartbeat outside the window, and what steering adds within it.
-  const OfHeartbeat each = sim::needs_events(steady) ? OfHeartbeat{400, 350}
-                           : steady.push.asks        ? OfHeartbeat{100, 1000}
-                           : has_tcp(steady.world)   ? OfHeartbeat{50, 400}
-                                                     : OfHeartbeat{15, 130};
-  const double of_pair =
-      (each.plain * (episodes.length().seconds() +
-                     episodes.warm_up.seconds() / static_cast<double>(episodes.count)) +
-       each.steered * episodes.window().seconds()) /
-      episodes.interval.seconds();
-  return (of_pair + kWorkOfEpisode) *
-             static_cast<double>(episodes.count * steady.push.most_monitors()) +
-         kWorkOfEvent * faults_per_second(steady) * episodes.whole_run().seconds() + kWorkOfRun;
 }
 
 // The runs of each class before a rate is trusted.
@@ -131,6 +108,10 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
   const double wanted = runs_wanted(classes.size(), group.episodes, work_of_run_);
   runs_needed_ = std::min(wanted, kMostWork / 2 / work_of_round);
   is_too_large_ = runs_needed_ < kPartIfLarge * wanted;
+  // Without faults, there are few ways to a false alarm that a curve could miss.
+  if (std::ranges::count(task_.goals, Precision::of_curve, &RowGoal::precision) > 0 &&
+      std::ranges::all_of(sources_, [](const FaultSources& one) { return one.faults.empty(); }))
+    runs_needed_ *= kPartIfFar;
   add_chance_rates();
   for (const RowEstimate& row : rows_) {
     work_ = std::max(work_, row.work);
@@ -209,6 +190,7 @@ RowEstimate GroupEstimate::so_far(std::size_t row) const {
 }
 
 VouchedRate GroupEstimate::rate(std::size_t row) const {
+  if (!task_.goals[row].is_read) return {{}, "no target needs this state"};
   if (is_frequent(row)) return {rows_[row].all.rate(), {}};
   if (!task_.goals[row].is_wanted && (share_tried() < 1 || need_of(row) == Need::exploring))
     return {{}, "no target needs this state"};
@@ -291,6 +273,9 @@ bool GroupEstimate::meets_loose_goal(std::size_t row) const {
   const double alarms = count_of(row);
   const bool is_costly = work_ >= kWorkForSeeking;
   if (goal.precision == Precision::tight_if_cheap && !is_costly) return false;
+  if (goal.precision == Precision::of_curve)
+    return alarms >= kFewestToDecide ||
+           rate.hi < (alarms < kFewestToBound ? kLowest : 1) * task_.down_to;
   if (goal.precision == Precision::rough)
     return alarms >= (is_costly ? kFewestToBound : kFewestToDecide);
   if (alarms >= kFewestToDecide)

@@ -374,4 +374,24 @@ std::vector<Group> Grouping::groups_of(std::vector<std::size_t> settings) const 
   return groups;
 }
 
+double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {
+  constexpr double kWorkOfEpisode = 2000, kWorkOfRun = 1e5;
+  struct OfHeartbeat {
+    double plain = 0, steered = 0;
+  };
+  // The work of a heartbeat outside the window, and what steering adds within it.
+  const OfHeartbeat each = sim::needs_events(steady) ? OfHeartbeat{400, 350}
+                           : steady.push.asks        ? OfHeartbeat{100, 1000}
+                           : has_tcp(steady.world)   ? OfHeartbeat{50, 400}
+                                                     : OfHeartbeat{15, 130};
+  const double of_pair =
+      (each.plain * (episodes.length().seconds() +
+                     episodes.warm_up.seconds() / static_cast<double>(episodes.count)) +
+       each.steered * episodes.window().seconds()) /
+      episodes.interval.seconds();
+  return (of_pair + kWorkOfEpisode) *
+             static_cast<double>(episodes.count * steady.push.most_monitors()) +
+         kWorkOfEvent * faults_per_second(steady) * episodes.whole_run().seconds() + kWorkOfRun;
+}
+
 }  // namespace flatline::rare

@@ -13,6 +13,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "flatline/scenario/scenario.hpp"
@@ -40,8 +41,18 @@ struct Group {
   std::vector<scenario::JudgedSetting> guests;
   Episodes episodes;
   Duration wait{};  ///< Where monitors ask: the shortest time after which a check has failed.
-  double alarms_per_s = 0;  ///< Of all rows of a watched node together, if nothing is forced.
+  double alarms_per_s = 0;      ///< Of all rows of a watched node together, if nothing is forced.
+  std::set<State> unread = {};  ///< Their false alarms are neither forced nor weighed.
+
+  [[nodiscard]] bool needs_agreement() const {
+    return !unread.contains(State::majority) || !unread.contains(State::all);
+  }
 };
+
+/// Work follows from counts, so that it is the same on every machine. Its unit is about a
+/// nanosecond of a core with 2 GHz.
+double work_of_run(const scenario::Scenario& steady, const Episodes& episodes);
+inline constexpr double kWorkOfEvent = 200;
 
 /// The mean time from the end of a fault to the start of the next, in seconds.
 double mean_gap_s(const world::FaultIn<const world::Faults>& fault);

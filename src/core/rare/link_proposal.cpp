@@ -32,6 +32,8 @@ constexpr double kLateEnds = 0.25, kLateToLosing = 0.1;
 // The share of short runs among the runs of losses, and their chance to end: they lose 2.5 messages
 // on average. A larger share leaves fewer runs for long silences.
 constexpr double kFewShare = 0.45, kFewEnd = 0.4;
+// The share of the runs of losses that end with a delay from a near tail.
+constexpr double kNearShare = 0.5;
 // Of the runs that begin at a hole, most lose only retries, because only that keeps the hole open.
 constexpr double kRetriesShare = 0.6;
 // Runs begin more often once a burst is this much likelier than usual. A lower value follows up
@@ -102,6 +104,8 @@ ForcedLink::ForcedLink(const world::LinkLaw& link, std::size_t all, const Episod
     if (!is_usual) delays.add(std::move(tail));
     if (is_last) break;
   }
+  while (near_tails < delays.size() && loss > 0 && delays[near_tails].share * kTailStep > loss)
+    ++near_tails;
 }
 
 LinkProposal::LinkProposal(const ForcedLink& link, Run& run,
@@ -264,23 +268,26 @@ LinkProposal::Transitions LinkProposal::transitions_from(std::size_t state, Link
     next.retries = moment.loss > 0 ? chance_to_continue(moment.loss) : 0;
   } else if (state == kLosingFew) {
     next.few = can_lose ? 1 - kFewEnd : 0;
+    if (link_->near_tails > 0) next.near = kNearShare * (1 - next.few);
   } else if (state == kLosing) {
     if (can_lose) next.losing = chance_to_continue(moment.failure);
-    next.late = next.reach == 0 ? 0 : (1 - next.losing) / 2;
+    if (link_->near_tails > 0) next.near = kNearShare * (1 - next.losing);
+    next.late = next.reach == 0 ? 0 : (1 - next.losing - next.near) / 2;
   } else {
     // A silence needs less and less delay as it goes on.
     next.losing = can_lose ? kLateToLosing : 0;
     next.late = next.same = (1 - kLateEnds - next.losing) / 2;
     next.reach = state - kLate + 1;
   }
-  next.unforced = 1 - next.losing - next.few - next.retries - next.late - next.same;
+  next.unforced = 1 - next.losing - next.few - next.retries - next.late - next.same - next.near;
   return next;
 }
 
 void LinkProposal::change_state(const Transitions& next) {
-  // The chances are in the order of the states. The last is the chance to stay in the same tail.
-  const std::size_t way = draws_.pick(
-      std::array{next.unforced, next.losing, next.few, next.retries, next.late, next.same});
+  // The chances are in the order of the states. Those of a near tail and of the same tail follow.
+  const std::size_t way = draws_.pick(std::array{next.unforced, next.losing, next.few, next.retries,
+                                                 next.late, next.near, next.same});
+  if (way == kLate + 1) state_ = kLate + draws_.below(link_->near_tails);
   if (way <= kLate) state_ = way + (way == kLate ? draws_.below(next.reach) : 0);
 }
 
@@ -307,6 +314,7 @@ double LinkProposal::filter(Belief& belief, LinkForcing forcing, const Moment& m
     flow.losing += mass * next.losing;
     flow.few += mass * next.few;
     flow.retries += mass * next.retries;
+    flow.near += mass * next.near;
     if (from < kLate) flow.late += mass * next.late;
     return next;
   };
@@ -329,6 +337,8 @@ double LinkProposal::filter(Belief& belief, LinkForcing forcing, const Moment& m
       in_tails += mass;
       into_each += mass * next.late / static_cast<double>(state - kLate + 1);
       of[state] = into_each + mass * next.same;
+      if (state - kLate < link_->near_tails)
+        of[state] += flow.near / static_cast<double>(link_->near_tails);
       if (seen.delay && state < used) of[state] /= delays[state - kLate].share;
     }
     leave(kLate, in_tails);

@@ -58,6 +58,9 @@ struct ForcedLink {
   };
   std::optional<Chain> chain;
   Tails delays;
+  /// So many tails are not far rarer than a loss. A run of losses that ends with such a delay makes
+  /// most false alarms at the foot of a step, just above a whole number of intervals.
+  std::size_t near_tails = 0;
   Duration interval{};
   double links = 1;
   double burst_s = 0;  ///< The mean length of a burst; 0 if there is none.
@@ -130,6 +133,7 @@ class LinkProposal final : public world::LinkSteering {
   // The transition probabilities. `late` is split evenly among the first `reach` tails.
   struct Transitions {
     double unforced = 1, losing = 0, few = 0, retries = 0, late = 0, same = 0;
+    double near = 0;  // split evenly among ForcedLink::near_tails
     std::size_t reach = 0;
   };
 

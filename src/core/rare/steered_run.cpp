@@ -279,7 +279,10 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   const Subset members(world.scenario(), with_guests, places);
   const std::vector<Subset::Row>& rows = members.rows;
   std::vector<std::vector<qos::Mistake>> alarms(members.all_rows.size());  // by row of the tally
-  for (std::size_t row = 0; row < alarms.size(); ++row) alarms[row] = tally.first_mistakes.of(row);
+  for (const sim::JudgedRow& row : members.all_rows) {
+    if (!group.unread.contains(row.state))
+      alarms[row.tallied] = tally.first_mistakes.of(row.tallied);
+  }
   WeightedAlarms out;
   for (const Subset::Row& row : rows) out.pair_rows += row.among_all < tally.pair_rows ? 1U : 0U;
   out.monthly.resize(rows.size());
@@ -304,7 +307,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                            static_cast<double>(episodes.whole_run().ns);
     out.heard[row] = 1 - std::round(unheard) / pairs_of(row);
     out.alarms[setting] += alarms[tallied].size();
-    if (row < out.pair_rows && sources.pairs.size() > 1)
+    if (row < out.pair_rows && sources.pairs.size() > 1 && group.needs_agreement())
       out.suspicions[row] = suspicions_of(run, episodes, sources, alarms[tallied]);
     const Group::Member& member = group.members[setting];
     add_weighings(alarms[tallied],

@@ -24,6 +24,7 @@ enum class Precision : std::uint8_t {
   tight,           ///< The interval is as tight as promised.
   tight_if_cheap,  ///< As `tight`, but as `side` where that would take long.
   rough,           ///< One digit is enough.
+  of_curve,        ///< A point among many, whose interval spans less than a factor of 3.
   side,            ///< The side of the limit is enough.
   side_at_length,  ///< The same, and a team gets some seconds to tell it.
   side_unseen      ///< As `side`, and nobody sees the figure. So its upper bound may be loose.
@@ -33,7 +34,8 @@ struct RowGoal {
   bool is_wanted = true;  ///< Otherwise the row gets what the episodes of the others show.
   bool is_main = true;    ///< Of a team's rows, the others get only a part of the budget.
   Precision precision = Precision::tight;
-  double limit = 0;  ///< A monthly rate; 0 if the precision needs none.
+  double limit = 0;     ///< A monthly rate; 0 if the precision needs none.
+  bool is_read = true;  ///< Otherwise a row of pairs or nodes gets no rate, which saves work.
 };
 
 /// Calls job(0) to job(count - 1), in any order and on any threads.

@@ -83,15 +83,17 @@ std::size_t tallied_rows(const std::vector<sim::JudgedRow>& rows) {
 std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows,
                                     const std::vector<WantedRate>& wanted) {
   std::vector<rare::RowGoal> goals(tallied_rows(rows), {wanted.empty(), false});
+  for (rare::RowGoal& goal : goals)
+    goal.is_read = std::ranges::all_of(wanted, &WantedRate::reads_others);
   for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
     std::vector<std::string> states;
     for (; end < rows.size() && rows[end].setting == rows[first].setting; ++end)
       states.emplace_back(name_of(rows[end].state));
     goals[rows[first + results::decisive_state(states, "").value_or(0)].tallied].is_main = true;
-    for (const auto& [state, precision, limit] : wanted) {
+    for (const auto& [state, precision, limit, reads_others] : wanted) {
       rare::RowGoal& goal =
           goals[rows[first + results::decisive_state(states, state).value_or(0)].tallied];
-      goal.is_wanted = goal.is_main = true;
+      goal.is_wanted = goal.is_main = goal.is_read = true;
       goal.precision = precision;
       if (limit > 0) goal.limit = goal.limit > 0 ? std::min(goal.limit, limit) : limit;
     }

@@ -20,7 +20,8 @@ std::vector<std::string> estimate_columns();
 struct WantedRate {
   std::string state;  ///< Empty: the state that a cluster acts on.
   rare::Precision precision = rare::Precision::tight;
-  double limit = 0;  ///< Per node and month; 0 if the precision needs none.
+  double limit = 0;          ///< Per node and month; 0 if the precision needs none.
+  bool reads_others = true;  ///< Whether the caller also looks at states that it does not want.
 };
 
 /// By row of a tally: the one-off faults that trip it in trials.
@@ -41,6 +42,10 @@ class Estimated {
   static std::optional<Estimated> of(const World& world, const std::vector<WantedRate>& wanted,
                                      const Work& work, double most_ns, const Trips& known = {});
 
+  /// False alarms a month. Empty if the estimate cannot vouch for the row.
+  [[nodiscard]] qos::Estimate vouched(std::size_t row) const {
+    return rates_[row].doubt.empty() ? rates_[row].rate.monthly : qos::Estimate{};
+  }
   /// Puts the estimate of a row in place of the rates that were counted. The counted
   /// rates stay if the estimate cannot vouch for the row, or if the two disagree.
   void replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,

@@ -20,21 +20,36 @@ std::string time_said(const qos::Estimate& time) {
   return report::readable_time(time.mean.value_or(report::kAbsent));
 }
 
+bool has_estimate(const Contrast& contrast) {
+  return contrast.a->estimate || contrast.b->estimate;
+}
+
+// For readers, the estimates decide where the counts are too few to differ.
+Comparison with_estimates(Comparison comparison) {
+  for (SettingPair& pair : comparison.pairs) {
+    Contrast& judged = pair.judged;
+    if (!has_estimate(judged) || judged.is_worse() || judged.is_better()) continue;
+    judged.alarms = {ratio_of_estimates(*judged.a, *judged.b)};
+    judged.is_by_estimates = true;
+  }
+  return comparison;
+}
+
 // Two lines for each contrast: A, and below it B with how it compares.
 void add_lines(report::PageTable& table, const SettingPair& pair, const Contrast& contrast) {
   const auto [set_a, set_b] = differing(*pair.a, *pair.b);
   const auto line = [&](const std::string& side, const std::string& set, const SideRow& row) {
     return std::vector<std::string>{side + (set.empty() ? "" : ": " + set), row.state,
                                     time_said(row.detection_mean), time_said(row.detection_p99),
-                                    in_short(row.estimate.value_or(row.monthly))};
+                                    in_short(has_estimate(contrast) ? row.estimate.value_or(row.recurring)
+                                                                    : row.monthly)};
   };
   std::vector<std::string> a = line("A", set_a, *contrast.a);
   std::vector<std::string> b = line("B", set_b, *contrast.b);
   a.insert(a.begin(), pair.a->name);
   b.insert(b.begin(), pair.b->label == pair.a->label ? "" : pair.b->label);
   a.emplace_back("");
-  b.push_back(in_short(contrast.a->estimate || contrast.b->estimate ? ratio_of_estimates(*contrast.a, *contrast.b)
-                                                                    : contrast.alarms.ratio));
+  b.push_back(in_short(has_estimate(contrast) ? ratio_of_estimates(*contrast.a, *contrast.b) : contrast.alarms.ratio));
   table.rows.push_back(std::move(a));
   table.rows.push_back(std::move(b));
 }
@@ -45,10 +60,8 @@ report::PageTable table_of(const Comparison& comparison) {
                    "state",       "mean detection time",
                    "99 % within", "false alarms per node per month",
                    "B to A"};
-  if (const Contrast& first = comparison.pairs.front().judged; first.a->estimate || first.b->estimate) {
-    table.note = "Rare rates are estimates, without one-off faults, as on the page of a sweep.";
-    if (first.a->is_counted && first.b->is_counted) table.note += " The verdict above tests only the counted alarms.";
-  }
+  if (has_estimate(comparison.pairs.front().judged))
+    table.note = "Rare rates are estimates, without one-off faults. --fail-if tests only counted alarms.";
   for (const SettingPair& pair : comparison.pairs) {
     add_lines(table, pair, pair.judged);
     if (pair.a->name != pair.a->label) table.columns.front() = "setting";
@@ -185,7 +198,7 @@ Answer compare(const CompareRequest& request) {
   Answer answer;
   answer.page.kind = "flatline compare";
   answer.page.title = a.name == b.name ? a.name : a.name + " and " + b.name;
-  answer.page.summary = sentences_of(a, b, comparison, &SideSetting::name);
+  answer.page.summary = sentences_of(a, b, with_estimates(comparison), &SideSetting::name);
   std::vector<std::string> by_label = sentences_of(a, b, comparison, &SideSetting::label);
   for (const Side* side : {&a, &b}) {
     const std::string remark = side->is_stored ? remark_on_edition(side->name) : std::string();

@@ -86,7 +86,8 @@ qos::Estimate ratio_of_estimates(const SideRow& a, const SideRow& b) {
   const auto over = [](std::optional<double> top, std::optional<double> bottom) {
     return top && bottom > 0 ? std::optional(*top / *bottom) : std::nullopt;
   };
-  const qos::Estimate of_a = a.estimate.value_or(a.monthly), of_b = b.estimate.value_or(b.monthly);
+  const qos::Estimate of_a = a.estimate.value_or(a.recurring),
+                      of_b = b.estimate.value_or(b.recurring);
   return {over(of_b.mean, of_a.mean), over(of_b.lo, of_a.hi), over(of_b.hi, of_a.lo)};
 }
 

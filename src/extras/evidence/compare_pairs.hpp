@@ -23,6 +23,7 @@ struct Contrast {
   qos::RateRatio alarms;  ///< False alarms of B for each of A.
   qos::Estimate later;    ///< Seconds by which B notices a crash later than A.
   double least_s = 0;     ///< Nobody minds a smaller difference of these.
+  bool is_by_estimates = false;
 
   /// Beyond chance, and large enough to matter.
   [[nodiscard]] bool is_worse() const {

@@ -69,6 +69,7 @@ std::vector<SideSetting> settings_in(const report::Rows& all) {
                                seconds_watched(row), std::nullopt});
     out.back().rows.back().accuracy = row.measured(Measure::query_accuracy);
     out.back().rows.back().counts = row.counts;
+    out.back().rows.back().recurring = without_one_offs(row).measured(Measure::alarms_of_node);
   }
   return out;
 }
@@ -162,7 +163,10 @@ std::string replayed_in(const std::string& folder) {
 }
 
 void add_estimates(const std::string& folder, Side& side) {
-  const FolderTable table = table_of_folder(folder);
+  // The tables alone are enough for a comparison.
+  const FolderTable table = report::read_source(folder)
+                                ? table_of_folder(folder)
+                                : FolderTable{folder, {}, {}, {report::file_lots(folder + "/cells.csv"), {}, {}}};
   report::RowsReader reader({});
   value_or_fail(table.input.cells([&](const results::Table& batch) { return reader.add(batch); }), kInvalid);
   const report::Rows all = reader.take();

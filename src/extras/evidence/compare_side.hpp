@@ -27,6 +27,7 @@ struct SideRow {
   qos::Estimate accuracy = {};  ///< The share of time in which a healthy node is trusted.
   bool counts = false;          ///< As report::Row::counts.
   std::optional<qos::Estimate> estimate = {};  ///< In place of `monthly`, if the folder has one.
+  qos::Estimate recurring = {};                ///< `monthly` without one-off faults, as an estimate is.
   bool is_counted = true;                      ///< Otherwise `monthly` is that estimate too.
 };
 

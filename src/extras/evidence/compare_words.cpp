@@ -132,7 +132,7 @@ std::string alarms_said(const Contrast& contrast, double level) {
            format_number(100 * wrong, 3) +
            " % of the time, so its count of false alarms says nothing";
   }
-  if (!contrast.a->is_counted || !contrast.b->is_counted) {
+  if (contrast.is_by_estimates) {
     return contrast.is_worse()    ? "B makes more false alarms"
            : contrast.is_better() ? "B makes fewer false alarms"
                                   : "the estimates show no difference";
@@ -206,8 +206,8 @@ std::vector<std::string> sentences_of(const Side& a, const Side& b, const Compar
   out.push_back("A is " + described(a) + ". B is " + described(b) + ".");
   const std::string worlds = worlds_said(a, b);
   if (!worlds.empty()) out.push_back(worlds);
-  if (const Contrast& first = pairs.front().judged;
-      comparison.level > qos::kLevel && first.a->is_counted && first.b->is_counted) {
+  if (comparison.level > qos::kLevel &&
+      how_many(comparison, [](const Contrast& c) { return c.is_by_estimates; }) == 0) {
     out.push_back(
         "With " + std::to_string(pairs.size()) + " settings compared, each interval is a " +
         format_number(comparison.level * 100, 3) +

@@ -1,6 +1,7 @@
 // Draws the curves of a results folder's page as figures for a paper.
 #include "paper/curves.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "flatline/report/printed_curves.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
+#include "report/choice/robustness.hpp"
 #include "study/folder_table.hpp"
 
 namespace flatline::study {
@@ -54,6 +56,9 @@ std::vector<SideFile> curve_files(const PaperPoints& all, const FigureRequest& r
   std::vector<SideFile> out;
   for (std::size_t folder = 0; folder < request.folders.size(); ++folder) {
     report::Conclusion conclusion = conclusion_among(all, request, folder);
+    report::Robustness measured;
+    measured.lines = all.lines[folder];
+    conclusion.robustness = std::make_shared<const report::Robustness>(std::move(measured));
     std::optional<report::Grid> of_state;
     if (!request.state.empty() && request.state != conclusion.grid.state) {
       report::Asked unjudged;
@@ -62,7 +67,9 @@ std::vector<SideFile> curve_files(const PaperPoints& all, const FigureRequest& r
           value_or_fail(report::read_grid(conclusion.input, unjudged, request.state), kInputOutput);
     }
     report::Grid& grid = of_state ? *of_state : conclusion.grid;
-    if (!report::has_lines(grid)) continue;
+    if (!report::has_lines(grid) &&
+        std::ranges::none_of(robustness_of(conclusion).lines, &report::DialLine::is_measured))
+      continue;
     rename_parts(grid, request);
     for (const report::PrintedCurves& figure :
          report::print_curves(grid, conclusion, request.is_wide, request.has_bands)) {

@@ -10,6 +10,7 @@
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/qos/pareto.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/study/failure.hpp"
 
@@ -80,7 +81,7 @@ std::optional<PaperPoints> by_detector(const PaperPoints& all) {
   if (std::all_of(series.begin(), series.end(),
                   [](const PaperSeries& one) { return one.is_curve; }))
     return std::nullopt;
-  PaperPoints out{{}, {}, {}, all.state, {}};
+  PaperPoints out{{}, {}, {}, all.state, {}, all.is_estimated, all.lines};
   for (const std::string& condition : all.conditions) {
     for (const PaperDetector& detector : all.detectors)
       out.conditions.push_back(detector.name + (condition.empty() ? "" : ", " + condition));
@@ -158,9 +159,36 @@ class PanelMaker {
     std::stable_sort(line.points.begin(), line.points.end(),
                      [](const auto& a, const auto& b) { return a.x < b.x; });
     if (!series_[series].is_curve) join_best(line);
+    if (measured.value == kMistakeRate.value)
+      line.curve = curve_of(series_[series].points, condition, 2 * most);
     if (line.points.size() > most) thin_out(line, most);
     drawn_ += line.points.size();
     return line;
+  }
+
+  // Empty unless the points under this condition are the listed settings of one measured line.
+  std::vector<report::FigurePoint> curve_of(PointList points, std::size_t condition,
+                                            std::size_t most) {
+    std::erase_if(points, [&](const PaperPoint* point) { return point->condition != condition; });
+    const auto line_through = [&](const PaperPoint* point) {
+      report::GridPoint listed;
+      listed.cell = point->cell;
+      return measured_line(all_.lines[point->folder], listed);
+    };
+    const report::DialLine* line = points.empty() ? nullptr : line_through(points.front());
+    if (line == nullptr || line != line_through(points.back()) || line->state != all_.state ||
+        line->listed().size() != points.size() || line->points.size() > most)
+      return {};
+    const double shift = time_of(*points.back()) - points.back()->from_crash.mean;
+    std::vector<report::FigurePoint> out;
+    for (const report::DialPoint& point : line->points) {
+      const auto [mean, lo, hi] = point.monthly;
+      constexpr double kUnit = report::kOnceAMonth;
+      if (mean > 0 && point.mean_s + shift > 0 && std::isfinite(point.mean_s))
+        out.push_back({point.mean_s + shift, {mean * kUnit, lo * kUnit, hi * kUnit}});
+    }
+    has_curves_ = true;
+    return out;
   }
 
   void join_best(report::FigureLine& line) {
@@ -251,6 +279,7 @@ class PanelMaker {
       out +=
           " Hollow marks had no mistake: they show the upper bound of the rate, and lie on the "
           "lower edge of the other panel.";
+    if (has_curves_) out += " The lines of the mistake rate are measured between the points too.";
     if (joins_best_) out += " Lines join the best settings of each detector.";
     if (is_thinned_) out += " Of many settings an even sample is drawn.";
     std::set<std::string> sources;
@@ -265,7 +294,7 @@ class PanelMaker {
   const FigureRequest& request_;
   std::vector<PaperSeries> series_;
   std::size_t drawn_ = 0, unplaced_ = 0;
-  bool joins_best_ = false, is_thinned_ = false, has_bounds_ = false;
+  bool joins_best_ = false, is_thinned_ = false, has_bounds_ = false, has_curves_ = false;
 };
 
 }  // namespace

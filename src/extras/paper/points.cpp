@@ -15,6 +15,7 @@
 #include "flatline/recordings/replay.hpp"
 #include "flatline/report/rows.hpp"
 #include "flatline/sim/last_heartbeat.hpp"
+#include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
@@ -131,6 +132,7 @@ class PointReader {
 
   PaperPoints take() {
     for (std::size_t f = 0; f < folders_.size(); ++f) add_folder(f);
+    for (const PaperFolder& folder : folders_) out_.lines.push_back(lines_in(folder));
     for (const auto& [key, value] : request_.only) {
       if (!known_keys_.contains(key))
         fail(kUsage, "--only " + key + ": the results have no such parameter; expected " +
@@ -153,6 +155,18 @@ class PointReader {
       if (own == name) return text;
     }
     return otherwise;
+  }
+
+  [[nodiscard]] report::DialLines lines_in(const PaperFolder& folder) const {
+    if (folder.manifest.down_to ||
+        !std::filesystem::exists(folder.path + "/" + report::kCurvesFile))
+      return {};
+    report::Asked asked;
+    asked.dial_of = dial_of_kind;
+    if (request_.asked_in) asked = request_.asked_in(folder.path);
+    return stored_lines(
+        folder.path,
+        value_or_fail(report::conclude(table_of_folder(folder.path).input, asked), kInputOutput));
   }
 
   bool is_wanted(const report::Rows& rows, const report::Row& row) {

@@ -11,6 +11,7 @@
 #include "flatline/paper/figure.hpp"
 #include "flatline/report/units.hpp"
 #include "paper/formulas.hpp"
+#include "report/grid/dial_lines.hpp"
 
 namespace flatline::study {
 
@@ -50,7 +51,8 @@ struct PaperPoints {
   std::vector<PaperDetector> detectors;
   std::string state;
   std::vector<std::string> remarks;
-  bool is_estimated = false;  ///< Some rates come from --down-to.
+  bool is_estimated = false;                  ///< Some rates come from --down-to.
+  std::vector<report::DialLines> lines = {};  ///< By folder.
 };
 
 /// Throws Failure.

@@ -152,10 +152,9 @@ report::PageTable table_of(const PaperPoints& all) {
       "Mean detection time counts from a crash at any moment, or from the sending of the last "
       "heartbeat that arrived. "
       "Brackets are 95 % confidence intervals; < marks the upper bound where "};
-  out.lead.front() +=
-      all.is_estimated
-          ? "only that is known. Rates of mistakes are estimated with --down-to, not counted."
-          : "no mistake was seen.";
+  out.lead.front() += all.is_estimated
+                          ? "only that is known. Rates of mistakes are estimated, not counted."
+                          : "no mistake was seen.";
   if (shown.size() < sorted.size())
     out.note = "These are " + std::to_string(shown.size()) + " of " +
                std::to_string(sorted.size()) + " settings, evenly chosen.";

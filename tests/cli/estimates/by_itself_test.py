@@ -113,6 +113,7 @@ class ByItself(ProgramTest):
             lines = self.succeed(*said.partition("What changed: flatline ")[2].split(), **WIDE).out.splitlines()
             self.assertRegex(lines[0], "^A chooses timeout 4.5 s, every 1 s")
             self.assertRegex(lines[1], "^B chooses timeout 6.5 s, every 1 s")
+            self.assertRegex(lines[2], "^B makes more false alarms in [67] of 8 settings")
             self.assertEqual(sum("interval 2 s, timeout" in line and " A " in line and ":" not in line
                                  for line in lines), 4, lines)
 
@@ -161,19 +162,10 @@ class ByItself(ProgramTest):
             self.assertEqual(shown.splitlines()[0], "The run is too short to choose a setting.")
             self.assertIn("Add --down-to 1/year", shown)
 
-    def test_a_contender_loses_only_by_more_than_a_step_of_its_grid(self):
-        detectors = [{"fixed_timeout": {"timeout": "3s"}}, {"phi_exponential": {"threshold": 8, "window": 100}}]
-        for thresholds, verdict in (([1, 8], "may do as well between the values of its grid"), ([7, 8], "loses")):
-            scenario = {**GRID, "faults": [], "detectors": detectors,
-                        "sweep": {"timeout": ["6.5s"], "threshold": thresholds}}
-            self.sweep(f"from-{thresholds[0]}", "--summary", scenario=scenario)
-            page = (self.folder / f"from-{thresholds[0]}/report.html").read_text(encoding="utf-8")
-            self.assertRegex(flowing(page), rf"phi_exponential {verdict}: its best setting takes \S+ s against 6.6 s")
-
-    def test_a_timeout_of_whole_intervals_is_named_if_a_little_more_is_far_quieter(self):
+    def test_a_timeout_of_whole_intervals_is_named_if_it_lies_on_no_curve(self):
         for timeout, is_named in (("6s", True), ("6.5s", False)):
             shown = self.sweep(timeout, "--summary", scenario={**GRID, "faults": [], "sweep": {
-                "timeout": ["2.5s", timeout]}}).out
+                "interval": ["1s", "2s"], "timeout": [timeout]}}).out
             self.assertEqual("is a whole number of intervals" in shown, is_named, shown)
 
     def test_the_dry_run_includes_the_estimate(self):

@@ -30,7 +30,8 @@ class NoDetection(ProgramTest):
         def files(name):
             return {path.name: path.read_bytes() for path in (self.folder / name).iterdir()
                     if path.name not in ("manifest.json", ".flatline-files")
-                    and path.suffix not in (".svg", ".png", ".html") and path.name != "conclusion.json"}
+                    and path.suffix not in (".svg", ".png", ".html")
+                    and path.name not in ("conclusion.json", "curves.csv")}
 
         expected = files("whole")
         if not has_detection:

@@ -15,7 +15,7 @@ TARGETS = ("--within", "6s", "--at-most", "1/day")
 
 # What is wrong with the visible labels. Boxes may touch by half a pixel.
 FAULTS = """(function () {
-  var faults = [], page = document.documentElement, labels = 0;
+  var faults = [], page = document.documentElement, labels = 0, CURVES = ":is(#first_panel, #latency_mistakes)";
   function box(node) { return node.getBoundingClientRect(); }
   function shown(node) { return box(node).width > 0 && node.checkVisibility(); }
   function overlap(a, b) {
@@ -41,7 +41,7 @@ FAULTS = """(function () {
   if (page.scrollWidth > page.clientWidth) faults.push("the page scrolls sideways");
   Array.from(document.querySelectorAll("svg.chart")).filter(shown).forEach(function (svg) {
     var texts = Array.from(svg.querySelectorAll("text")).filter(shown), frame = box(svg);
-    var marks = svg.closest("#latency_mistakes") ? Array.from(svg.querySelectorAll(".dot, .hollow")) : [];
+    var marks = svg.closest(CURVES) ? Array.from(svg.querySelectorAll(".dot, .hollow")) : [];
     var name = svg.closest("figure").id + ": ", scale = frame.width / svg.viewBox.baseVal.width;
     if (frame.right > page.clientWidth) faults.push(name + "is wider than the page");
     if (12 * scale < 9) faults.push(name + "has letters of " + 12 * scale + " px");
@@ -64,8 +64,8 @@ FAULTS = """(function () {
     if (cell.scrollWidth > cell.clientWidth || box(cell).right > page.clientWidth)
       faults.push("the cell " + cell.textContent + " is cut");
   });
-  var rings = Array.from(document.querySelectorAll("#latency_mistakes .ring")).filter(shown);
-  var named = Array.from(document.querySelectorAll("#latency_mistakes .chosen")).filter(shown);
+  var rings = Array.from(document.querySelectorAll(CURVES + " .ring")).filter(shown);
+  var named = Array.from(document.querySelectorAll(CURVES + " .chosen")).filter(shown);
   if (!rings.length || rings.some(function (ring) { return box(ring).right > page.clientWidth; }))
     faults.push("the choice is not in sight");
   if (named.length < rings.length && !document.querySelector("#short-name")) faults.push("the choice has no label");
@@ -111,10 +111,10 @@ class Labels(ProgramTest):
         for width, edge, most in ((390, "top", 620), (1280, "bottom", 720)):
             self.page.call("Emulation.setDeviceMetricsOverride", width=width, height=720, deviceScaleFactor=1,
                            mobile=False)
-            self.assertLess(self.box("#contenders svg")[edge], most)
+            self.assertLess(self.box(".opening svg")[edge], most)
             for text in ("h1", ".lead", ".setup"):
                 self.assertLess(self.box(text)["bottom"], 720)
-        ring = self.box("#contenders .ring")
+        ring = self.box(".opening .ring")
         self.page.call("Input.dispatchMouseEvent", type="mouseMoved", x=ring["left"] + 8, y=ring["bottom"] + 3)
         self.assertIn("detects 99 % of crashes", self.page.evaluate("document.getElementById('tip').textContent"))
 

@@ -37,23 +37,25 @@ TEST_CASE("conditions never share a line, and have names that read well") {
   }
 }
 
-TEST_CASE("a setting without a false alarm lies in the strip, and no line reaches it") {
+TEST_CASE("a setting without a false alarm lies in the strip, and only a dashed line reaches it") {
   const Conclusion conclusion = sample::conclusion();
   const Scene scene = panel_scenes(curves_of(conclusion.grid, conclusion), 400).front();
   double strip_top = 0;
-  std::size_t hollow = 0, lines = 0;
+  std::size_t hollow = 0, lines = 0, dashed = 0;
   for (const SceneShape& shape : scene.shapes) {
     if (shape.role == ShapeRole::strip) strip_top = shape.points.front().y;
     if (shape.role == ShapeRole::hollow) {
       ++hollow;
       CHECK(shape.points.front().y > strip_top);
     }
-    if (shape.role != ShapeRole::curve) continue;
+    if (shape.role == ShapeRole::unbacked && shape.points.back().y > strip_top) ++dashed;
+    if (shape.role != ShapeRole::thin) continue;
     ++lines;
     for (const Pixel& point : shape.points) CHECK(point.y < strip_top);
   }
   CHECK(hollow == 2);
   CHECK(lines == 2);
+  CHECK(dashed == 2);
 }
 
 TEST_CASE("labels of one point take the free places around it, and then none") {

@@ -37,8 +37,8 @@ TEST_CASE("the page has its parts in order") {
   std::size_t last = html.find("</style>");
   for (const std::string part :
        {">sample<", "<h1>Send every 500\u00a0ms, and use 3x with a timeout of 5\u00a0s</h1>",
-        "id=\"latency_mistakes\"", "id=\"limits\"", "id=\"heat_map\"", "id=\"timeline\"", "to see",
-        "a page", "id=\"detection_time\"", "All rows", "How to reproduce this",
+        "id=\"latency_mistakes\"", "id=\"heat_map\"", "to see", "a page", "id=\"limits\"",
+        "id=\"timeline\"", "id=\"detection_time\"", "All rows", "How to reproduce this",
         "flatline sweep sample.json --seed 7", "  scenario.json", "The scenario, as run"}) {
     INFO(part);
     last = html.find(part, last);

@@ -16,7 +16,7 @@ class SameCurves(ProgramTest):
     def test_figure_marks_the_choice_and_says_that_rates_are_estimated(self):
         self.succeed("init")
         self.succeed("sweep", "scenario.json", "--out", "own", "--summary")
-        self.assertIn("estimated with --down-to", " ".join(self.succeed("figure", "own").out.split()))
+        self.assertIn("are estimated, not counted", " ".join(self.succeed("figure", "own").out.split()))
         page, printed = ((self.folder / "own" / name).read_text(encoding="utf-8")
                          for name in ("latency_mistakes.svg", "curves.svg"))
         choice = re.search(r'class="chosen inside"[^>]*(>[^<]+<)', page).group(1)

@@ -231,7 +231,9 @@ std::string shade_name(std::string_view what) {
 }
 
 Svg draw_beats(const Timeline& timeline, const BeatWords& words, const Chart& chart, double width) {
-  return BeatPainter(timeline, words, chart, width).paint();
+  Svg svg = BeatPainter(timeline, words, chart, width).paint();
+  svg.set_palette(Palette::others);
+  return svg;
 }
 
 std::string time_axis(const Timeline& t) {

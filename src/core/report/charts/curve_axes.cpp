@@ -1,4 +1,6 @@
 // Chooses the ticks and labels for axes of detection times and of false-alarm rates.
+#include <algorithm>
+
 #include "flatline/base/holds.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/charts/curves.hpp"
@@ -35,6 +37,11 @@ std::vector<Tick> time_ticks(const Scale& seconds) {
     for (const double value : linear_ticks(seconds.lo(), seconds.hi(), 2 * kFewest))
       values.push_back(value);
   }
+  // The fastest points need a tick too.
+  if (const double first = in_digits(seconds.lo() * 1.3, 1);
+      first >= seconds.lo() &&
+      std::ranges::all_of(values, [&](double value) { return first < value; }))
+    values.push_back(first);
   constexpr double kBetweenTicks = 10;
   LabelSpacing spacing(kBetweenTicks);
   std::vector<Tick> out;

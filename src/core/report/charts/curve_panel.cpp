@@ -7,7 +7,7 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/report/rates.hpp"
-#include "report/charts/curves.hpp"
+#include "report/charts/curve_paths.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/label_placer.hpp"
 #include "report/drawing/thinning.hpp"
@@ -61,12 +61,10 @@ class PanelPainter {
   };
 
   [[nodiscard]] bool has_ring(const Placed& one) const {
-    return one.point == panel_.choice || one.point == one.line->best;
+    return one.point == panel_.choice ||
+           (one.point == one.line->best && curves_.palette != Palette::detectors);
   }
   [[nodiscard]] bool is_narrow() const { return width_ < kNarrowPanel && !curves_.is_for_print; }
-  [[nodiscard]] Scale across() const {
-    return {true, curves_.time_lo, curves_.time_hi, plot_.left, plot_.right};
-  }
   [[nodiscard]] Scale upright() const {
     return {true, curves_.rate_lo, curves_.rate_hi, plot_.bottom, plot_.top};
   }
@@ -135,7 +133,7 @@ class PanelPainter {
   void add_wanted() {
     if (curves_.wanted.empty()) return;
     wanted_ = {plot_.left, curves_.most > 0 ? upright().at(curves_.most) : plot_.top,
-               curves_.within > 0 ? across().at(curves_.within) : plot_.right, plot_.bottom};
+               curves_.within > 0 ? paths_.across().at(curves_.within) : plot_.right, plot_.bottom};
     scene_.shapes.push_back({ShapeRole::wanted, corners_of(wanted_)});
     // The shading extends into the strip only if the strip's bound meets the limit on the rate.
     if (strip_.bottom > strip_.top && !curves_.is_strip_in_doubt())
@@ -166,8 +164,8 @@ class PanelPainter {
       if (y - half > plot_.top - 8 && y + half < lowest) add_rate_label(tick.label, y);
     }
     if (has_strip) add_rate_label(grid_.is_estimated ? "rarer" : "none seen", strip_middle);
-    for (const Tick& tick : time_ticks(across())) {
-      const double x = across().at(tick.value);
+    for (const Tick& tick : time_ticks(paths_.across())) {
+      const double x = paths_.across().at(tick.value);
       scene_.shapes.push_back({ShapeRole::grid, {{x, plot_.top}, {x, strip_.bottom}}});
       const SceneLabel label{
           LabelRole::tick, {x, strip_.bottom + kTextLine}, tick.label, Anchor::middle};
@@ -192,7 +190,7 @@ class PanelPainter {
     double length = 0;
     for (const GridPoint* point : line.points) {
       if (!curves_.is_drawn(*point)) continue;
-      const Pixel at{across().at(point->time.mean),
+      const Pixel at{paths_.across().at(point->time.mean),
                      curves_.is_below(*point) ? strip_y : upright().at(point->rate.mean)};
       if (!own.empty()) length += std::fabs(at.x - own.back().at.x);
       own.push_back({point, &line, at, true});
@@ -222,64 +220,12 @@ class PanelPainter {
     }
   }
 
-  // Splits a line into runs of consecutive points that have a measured rate.
-  [[nodiscard]] std::vector<std::vector<const GridPoint*>> runs_of(const ShownLine& line) const {
-    std::vector<std::vector<const GridPoint*>> runs(1);
-    for (const GridPoint* point : line.points) {
-      if (holds(line.apart, point)) continue;
-      if (curves_.is_drawn(*point) && point->rate.has_mean()) {
-        runs.back().push_back(point);
-      } else if (!runs.back().empty()) {
-        runs.emplace_back();
-      }
-    }
-    if (runs.back().empty()) runs.pop_back();
-    return runs;
-  }
-
-  // The path through the rates of a run. Where the rates fall below the axis, the path follows the
-  // axis if `follows_axis` is set, and is interrupted otherwise.
-  template <typename RateOf>
-  std::vector<std::vector<Pixel>> paths_of(const std::vector<const GridPoint*>& run,
-                                           bool follows_axis, RateOf rate_of) const {
-    const double per_log = (plot_.top - plot_.bottom) / std::log(curves_.rate_hi / curves_.rate_lo);
-    std::vector<std::vector<Pixel>> paths(1);
-    std::optional<Pixel> before;
-    for (const GridPoint* point : run) {
-      constexpr double kFarBelow = 1e-3;
-      const double share = std::max(kFarBelow, rate_of(*point) / curves_.rate_lo);
-      const Pixel at{across().at(point->time.mean),
-                     std::max(plot_.top, plot_.bottom + per_log * std::log(share))};
-      const bool is_below = at.y > plot_.bottom;
-      if (before && is_below != (before->y > plot_.bottom)) {
-        const double part = (plot_.bottom - before->y) / (at.y - before->y);
-        if (!is_below && !follows_axis) paths.emplace_back();
-        paths.back().push_back({before->x + part * (at.x - before->x), plot_.bottom});
-      }
-      if (!is_below || follows_axis) paths.back().push_back({at.x, std::min(at.y, plot_.bottom)});
-      before = at;
-    }
-    return paths;
-  }
-
-  // Where a confidence interval has no end, the band reaches the edge of the plot.
-  [[nodiscard]] std::vector<Pixel> band_of(const std::vector<const GridPoint*>& run) const {
-    std::vector<Pixel> band = paths_of(run, true, [&](const GridPoint& p) {
-                                return p.rate.has_hi() ? p.rate.hi : curves_.rate_hi;
-                              }).front();
-    const std::vector<Pixel> lower = paths_of(run, true, [](const GridPoint& p) {
-                                       return p.rate.has_lo() ? p.rate.lo : 0;
-                                     }).front();
-    band.insert(band.end(), lower.rbegin(), lower.rend());
-    return band;
-  }
-
   [[nodiscard]] bool has_wide_band(const ShownLine& line) const {
     constexpr double kWideBand = 40;
     constexpr std::ptrdiff_t kSeveral = 3;
     return std::count_if(points_.begin(), points_.end(), [&](const Placed& one) {
              if (one.line != &line || curves_.is_below(*one.point)) return false;
-             const std::vector<Pixel> ends = band_of({one.point});
+             const std::vector<Pixel> ends = paths_.band_of({one.point});
              return ends.back().y - ends.front().y > kWideBand;
            }) >= kSeveral;
   }
@@ -292,28 +238,69 @@ class PanelPainter {
       if (would_merge && is_wide(line)) {
         for (const Placed& one : points_) {
           if (one.line == &line && one.is_marked && !curves_.is_below(*one.point))
-            scene_.shapes.push_back({ShapeRole::whisker, band_of({one.point}), line.series});
+            scene_.shapes.push_back({ShapeRole::whisker, paths_.band_of({one.point}), line.series});
         }
         continue;
       }
-      for (const auto& run : runs_of(line))
-        scene_.shapes.push_back(
-            {run.size() == 1 ? ShapeRole::whisker : ShapeRole::band, band_of(run), line.series});
+      for (const auto& run : paths_.runs_of(line))
+        scene_.shapes.push_back({run.size() == 1 ? ShapeRole::whisker : ShapeRole::band,
+                                 paths_.band_of(run), line.series});
+    }
+  }
+
+  // Dashes lead from the end of a line to its next setting, which has only a bound.
+  void lead_into_strip(const ShownLine& line, std::optional<Pixel> end) {
+    for (const Placed& one : points_) {
+      if (one.line != &line) continue;
+      const bool is_later = !end || one.at.x >= end->x;
+      if (!curves_.is_below(*one.point)) {
+        if (is_later && !holds(line.apart, one.point)) end = one.at;
+      } else if (end && is_later) {
+        // The last piece is upright, so that it crosses no label of the strip.
+        const Pixel corner{one.at.x, strip_.top};
+        scene_.shapes.push_back({ShapeRole::unbacked, {*end, corner, one.at}, line.series});
+        return;
+      }
+    }
+  }
+
+  void add_probes(const ShownLine& line) {
+    constexpr double kApart = 9;
+    Pixel last{};
+    for (const DialPoint& point : line.curve) {
+      if (!curves_.is_drawn(point.at) || curves_.is_below(point.at)) continue;
+      const Pixel at{paths_.across().at(point.at.time.mean), upright().at(point.at.rate.mean)};
+      if (distance_between(at, last) < kApart) continue;
+      last = at;
+      if (!point.is_listed)
+        scene_.shapes.push_back({ShapeRole::probe, {at}, 0, point_tip(grid_, point)});
     }
   }
 
   void add_curve(const ShownLine& line) {
-    for (const auto& run : runs_of(line)) add_path(run, ShapeRole::curve, line.series);
-    if (curves_.robustness == nullptr || !holds(line.points, panel_.choice)) return;
+    const std::size_t before = scene_.shapes.size();
+    for (const auto& run : paths_.runs_of(line))
+      add_path(run, line.curve.empty() ? ShapeRole::thin : ShapeRole::curve, line.series);
+    lead_into_strip(line, scene_.shapes.size() > before
+                              ? std::optional(scene_.shapes.back().points.back())
+                              : std::nullopt);
+    if (curves_.has_probes) add_probes(line);
+    add_path(worse_points(line), ShapeRole::faint, line.series);
+  }
+
+  [[nodiscard]] std::vector<const GridPoint*> worse_points(const ShownLine& line) const {
+    if (curves_.robustness == nullptr || !holds(line.points, panel_.choice)) return {};
     std::vector<const GridPoint*> worse;
     for (const GridPoint& point : curves_.robustness->worse_line) {
       if (point.condition == panel_.condition && curves_.is_drawn(point)) worse.push_back(&point);
     }
-    add_path(worse, ShapeRole::faint, line.series);
+    return worse;
   }
 
   void add_path(const std::vector<const GridPoint*>& run, ShapeRole role, int series) {
-    for (const auto& path : paths_of(run, false, [](const GridPoint& p) { return p.rate.mean; })) {
+    for (const auto& path : paths_.paths_of(run, false, [](const GridPoint& p) {
+           return p.rate.has_mean() ? p.rate.mean : p.rate.hi;
+         })) {
       if (path.size() < 2) continue;
       scene_.shapes.push_back({role, without_straights(path), series});
       placer_.add_line(scene_.shapes.back().points);
@@ -353,7 +340,7 @@ class PanelPainter {
     SceneLabel label{
         LabelRole::tick,
         {},
-        (panel_.detector ? dial_label(grid_, *one.point) + " " : "") + "outlasts one-offs",
+        (panel_.detector ? dial_label(grid_, *one.point) + " " : "") + "survives one-off faults",
         Anchor::end};
     const double width = box_of(label).right - box_of(label).left;
     label.at = {std::max(one.at.x + 8, plot_.left + width + 4), plot_.top + 2 * kTextLine};
@@ -406,10 +393,10 @@ class PanelPainter {
   // Readers choose among settings with rare false alarms, so the lowest points get their labels
   // first. At equal height, the fastest come first.
   void label_values() {
-    if (!panel_.detector) return;
+    if (!panel_.detector && curves_.palette != Palette::detectors) return;
     std::vector<PointLabel> labels;
     for (const Placed& one : points_) {
-      if (one.is_marked && one.point != panel_.choice)
+      if (one.is_marked && one.point != panel_.choice && one.point != one.line->best)
         labels.push_back(label_of(one, LabelRole::value, dial_label(grid_, *one.point)));
     }
     std::stable_sort(labels.begin(), labels.end(), [](const PointLabel& a, const PointLabel& b) {
@@ -448,6 +435,16 @@ class PanelPainter {
         scene_.height = at.y;
       }
     }
+    for (const ShownLine& line : panel_.lines) {
+      if (worse_points(line).size() < 2) continue;
+      const std::string name = "with worse faults";
+      const Pixel at = flow.place(kSample + label_width(name, LabelRole::value));
+      scene_.shapes.push_back(
+          {ShapeRole::faint, {{at.x, at.y - 8}, {at.x + 12, at.y - 8}}, line.series});
+      scene_.labels.push_back(
+          {LabelRole::value, {at.x + kSample, at.y - 4}, name, Anchor::start, line.series});
+      scene_.height = at.y;
+    }
   }
 
   const Curves& curves_;
@@ -455,6 +452,7 @@ class PanelPainter {
   const ShownPanel& panel_;
   double width_;
   Frame plot_{}, strip_{}, wanted_{};
+  CurvePaths paths_{curves_, plot_};
   double first_row_ = 0;  // of the strip: its top
   int strip_rows_ = 0;
   std::vector<Placed> points_;

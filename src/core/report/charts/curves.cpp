@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "flatline/base/evenly.hpp"
+#include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
@@ -118,6 +119,15 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
     curves.panels = std::move(paired);
   }
   colour_lines(curves.panels);
+  for (ShownPanel& panel : curves.panels) {
+    for (ShownLine& line : panel.lines) {
+      const DialLine* whole = measured_line(robustness_of(conclusion).lines, *line.points.front());
+      if (whole == nullptr || &grid != &conclusion.grid ||
+          whole->listed().size() != line.points.size())
+        continue;
+      line.curve = whole->points;
+    }
+  }
 }
 
 // The longest time that the axis must show. A line ends at its first point in the strip, because
@@ -142,9 +152,24 @@ double slowest_of_interest(const Curves& curves) {
         }
       }
       slowest = std::fmax(slowest, first_below);
+      for (const DialPoint& point : line.curve) {
+        if (curves.is_drawn(point.at) && !curves.is_below(point.at))
+          slowest = std::fmax(slowest, point.at.time.mean);
+      }
     }
   }
   return slowest;
+}
+
+std::vector<const GridPoint*> points_of_curves(const Curves& curves) {
+  std::vector<const GridPoint*> out;
+  for (const ShownPanel& panel : curves.panels) {
+    for (const ShownLine& line : panel.lines) {
+      for (const DialPoint& point : line.curve) out.push_back(&point.at);
+    }
+  }
+  std::erase_if(out, [&](const GridPoint* point) { return !curves.is_drawn(*point); });
+  return out;
 }
 
 void set_ranges(Curves& curves) {
@@ -164,6 +189,11 @@ void set_ranges(Curves& curves) {
     if (!point->rate.has_mean()) bound = std::fmax(bound, point->rate.hi);
   }
   if (curves.drawn == 0) return;
+  for (const GridPoint* point : points_of_curves(curves)) {
+    time_lo = std::fmin(time_lo, point->time.mean);
+    rate_lo = std::fmin(rate_lo, point->rate.mean);
+    rate_hi = std::fmax(rate_hi, point->rate.mean);
+  }
   constexpr double kTimeRoom = 1.3, kRoomBelow = 2.5, kRoomAbove = 8, kNarrowestRates = 60;
   if (std::isnan(rate_lo)) rate_lo = rate_hi = bound;
   const double floor = std::fmin(curves.grid->down_to, curves.most);
@@ -232,6 +262,7 @@ Curves with_only(const Curves& whole, ShownPanel panel) {
   out.most = whole.most;
   out.wanted = whole.wanted;
   out.is_asked = whole.is_asked;
+  out.robustness = out.panels.front().has_fronts ? nullptr : whole.robustness;
   set_ranges(out);
   return out;
 }
@@ -257,6 +288,16 @@ std::string point_tip(const Grid& grid, const GridPoint& point) {
          (is_seen && point.counted_because != 0 ? ", only counted" : "");
 }
 
+std::string point_tip(const Grid& grid, const DialPoint& point) {
+  const GridDetector& detector = grid.detectors[point.at.detector];
+  const Parameter& dial = grid.table.parameters[detector.dial.value_or(detector.named.front())];
+  const std::optional<std::size_t> other = detector.line;
+  return dial.name + " " + parameter_value(dial, format_number(point.value, 3)) +
+         (other ? ", " + knob_name(grid, *other, grid.value_of(point.at, *other)) : "") + "\n" +
+         percentile_name(grid) + ": " + time_cell(point.at) + "\n" + alarm_word(grid) +
+         "s: " + rate_cell(point.at);
+}
+
 std::string dial_label(const Grid& grid, const GridPoint& point) {
   const GridDetector& detector = grid.detectors[point.detector];
   if (!detector.dial) return "";
@@ -277,12 +318,15 @@ std::string curves_heading(const Grid& grid) {
 
 std::string curves_caption(const Curves& curves) {
   const Grid& grid = *curves.grid;
-  std::string out = "Each point is a setting, and lower and further left is better.";
+  std::string out = "Each mark is a setting, and lower and further left is better.";
+  if (!points_of_curves(curves).empty()) out += " Thick lines are measured between the marks too.";
   const bool has_fronts = std::ranges::any_of(curves.panels, &ShownPanel::has_fronts);
   if (!has_fronts && std::ranges::any_of(curves.panels, &ShownPanel::choice))
     out += facts_about(grid).is_run ? " The ring marks the setting that the answer describes."
                                     : " The ring marks the choice.";
   if (curves.is_asked) out += " The shaded corner holds the targets.";
+  if (has_lines(grid))
+    out += " A thin line only joins marks, and no measurement backs a dashed one.";
   if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
   if (grid.is_estimated) {
     const std::size_t counted = only_counted(grid);

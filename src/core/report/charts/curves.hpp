@@ -18,6 +18,8 @@ namespace flatline::report {
 
 struct ShownLine : GridLine {
   int series = 0;  ///< Its colour. One heartbeat interval has the same colour in all panels.
+  /// The measured curve through `points`, by rising dial. Empty if only those were measured.
+  std::vector<DialPoint> curve = {};
   // Only for a front:
   const GridPoint* best = nullptr;           ///< Gets a ring and its name.
   std::vector<const GridPoint*> apart = {};  ///< Those of `points` that do not lie on the front.
@@ -45,6 +47,8 @@ struct Curves {
   bool is_asked = false;                   ///< The corner shows the user's targets.
   const Robustness* robustness = nullptr;  ///< Set if it has a line for a worse world.
   bool has_bands = true;
+  bool has_probes = false;  ///< Pointing at a line tells its figures.
+  Palette palette = Palette::lines;
   double most_height = HUGE_VAL;  ///< Of a panel, in pixels. A panel with many lines may need more.
   /// Owns the points that combine the worst figures of all conditions. May be null.
   std::shared_ptr<const std::deque<GridPoint>> worst_cases;
@@ -81,6 +85,8 @@ ShownPanel with_fewer_points(ShownPanel panel);
 
 /// What the page says of the point under the pointer.
 std::string point_tip(const Grid& grid, const GridPoint& point);
+std::string point_tip(const Grid& grid, const DialPoint& point);
+
 /// The value of the point's dial: "5 s". Empty if its detector has none.
 std::string dial_label(const Grid& grid, const GridPoint& point);
 

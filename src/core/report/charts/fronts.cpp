@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <set>
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
@@ -50,6 +51,47 @@ ShownLine front_line(std::string name, const Candidates& own, const GridPoint* b
   return line;
 }
 
+// Replaces a front by the lower edge of its measured curves, if all of them are measured.
+void follow_curves(const Conclusion& c, const Candidates& own, ShownLine& front) {
+  constexpr double kNoise = 1.5;
+  std::set<std::int64_t> cells;
+  for (const GridPoint* point : own) cells.insert(point->cell);
+  std::vector<std::pair<const DialLine*, const DialPoint*>> all;
+  for (const DialLine& line : robustness_of(c).lines) {
+    const GridPoint& first = line.points.front().at;
+    if (!cells.contains(first.cell)) continue;
+    if (!line.is_measured() && measured_rate(first) > std::fmax(c.grid.down_to, 0)) return;
+    for (const DialPoint& point : line.points) {
+      if (!point.at.always_suspects && point.at.time.has_mean()) all.emplace_back(&line, &point);
+    }
+  }
+  if (all.empty()) return;
+  std::ranges::stable_sort(all, {}, [](const auto& one) { return one.second->at.time.mean; });
+  const DialLine* lowest = nullptr;
+  std::set<std::int64_t> on_edge;
+  for (const auto& [line, point] : all) {
+    if (lowest != nullptr && line != lowest &&
+        !(kNoise * measured_rate(point->at) < measured_rate(front.curve.back().at)))
+      continue;
+    // A noisier line that is hardly faster would only add a spike.
+    if (line != lowest && !front.curve.empty() && !is_faster(front.curve.front().at, point->at)) {
+      front.curve.clear();
+      on_edge.clear();
+    }
+    lowest = line;
+    front.curve.push_back(*point);
+    if (point->is_listed) on_edge.insert(point->at.cell);
+    if (!point->at.rate.has_mean()) break;
+  }
+  Candidates marks = own;
+  std::erase_if(marks, [&](const GridPoint* point) {
+    return !on_edge.contains(point->cell) && point != front.best &&
+           !(c.choice.best && point->cell == c.choice.best->cell);
+  });
+  std::ranges::stable_sort(marks, [](const auto* a, const auto* b) { return is_sooner(*a, *b); });
+  front.points = marks;
+}
+
 // Keeps as many lines as there are colours, and among them that of the choice.
 Curves fronts_in_one_panel(const Curves& whole, std::vector<ShownLine> lines,
                            const GridPoint* choice, std::size_t in_all) {
@@ -65,7 +107,9 @@ Curves fronts_in_one_panel(const Curves& whole, std::vector<ShownLine> lines,
     panel.lines.push_back(std::move(lines[l]));
   }
   panel.hidden_lines = in_all - panel.lines.size();
-  return with_only(whole, std::move(panel));
+  Curves out = with_only(whole, std::move(panel));
+  out.palette = Palette::others;
+  return out;
 }
 
 FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
@@ -83,18 +127,20 @@ FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
     if (one.best.index == c.choice.best->index) choice = best;
     lines.push_back(
         front_line(detector_title(c.grid.detectors[one.best.detector]), own, best, choice));
+    // A detector without a setting that is good enough has none to recommend.
+    if (one.ground != c.choice.ground) lines.back().best = nullptr;
+    if (c.by_condition.empty()) follow_curves(c, own, lines.back());
   }
   const std::string kind = compares_protocols(c.grid) ? "protocol" : "detector";
   FrontChart out{
       "contenders.svg", "The best of each " + kind,
       "Each line shows the fewest false alarms that one " + kind +
-          " reaches at each detection time. A ring marks its recommended setting, and the dark "
-          "label the overall choice. "
-          "A ring lies above its line if that setting won by headroom or by fewer messages." +
+          " reaches at each detection time. The ring marks the choice." +
           (c.by_condition.empty() ? ""
                                   : " Each setting has its worst figures under all conditions."),
       fronts_in_one_panel(whole, std::move(lines), choice, contenders.size())};
   out.curves.worst_cases = settings;
+  out.curves.palette = Palette::detectors;
   return out;
 }
 
@@ -107,6 +153,7 @@ FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
       if (point.condition == one.condition) own.push_back(&point);
     }
     lines.push_back(front_line(c.grid.conditions[one.condition], own, best_under(c, one), choice));
+    follow_curves(c, own, lines.back());
   }
   return {"conditions.svg",
           c.asked.preferred ? "The choice under each condition"

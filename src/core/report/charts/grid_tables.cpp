@@ -197,7 +197,7 @@ GridTables limit_tables(const Curves& curves) {
   const Grid& grid = *curves.grid;
   const std::vector<double> limits = limits_to_show(curves);
   GridTables out;
-  bool has_doubt = false, has_none = false, has_any = false, has_best = false;
+  bool has_doubt = false, has_none = false, has_best = false;
   for (const ShownPanel& panel : curves.panels) {
     if (!panel.detector) continue;
     const std::size_t dial = dial_of(grid, panel);
@@ -213,7 +213,6 @@ GridTables limit_tables(const Curves& curves) {
       for (std::size_t l = 0; l < sure.size(); ++l) {
         const GridPoint* point = sure[l] != nullptr ? sure[l] : likely[l];
         has_none = has_none || point == nullptr;
-        has_any = has_any || point != nullptr;
         has_doubt = has_doubt || point != sure[l];
         if (point == nullptr) {
           row.push_back({"none", "", "empty"});
@@ -229,7 +228,16 @@ GridTables limit_tables(const Curves& curves) {
       }
     }
   }
-  if (!has_any) return {};
+  // A table that is nearly all "none" says less than the curves.
+  std::erase_if(out.tables, [](const GridTable& table) {
+    std::ptrdiff_t all = 0, none = 0;
+    for (const std::vector<GridCell>& row : std::span(table.rows).subspan(1)) {
+      all += std::ssize(row) - 1;
+      none += std::ranges::count(row, "none", &GridCell::text);
+    }
+    return 4 * none > 3 * all;
+  });
+  if (out.tables.empty()) return {};
   out.caption =
       "Pick the row of the " + alarm_word(grid) + "s that you accept for " + rate_unit(grid) +
       ". Each cell has the fastest setting that surely keeps that limit, and its detection time (" +

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "flatline/report/conclusion.hpp"
+#include "report/grid/dial_lines.hpp"
 
 namespace flatline::report {
 
@@ -63,6 +64,13 @@ struct DeadlineTies {
 /// Whether a setting has the headroom of the choice.
 enum class RivalHeadroom : std::uint8_t { same, less, unknown };
 
+/// The fastest value on any line that surely meets the targets.
+struct Between {
+  std::string setting, label;
+  std::vector<std::string> set;  ///< As Choice::set.
+  double time_s = 0;
+};
+
 struct Robustness {
   std::optional<Headroom> headroom;  ///< Empty if none was asked for.
   bool is_fragile = false;           ///< Only without `headroom`.
@@ -71,6 +79,8 @@ struct Robustness {
   std::optional<TimeoutTie> tie;
   std::string conditions;  ///< Only for `tune`: the axes whose worst case the figures are.
   // Only for a grid.
+  DialLines lines;
+  std::optional<Between> between;
   DeadlineTies deadline_ties;
   std::optional<std::int64_t> lost_in_a_row;  ///< The heartbeats that a fixed timeout can miss.
   std::vector<std::string> without_margin;    ///< The recurring faults that cannot be made worse.
@@ -92,5 +102,9 @@ inline const Robustness& robustness_of(const Conclusion& conclusion) {
 
 /// The settings that were tried under every condition, each with its worst figures.
 std::deque<GridPoint> settings_of(const Grid& grid);
+
+inline bool is_on_measured_line(const Conclusion& conclusion, const GridPoint& point) {
+  return measured_line(robustness_of(conclusion).lines, point) != nullptr;
+}
 
 }  // namespace flatline::report

@@ -52,7 +52,13 @@ void draw_shape(Svg& svg, const SceneShape& shape) {
     case ShapeRole::axis:
       return svg.polyline(shape.points, "axis");
     case ShapeRole::faint:
-      return svg.polyline(shape.points, series + " curve faint dash1");
+      return svg.polyline(shape.points, series + " curve faint thin");
+    case ShapeRole::thin:
+      return svg.polyline(shape.points, series + " curve thin");
+    case ShapeRole::unbacked:
+      return svg.polyline(shape.points, series + " thin bound");
+    case ShapeRole::probe:
+      return svg.circle(shape.points.front(), 1, "probe", shape.tip);
     case ShapeRole::leader:
       return svg.polyline(shape.points, series + " leader");
     case ShapeRole::pointer:

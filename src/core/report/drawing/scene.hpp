@@ -12,22 +12,25 @@
 namespace flatline::report {
 
 enum class ShapeRole : std::uint8_t {
-  grid,     ///< A line.
-  axis,     ///< A line.
-  leader,   ///< A line from a label to its point.
-  pointer,  ///< A line from the choice to its label.
-  curve,    ///< A line.
-  faint,    ///< A line: a curve in a worse world.
-  whisker,  ///< A line: the interval of one point.
-  band,     ///< An area.
-  wanted,   ///< An area.
-  strip,    ///< An area.
-  doubt,    ///< An area: a strip whose bound does not meet the target.
-  tag,      ///< An area: the background of the choice's label.
-  mark,     ///< A point.
-  speck,    ///< A small point on a dense line.
-  hollow,   ///< A point without a measured rate.
-  ring      ///< A circle around the choice.
+  grid,      ///< A line.
+  axis,      ///< A line.
+  leader,    ///< A line from a label to its point.
+  pointer,   ///< A line from the choice to its label.
+  curve,     ///< A line.
+  thin,      ///< A line: it only joins measured points.
+  unbacked,  ///< A dashed line: it leads to a point that has only a bound.
+  faint,     ///< A line: a curve in a worse world.
+  whisker,   ///< A line: the interval of one point.
+  band,      ///< An area.
+  wanted,    ///< An area.
+  strip,     ///< An area.
+  doubt,     ///< An area: a strip whose bound does not meet the target.
+  tag,       ///< An area: the background of the choice's label.
+  mark,      ///< A point.
+  speck,     ///< A small point on a dense line.
+  probe,     ///< An unseen point of a curve, which has a tip. Only for pages.
+  hollow,    ///< A point without a measured rate.
+  ring       ///< A circle around the choice.
 };
 
 /// The sizes of marks, relative to the marks of other charts.

@@ -278,6 +278,7 @@ std::string Svg::opening(double top, std::string_view attributes) const {
          (is_narrow()             ? " half"
           : width_ < kMiddleWidth ? " middle"
                                   : "") +
+         (palette_ == Palette::lines ? "" : palette_ == Palette::detectors ? " detectors" : " others") +
          "\" viewBox=\"0 " + px(-top) + " " + px(width_) + " " + px(height_ + top) +
          "\" role=\"img\" aria-label=\"" + escaped(title_ + ". " + description_) + "\">\n";
 }

@@ -18,6 +18,9 @@ std::string escaped(std::string_view text);
 /// Number of colours and marker shapes; series k wears class "s<k % kSeriesCount>".
 inline constexpr int kSeriesCount = 8;
 
+/// What the series of a chart are. Each kind has its own colours, so a page can show several.
+enum class Palette { lines, detectors, others };
+
 enum class Anchor { start, middle, end };
 
 struct Pixel {
@@ -117,6 +120,7 @@ class Svg {
   /// The plotting area, from which the page's script reads values under the pointer.
   void plane(const Frame& frame, const TickedAxis& x, const TickedAxis& y);
 
+  void set_palette(Palette palette) { palette_ = palette; }
   /// For a chart whose height is known only when it is drawn.
   void set_height(double height) { height_ = height; }
 
@@ -138,6 +142,7 @@ class Svg {
   std::string title_;
   std::string description_;
   std::string body_;
+  Palette palette_ = Palette::lines;
 };
 
 /// An icon for a page: one path in a square of 19 pixels.

@@ -48,7 +48,7 @@ function pixel(axis, value) {
 /** @param {Chart} svg @param {PointerEvent} event */
 function nearestTip(svg, event) {
   var least = 40, text = '';
-  all('.dot > title, .hollow > title, .speck > title', svg).forEach(function(title) {
+  all('.dot > title, .hollow > title, .speck > title, .probe > title', svg).forEach(function(title) {
     var box = (title.parentElement || title).getBoundingClientRect();
     var distance =
         Math.hypot(box.x + box.width / 2 - event.clientX, box.y + box.height / 2 - event.clientY);

@@ -1,6 +1,7 @@
 #include "report/html/page.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "report/charts/fronts.hpp"
@@ -64,6 +65,17 @@ std::string brief_html(const Source& source, const ConclusionWords& words,
   return out;
 }
 
+// The value between the listed ones is essential, and stands on the first screen.
+std::string doubts_html(const ConclusionWords& words, bool are_essential) {
+  std::string out;
+  for (const Remark& doubt : words.doubts) {
+    if ((doubt.priority == Priority::essential) != are_essential) continue;
+    out += std::string("<p class=\"") + (are_essential ? "next" : "grounds") + " closing\">" +
+           prose_html(doubt.text) + (doubt.command.empty() ? "" : " " + element("code", doubt.command)) + "</p>\n";
+  }
+  return out;
+}
+
 // The rest of the answer.
 std::string alternatives_html(const ConclusionWords& words) {
   std::string out;
@@ -71,17 +83,18 @@ std::string alternatives_html(const ConclusionWords& words) {
   if (rest.empty()) return out;
   std::string& first = rest.front().text;
   first.erase(0, first.find_first_not_of(' ', words.figures_end));
-  for (const Remark& remark : rest) out += paragraphs({remark}, "next", false);
-  return out;
+  std::string between = doubts_html(words, true);
+  for (const Remark& remark : rest) {
+    // The later remarks are about other settings than the choice.
+    if (remark.priority == Priority::useful) out += std::exchange(between, "");
+    out += paragraphs({remark}, "next", false);
+  }
+  return out + between;
 }
 
 std::string caveats_html(const ConclusionWords& words) {
-  std::string out = paragraphs(words.grounds, "grounds", false);
-  for (const Remark& doubt : words.doubts) {
-    out += "<p class=\"grounds closing\">" + prose_html(doubt.text) +
-           (doubt.command.empty() ? "" : " " + element("code", doubt.command)) + "</p>\n";
-  }
-  return out.empty() ? "" : section_opening("caveats", "What this rests on") + out + "</section>\n";
+  const std::string out = paragraphs(words.grounds, "grounds", false) + doubts_html(words, false);
+  return out.empty() ? "" : "<section id=\"caveats\">" + out + "</section>\n";
 }
 
 // The first screen. A wide one has the text beside the main chart. A run tells its story first.
@@ -90,9 +103,9 @@ std::string opening_html(const Report& report, const ConclusionWords& words,
                          const std::string& chart) {
   const std::string simulated = simulated_html(report.story);
   const std::string answer =
-      std::string(chart.empty() ? "<div>" : "<div class=\"opening\">") + "<div>" +
+      std::string("<div class=\"box\">") + (chart.empty() ? "<div>" : "<div class=\"opening\">") + "<div>" +
       brief_html(report.conclusion.input.source, words, story.empty() ? simulated : "") +
-      "</div>\n" + chart + "<div>" + alternatives_html(words) + "</div></div>\n";
+      "</div>\n" + chart + "<div>" + alternatives_html(words) + "</div></div></div>\n";
   if (story.empty())
     return report_title(report, words, name, words.headline) + "</header>\n" + answer;
   return report_title(report, words, name, report.story.title) + simulated + "</header>\n" + story +
@@ -141,8 +154,23 @@ std::string tiles_html(const Grid& grid, std::vector<Tile> tiles) {
   return out + (tiles.size() > open ? "</div></details>\n" : "</div>\n");
 }
 
-std::string curves_html(const Curves& curves, const Chart& chart, double width) {
+Svg curves_svg(const Curves& curves, const Scene& scene, const std::string& title, const std::string& description) {
+  Svg svg = svg_of(scene, title, description);
+  svg.set_palette(curves.palette);
+  return svg;
+}
+
+std::vector<Chart> in_palette(Palette palette, std::vector<Chart> charts) {
+  for (Chart& chart : charts) {
+    if (chart.svg) chart.svg->set_palette(palette);
+    if (chart.phone) chart.phone->set_palette(palette);
+  }
+  return charts;
+}
+
+std::string curves_html(Curves curves, const Chart& chart, double width) {
   if (!chart.svg) return "";
+  curves.has_probes = true;
   std::vector<Tile> tiles;
   const std::vector<Scene> desk = panel_scenes(curves, width);
   const std::vector<Scene> phone = panel_scenes(curves, kPhoneWidth);
@@ -150,8 +178,8 @@ std::string curves_html(const Curves& curves, const Chart& chart, double width) 
     const ShownPanel& panel = curves.panels[i];
     const std::string& title = panel.title.empty() ? chart.heading : panel.title;
     const std::string description = "The tables below have the same figures.";
-    tiles.push_back({panel.condition, desk_and_phone(svg_of(desk[i], title, description),
-                                                     svg_of(phone[i], title, description))});
+    tiles.push_back({panel.condition, desk_and_phone(curves_svg(curves, desk[i], title, description),
+                                                     curves_svg(curves, phone[i], title, description))});
   }
   const std::string id = id_of(chart.file);
   return section_opening(id, chart.heading, "first") + "<figure id=\"" + id + "\">\n" +
@@ -170,7 +198,7 @@ bool has_no_curve(const Curves& fronts) {
     return fronts.is_drawn(*point) && !fronts.is_below(*point);
   };
   return std::ranges::all_of(fronts.panels.front().lines, [&](const ShownLine& line) {
-    return std::ranges::count_if(line.points, is_on_axis) < 3;
+    return line.curve.empty() && std::ranges::count_if(line.points, is_on_axis) < 3;
   });
 }
 
@@ -180,18 +208,23 @@ CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
   CurveSections out;
   const auto add = [&](Curves panel, const Chart& chart) {
     panel.most_height = kMainHeight;
-    (out.main.empty() ? out.main : out.others) += curves_html(panel, chart, kLonePanelWidth);
+    const double width = out.main.empty() ? kLonePanelWidth : kPanelWidth;
+    (out.main.empty() ? out.main : out.others) += curves_html(panel, chart, width);
   };
-  const Chart all = curves_chart(curves, "latency_mistakes.svg", curves_heading(conclusion.grid));
+  Curves rest = curves;
+  Chart all = curves_chart(curves, "latency_mistakes.svg", curves_heading(conclusion.grid));
   files.push_back(all);
   const auto add_first_panel = [&] {
     const Curves first = with_only(curves, curves.panels.front());
-    add(first, curves_chart(first, "first_panel.svg", "The first of the panels below"));
+    add(first, curves_chart(first, "first_panel.svg", all.heading));
+    rest.panels.erase(rest.panels.begin());
+    all.heading = "The other curves";
   };
   for (const FrontChart& fronts : front_charts_of(conclusion, curves)) {
     if (out.main.empty() && all.svg &&
         (is_too_short(conclusion) ||
-         (has_no_curve(fronts.curves) && curves.panels.front().lines.size() > 1 &&
+         ((has_no_curve(fronts.curves) || !curves.panels.front().lines.front().curve.empty()) &&
+          curves.panels.front().lines.size() > 1 &&
           conclusion.by_condition.empty() && !compares_protocols(conclusion.grid))))
       add_first_panel();
     files.push_back(curves_chart(fronts.curves, fronts.file, fronts.heading));
@@ -204,7 +237,11 @@ CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
     return out;
   }
   if (out.main.empty()) add_first_panel();
-  out.others += curves_html(curves, all, kPanelWidth);
+  rest.most_height = kMainHeight;
+  std::string panels = curves_html(rest, all, kPanelWidth);
+  if (rest.panels.size() == 1) out.others += std::exchange(panels, "");
+  if (!out.others.empty()) out.others = "<div class=\"tiles\">\n" + out.others + "</div>\n";
+  out.others += panels;
   return out;
 }
 
@@ -248,12 +285,15 @@ std::string source_html(const Source& source) {
   return out;
 }
 
-std::string files_html(const Facts& facts) {
-  const std::string file = facts.is_beside_count ? kEstimateFile : "cells.csv";
+std::string files_html(const Grid& grid) {
+  const Facts& facts = facts_about(grid);
+  const std::string file = facts.rows_file();
   std::string out =
       element("p", "To share the result, this page is enough. " + file +
-                       " has its figures; begin with the columns detection_time_p99_s and "
-                       "false_alarms_per_node_month. flatline figure draws curves for print.");
+                       " has its figures, in the rows whose state is " + grid.state +
+                       ". Begin with the columns detection_time_p99_s and false_alarms_per_node_month. " +
+                       (facts.is_run ? "" : "For a sweep, curves.csv has only those, for each point of the lines. ") +
+                       "flatline figure draws curves for print.");
   if (!facts.is_beside_count) return out;
   return out + "<p>The run was too short to count rare " + facts.alarm() +
          "s, so this page shows estimates. Their rows are in <a href=\"" + file + "\" download>" +
@@ -273,6 +313,17 @@ std::string folded(const std::string& name, const std::string& html) {
              : "<details class=\"more\">" + element("summary", name) + html + "</details>\n";
 }
 
+bool has_several_causes(const std::vector<CausesOf>& settings) {
+  constexpr double kSeen = 0.02;
+  std::set<std::size_t> causes;
+  for (const CausesOf& setting : settings) {
+    for (std::size_t c = 0; c < setting.shares.size(); ++c) {
+      if (setting.shares[c] > kSeen) causes.insert(c);
+    }
+  }
+  return causes.size() > 1;
+}
+
 // How many rows have one.
 std::size_t distributions_in(const Rows& rows) {
   return static_cast<std::size_t>(
@@ -285,6 +336,7 @@ std::vector<Chart> further_charts(const Report& report) {
   std::vector<Chart> charts = report.later_states;
   charts.push_back(distribution_chart(report.distributions,
                                       std::max(distributions_in(report.rows), grid.points.size())));
+  charts.back() = in_palette(Palette::others, {charts.back()}).front();
   if (!report.conclusion.input.source.has_detection) {
     charts.back().caption =
         "The chart of detection times needs detection.csv, which --no-detection-csv left out. To "
@@ -294,7 +346,7 @@ std::vector<Chart> further_charts(const Report& report) {
        detector_charts(report.rows, trade_off(report.rows, grid.state, Measure::detection_mean))) {
     if (report.rows.rows.size() < grid.rows)
       chart.caption += " Of this large table an even sample is used.";
-    charts.push_back(draw_line_chart(chart));
+    charts.push_back(in_palette(Palette::detectors, {draw_line_chart(chart)}).front());
   }
   return charts;
 }
@@ -327,7 +379,7 @@ Chart curves_chart(const Curves& curves, const std::string& file, const std::str
     all.add(tiled(panel_scenes(curves, width), across, kBetweenPanels), {margin, 0});
     all.width += margin;
     all.height += margin / 2;
-    return svg_of(all, heading, chart.caption);
+    return curves_svg(curves, all, heading, chart.caption);
   };
   constexpr double kMargin = 15;
   chart.svg = drawn(curves.panels.size() == 1 ? kLonePanelWidth : kPanelWidth, 2, kMargin);
@@ -359,34 +411,38 @@ ReportPage page_of(const Report& report) {
   const bool leads_with_story = report.story.is_of_run && report.story.run;
   std::string body = opening_html(report, words, frame.title,
                                   leads_with_story ? std::exchange(story, "") : "", sections.main);
-  if (settings.tables.empty() || !conclusion.by_condition.empty() || grid.detectors.size() > 1)
-    body += short_table_html(short_table(conclusion, settings.tables.empty() ? kListedSettings : 0),
-                             !conclusion.by_condition.empty());
-  body += sections.others + caveats_html(words);
-  if (!conclusion.doubts.margins.empty()) body += shown({margins_chart(conclusion)});
-  body += tables_html(grid, limit_tables(curves), "limits", "Which setting for your target");
+  const bool has_conditions = !conclusion.by_condition.empty();
+  std::string side_by_side = short_table_html(
+      short_table(conclusion, settings.tables.empty() ? kListedSettings : 0), has_conditions);
+  if (settings.tables.empty() || has_conditions) body += std::exchange(side_by_side, "");
+  body += sections.others;
+  const std::string margins =
+      conclusion.doubts.margins.empty() ? "" : shown(in_palette(Palette::others, {margins_chart(conclusion)}));
   const std::string heading = "Every setting, and what its messages cost";
   body += tables_html(grid, settings, "heat_map", heading);
   if (!settings.tables.empty())
     page.charts.push_back({"heat_map.svg", heading, "", grid_tables_svg(settings, heading)});
-  body += shown({causes_chart(grid, report.causes)});
+  const std::string causes = shown(in_palette(Palette::others, {causes_chart(grid, report.causes)}));
   body += story;
   page.charts.insert(page.charts.end(), told.begin(), told.end());
   auto [episodes, aside] = beat_charts(report, told);
   aside.push_back(
       timeline_chart(report.timeline, grid.table.labels, facts, timeline_names(report)));
-  body += shown(episodes);
-  std::string beats = shown(aside);
-  if (episodes.empty() && told.empty()) body += std::exchange(beats, "");
-  if (report.reaction) body += shown({draw_line_chart(*report.reaction)});
-  const std::string further = shown(further_charts(report)) + beats;
-
+  std::string beats = shown(episodes);
+  beats += shown(aside);
+  if (report.reaction) beats += shown(in_palette(Palette::others, {draw_line_chart(*report.reaction)}));
+  const std::string further = shown(further_charts(report));
   for (const Remark& remark : words.grounds) {
     if (remark.priority == Priority::page_only) frame.notes.push_back(remark.text);
   }
-  body += question_html(source) + notes_html(frame, page.charts) +
-          section_opening("details", "Details") + files_html(facts) +
-          folded("More charts", further) +
+  body += question_html(source) + section_opening("details", "Details") + files_html(grid) +
+          folded("What this rests on", caveats_html(words)) +
+          folded("The best settings", grid.detectors.size() > 1 ? side_by_side : "") +
+          folded("Margins", margins) +
+          folded("Other targets", tables_html(grid, limit_tables(curves), "limits", "Which setting for your target")) +
+          folded("Causes", has_several_causes(report.causes) ? causes : "") +
+          folded("Single heartbeats", beats) + folded("More charts", further) +
+          folded("Notes on the figures", notes_html(frame, page.charts)) +
           folded("All rows", table_html(table_of(report), "rows")) +
           folded("How to reproduce this", source_html(source)) +
           folded(source.replayed ? "The settings, as a scenario" : "The scenario, as run",

@@ -148,6 +148,8 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
   const ReportPage page = page_of(report);
   std::vector<results::OwnFile> files = files_of_page(page.html, page.charts);
   files.insert(files.begin(), {kConclusionFile, conclusion_json(conclusion), true});
+  if (const DialLines& lines = robustness_of(conclusion).lines; !lines.empty())
+    files.insert(files.begin(), {kCurvesFile, curves_csv(conclusion.grid, lines), true});
   return write_page_files(folder, files);
 }
 

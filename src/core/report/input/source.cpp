@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "report/input/facts.hpp"
+#include "results/one_off_columns.hpp"
 
 namespace flatline::report {
 Source source_of(const results::Manifest& manifest, const std::string& scenario) {
@@ -17,7 +18,8 @@ Source source_of(const results::Manifest& manifest, const std::string& scenario)
   out.digest = manifest.digest;
   out.complete = manifest.complete;
   out.has_detection = manifest.has_detection();
-  out.earlier = manifest.edition < results::kEdition;
+  // Since that edition, only the draws of estimates have changed.
+  out.earlier = manifest.edition < results::kFirstWithEstimate;
   out.scenario = scenario;
   out.replayed = manifest.engine == "replay";
   out.conditions = manifest.conditions;

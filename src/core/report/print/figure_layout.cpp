@@ -65,7 +65,9 @@ PanelLayout layout_of(const Figure& figure, const FigurePanel& panel, double wid
   std::vector<double> xs, ys;
   for (const FigurePanel& other : figure.panels) {
     for (const FigureLine& line : other.lines) {
-      for (const FigurePoint& point : line.points) {
+      std::vector<FigurePoint> points = line.points;
+      points.insert(points.end(), line.curve.begin(), line.curve.end());
+      for (const FigurePoint& point : points) {
         xs.push_back(point.x);
         if (other.y_name != panel.y_name) continue;
         if (height_of(point) > 0) ys.push_back(height_of(point));
@@ -158,6 +160,8 @@ PrintedLine printed_line(const FigureLine& line, const PrintAxis& y) {
     (point.y.has_mean() ? out.seen : out.bounds).emplace_back(point.x, within(height_of(point)));
     if (point.formula >= y.lo && point.formula <= y.hi)
       out.formulas.emplace_back(point.x, point.formula);
+  }
+  for (const FigurePoint& point : line.curve.empty() ? line.points : line.curve) {
     if (!point.y.has_mean() || !point.is_joined) continue;
     out.joined.emplace_back(point.x, point.y.mean);
     // Where a confidence interval has no end, the band reaches the edge of the plot.

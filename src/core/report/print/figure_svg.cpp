@@ -56,8 +56,9 @@ class FigureSvg {
     svg_.print_shape({{from, to}}, is_grid ? Pen{"DDDDDD", "", 0.3} : rule_pen());
   }
 
-  void add_line(const std::vector<Pixel>& points, const PrintStyle& style) {
-    svg_.print_shape({points}, {std::string(style.colour), "", 0.8, 1, std::string(style.dashes)});
+  void add_line(const std::vector<Pixel>& points, const PrintStyle& style, double width = 0.8) {
+    svg_.print_shape({points},
+                     {std::string(style.colour), "", width, 1, std::string(style.dashes)});
   }
 
   void add_mark(Pixel at, const PrintStyle& style, bool is_hollow) {
@@ -148,7 +149,7 @@ class FigureSvg {
                                                          ? Pen{colour, "", 2, 0.3}
                                                          : Pen{"", colour, 0, 0.12});
       for (const Pixel& at : placed(printed.formulas)) add_cross(at);
-      add_line(placed(printed.joined), style);
+      add_line(placed(printed.joined), style, line.curve.empty() ? 0.5 : 1);
       for (const Pixel& at : placed(printed.seen)) add_mark(at, style, false);
       for (const Pixel& at : placed(printed.bounds)) add_mark(at, style, true);
       svg_.end_group();

@@ -58,8 +58,8 @@ std::string ticks_tex(const std::string& axis, const std::vector<Tick>& ticks) {
          "tick={" + minor + "}";
 }
 
-std::string line_style(std::size_t series) {
-  return "flatline" + std::to_string(series) + ", line width=.8pt" +
+std::string line_style(std::size_t series, const char* width = ".8pt") {
+  return "flatline" + std::to_string(series) + ", line width=" + width +
          dash_pattern(print_style(series).dashes);
 }
 
@@ -115,7 +115,8 @@ std::string lines_tex(const Figure& figure, const FigurePanel& panel, const Prin
                     ? plot_tex(colour + ", line width=2pt, opacity=.3", printed.band)
                     : plot_tex("draw=none, opacity=.12, fill=" + colour, printed.band, " -- cycle"))
         .append(plot_tex(kCrossStyle, printed.formulas))
-        .append(plot_tex(line_style(line.series), printed.joined))
+        .append(
+            plot_tex(line_style(line.series, line.curve.empty() ? ".5pt" : "1pt"), printed.joined))
         .append(plot_tex("only marks, " + mark_style(line.series, false), printed.seen))
         .append(plot_tex("only marks, " + mark_style(line.series, true), printed.bounds));
   }

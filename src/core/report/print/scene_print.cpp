@@ -20,8 +20,6 @@ std::string colour_of_series(int series) {
 }
 
 Pen pen_of(const SceneShape& shape) {
-  const PrintStyle& style =
-      print_style(static_cast<std::size_t>(shape.series) % Figure::kMostSeries);
   const std::string colour = colour_of_series(shape.series);
   switch (shape.role) {
     case ShapeRole::grid:
@@ -36,7 +34,11 @@ Pen pen_of(const SceneShape& shape) {
     case ShapeRole::doubt:
       return {"", "F7F0DE"};
     case ShapeRole::curve:
-      return {colour, "", 1.2, 1, std::string(style.dashes)};
+      return {colour, "", 1.4};
+    case ShapeRole::thin:
+      return {colour, "", 0.7};
+    case ShapeRole::unbacked:
+      return {colour, "", 0.7, 1, "3 3"};
     case ShapeRole::whisker:
       return {colour, "", 0.8, 0.6};
     case ShapeRole::band:

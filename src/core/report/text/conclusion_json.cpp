@@ -3,6 +3,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "flatline/results/own_files.hpp"
+#include "flatline/results/store.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
@@ -75,11 +77,25 @@ std::string conclusion_json(const Conclusion& c) {
   all.update(OrderedJson::parse(robustness_json(robustness_of(c))));
   if (c.choice.best) all["choice"]["headroom"] = all["headroom"];
   all.erase("headroom");
+  all["between"] = nullptr;
+  if (const std::optional<Between>& between = robustness_of(c).between)
+    all["between"] = {
+        {"setting", between->setting}, {"label", between->label}, {"set", between->set}};
   // The file is served beside the page, so no name in it may read as markup.
   std::string out;
   for (const char letter : all.dump(2, ' ', false, OrderedJson::error_handler_t::replace))
     out += letter == '<' ? "\\u003c" : std::string(1, letter);
   return out + "\n";
+}
+
+std::optional<std::size_t> stored_choice(const std::string& folder) {
+  const std::string path = folder + "/" + kConclusionFile;
+  const auto text = results::read_file(path);
+  if (!text || results::origin_of(path) != results::Origin::own) return std::nullopt;
+  const auto stored = OrderedJson::parse(text.value(), nullptr, false);
+  const OrderedJson::json_pointer cell("/choice/cell");
+  if (!stored.contains(cell) || !stored[cell].is_number_unsigned()) return std::nullopt;
+  return stored[cell].get<std::size_t>();
 }
 
 }  // namespace flatline::report

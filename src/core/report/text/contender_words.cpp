@@ -9,6 +9,7 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
+#include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
@@ -97,9 +98,48 @@ std::string reason_to_lose(const Conclusion& c, const Contender& rival, const st
                     messages_cell(best));
   if (parts.empty()) return rival.ground == c.choice.ground ? "" : name + " is not proved as quiet";
   const std::string figures = "its best setting " + joined(parts, " and ");
+  if (is_on_measured_line(c, other))
+    return "The best listed setting of " + name + " " + joined(parts, " and ");
   if (is_within_a_step(c, other))
     return name + " may do as well between the values of its grid: " + figures;
   return name + " loses: " + figures;
+}
+
+// Where the measured lines of a detector first keep the limit on the rate.
+struct Crossing {
+  double time_s = kAbsent;
+  std::string place;
+};
+
+// The time is NaN if no line crosses the limit, or if the choice also depends on worse worlds.
+Crossing crossing_of(const Conclusion& c, const GridPoint& best) {
+  if (c.asked.preferred || !c.by_condition.empty() || !is_on_measured_line(c, best)) return {};
+  const double most = c.asked.limits.empty() ? kOnceAMonth : rate_limit(c.grid, c.asked);
+  Crossing out;
+  double least = HUGE_VAL;
+  for (const DialLine& line : robustness_of(c).lines) {
+    const auto quiet = std::ranges::find_if(line.points, [&](const DialPoint& point) {
+      return point.at.detector == best.detector && surely_keeps(point.at, most);
+    });
+    if (quiet == line.points.end() || !(quiet->at.time.mean < least)) continue;
+    least = quiet->at.time.mean;
+    out = quiet == line.points.begin() || !line.is_measured()
+              ? Crossing{}
+              : Crossing{least, setting_name_at(c.grid, line, in_digits(quiet->value, 3))};
+  }
+  return out;
+}
+
+Remark by_curves(const Conclusion& c, const std::string& name, const Crossing& own,
+                 double of_choice) {
+  constexpr double kAlike = 1.1;
+  const bool loses = own.time_s > kAlike * of_choice;
+  const char* verdict = loses                             ? " is slower"
+                        : of_choice > kAlike * own.time_s ? " is faster"
+                                                          : " is as good";
+  return {loses ? Priority::useful : Priority::important,
+          "The curve of " + name + verdict + ". It reaches the limit on " + alarm_word(c.grid) +
+              "s at " + format_detection_time(own.time_s, kAbsent) + " (" + own.place + ")."};
 }
 
 std::string protocol_of(const Grid& grid, const GridPoint& point) {
@@ -146,10 +186,17 @@ std::vector<Remark> contender_remarks(const Conclusion& c) {
   const std::string load = compares_protocols(c.grid) ? busiest_sentence(c, rivals) : "";
   // A full screen keeps only the first remarks.
   std::ranges::stable_sort(rivals, is_sooner, &Contender::best);
+  if (!c.choice.best) return out;
+  const std::optional<Between>& between = robustness_of(c).between;
+  const double of_choice = crossing_of(c, *c.choice.best).time_s;
   for (const Contender& rival : rivals) {
     if (rival.best.detector == c.choice.best->detector || repeats_protocol(c, rival.best)) continue;
     const std::string name = detector_said(c.grid.detectors[rival.best.detector]);
-    if (is_close_call(c, rival)) {
+    if (between && between->label == c.grid.detectors[rival.best.detector].label) continue;
+    if (const Crossing own = crossing_of(c, rival.best);
+        own.time_s > 0 && of_choice > 0 && is_proved(c.choice)) {
+      out.push_back(by_curves(c, name, own, of_choice));
+    } else if (is_close_call(c, rival)) {
       if (!std::exchange(is_close, true))
         out.insert(
             out.begin(),

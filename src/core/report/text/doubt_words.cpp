@@ -5,11 +5,14 @@
 #include <algorithm>
 #include <cmath>
 
+#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
+#include "report/choice/choosing.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/text/grid_words.hpp"
 #include "report/text/next_step.hpp"
 #include "report/text/robustness_words.hpp"
 
@@ -72,6 +75,22 @@ std::string format_margins(const Conclusion& c) {
               : ".");
 }
 
+Remark between_remark(const Conclusion& c, const Between& between) {
+  const std::optional<Headroom>& headroom = robustness_of(c).headroom;
+  std::string options;
+  for (const std::string& one : between.set)
+    options += (options.empty() ? "--set " : " --set ") + for_shell(one);
+  return {Priority::essential,
+          std::string("A value that you did not list ") +
+              (c.asked.limits.empty() ? "is quiet enough" : "meets the targets") +
+              (headroom && headroom->has_faults && headroom->factor > 1 ? " with the same headroom"
+                                                                        : "") +
+              (is_proved(c.choice) ? ", and takes only " : ", and takes ") +
+              format_detection_time(between.time_s, time_limit(c.grid, c.asked)) + " (" +
+              between.setting + "). Add it to the grid, or use flatline run with:",
+          options};
+}
+
 std::string format_gap(const Grid& grid, const GridGap& gap) {
   const Parameter& parameter = grid.table.parameters[gap.parameter];
   if (gap.neighbour) {
@@ -113,7 +132,13 @@ std::vector<Remark> format_doubts(const Conclusion& c) {
   if (has_shortest_interval(c))
     out.push_back(
         {Priority::useful, "The interval lies at the edge of the grid: no shorter one was tried."});
-  if (const std::optional<GridGap> gap = gap_beside_choice(c)) {
+  if (const std::optional<Between>& between = robustness_of(c).between) {
+    out.push_back(between_remark(c, *between));
+  } else if (const std::optional<GridGap> gap = gap_beside_choice(c);
+             gap &&
+             (!gap->neighbour || c.asked.survives || !is_on_measured_line(c, *c.choice.best) ||
+              (c.choice.best->outlasts &&
+               !std::ranges::all_of(c.grid.points, &GridPoint::outlasts)))) {
     const std::string& command = c.doubts.tune_command;
     // A search between the values takes 3 to 5 times as long as the grid. Pings get a new grid.
     const std::string cost = format_cost(c, facts_about(c.grid).pull ? 1 : 4);

@@ -103,6 +103,7 @@ std::string next_step(const Conclusion& c) {
   const GridPoint& best = *c.choice.best;
   const Ground ground = c.choice.ground;
   if (!best.time.has_mean() && !c.asked.no_crashes.empty()) return c.asked.no_crashes;
+  if (robustness_of(c).between) return "";
   if (ground == Ground::open) return to_decide(c, best);
   if (ground == Ground::nearest) return both_ends(c);
   if (ground == Ground::unproven) {
@@ -124,6 +125,7 @@ std::string undecided_rivals(const Conclusion& c) {
   Candidates faster, cheaper;
   for (const GridPoint& point : settings) {
     if (point.apart.standing != Standing::undecided || point.always_suspects) continue;
+    if (c.asked.preferred && !point.is_surely_quiet) continue;  // It cannot have headroom.
     if (is_faster(point, *c.choice.best)) {
       faster.push_back(&point);
     } else if (is_cheaper(point, *c.choice.best)) {

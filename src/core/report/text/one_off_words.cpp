@@ -60,7 +60,7 @@ std::string survivor_sentences(const Conclusion& c) {
   if (const std::optional<GridGap> gap = gap_beside_survivor(c))
     out += ". No " + c.grid.table.parameters[gap->parameter].name + " between " +
            exact_value(c.grid, gap->parameter, *gap->neighbour) + " and " +
-           exact_value(c.grid, gap->parameter, gap->chosen) + " was tried";
+           exact_value(c.grid, gap->parameter, gap->chosen) + " was tried against them";
   return out + ".";
 }
 

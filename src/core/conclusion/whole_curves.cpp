@@ -1,0 +1,308 @@
+// The true curve of a timeout is a staircase. A first round spreads points evenly along each line,
+// and a second adds points where the rate falls. In each round, a short count gives the detection
+// times and the frequent false alarms, and one estimate of the judged state gives the rare ones.
+
+#include "conclusion/whole_curves.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <mutex>
+#include <utility>
+
+#include "conclusion/deadline_ties.hpp"
+#include "conclusion/findings.hpp"
+#include "conclusion/folder_estimate.hpp"
+#include "conclusion/grid_robustness.hpp"
+#include "conclusion/node_groups.hpp"
+#include "conclusion/rerun.hpp"
+#include "detect/program.hpp"
+#include "flatline/base/evenly.hpp"
+#include "flatline/base/plain_math.hpp"
+#include "flatline/random/kept_laws.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "flatline/report/rates.hpp"
+#include "flatline/study/dial.hpp"
+#include "report/input/facts.hpp"
+#include "sweep/axes.hpp"
+#include "sweep/measure.hpp"
+
+namespace flatline::study {
+namespace {
+
+using report::DialLine;
+using report::DialPoint;
+
+constexpr double kMostCurvesNs = 6e10;  // for all lines together
+constexpr std::size_t kMostLines = 100;
+constexpr int kPointDigits = 4;
+
+double value_along(double from, double to, double part) {
+  return from > 0 ? from * plain_exp(part * plain_log(to / from)) : from + part * (to - from);
+}
+
+// The logarithm of the larger over the smaller, or 0 if that is unknown.
+double log_distance(double a, double b) {
+  return a > 0 && b > 0 && std::isfinite(a + b) ? std::fabs(plain_log(a / b)) : 0;
+}
+
+double height_of(const DialPoint& point) {
+  return point.monthly.has_mean() ? point.monthly.mean : point.monthly.hi;
+}
+
+// The values of a round. `reach` is the monthly rate at which a line ends.
+std::vector<double> further_values(const DialLine& line, bool is_first, double reach) {
+  constexpr double kAround = 3, kOfTime = 0.07, kOfRate = 1.2, kSteep = 0.8, kFewest = 16,
+                   kMost = 32;
+  std::vector<DialPoint> known = line.points;
+  std::vector<double> out;
+  if (known.size() == 1) {
+    const double own = known.front().value;
+    for (double step = 0; step <= kMost && own > 0; ++step)
+      out.push_back(value_along(own / kAround, own * kAround, step / kMost));
+  }
+  const auto is_beyond = [&](const DialPoint& point) { return !(point.monthly.mean > reach); };
+  while (known.size() > 1 && is_beyond(known.back()) && is_beyond(known.end()[-2]))
+    known.pop_back();
+  for (std::size_t i = 1; i < known.size(); ++i) {
+    const DialPoint &a = known[i - 1], &b = known[i];
+    const double fall = log_distance(height_of(a), height_of(b));
+    const double even = std::max({log_distance(a.mean_s, b.mean_s) / kOfTime, fall / kOfRate,
+                                  kFewest / static_cast<double>(known.size() - 1)});
+    const double parts = std::ceil(is_first ? std::min(even, kMost) : std::min(fall / kSteep, 5.0));
+    for (double step = 1; step < parts; ++step)
+      out.push_back(value_along(a.value, b.value, step / parts));
+  }
+  for (double& value : out) value = report::in_digits(value, kPointDigits);
+  out.erase(std::unique(out.begin(), out.end()), out.end());
+  std::erase_if(
+      out, [&](double value) { return std::ranges::count(known, value, &DialPoint::value) > 0; });
+  return out;
+}
+
+// A few nodes stand for all that are alike. Without an estimate, the whole run is counted again.
+void shrink(sweep::World& world) {
+  constexpr std::size_t kNodes = 2;
+  constexpr std::int64_t kHeartbeats = 20'000, kFewestIntervals = 100;
+  scenario::Scenario& scenario = world.scenario;
+  if (!scenario.down_to) return prepare_rerun(world, {});
+  scenario = rare::steady_part(std::move(scenario));
+  if (const std::vector<NodeId>& all = scenario.push.from;
+      unlike_groups(scenario).empty() && all.size() > kNodes)
+    watch_only(scenario, {all.begin(), all.begin() + kNodes});
+  const auto pairs =
+      static_cast<std::int64_t>(scenario.push.from.size() * scenario.push.most_monitors());
+  scenario.duration = std::min(scenario.push.interval, kLongestTime / kHeartbeats / 2) *
+                      std::max(kFewestIntervals, kHeartbeats / pairs);
+  scenario.replications = 1;
+  move_tied_deadlines(world);
+}
+
+// A point for each cell. A rate that cannot be vouched for stays empty. Empty if the work is
+// stopped.
+std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> points,
+                                     const std::string& state, double most_ns, const Effort& effort,
+                                     sweep::Cores& cores) {
+  constexpr double kPrecise = 1.5;
+  shrink(world);
+  const auto counted =
+      count_ns(world) > most_ns ? std::nullopt : rerun(world, {}, {1, effort.stop});
+  if (!counted) return {};
+  // A short count knows nothing of rare faults, and sees only one phase of checks and pings.
+  const auto is_counted = [&](const sweep::Cell& cell, const report::Estimate& rate) {
+    return !world.scenario.down_to ||
+           (rate.hi < kPrecise * rate.lo && !cell.judged.check_every && !world.scenario.push.asks);
+  };
+  const std::vector<sweep::Cell> all = std::exchange(world.cells, {});
+  std::vector<DialPoint*> rare_points;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const report::Row& row = row_in_state(counted->cells[i], state);
+    points[i].mean_s = row.of(report::Measure::detection_mean).mean;
+    points[i].p99_s = row.of(report::Measure::detection_p99).mean;
+    points[i].monthly = row.of(report::Measure::alarms_of_node);
+    if (points[i].is_listed || is_counted(all[i], points[i].monthly)) continue;
+    world.cells.push_back(all[i]);
+    rare_points.push_back(&points[i]);
+  }
+  if (rare_points.empty()) return points;
+  const sweep::WantedRate wanted{state, rare::Precision::of_curve, 0, false};
+  sweep::Measured found;
+  const auto go_on = [&](double) { return effort.stop == nullptr || !*effort.stop; };
+  if (!measure(world, {.states = {wanted}, .most_ns = most_ns}, found, {go_on, &cores})) return {};
+  std::vector<std::vector<sim::JudgedRow>> rows(rare_points.size());
+  for (const sim::JudgedRow& row : judged_rows(world)) rows[row.setting].push_back(row);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const auto state_of = [](const sim::JudgedRow& row) { return name_of(row.state); };
+    const qos::Estimate rate =
+        found.rates.value().vouched(row_in_state(rows[i], state, state_of).tallied);
+    rare_points[i]->monthly = {rate.mean.value_or(report::kAbsent),
+                               rate.lo.value_or(report::kAbsent),
+                               rate.hi.value_or(report::kAbsent)};
+  }
+  return points;
+}
+
+// `found` begins with the listed settings. Their times in the table correct those of the short
+// count. Returns false if too many points have no rate for the line to count as measured.
+bool extend_line(const report::Grid& grid, std::span<const DialPoint> found, DialLine& line) {
+  constexpr std::size_t kOneIn = 5;
+  std::vector<DialPoint> errors = line.listed(), more;
+  for (std::size_t i = 0; i < errors.size(); ++i) {
+    errors[i].mean_s -= found[i].mean_s;
+    errors[i].p99_s -= found[i].p99_s;
+  }
+  for (DialPoint point : found.subspan(errors.size())) {
+    point.mean_s += interpolated(errors, point.value, std::mem_fn(&DialPoint::mean_s));
+    point.p99_s += interpolated(errors, point.value, std::mem_fn(&DialPoint::p99_s));
+    for (double* figure :
+         {&point.mean_s, &point.p99_s, &point.monthly.mean, &point.monthly.lo, &point.monthly.hi})
+      *figure =
+          std::isfinite(*figure) ? report::in_digits(*figure, kPointDigits + 1) : report::kAbsent;
+    if (point.monthly.has_hi()) more.push_back(point);
+  }
+  const std::size_t tried = found.size() - errors.size(), failed = tried - more.size();
+  add_points(grid, std::move(more), line);
+  // One point that has only a bound shows where the line ends.
+  const auto repeats = [](const DialPoint& a, const DialPoint& b) {
+    return !a.monthly.has_mean() && !b.monthly.has_mean() && !b.is_listed;
+  };
+  for (std::size_t i = line.points.size(); i-- > 1;) {
+    if (repeats(line.points[i - 1], line.points[i]))
+      line.points.erase(line.points.begin() + static_cast<std::ptrdiff_t>(i));
+  }
+  return kOneIn * failed <= std::max(tried, line.points.size());
+}
+
+using LinesOfWorld = std::vector<std::pair<DialLine*, LineDial>>;
+
+void measure_world(const report::Grid& grid, LinesOfWorld lines, double most_ns,
+                   const Effort& effort, sweep::Cores& cores) {
+  constexpr double kBelowReach = 0.4;  // The axis of a chart ends there.
+  sweep::World world = lines.front().second.world();
+  const std::optional<std::string> down_to = world.scenario.down_to;
+  const double reach = down_to ? kBelowReach * scenario::parse_down_to(*down_to).value() : 0;
+  for (const bool is_first : {true, false}) {
+    world.cells.clear();
+    std::vector<DialPoint> points;
+    std::vector<std::size_t> ends{0};
+    for (const auto& [line, dial] : lines) {
+      std::vector<DialPoint> own = line->listed();
+      for (const double value : further_values(*line, is_first, reach))
+        own.push_back({{}, false, value});
+      for (const DialPoint& point : own) {
+        const std::optional<sweep::Cell> cell = dial.at(point.value);
+        if (!cell) continue;
+        world.cells.push_back(*cell);
+        points.push_back(point);
+      }
+      ends.push_back(points.size());
+    }
+    if (std::ranges::all_of(points, &DialPoint::is_listed)) continue;
+    points = measure_cells(world, std::move(points), lines.front().first->state, most_ns / 2,
+                           effort, cores);
+    for (std::size_t l = lines.size(); l-- > 0;) {
+      DialLine& line = *lines[l].first;
+      if (!points.empty() &&
+          extend_line(grid, std::span(points).subspan(ends[l], ends[l + 1] - ends[l]), line))
+        continue;
+      line.points = line.listed();
+      lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(l));
+    }
+  }
+}
+
+void measure_lines(const sweep::Plan& plan, const report::Grid& grid, report::DialLines& lines,
+                   const Effort& effort) {
+  constexpr double kWellCounted = 4;
+  const auto is_known = [](const DialPoint& one) {
+    return one.at.is_estimated || one.monthly.hi < kWellCounted * one.monthly.lo;
+  };
+  std::map<std::pair<std::size_t, std::string>, LinesOfWorld> by_world;
+  for (DialLine& line : lines) {
+    if (line.is_measured() || !(grid.is_estimated || std::ranges::all_of(line.points, is_known)))
+      continue;
+    if (auto dial = LineDial::of(plan, grid, line))
+      by_world[{dial->world().first_cell, line.state}].emplace_back(&line, *dial);
+  }
+  const auto worlds = static_cast<double>(by_world.size());
+  std::mutex telling;
+  double done = 0;
+  sweep::Cores cores(std::max(1U, effort.jobs) - 1);
+  cores.for_each(by_world.size(), [&](std::size_t w) {
+    measure_world(grid, std::next(by_world.begin(), static_cast<std::ptrdiff_t>(w))->second,
+                  kMostCurvesNs / worlds, effort, cores);
+    const std::lock_guard lock(telling);
+    if (effort.on_progress) effort.on_progress(++done / worlds);
+  });
+}
+
+}  // namespace
+
+std::optional<LineDial> LineDial::of(const sweep::Plan& plan, const report::Grid& grid,
+                                     const DialLine& line) {
+  const std::vector<DialPoint> listed = line.listed();
+  std::vector<std::size_t> cells;
+  for (const DialPoint& point : listed) {
+    cells.push_back(static_cast<std::size_t>(point.at.cell));
+    if (!line.dial || std::isnan(point.value) ||
+        &outline_of_cell(plan, cells.back()) != &outline_of_cell(plan, cells.front()))
+      return std::nullopt;
+  }
+  LineDial out;
+  out.world_ = world_of_cells(plan, cells);
+  const detect::DetectorInfo& info = *out.world_.cells.front().judged.info;
+  const std::string& key = grid.situation->columns[line.dial.value()].key;
+  const auto parameter = std::ranges::find(info.parameters, key, &detect::ParameterInfo::name);
+  if (!are_pairs_independent(out.world_.scenario) || detect::has_to_be_asked(info) ||
+      parameter == info.parameters.end() || parameter->type == detect::ParameterType::count ||
+      (listed.size() == 1 && has_lines(grid)))
+    return std::nullopt;
+  out.parameter_ = static_cast<std::size_t>(parameter - info.parameters.begin());
+  for (const DialPoint& point : listed) {
+    for (std::size_t p = 0; p < grid.values.size(); ++p) {
+      if (grid.id_of(point.at, p) != grid.id_of(listed.front().at, p) &&
+          grid.situation->columns[p].key != key)
+        return std::nullopt;
+    }
+    if (!out.at(point.value)) return std::nullopt;
+  }
+  out.world_.cells.resize(1);
+  return out;
+}
+
+std::optional<sweep::Cell> LineDial::at(double value) const {
+  sweep::Cell cell = world_.cells.front();
+  const detect::ParameterInfo& parameter = cell.judged.info->parameters[parameter_];
+  if (value > kLongestTime.seconds()) return std::nullopt;
+  const detect::Value own = parameter.type == detect::ParameterType::duration
+                                ? detect::Value(Duration{std::llround(value * 1e9)})
+                                : detect::Value(value);
+  if (detect::check_value(parameter, own)) return std::nullopt;
+  cell.judged.setting[parameter_] = own;
+  return cell;
+}
+
+void add_curves(report::Conclusion& c, const FolderTable& table, const Judging& judging,
+                const Effort& effort) {
+  const random::KeptLaws kept;
+  const auto found = std::make_shared<report::Robustness>(robustness_of(c));
+  c.robustness = found;
+  report::DialLines& lines = found->lines;
+  lines = table.manifest.down_to ? listed_lines(c) : stored_lines(table.folder, c);
+  if (lines.empty() || lines.size() > kMostLines || table.manifest.down_to || !table.plan ||
+      !can_be_rerun(c, *table.plan) || table.plan->base.evidence)
+    return;
+  const sweep::Plan plan = plan_of_own_estimate(*table.plan, judging).value_or(*table.plan);
+  const auto is_listed = [](const DialLine& line) {
+    return std::ranges::all_of(line.points, &DialPoint::is_listed);
+  };
+  if (std::ranges::all_of(lines, is_listed) && price_of(plan).estimate_ns < kMostCurvesNs)
+    measure_lines(plan, c.grid, lines, effort);
+  // A product has names and units of its own, and `tune` knows which values it takes.
+  if (!c.asked.survives)
+    found->between = find_once(effort, &Findings::between, [&] {
+      return value_between(c, plan, with_usual_limit(judging), effort);
+    });
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,85 @@
+#pragma once
+// Turns the lines of a panel into paths of pixels.
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <vector>
+
+#include "flatline/base/holds.hpp"
+#include "report/charts/curves.hpp"
+
+namespace flatline::report {
+
+/// REQUIRES: both arguments outlive this.
+class CurvePaths {
+ public:
+  CurvePaths(const Curves& curves, const Frame& plot) : curves_(curves), plot_(plot) {}
+
+  [[nodiscard]] Scale across() const {
+    return {true, curves_.time_lo, curves_.time_hi, plot_.left, plot_.right};
+  }
+
+  // Splits a line into runs of consecutive points that have a rate. A measured curve also has the
+  // points whose bound lies below the axis, so that it reaches the axis.
+  [[nodiscard]] std::vector<std::vector<const GridPoint*>> runs_of(const ShownLine& line) const {
+    std::vector<const GridPoint*> all =
+        line.curve.empty() ? line.points : std::vector<const GridPoint*>();
+    for (const DialPoint& point : line.curve) all.push_back(&point.at);
+    std::vector<std::vector<const GridPoint*>> runs(1);
+    for (const GridPoint* point : all) {
+      if (holds(line.apart, point)) continue;
+      if (curves_.is_drawn(*point) &&
+          (point->rate.has_mean() || (!line.curve.empty() && point->rate.hi < curves_.rate_lo))) {
+        runs.back().push_back(point);
+      } else if (!runs.back().empty()) {
+        runs.emplace_back();
+      }
+    }
+    if (runs.back().empty()) runs.pop_back();
+    return runs;
+  }
+
+  // The path through the rates of a run. Where the rates fall below the axis, the path follows the
+  // axis if `follows_axis` is set, and is interrupted otherwise.
+  template <typename RateOf>
+  std::vector<std::vector<Pixel>> paths_of(const std::vector<const GridPoint*>& run,
+                                           bool follows_axis, RateOf rate_of) const {
+    const double per_log = (plot_.top - plot_.bottom) / std::log(curves_.rate_hi / curves_.rate_lo);
+    std::vector<std::vector<Pixel>> paths(1);
+    std::optional<Pixel> before;
+    for (const GridPoint* point : run) {
+      constexpr double kFarBelow = 1e-3;
+      const double share = std::max(kFarBelow, rate_of(*point) / curves_.rate_lo);
+      const Pixel at{across().at(point->time.mean),
+                     std::max(plot_.top, plot_.bottom + per_log * std::log(share))};
+      const bool is_below = at.y > plot_.bottom;
+      if (before && is_below != (before->y > plot_.bottom)) {
+        const double part = (plot_.bottom - before->y) / (at.y - before->y);
+        if (!is_below && !follows_axis) paths.emplace_back();
+        paths.back().push_back({before->x + part * (at.x - before->x), plot_.bottom});
+      }
+      if (!is_below || follows_axis) paths.back().push_back({at.x, std::min(at.y, plot_.bottom)});
+      before = at;
+    }
+    return paths;
+  }
+
+  // Where a confidence interval has no end, the band reaches the edge of the plot.
+  [[nodiscard]] std::vector<Pixel> band_of(const std::vector<const GridPoint*>& run) const {
+    std::vector<Pixel> band = paths_of(run, true, [&](const GridPoint& p) {
+                                return p.rate.has_hi() ? p.rate.hi : curves_.rate_hi;
+                              }).front();
+    const std::vector<Pixel> lower = paths_of(run, true, [](const GridPoint& p) {
+                                       return p.rate.has_lo() ? p.rate.lo : 0;
+                                     }).front();
+    band.insert(band.end(), lower.rbegin(), lower.rend());
+    return band;
+  }
+
+ private:
+  const Curves& curves_;
+  const Frame& plot_;
+};
+
+}  // namespace flatline::report
