@@ -77,7 +77,12 @@ class Pandas(unittest.TestCase):
         axes = flatline.plot(results)
         self.assertEqual(lines(axes), list(zip(flatline.COLOURS, rates.tolist())))
         self.assertEqual([text.get_text() for text in axes.get_legend().get_texts()], ["loss 0.02", "loss 0.09"])
-        axes = flatline.plot(results, by="label", joined=True)
+        pieces = lines(flatline.plot(results, joined=True))
+        for colour, (first, last) in zip(flatline.COLOURS, rates):  # Each curve is one step, within 30 %.
+            heights = [piece[0] for own, piece in pieces if own == colour]
+            self.assertGreater(len(heights), 10)
+            self.assertTrue(0.7 * last < min(heights) and max(heights) < 1.3 * first, heights)
+        axes = flatline.plot(results.rows, by="label", joined=True)
         self.assertEqual(sorted(heights for _, heights in lines(axes)), rates.tolist())
         self.assertEqual(sorted(text.get_text() for text in axes.texts), ["loss 0.02", "loss 0.09"])
         axes = flatline.plot(results, x="loss", by="fixed.timeout_s", joined=True)
