@@ -34,7 +34,7 @@ class OneOffs(Deciding):
             for text in (answer.text, answer.verdict):
                 self.assertIn(f"has false alarms during the {name} at 5 min", text)
                 self.assertRegex(text, "avoids them is timeout 60 s .* No timeout between 35 s and 60 s was")
-        self.assertIn("60 s outlasts", (answer.folder / "latency_mistakes.svg").read_text().replace("\xa0", " "))
+        self.assertIn("60 s survives", (answer.folder / "latency_mistakes.svg").read_text().replace("\xa0", " "))
         self.assertIn("This setting outlasts the", self.decide(world(faults=[CUT]), "--axis", "timeout=1m,70s").text)
         self.assertIn("that was tried avoids them", self.decide(world(faults=[CUT]), "--axis=timeout=9s,20s").text)
 

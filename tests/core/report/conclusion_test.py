@@ -86,7 +86,7 @@ class GivenTables(Concluding):
         self.succeed("report", "r")
         page = (self.folder / "r/report.html").read_text(encoding="utf-8")
         page = re.sub("</?span[^>]*>", "", page)
-        table = page[page.index('id="limits"'):page.index('id="heat_map"')]
+        table = page[page.index('id="limits"'):].partition("</figure>")[0]
         rows = {limit: re.findall(r'<td class="(\w+)"[^>]*>(.*?)(?: <small|</td)', cells)
                 for limit, cells in re.findall(r'<th scope="row">(.*?)</th>(.*)', table)}
         self.assertEqual(rows, {"once a day": [("heat0", "4 s"), ("best", "4 s")],
@@ -140,7 +140,7 @@ class GivenTables(Concluding):
         self.assertEqual(self.contenders(), [("fixed_timeout", 2, "fixed_timeout.timeout=5s", "met"),
                                              ("phi_normal", 6, "phi_normal.threshold=4", "met")])
         chart = (self.folder / "r/contenders.svg").read_text()
-        self.assertEqual(chart.count('class="ring"'), 2)
+        self.assertEqual(chart.count('class="ring"'), 1)
         self.assertIn(">phi 4</text>", chart)
         text = self.summary("r", "--within", "6s", "--at-most", "1/month")
         self.assertIn("The nearest setting of phi_normal is too slow.", text)

@@ -96,9 +96,9 @@ class CellRows {
 
 }  // namespace
 
-results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
+results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
                         const std::vector<sweep::WantedRate>& wanted) {
-  auto cells = sweep::cells_in_memory(std::move(plan), options.execute, wanted);
+  auto cells = sweep::cells_in_memory(plan, options.execute, wanted);
   if (!cells) fail_as_interrupted(options);
   return *std::move(cells);
 }

@@ -11,7 +11,7 @@
 namespace flatline::study {
 
 /// cells.csv of a plan. Throws Failure(kInterrupted).
-results::Table cells_of(sweep::Plan plan, const TrialOptions& options,
+results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
                         const std::vector<sweep::WantedRate>& wanted);
 
 /// The figures of each cell of such a table. Throws Failure(kInvalid) if no cell has the state that

@@ -299,8 +299,7 @@ class MeasuredLines {
     for (std::size_t w = 0; w < worlds.size(); ++w)
       plan.worlds[w].estimate_ns = rare::expected_ns(worlds[w].scenario, worlds[w].cells.size());
     const bool is_coupled = rare::is_coupled(worlds.front().scenario);
-    return figures_in(cells_of(std::move(plan), options_, wanted_rates(options_, is_coupled)),
-                      options_);
+    return figures_in(cells_of(plan, options_, wanted_rates(options_, is_coupled)), options_);
   }
 
   void take(const Origin& origin, Figures here, AllFigures& out) const {

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <map>
 
+#include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/results/own_files.hpp"
 #include "flatline/results/store.hpp"
