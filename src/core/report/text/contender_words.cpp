@@ -137,7 +137,8 @@ Remark by_curves(const Conclusion& c, const std::string& name, const Crossing& o
   const char* verdict = loses                             ? " is slower"
                         : of_choice > kAlike * own.time_s ? " is faster"
                                                           : " is as good";
-  return {loses ? Priority::useful : Priority::important,
+  // The value between already tells the best that the curves offer.
+  return {loses || robustness_of(c).between ? Priority::useful : Priority::important,
           "The curve of " + name + verdict + ". It reaches the limit on " + alarm_word(c.grid) +
               "s at " + format_detection_time(own.time_s, kAbsent) + " (" + own.place + ")."};
 }
