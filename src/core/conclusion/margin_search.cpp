@@ -144,13 +144,24 @@ void search_margin(const LoadGrowth& growth, const std::function<ProbeResult(dou
       break;
     }
   }
-  const std::size_t near = step_up_to(kNearFactor * kFactors[holds]);
-  if (near > std::max(holds, doubted) && near < crosses &&
-      probe(kFactors[near]).outcome == Shown::fails)
-    crosses = near;
+  const auto near = [&] { return step_up_to(kNearFactor * kFactors[holds]); };
+  while (near() > std::max(holds, doubted) && near() < crosses) {
+    const Shown shown = probe(kFactors[near()]).outcome;
+    if (shown == Shown::fails) crosses = near();
+    if ((shown != Shown::holds && shown != Shown::undecided) || kFactors[holds] >= kWideFactor)
+      break;
+    // The forecast has placed the end too early. A trial stops once its interval keeps the limit,
+    // so a load near the limit can mislead it.
+    const std::size_t next = shown == Shown::holds ? near() : (holds + near()) / 2;
+    if (shown == Shown::undecided) {
+      doubted = near();
+      if (next == holds || probe(kFactors[next]).outcome != Shown::holds) break;
+    }
+    holds = next;
+  }
   margin.factor = std::max(margin.factor, kFactors[holds]);
   margin.end = holds + 1 == kFactors.size() ? End::beyond
-               : crosses <= near            ? End::found
+               : crosses <= near()          ? End::found
                                             : End::unknown;
 }
 
