@@ -24,13 +24,18 @@ bool has_estimate(const Contrast& contrast) {
   return contrast.a->estimate || contrast.b->estimate;
 }
 
-// For readers, the estimates decide where the counts are too few to differ.
+// For readers, the estimates decide where the counts are too few to differ. Where both show the
+// same difference, the sentence takes the ratio that the table has.
 Comparison with_estimates(Comparison comparison) {
   for (SettingPair& pair : comparison.pairs) {
     Contrast& judged = pair.judged;
-    if (!has_estimate(judged) || judged.is_worse() || judged.is_better()) continue;
-    judged.alarms = {ratio_of_estimates(*judged.a, *judged.b)};
-    judged.is_by_estimates = true;
+    if (!has_estimate(judged)) continue;
+    const qos::Estimate ratio = ratio_of_estimates(*judged.a, *judged.b);
+    const bool differs = judged.is_worse() || judged.is_better();
+    const bool agrees = ratio.mean > 0.0 && ratio.lo && ratio.hi &&
+                        (judged.is_worse() ? *ratio.lo > 1 : *ratio.hi < 1);
+    if (!differs || agrees) judged.alarms = {ratio};
+    if (!differs) judged.is_by_estimates = true;
   }
   return comparison;
 }
