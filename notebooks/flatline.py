@@ -627,6 +627,8 @@ def overview(rows: Any) -> "pandas.DataFrame":  # noqa: F821
     rows = [min(states, key=rank) for _, states in settings]
     shown = {"cell", "chosen", "label", "detector", "state", "condition", *(name for _, name in _varied(rows)),
              NOTICED, "mistakes", ALARMS, ALARMS + "_lo", ALARMS + "_hi", "messages_per_s"}
+    if any(row.get("never_trusted_nodes") for row in rows):
+        shown.add("never_trusted_nodes")
     return table([{name: value for name, value in row.items() if name in shown} for row in rows])
 
 
@@ -693,7 +695,8 @@ def front(rows, x=NOTICED, y=ALARMS):
         best = []
         for row in sorted(some, key=lambda row: (row[x], row[y] or 0)):
             # Who errs at every tenth heartbeat suspects everybody always; that is not fast.
-            if (row.get("mistakes_per_heartbeat") or 0) <= 0.1 and (not best or (row[y] or 0) < (best[-1][y] or 0)):
+            works = (row.get("mistakes_per_heartbeat") or 0) <= 0.1 and not row.get("never_trusted_nodes")
+            if works and (not best or (row[y] or 0) < (best[-1][y] or 0)):
                 best.append(row)
         fronts += best
     return [given[id(row)] for row in fronts]
@@ -777,6 +780,7 @@ def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
 def _panels(rows: list[Row]) -> dict[tuple[str, Optional[str]], dict[str, list[Row]]]:
     """For (title, the column that changes along a line): the rows of each line, by the line's name."""
     varied, panels = _varied(rows), {}
+    rows = [row for row in rows if not row.get("never_trusted_nodes")]  # Their figures leave those nodes out.
     for row in sorted(_placed(rows, NOTICED, ALARMS), key=lambda row: row.get("interval_s") or 0):
         who = row[_who(row)]
         names = [name for name in row if (who, name) in varied]

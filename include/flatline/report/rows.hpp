@@ -51,9 +51,10 @@ enum class Measure : std::size_t {
   lasting_share,
   unforeseen_crashes,
   no_leader_share,
+  never_trusted,
 };
 
-inline constexpr std::array<std::string_view, 30> kMeasureColumns{{
+inline constexpr std::array<std::string_view, 31> kMeasureColumns{{
     "detection_time_mean_s",
     "detection_time_p50_s",
     "detection_time_p90_s",
@@ -84,6 +85,7 @@ inline constexpr std::array<std::string_view, 30> kMeasureColumns{{
     "lasting_mistake_share",
     "unforeseen_crashes",
     "no_leader_share",
+    "never_trusted_nodes",
 }};
 
 /// The measure of that column. REQUIRES: it is one of kMeasureColumns.
@@ -155,13 +157,16 @@ struct Row {
   }
   /// Healthy nodes are surely suspected most of the time.
   [[nodiscard]] bool mostly_suspects() const { return of(Measure::query_accuracy).hi < 0.5; }
+  /// Some healthy nodes are never trusted, even without faults. Where one member leads, nobody
+  /// does.
+  [[nodiscard]] bool never_trusts() const { return of(Measure::never_trusted).mean > 0; }
   /// Some false alarms never ended: the team has split for good.
   [[nodiscard]] bool splits() const { return of(Measure::lasting_share).mean > 0; }
   /// More than one mistake in ten heartbeats: a setting that suspects healthy nodes all the time,
   /// as a timeout below the interval does between any two heartbeats. Or one that errs seldom only
   /// because it hardly ever trusts again. Nobody should run it.
   [[nodiscard]] bool always_suspects() const {
-    return of(Measure::mistakes_per_heartbeat).mean > 0.1 || mostly_suspects();
+    return of(Measure::mistakes_per_heartbeat).mean > 0.1 || mostly_suspects() || never_trusts();
   }
   /// More than one false alarm per node and day: no setting to recommend, whatever else it does.
   [[nodiscard]] bool is_unfit() const { return always_suspects() || monthly().mean > 30; }

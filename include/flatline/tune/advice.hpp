@@ -53,7 +53,8 @@ enum class Defect : std::uint8_t {
   none,
   no_pause,  ///< It survives no pause at all.
   daily,     ///< More than one false alarm a day on each node.
-  hourly     ///< More than one false alarm an hour on all nodes together.
+  hourly,    ///< More than one false alarm an hour on all nodes together.
+  no_trust   ///< It never trusts some healthy nodes, or nobody leads, even without faults.
 };
 
 /// How a fixed timeout stands to heartbeats that are lost in a row, if the others come on time.
@@ -101,6 +102,8 @@ struct Candidate {
   std::optional<double> time_lost_s;
   std::optional<LostHeartbeats> lost;  ///< Only for a fixed timeout on heartbeats that are pushed.
   std::optional<double> survives_outage_s;  ///< Only for a lease: an outage of its store.
+  /// How much more than an assumed `monthly` the network may add, if it showed no false alarm.
+  double unseen = 0;
 
   [[nodiscard]] bool is_broken() const { return defect != Defect::none; }
   /// The kind of machines that `monthly` assumes; nothing if it rests on other pauses.

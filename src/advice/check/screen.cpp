@@ -91,6 +91,8 @@ class Screen {
     if (!finding_.now.advice) return;
     const Advice& advice = *finding_.now.advice;
     const Candidate& one = advice.choice();
+    if (one.defect == Defect::no_trust && !one.targets.empty())
+      return;  // The headline has said all.
     const std::string compared = comparison_with_silences(advice);
     page_.summary.push_back(fmt::format("This setting {}.{}{}", facts_of(advice, one),
                                         compared.empty() ? "" : " ", compared));
@@ -99,7 +101,7 @@ class Screen {
     std::vector<std::string> cases;
     for (const auto& [title, seconds] : finding_.now.by_case)
       cases.push_back(fmt::format("{} if {}", time_text(advice, seconds), title));
-    if (!cases.empty())
+    if (!cases.empty() && one.defect != Defect::no_trust)
       say(fmt::format(
               "It takes {}. The slower case counts for crashes, and the quicker one for pauses.",
               joined(cases, ", and ")),
@@ -205,6 +207,8 @@ class Screen {
     } else if (misses_rate() && !look.empty()) {
       say("To find the cause, " + look, Need::little);
     }
+    if (advice != nullptr && advice->choice().defect == Defect::no_trust)
+      return;  // No search mends it.
     if (finding_.promise == Promise::broken) {
       say(system_.fixed().empty() ? "To find a better setting:  " + tune_command(*advice)
                                   : system_.fixed());

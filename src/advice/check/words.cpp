@@ -13,6 +13,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "results/consequence.hpp"
+#include "tune/output/reasons.hpp"
 #include "tune/request/set_values.hpp"
 
 namespace flatline::study {
@@ -275,6 +276,7 @@ config::Given line_of(const Finding& finding) {
 std::string clause_of(const Advice& advice, std::size_t target) {
   const Candidate& one = advice.choice();
   const qos::Estimate& found = one.targets[target].found;
+  if (one.defect == Defect::no_trust) return "it " + no_trust_text(advice);
   if (target >= advice.targets.size()) {
     const systems::Silence& silence = advice.survives[target - advice.targets.size()];
     const std::string length = survives_text(silence.length.seconds());
@@ -300,7 +302,7 @@ std::string clause_of(const Advice& advice, std::size_t target) {
   return fmt::format(
       "{}{} {} come to {}; the limit is {}", rates.alarms(), state,
       machines ? fmt::format("on {} machines", name_of(*machines)) : "from the assumed pauses",
-      rates.phrase({monthly, {}, {}}), rates.limit());
+      assumed_phrase(advice, one, monthly), rates.limit());
 }
 
 std::string verdict_sentence(Promise promise, bool is_excused, const std::string& reason) {

@@ -241,7 +241,7 @@ class Adviser {
         rows_.emplace_back(
             evaluator_.add(std::move(step), is_counted ? std::nullopt : std::optional(figures)), 0);
       }
-      if (rows_.empty() && !base_) fail_as_useless();
+      if (rows_.empty() && !base_) fail_as_useless(request_);
       advice_.form = Advice::Form::offer;
       if (request_.base().headroom)
         advice_.cautions.push_back(

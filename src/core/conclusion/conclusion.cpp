@@ -13,6 +13,7 @@
 #include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/lot_judge.hpp"
+#include "conclusion/node_groups.hpp"
 #include "conclusion/whole_curves.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
@@ -116,6 +117,13 @@ report::Conclusion decide(report::GridInput input, report::Asked asked, const sw
   describe_faults(world, c.input.source);
   c.asked.unlike = unlike_nodes_of(world);
   c.asked.no_crashes = missing_crashes(world);
+  if (const auto deaf = std::ranges::find_if(c.grid.points, &report::GridPoint::never_trusts);
+      deaf != c.grid.points.end()) {
+    report::Robustness found = robustness_of(c);
+    found.never_trusted = never_trusted_names(
+        sweep::world_of_cell(*plan, static_cast<std::size_t>(deaf->cell)), c.grid.state);
+    c.robustness = std::make_shared<const report::Robustness>(std::move(found));
+  }
   if (!c.choice.best) return c;
   prepare_proposal(*plan, c);
   c.choice.set = set_arguments_of(*plan, cell, manifest);

@@ -42,7 +42,7 @@ std::vector<std::size_t> tied_cells(const sweep::World& world) {
       !has_constant_delay(world.scenario.world))
     return {};
   sweep::PlanSummary links;
-  links.add(rare::without_one_offs(world.scenario));
+  links.add(rare::without_one_offs(world.scenario), world.first_cell);
   std::vector<std::size_t> out;
   for (std::size_t c = 0; c < world.cells.size(); ++c) {
     const sim::JudgedSetting& judged = world.cells[c].judged;

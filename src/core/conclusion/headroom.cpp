@@ -18,6 +18,7 @@
 #include "detect/program.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "rare/scripted.hpp"
+#include "scenario/node_sample.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {

@@ -9,6 +9,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "report/input/judged_row.hpp"
+#include "report/input/recurring.hpp"
 #include "scenario/lost_majority.hpp"
 
 namespace flatline::study {
@@ -61,8 +62,9 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   const report::Row& row = rows_[*out.row];
   out.measured = measured_in(row, target);
   out.rarest = rarest(target, row);
-  // A setting that hardly ever trusts a node raises few new alarms, so its rate proves nothing.
-  if (target.is_rate() && row.mostly_suspects()) return out;
+  // A setting that hardly trusts a node raises few new alarms and detects at once, so neither its
+  // rate nor its time proves anything.
+  if (row.always_suspects() && report::without_one_offs(row).always_suspects()) return out;
   if (row.of(Measure::no_leader_share).mean > 0.5) return out;
   // The times leave out the crashes that had no failover, however long the node was down.
   if (!target.is_rate() && results::consequence_of(row.kind, row.state).result != nullptr) {

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "conclusion/lot_judge.hpp"
@@ -12,6 +11,7 @@
 #include "flatline/rare/node_kinds.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "scenario/node_sample.hpp"
+#include "sweep/never_trusted.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
@@ -51,10 +51,11 @@ std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenari
   return groups;
 }
 
-double count_in_fleet(const scenario::Scenario& scenario, const std::vector<NodeId>& nodes) {
-  double count = 0;
-  for (const NodeId node : nodes) count += weight_of(scenario, node);
-  return count;
+std::vector<std::string> never_trusted_names(const sweep::World& world, const std::string& state) {
+  const std::vector<sim::JudgedRow> rows = sweep::judged_rows(world);
+  const auto state_of = [](const sim::JudgedRow& row) { return name_of(row.state); };
+  return names_of_group(
+      world.scenario, sweep::never_trusted_in(world)[row_in_state(rows, state, state_of).tallied]);
 }
 
 bool are_pairs_independent(const scenario::Scenario& scenario) {
@@ -69,19 +70,6 @@ std::string obstacle_to_groups(const scenario::Scenario& scenario) {
   if (groups > kMostGroups)
     return "more than " + std::to_string(kMostGroups) + " groups of nodes differ";
   return "";
-}
-
-void watch_only(scenario::Scenario& scenario, const std::vector<NodeId>& nodes) {
-  const std::set<NodeId> kept(nodes.begin(), nodes.end());
-  protocol::PushSettings& push = scenario.push;
-  const std::vector<NodeId> from = std::exchange(push.from, {});
-  const std::vector<std::vector<NodeId>> hearers = std::exchange(push.hearers, {});
-  for (std::size_t sender = 0; sender < from.size(); ++sender) {
-    if (!kept.contains(from[sender])) continue;
-    push.from.push_back(from[sender]);
-    if (!hearers.empty()) push.hearers.push_back(hearers[sender]);
-  }
-  scenario.node_sample = nullptr;
 }
 
 Judging for_each_node(Judging judging) {

@@ -12,16 +12,13 @@ namespace flatline::study {
 /// The watched nodes, sorted into groups of alike ones. Empty if all are alike.
 std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario);
 
-/// How many nodes of the fleet these watched ones stand for.
-double count_in_fleet(const scenario::Scenario& scenario, const std::vector<NodeId>& nodes);
+/// The groups whose nodes the only setting of this world never trusts in `state`.
+std::vector<std::string> never_trusted_names(const sweep::World& world, const std::string& state);
 
 /// Whether a node fares the same if the others are not watched.
 bool are_pairs_independent(const scenario::Scenario& scenario);
 /// Why the groups cannot be judged one by one, as a clause. Empty if they can, or are alike.
 std::string obstacle_to_groups(const scenario::Scenario& scenario);
-
-/// The other members of a team, or of gossip, go on running. REQUIRES: no obstacle_to_groups().
-void watch_only(scenario::Scenario& scenario, const std::vector<NodeId>& nodes);
 
 /// Without the targets of the whole cluster.
 Judging for_each_node(Judging judging);

@@ -45,7 +45,7 @@ void shorten_run(sweep::World& world) {
 RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& measured) {
   const qos::Tally& tally = measured.count.tally;
   const std::optional<sweep::Estimated>& estimated = measured.rates;
-  const sweep::WorldMeasurer measurer(world, tally, measured.crashes);
+  const sweep::WorldMeasurer measurer(world, tally, measured.crashes, measured.never_trusted);
   RowsOfCells rows(world.cells.size());
   for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
     const std::vector<qos::Estimate> all = measurer.measure(judged.tallied, 0, estimated).measures;

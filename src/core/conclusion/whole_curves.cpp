@@ -24,6 +24,7 @@
 #include "flatline/report/rates.hpp"
 #include "flatline/study/dial.hpp"
 #include "report/input/facts.hpp"
+#include "scenario/node_sample.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"
 
@@ -117,6 +118,7 @@ std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> 
   std::vector<DialPoint*> rare_points;
   for (std::size_t i = 0; i < all.size(); ++i) {
     const report::Row& row = row_in_state(counted->cells[i], state);
+    if (row.never_trusts()) continue;
     points[i].mean_s = row.of(report::Measure::detection_mean).mean;
     points[i].p99_s = row.of(report::Measure::detection_p99).mean;
     points[i].monthly = row.of(report::Measure::alarms_of_node);

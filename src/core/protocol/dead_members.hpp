@@ -13,7 +13,7 @@ namespace flatline::protocol {
 class DeadMembers {
   struct Dead {
     std::uint32_t about = 0;
-    bool reaped = false;
+    bool reaped = false, forgotten = false;
     LocalInstant since{};
   };
 
@@ -23,12 +23,19 @@ class DeadMembers {
   /// REQUIRES: the member is not in the list. Every call passes the same `rows`, which outlive this
   /// object.
   void add(std::uint32_t about, LocalInstant now, Rows& rows) {
-    all_.add({about, false, now}, rows);
+    all_.add({about, false, false, now}, rows);
+  }
+  /// The same for a member of which a new process has never heard.
+  void add_unknown(std::uint32_t about, Rows& rows) {
+    all_.add({about, true, true, LocalInstant::before_all()}, rows);
+    ++reaped_;
+    ++forgotten_;
   }
   /// REQUIRES: the member is in the list.
   void remove(std::uint32_t about) {
     Dead& dead = *all_.find(about);
     if (dead.reaped) --reaped_;
+    if (dead.forgotten) --forgotten_;
     all_.erase(dead);
   }
   void expect(std::uint32_t about) const { all_.expect(about); }
@@ -39,17 +46,20 @@ class DeadMembers {
   }
 
   /// Members that died before `before` no longer count towards the size of the cluster.
-  void reap(LocalInstant before) {
+  void reap(LocalInstant before, bool forgets) {
     all_.for_each([&](Dead& dead) {
       if (dead.reaped || dead.since >= before) return;
       dead.reaped = true;
       ++reaped_;
+      dead.forgotten = forgets;
+      if (forgets) ++forgotten_;
     });
   }
   [[nodiscard]] std::uint32_t reaped() const { return reaped_; }
-  [[nodiscard]] bool is_reaped(std::uint32_t about) {
-    const Dead* const dead = all_.find(about);
-    return dead != nullptr && dead->reaped;
+  [[nodiscard]] bool has_forgotten() const { return forgotten_ > 0; }
+  [[nodiscard]] bool is_forgotten(std::uint32_t about) {
+    const Dead* const dead = has_forgotten() ? all_.find(about) : nullptr;
+    return dead != nullptr && dead->forgotten;
   }
   /// Those that died at `from` or later, in ascending order.
   [[nodiscard]] std::vector<std::uint32_t> since(LocalInstant from) {
@@ -62,7 +72,7 @@ class DeadMembers {
   }
 
  private:
-  std::uint32_t reaped_ = 0;
+  std::uint32_t reaped_ = 0, forgotten_ = 0;
   PairMap<Dead> all_;
 };
 

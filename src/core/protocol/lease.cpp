@@ -156,7 +156,11 @@ class Holder final : public NodeProgram {
     open_.push_back({++number_, leads_ ? term_ : heard_ + 1, now, 0, 0});
     tell(context, leads_ ? LeaseRequest::Kind::renew : LeaseRequest::Kind::ask, open_.back());
     if (leads_) return wait_for_renewal(context);
-    // Whoever took it for dead sees it again.
+    come_back(context);
+  }
+
+  // Whoever took it for dead sees it again.
+  static void come_back(Context& context) {
     Fact back{Fact::Kind::acted, context.self()};
     back.holds = false;
     context.announce(back);
@@ -187,6 +191,7 @@ class Holder final : public NodeProgram {
     context.set_timer(kEnd, end_);
     if (leads_ && term_ >= request.term) return;
     const bool begins = !leads_;
+    if (begins) come_back(context);  // A late answer may have brought the lease back.
     leads_ = true;
     term_ = std::max(term_, request.term);
     if (serves_ || team_->settings.promotion.ns == 0) serve(context);

@@ -28,13 +28,6 @@ void Member::begin(Context& context) {
   key_ = static_cast<std::uint32_t>(draw(context) >> 32);
   // Some are at the beginning of a pass, some in the middle: nobody knows when they started.
   begin_pass(static_cast<std::uint32_t>(uniform_below(draw(context), roster_->size())));
-  if (context.incarnation().value == 0) return;
-  // A new process knows who the members are, and thinks ill of nobody.
-  for (std::uint32_t about = 0; about < roster_->size(); ++about) {
-    const Claim claim = held(about);
-    if (claim.belief() != Belief::alive)
-      roster_->beliefs.set(self_, about, Claim(claim.revision(), Belief::alive));
-  }
 }
 
 // A partition calls this millions of times, so all but the rare steps are inlined.

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <memory>
 #include <new>
 #include <optional>
@@ -62,8 +63,22 @@ class Member : public NodeProgram {
         self_(roster.number_of(self)),
         seldom_(std::make_unique<Seldom>(roster)) {}
 
-  /// Opens the draws, and forgets what was held before a crash.
+  /// Opens the draws.
   void begin(Context& context);
+  /// Replaces what it holds of each other member on which the team disagrees, or of which it
+  /// thought ill before its crash, by forget(member). Any list that a new process gets has the
+  /// rest.
+  template <typename Forget>
+  void forget_disputed(Forget&& forget) {
+    std::vector<bool> is_disputed(roster_->size());
+    for (const std::uint32_t about : roster_->beliefs.disputed()) is_disputed[about] = true;
+    for (std::uint32_t about = 0; about < roster_->size(); ++about) {
+      if (about != self_ && (is_disputed[about] || held(about).belief() != Belief::alive))
+        learn(about, Claim(held(about).revision(), forget(about)));
+    }
+  }
+  /// Holds the claim without a change of mind that anybody could see.
+  void learn(std::uint32_t about, Claim claim) { roster_->beliefs.set(self_, about, claim); }
 
   [[nodiscard]] std::uint32_t self() const { return self_; }
   [[nodiscard]] std::uint32_t number_of(NodeId node) const { return roster_->number_of(node); }
@@ -71,6 +86,26 @@ class Member : public NodeProgram {
   [[nodiscard]] Beliefs::Row held() const { return roster_->beliefs.row(self_); }
   /// Believes it from now on.
   void hold(Context& context, std::uint32_t about, Claim claim);
+
+  /// A letter with all that it holds of the members that it knows(). Both sides know what is common
+  /// to all, so only what is disputed is written down.
+  template <typename Knows>
+  std::vector<std::byte> list_of(const Head& head, Knows&& knows) const {
+    const std::vector<std::uint32_t>& disputed = roster_->beliefs.disputed();
+    const Letter letter(head);
+    const auto words = letter.bytes();
+    std::vector<std::byte> payload(words.size() + disputed.size() * sizeof(Item));
+    std::byte* at = std::copy(words.begin(), words.end(), payload.data());
+    const Beliefs::Row claims = held();
+    for (const std::uint32_t about : disputed) {
+      if (!knows(about)) continue;
+      const Item item{about, claims.of(about), self_};
+      std::memcpy(at, &item, sizeof item);
+      at += sizeof item;
+    }
+    payload.resize(static_cast<std::size_t>(at - payload.data()));
+    return payload;
+  }
 
   /// Passes it on from now on.
   void tell(const Item& item) { news_.add(item, roster_->news_store); }

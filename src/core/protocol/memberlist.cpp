@@ -19,7 +19,6 @@ constexpr std::int64_t kItemBytes = 48, kStateBytes = 72;  // a piece of news, a
 /// Numbers of probes that are made for others.
 constexpr std::uint32_t kForOthers = 1u << 31;
 
-
 class MemberlistMember : public Member {
  public:
   MemberlistMember(MemberlistTeam& team, NodeId self)
@@ -27,6 +26,7 @@ class MemberlistMember : public Member {
 
   void on_start(Context& context) override {
     begin(context);
+    if (context.incarnation().value > 0) forget_disputed([&](auto m) { return not_known(m); });
     const Phase phase = settings_->phase;
     next_tick_ = first_of(context, settings_->probe_interval, phase);
     context.set_timer(kProbing, next_tick_);
@@ -70,7 +70,8 @@ class MemberlistMember : public Member {
     answer(context, kind, sender, head);
     if (!has_items(payload)) [[likely]]
       return;
-    if (forgets()) read_items(payload, [&](const Item& item) { meet_again(context, item); });
+    if (dead_.has_forgotten())
+      read_items(payload, [&](const Item& item) { meet_again(context, item); });
     if (kind == Kind::state || kind == Kind::reply) {
       hear_many(context, count_items(payload),
                 [&](std::size_t i) { return merged(read_item(payload, i)); });
@@ -113,8 +114,9 @@ class MemberlistMember : public Member {
   }
 
   void probe(Context& context, LocalInstant now) {
-    const auto target =
-        next_to_probe([&] { dead_.reap(now - settings_->gossip_to_the_dead_time); });
+    const auto target = next_to_probe([&] {
+      dead_.reap(now - settings_->gossip_to_the_dead_time, !!settings_->reconnect_interval);
+    });
     if (!target) return context.set_timer(kProbing, next_tick_);
     target_ = *target;
     claim_ = held(target_);
@@ -392,7 +394,9 @@ class MemberlistMember : public Member {
   }
 
   void exchange(Context& context) {
-    const auto fits = [&](std::uint32_t m) { return held(m).belief() == Belief::alive; };
+    // A new process that knows nobody tries the addresses of its configuration.
+    const bool joins = context.incarnation().value > 0 && dead_.reaped() + 1 == roster().size();
+    const auto fits = [&](std::uint32_t m) { return joins || held(m).belief() == Belief::alive; };
     for (const std::uint32_t other : some(context, 1, fits))
       send_state(context, other, Kind::state, Dialogue::opens);
   }
@@ -408,31 +412,22 @@ class MemberlistMember : public Member {
     if (drawn < failed.size()) send_state(context, failed[drawn], Kind::state, Dialogue::opens);
   }
 
-  // A reaped member is unknown, so nothing is said of it, and any sign of its life is news.
-  [[nodiscard]] bool forgets() const { return dead_.reaped() > 0 && settings_->reconnect_interval; }
+  // Nothing is said of a member that is unknown or forgotten, and any sign of its life is news.
+  Belief not_known(std::uint32_t about) {
+    dead_.add_unknown(about, team_->dead_rows);
+    return Belief::dead;
+  }
   void meet_again(Context& context, const Item& item) {
-    if (item.claim.belief() != Belief::alive || !dead_.is_reaped(item.about)) return;
+    if (item.claim.belief() != Belief::alive || !dead_.is_forgotten(item.about)) return;
     dead_.remove(item.about);
     hold(context, item.about, item.claim);
     spread(item);
   }
 
-  // Both know what is common to all, so only what is disputed is written down.
   void send_state(Context& context, std::uint32_t to, Kind kind, Dialogue by) {
-    const std::vector<std::uint32_t>& disputed = roster().beliefs.disputed();
-    const Head head{static_cast<std::uint8_t>(kind), 0, 0};
-    const Letter letter(head);
-    const auto words = letter.bytes();
-    std::vector<std::byte> payload(words.size() + disputed.size() * sizeof(Item));
-    std::byte* at = std::copy(words.begin(), words.end(), payload.data());
-    const Beliefs::Row claims = held();
-    for (const std::uint32_t about : disputed) {
-      if (forgets() && dead_.is_reaped(about)) continue;
-      const Item item{about, claims.of(about), self()};
-      std::memcpy(at, &item, sizeof item);
-      at += sizeof item;
-    }
-    context.send(roster().member(to), {payload.data(), at}, kStateBytes * known(), by);
+    const auto payload = list_of({static_cast<std::uint8_t>(kind), 0, 0},
+                                 [&](std::uint32_t m) { return !dead_.is_forgotten(m); });
+    context.send(roster().member(to), payload, kStateBytes * known(), by);
   }
 
   // A death learnt in an exchange counts only as a suspicion.

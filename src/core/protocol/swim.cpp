@@ -12,7 +12,7 @@ constexpr TimerId kPeriod{0}, kPingTimeout{1}, kSuspicions{2};
 constexpr std::size_t kMostSwimItems = 64;  // what fits into one packet
 constexpr std::int64_t kSwimHeadBytes = 15, kSwimItemBytes = 20;
 
-enum class SwimKind : std::uint8_t { ping, ack, ask };
+enum class SwimKind : std::uint8_t { ping, ack, ask, join, list };
 
 /// 3 ceil(ln(n + 1)) without a logarithm, which no two machines compute alike to the last digit.
 std::uint32_t passes_of(std::uint32_t members) {
@@ -46,6 +46,9 @@ class alignas(64) SwimMember : public Member {
 
   void on_start(Context& context) override {
     begin(context);
+    joins_ = context.incarnation().value > 0;
+    if (joins_) forget_disputed([](std::uint32_t) { return Belief::alive; });
+    if (joins_) join(context);
     next_period_ = first_of(context, period(), team_->phase);
     context.set_timer(kPeriod, next_period_);
   }
@@ -55,6 +58,8 @@ class alignas(64) SwimMember : public Member {
     if (timer.value == kPingTimeout.value) return ask_others(context);
     const LocalInstant now = context.now();
     if (target_ != kNobody) fail(context);
+    if (joins_) [[unlikely]]
+      join(context);
     next_period_ = next_tick(next_period_, period(), now);
     if (team_->jitter) [[unlikely]]
       next_period_ =
@@ -78,6 +83,11 @@ class alignas(64) SwimMember : public Member {
         send(context, head.about,
              {static_cast<std::uint8_t>(SwimKind::ping), head.number, sender + 1});
         break;
+      case SwimKind::join:
+        send_list(context, sender);
+        break;
+      case SwimKind::list:
+        return take_list(payload);
     }
     if (has_items(payload)) [[unlikely]]
       read_news(context, sender, payload);
@@ -85,6 +95,26 @@ class alignas(64) SwimMember : public Member {
 
  private:
   [[nodiscard]] Duration period() const { return team_->period; }
+
+  // A new process asks a member for its list until it has one. Without the present revisions,
+  // nobody would contradict its suspicions.
+  void join(Context& context) {
+    for (const std::uint32_t other : some(context, 1, [](std::uint32_t) { return true; }))
+      send(context, other, {static_cast<std::uint8_t>(SwimKind::join), 0, 0});
+  }
+  void send_list(Context& context, std::uint32_t to) {
+    const auto payload = list_of({static_cast<std::uint8_t>(SwimKind::list), 0, 0},
+                                 [](std::uint32_t) { return true; });
+    context.send(roster().member(to), payload, kSwimHeadBytes + kSwimItemBytes * roster().size());
+  }
+  void take_list(std::span<const std::byte> payload) {
+    joins_ = false;
+    read_items(payload, [&](const Item& item) {
+      const Claim alive(item.claim.revision(), Belief::alive), known = held(item.about);
+      if (item.about != self() && known.belief() == Belief::alive && alive > known)
+        learn(item.about, alive);
+    });
+  }
 
   void probe(Context& context, LocalInstant now) {
     const auto target = next_to_probe([] {});
@@ -209,6 +239,7 @@ class alignas(64) SwimMember : public Member {
   LocalInstant next_period_{};
   std::uint32_t number_ = 0;        // of the last probe
   std::uint32_t target_ = kNobody;  // whose answer is missing
+  bool joins_ = false;              // it has restarted, and has no list yet
   TimerJitter stray_;
 };
 

@@ -169,6 +169,11 @@ constexpr std::array kMeasures{
                 "not count",
                 "time without a leader", "share",
                 "time in which no node led that was up and not stalled / simulated time"},
+    MeasureInfo{"never_trusted_nodes", true,
+                "healthy nodes that are never trusted, even without faults and bursts of loss; "
+                "where one member leads, all members if mostly nobody does",
+                "nodes that are never trusted", "count",
+                "nodes that are trusted for less than 1 % of a short calm trial"},
 };
 
 }  // namespace

@@ -152,8 +152,10 @@ void add_mistakes(std::vector<Estimate>& out, const RowTally& row, const Tally& 
     total += batch.mistakes;
     watched[b] = number(known) * kNs;
     watched_ns[b] = number(known);
-    suspected_ns[b] = number(batch.suspected_ns);
-    trusted[b] = number(known - batch.suspected_ns) * kNs;
+    // Several masters that are all replaced share the one seat of a leader.
+    const Wide suspected = std::min(batch.suspected_ns, known);
+    suspected_ns[b] = number(suspected);
+    trusted[b] = number(known - suspected) * kNs;
     heartbeats[b] = number(tally.common[b].heartbeats);
     ended_s[b] = number(batch.ended_ns) * kNs;
   }
@@ -344,6 +346,7 @@ std::vector<Estimate> Measurer::measure(std::size_t row_index, const DetectionSh
                     : Estimate());
   out.push_back(count(0));  // Only a caller that has crash experiments can find unforeseen crashes.
   out.push_back(no_leader_share(tally, node_reach_));
+  out.push_back(count(0));  // Only trials find nodes that are never trusted.
   return out;
 }
 

@@ -1,6 +1,7 @@
 // Tells how many nodes of the whole fleet each simulated node stands for under "sample_nodes".
 #include "scenario/node_sample.hpp"
 
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -13,6 +14,25 @@ std::size_t watched_in_all(const Scenario& scenario) {
 double weight_of(const Scenario& scenario, NodeId watched) {
   const NodeSample* sample = scenario.node_sample.get();
   return sample != nullptr ? sample->strata.at(sample->stratum_of[watched.value]).weight() : 1;
+}
+
+double count_in_fleet(const Scenario& scenario, const std::vector<NodeId>& nodes) {
+  double count = 0;
+  for (const NodeId node : nodes) count += weight_of(scenario, node);
+  return count;
+}
+
+void watch_only(Scenario& scenario, const std::vector<NodeId>& nodes) {
+  const std::set<NodeId> kept(nodes.begin(), nodes.end());
+  protocol::PushSettings& push = scenario.push;
+  const std::vector<NodeId> from = std::exchange(push.from, {});
+  const std::vector<std::vector<NodeId>> hearers = std::exchange(push.hearers, {});
+  for (std::size_t sender = 0; sender < from.size(); ++sender) {
+    if (!kept.contains(from[sender])) continue;
+    push.from.push_back(from[sender]);
+    if (!hearers.empty()) push.hearers.push_back(hearers[sender]);
+  }
+  scenario.node_sample = nullptr;
 }
 
 bool has_strata(const Scenario& scenario) {

@@ -40,6 +40,12 @@ std::size_t watched_in_all(const Scenario& scenario);
 /// How many watched nodes of the fleet this one of push.from stands for.
 double weight_of(const Scenario& scenario, NodeId watched);
 
+/// How many nodes of the fleet these watched ones stand for.
+double count_in_fleet(const Scenario& scenario, const std::vector<NodeId>& nodes);
+
+/// Stops watching the other nodes. Those of a team, or of gossip, go on running.
+void watch_only(Scenario& scenario, const std::vector<NodeId>& nodes);
+
 /// Whether some simulated nodes stand for more nodes than others. Plain sums over the nodes then
 /// weigh the groups wrongly.
 bool has_strata(const Scenario& scenario);

@@ -220,7 +220,8 @@ inline constexpr auto kScenario = shape<Scenario>(
           key::above(0)),
     field("warm_up", &Scenario::warm_up,
           "Time simulated before measurement starts; auto: 1.5 times as many of the longest "
-          "intervals as the detectors keep samples.",
+          "intervals as the detectors keep samples, and ten election timeouts where one member "
+          "leads.",
           key::or_auto),
     field("replications", &Scenario::replications,
           "The number of independent runs that are combined.", key::from(1, 10'000)),

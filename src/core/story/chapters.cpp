@@ -15,6 +15,8 @@ namespace {
 
 using world::FaultKind;
 
+constexpr const char* kWithoutLeader = "time without a leader";
+
 bool is_real_failure(FaultKind kind) {
   return kind == FaultKind::crash || kind == FaultKind::gray_failure;
 }
@@ -35,6 +37,19 @@ Duration slowest_detection(const Incident& incident, const Outcomes& outcomes) {
   SimInstant last = incident.start;
   for (const auto& [key, outcome] : outcomes) last = std::max(last, outcome.last_detection);
   return last - incident.start;
+}
+
+Duration length_of(const TimeSpans& spans) {
+  Duration sum{};
+  for (const auto& [first, last] : spans) sum += last - first;
+  return sum;
+}
+
+// An election that follows a fault's end within this time still belongs to it.
+SimInstant aftermath_of(const Incident& incident, const scenario::Scenario& scenario) {
+  constexpr std::int64_t kBeats = 40;
+  return (incident.end == SimInstant::never() ? incident.start : incident.end) +
+         std::min(scenario.push.interval, kLongestTime / kBeats) * kBeats;
 }
 
 // Collects the rows of one chapter. Settings share a row if it has the same name.
@@ -84,7 +99,8 @@ class ChapterWriter {
   }
 
   // Who leads from the start of the incident until `until`, and then until one member leads alone.
-  void add_leaders(std::size_t s, const Incident& incident, SimInstant until) {
+  // Returns the end of that time.
+  SimInstant add_leaders(std::size_t s, const Incident& incident, SimInstant until) {
     const SimInstant start = incident.start;
     is_partition_ = incident.kind == FaultKind::partition;
     const Setting& setting = retelling_.settings[s];
@@ -110,32 +126,25 @@ class ChapterWriter {
       set(later.size() == 2 ? "then" : "last of " + std::to_string(later.size()) + " new leaders",
           s, names_of({later.back().node}) + " " + after(later.back().start - start));
     add_gaps(s, start, until, !later.empty());
-    if (before.empty() || later.empty()) return;
+    if (before.empty() || later.empty()) return until;
     if (std::string back = format_return(retelling_, setting, incident, before.back(), until);
         !back.empty())
       set("the old leader, once back", s, std::move(back));
+    return until;
   }
 
   void add_gaps(std::size_t s, SimInstant begin, SimInstant end, bool even_if_none) {
     const Setting& setting = retelling_.settings[s];
-    const auto length_of = [](const TimeSpans& spans) {
-      Duration sum{};
-      for (const auto& [first, last] : spans) sum += last - first;
-      return sum;
-    };
-    if (const Duration cut = length_of(cut_off_leaders(retelling_, setting, begin, end));
-        cut.ns > 1)
-      set("majority without a leader", s,
-          report::readable_time(
-              (cut + length_of(leader_gaps(setting, false, begin, end))).seconds()));
-    for (const bool several : {false, true}) {
-      Duration sum = length_of(leader_gaps(setting, several, begin, end));
-      // A part ends a nanosecond after --to.
-      if (sum.ns == 1) sum = {};
-      if (sum.ns > 0 || even_if_none)
-        set(several ? "time with two leaders" : "time without a leader", s,
-            sum.ns > 0 ? report::readable_time(sum.seconds()) : "none");
-    }
+    add_time(kWithoutLeader, s, length_of(without_leader(retelling_, setting, begin, end)),
+             even_if_none);
+    add_time("time with two leaders", s, length_of(leader_gaps(setting, true, begin, end)),
+             even_if_none);
+  }
+
+  // A part ends a nanosecond after --to.
+  void add_time(const char* name, std::size_t s, Duration time, bool even_if_none = false) {
+    if (time.ns > 1 || even_if_none)
+      set(name, s, time.ns > 1 ? report::readable_time(time.seconds()) : "none");
   }
 
   // A row with a `key` is a detail of the row of that name.
@@ -195,12 +204,12 @@ class ChapterWriter {
                                                      : "false suspicions";
     set(name, s, count_text(outcome.alarms));
     // A sum over many faults has no times.
-    if (outcome.first_alarm == SimInstant::never()) return;
+    if (outcome.first_alarm == SimInstant::never() || has_leaders(scenario)) return;
     const auto when = [&](SimInstant at) {
       return start ? after(at - *start) : "at " + format_clock(retelling_, at);
     };
     set("the first begins", s, when(outcome.first_alarm), name);
-    if (disconnects(scenario) || has_leaders(scenario)) return;
+    if (disconnects(scenario)) return;
     set("the last ends", s,
         outcome.last_end == outcome.first_alarm ? "at that instant"
         : outcome.open == 0                     ? when(outcome.last_end)
@@ -244,10 +253,9 @@ const Outcomes& outcomes_of(const Retelling& retelling, const Incident& incident
   return found == retelling.outcomes.end() ? kNone : found->second;
 }
 
+// `told` gets, by setting, the time whose leaders the chapter has.
 report::Chapter incident_chapter(const Retelling& retelling, const Incident& incident,
-                                 SimInstant next) {
-  // An election that follows so many heartbeats after the fault's end still belongs to it.
-  constexpr std::int64_t kBeatsAfterFault = 40;
+                                 SimInstant next, std::vector<TimeSpans>& told) {
   ChapterWriter writer(retelling, format_clock(retelling, incident.start),
                        format_incident(retelling, incident, true));
   const Outcomes& outcomes = outcomes_of(retelling, incident);
@@ -257,18 +265,50 @@ report::Chapter incident_chapter(const Retelling& retelling, const Incident& inc
     has_only_leaders = has_only_leaders && has_leaders(scenario);
     if (!has_leaders(scenario)) continue;
     const SimInstant end = incident.end == SimInstant::never() ? incident.start : incident.end;
-    const Duration grace =
-        std::min(scenario.push.interval, kLongestTime / kBeatsAfterFault) * kBeatsAfterFault;
-    writer.add_leaders(s, incident, next > end ? std::min(next, end + grace) : end + grace);
+    const SimInstant over = aftermath_of(incident, scenario);
+    told[s].emplace_back(incident.start,
+                         writer.add_leaders(s, incident, next > end ? std::min(next, over) : over));
   }
   if (is_real_failure(incident.kind)) writer.add_detections(incident, outcomes);
   writer.add_alarms(outcomes, incident.start, !is_real_failure(incident.kind) && !has_only_leaders);
   return writer.take();
 }
 
+// The time without a leader that no chapter of a single fault has: by setting, and by the kind of
+// the latest fault before it. So the rows of a story add up to its total.
+using UntoldTimes = std::map<std::pair<std::size_t, std::optional<FaultKind>>, Duration>;
+UntoldTimes untold_times(const Retelling& retelling, std::vector<TimeSpans> told,
+                         const std::vector<Incident>& others) {
+  UntoldTimes out;
+  for (std::size_t s = 0; s < told.size(); ++s) {
+    const Setting& setting = retelling.settings[s];
+    if (!has_leaders(retelling.scenario_of(setting))) continue;
+    told[s].emplace_back(retelling.to, retelling.to);
+    SimInstant at = retelling.from;
+    for (const auto& [begin, end] : told[s]) {
+      for (const auto& [first, last] :
+           at < begin ? without_leader(retelling, setting, at, begin) : TimeSpans()) {
+        const auto later = std::ranges::upper_bound(others, first, {}, &Incident::start);
+        const bool is_explained =
+            later != others.begin() &&
+            first <= aftermath_of(*(later - 1), retelling.scenario_of(setting));
+        out[{s, is_explained ? std::optional((later - 1)->kind) : std::nullopt}] += last - first;
+      }
+      at = std::max(at, end);
+    }
+  }
+  return out;
+}
+
+void add_untold(const UntoldTimes& times, std::optional<FaultKind> kind, ChapterWriter& writer) {
+  for (const auto& [key, time] : times) {
+    if (key.second == kind) writer.add_time(kWithoutLeader, key.first, time);
+  }
+}
+
 // Sums up the incidents of one kind that have no chapter of their own.
 report::Chapter other_incidents(const Retelling& retelling, const std::vector<Incident>& others,
-                                bool has_notable) {
+                                bool has_notable, const UntoldTimes& untold) {
   const qos::FaultFacts& words = facts_of_kind(others.front().kind);
   ChapterWriter writer(retelling, "",
                        count_text(static_cast<std::int64_t>(others.size())) +
@@ -294,6 +334,7 @@ report::Chapter other_incidents(const Retelling& retelling, const std::vector<In
     }
   }
   writer.add_alarms(sum, std::nullopt, !is_real_failure(others.front().kind));
+  add_untold(untold, others.front().kind, writer);
   return writer.take();
 }
 
@@ -336,18 +377,21 @@ std::vector<Incident> notable_incidents(const Retelling& retelling) {
 std::vector<report::Chapter> chapters_of(const Retelling& retelling,
                                          const std::vector<Incident>& notable) {
   std::vector<report::Chapter> chapters;
+  std::vector<TimeSpans> told(retelling.settings.size());
   for (std::size_t i = 0; i < notable.size(); ++i)
     chapters.push_back(incident_chapter(
-        retelling, notable[i], i + 1 < notable.size() ? notable[i + 1].start : retelling.to));
+        retelling, notable[i], i + 1 < notable.size() ? notable[i + 1].start : retelling.to, told));
   std::map<FaultKind, std::vector<Incident>> others;
+  std::vector<Incident> all_others;
   for (const auto& [incident, is_scripted] : retelling.incidents()) {
     if (!std::binary_search(notable.begin(), notable.end(), incident))
-      others[incident.kind].push_back(incident);
+      others[incident.kind].push_back(all_others.emplace_back(incident));
   }
+  const UntoldTimes untold = untold_times(retelling, std::move(told), all_others);
   for (const auto& [kind, incidents] : others) {
     const auto is_alike = [&, own = kind](const Incident& one) { return one.kind == own; };
     chapters.push_back(
-        other_incidents(retelling, incidents, std::ranges::any_of(notable, is_alike)));
+        other_incidents(retelling, incidents, std::ranges::any_of(notable, is_alike), untold));
   }
   ChapterWriter rest(retelling, "", chapters.empty() ? "no fault strikes" : "the rest of the run");
   // In a team, such alarms may be the aftermath of a fault, which their times then show.
@@ -357,14 +401,17 @@ std::vector<report::Chapter> chapters_of(const Retelling& retelling,
       outcome.first_alarm = SimInstant::never();
   }
   rest.add_alarms(unexplained, std::nullopt, true);
+  add_untold(untold, std::nullopt, rest);
   chapters.push_back(rest.take());
   ChapterWriter whole(retelling, "", retelling.from.ns > 0 ? "in this part" : "in all");
   for (std::size_t s = 0; s < retelling.settings.size(); ++s) {
     const Setting& setting = retelling.settings[s];
     if (!has_leaders(retelling.scenario_of(setting))) continue;
+    // The first election is no change of leader.
     whole.set("new leaders", s,
               count_text(std::ranges::count_if(setting.leaders, [&](const sim::Leadership& one) {
-                return one.start >= retelling.from && one.start < retelling.to;
+                return &one != setting.leaders.data() && one.start >= retelling.from &&
+                       one.start < retelling.to;
               })));
     whole.add_gaps(s, retelling.from, retelling.to, true);
   }

@@ -1,4 +1,4 @@
-// Chooses what the charts of a story show: the lanes, and the time and the gauges of each close-up.
+// Chooses what the charts of a story show: the lanes, and the time of each close-up.
 
 #include <algorithm>
 #include <cmath>
@@ -7,6 +7,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/report/text.hpp"
 #include "story/chapters.hpp"
+#include "story/gauge.hpp"
 #include "story/leaders.hpp"
 #include "story/words.hpp"
 
@@ -133,8 +134,11 @@ class LaneChooser {
          cut_off_leaders(retelling_, setting, window_.begin, window_.end))
       add_shade(first, last, "leader_cut_off", lane);
     for (const bool several : {false, true}) {
-      for (const auto& [first, last] : leader_gaps(setting, several, window_.begin, window_.end))
-        add_shade(first, last, several ? "two_leaders" : "no_leader", lane);
+      for (const auto& [first, last] : leader_gaps(setting, several, window_.begin, window_.end)) {
+        // The leader's own lane has its pauses.
+        if (several || !is_pause_of_leader(setting, first, last))
+          add_shade(first, last, several ? "two_leaders" : "no_leader", lane);
+      }
     }
     return lane;
   }
@@ -230,11 +234,26 @@ report::LaneChart run_chart(const Retelling& retelling, const std::vector<Incide
   return chart;
 }
 
+// From before the silence that led to a false alarm, until a little after its end.
+Window window_of_alarm(const IncidentCloseUp& close_up, Duration interval) {
+  constexpr std::int64_t kBeatsOfTeam = 30, kMargin = 3;
+  const sim::Suspicion& alarm = close_up.alarm.value().suspicion;
+  const SimInstant silent =
+      close_up.incident.start < alarm.start
+          ? close_up.incident.start
+          : std::min(close_up.alarm->fault, alarm.start - interval * kBeatsOfTeam);
+  const SimInstant begin = std::max(close_up.beats.from, silent - interval * kMargin);
+  return {begin,
+          std::min(close_up.beats.to,
+                   std::min(alarm.end, alarm.start + (alarm.start - begin)) + interval * kMargin)};
+}
+
 // From a little before the fault until all have reacted, or until it is over if that is soon.
 Window window_of(const Retelling& retelling, const IncidentCloseUp& close_up) {
   constexpr std::int64_t kFewestBeats = 5, kBeatsThatFit = 45, kReactionsThatFit = 4;
   const Incident& incident = close_up.incident;
   const Duration interval = retelling.worlds[close_up.world].scenario.push.interval;
+  if (close_up.alarm) return window_of_alarm(close_up, interval);
   // By setting and state: when the first suspicion of this fault began, and when the last did.
   std::map<std::pair<std::uint32_t, State>, SimInstant> reactions;
   SimInstant over = incident.end;
@@ -262,68 +281,13 @@ Window window_of(const Retelling& retelling, const IncidentCloseUp& close_up) {
           incident.start + length};
 }
 
-// Absent unless the detector holds a level against a threshold.
-double threshold_of(const sim::JudgedSetting& judged) {
-  for (std::size_t p = 0; p < judged.setting.size(); ++p) {
-    if (judged.info->parameters[p].name != "threshold" || !judged.setting[p] ||
-        !detect::has_level(*judged.info, judged.setting))
-      continue;
-    if (const auto* value = std::get_if<double>(&*judged.setting[p])) return *value;
-  }
-  return report::kAbsent;
-}
-
-// The levels in the `gap` after a heartbeat that came `at` that time.
-void add_levels(const sim::Outlook& outlook, double at, double gap, report::Gauge& gauge) {
-  double before = 0, level_before = 0;
-  for (const auto& [since, level] : outlook.levels) {
-    if (since >= gap && since > before) {
-      level_before += (level - level_before) * (gap - before) / (since - before);
-      break;
-    }
-    gauge.curve.emplace_back(at + since, level);
-    std::tie(before, level_before) = std::pair(since, level);
-  }
-  if (!outlook.levels.empty()) gauge.curve.emplace_back(at + gap, level_before);
-}
-
-// The level of an accrual detector against its threshold. Any other detector has the time since
-// the last heartbeat against the time that it allows.
-std::optional<report::Gauge> gauge_of(const Retelling& retelling, const IncidentCloseUp& close_up,
-                                      const Setting& setting, const Window& window) {
-  const sim::JudgedSetting& judged = retelling.worlds[setting.world].cells[setting.cell].judged;
-  // A level on a clock that is set does not follow from the time that has passed.
-  const double threshold = judged.wall_clock ? report::kAbsent : threshold_of(judged);
-  const bool has_level = !std::isnan(threshold);
-  report::Gauge gauge{has_level ? "level" : "silence", has_level ? "threshold" : "deadline"};
-  std::vector<const sim::Outlook*> outlooks;
-  for (const sim::Outlook& one : close_up.beats.outlooks) {
-    if (one.row == setting.first_row && one.at < window.end) outlooks.push_back(&one);
-  }
-  for (std::size_t i = 0; i < outlooks.size(); ++i) {
-    const sim::Outlook& one = *outlooks[i];
-    const SimInstant next = i + 1 < outlooks.size() ? outlooks[i + 1]->at : window.end;
-    if (next <= window.begin) continue;
-    const double at = (one.at - close_up.incident.start).seconds(), gap = (next - one.at).seconds();
-    if (has_level) {
-      add_levels(one, at, gap, gauge);
-    } else {
-      gauge.curve.insert(gauge.curve.end(), {{at, 0}, {at + gap, gap}});
-    }
-    if (one.deadline == SimInstant::never()) continue;
-    const double limit =
-        has_level ? threshold : (std::max(one.deadline, one.at) - one.at).seconds();
-    gauge.limit.insert(gauge.limit.end(), {{at, limit}, {at + gap, limit}});
-  }
-  return gauge.curve.empty() || gauge.limit.empty() ? std::nullopt : std::optional(gauge);
-}
-
 report::PairCloseUp::Detector detector_in(const Retelling& retelling,
                                           const IncidentCloseUp& close_up, std::size_t s,
                                           const Window& window) {
   const SimInstant start = close_up.incident.start;
-  report::PairCloseUp::Detector out{"", "no alarm in this time",
-                                    gauge_of(retelling, close_up, retelling.settings[s], window)};
+  report::PairCloseUp::Detector out{
+      "", "no alarm in this time",
+      gauge_of(retelling, close_up, retelling.settings[s], window.begin, window.end)};
   bool has_outcome = false;
   for (const StorySuspicion& one : close_up.suspicions) {
     const sim::Suspicion& suspicion = one.suspicion;
@@ -332,8 +296,10 @@ report::PairCloseUp::Detector detector_in(const Retelling& retelling,
         window.shade(suspicion.start, suspicion.end, std::string(name_of(one.state)), start),
         suspicion.merit == sim::Merit::right);
     if (has_outcome || suspicion.end <= start) continue;
-    has_outcome = one.fault == start || suspicion.start < start;
-    if (suspicion.start < start) {
+    has_outcome = close_up.alarm || one.fault == start || suspicion.start < start;
+    if (close_up.alarm) {
+      out.outcome = suspicion.merit == sim::Merit::right ? "detected" : "false alarm";
+    } else if (suspicion.start < start) {
       out.outcome = "it suspected already";
     } else if (has_outcome) {
       out.outcome = (suspicion.merit == sim::Merit::right ? "detected" : "false alarm") +
@@ -346,7 +312,7 @@ report::PairCloseUp::Detector detector_in(const Retelling& retelling,
 }
 
 std::string caption_of(const scenario::Scenario& scenario, const report::PairCloseUp& pair) {
-  std::string out = "This is one pair that the fault struck, and other pairs have other times. ";
+  std::string out;
   if (scenario.push.asks) out += "The monitor sends pings, and their answers arrive. ";
   if (scenario.push.gossips) out += "Heartbeats arrive by way of other nodes. ";
   if (!pair.losses.empty() && scenario.world.default_link.transport == world::Transport::tcp)
@@ -401,6 +367,7 @@ report::PairCloseUp pair_close_up(const Retelling& retelling, const IncidentClos
     out.detectors.back().name = names[s];
   }
   out.caption = caption_of(scenario, out);
+  out.axis = close_up.alarm ? "time since the last arrival" : "time since the fault began";
   return out;
 }
 
@@ -419,7 +386,8 @@ report::LaneChart team_close_up(const Retelling& retelling, const IncidentCloseU
     profiles[node.value] = retelling.profile_of(rest.first(count), window.begin, window.end);
     rest = rest.subspan(count);
   }
-  const double origin = seconds_at(close_up.incident.start);
+  const auto origin =
+      close_up.alarm ? std::nullopt : std::optional(seconds_at(close_up.incident.start));
   report::LaneChart chart{"", "", "", seconds_at(window.begin), seconds_at(window.end), origin};
   LaneChooser chooser(retelling, notable, window);
   chart.panels = {chooser.panel(setting, profiles, names[s])};
@@ -432,6 +400,12 @@ report::LaneChart team_close_up(const Retelling& retelling, const IncidentCloseU
   chart.caption = "The last lane has the messages that " + sender + " sent. " + kBarsCaption +
                   chooser.what_is_left_out();
   return chart;
+}
+
+std::string format_cause(qos::Cause cause) {
+  return cause == qos::Cause::combination
+             ? "It has several causes at once. "
+             : "Its cause: " + report::cause_in_words(name_of(cause)) + ". ";
 }
 
 // Tells the close-ups of one fault apart, if the scenario lists several ways to watch.
@@ -451,17 +425,24 @@ void add_charts(const Retelling& retelling, const std::vector<Incident>& notable
   for (const IncidentCloseUp& close_up : retelling.close_ups) {
     const Incident& incident = close_up.incident;
     const int number = ++counts[incident.kind];
-    const std::string file = facts_of_kind(incident.kind).key +
-                             (number > 1 ? "_" + std::to_string(number) : "") + ".svg";
-    const std::string heading = "Close-up at " + format_clock(retelling, incident.start) + ": " +
-                                format_incident(retelling, incident, false) +
-                                way_of(retelling, close_up);
+    const std::optional<StorySuspicion>& alarm = close_up.alarm;
+    const auto complete = [&](auto& chart, const std::string& opening) {
+      chart.file = (alarm ? "false_alarm" : facts_of_kind(incident.kind).key) +
+                   (number > 1 ? "_" + std::to_string(number) : "") + ".svg";
+      chart.heading =
+          (alarm ? "One false alarm at " + format_clock(retelling, alarm->suspicion.start)
+                 : "Close-up at " + format_clock(retelling, incident.start) + ": " +
+                       format_incident(retelling, incident, false)) +
+          way_of(retelling, close_up);
+      chart.caption.insert(0, alarm ? format_cause(alarm->suspicion.cause) : opening);
+    };
     if (close_up.beats.monitor) {
-      story.pairs.push_back(pair_close_up(retelling, close_up, story.settings));
-      std::tie(story.pairs.back().file, story.pairs.back().heading) = std::pair(file, heading);
+      complete(story.pairs.emplace_back(pair_close_up(retelling, close_up, story.settings)),
+               "This is one pair that the fault struck, and other pairs have other times. ");
     } else {
-      story.teams.push_back(team_close_up(retelling, close_up, notable, story.settings));
-      std::tie(story.teams.back().file, story.teams.back().heading) = std::pair(file, heading);
+      complete(
+          story.teams.emplace_back(team_close_up(retelling, close_up, notable, story.settings)),
+          "");
     }
   }
 }

@@ -37,8 +37,7 @@ bool is_cut_from_most(const scenario::Scenario& scenario, const world::FaultHist
     return std::ranges::any_of(
         cuts, [&](std::uint32_t cut) { return faults.separates(cut, leader, other); });
   };
-  const auto* lease = std::get_if<protocol::LeaseSettings>(&scenario.watch);
-  const std::vector<NodeId>& voters = lease != nullptr ? lease->grantors : scenario.team->members;
+  const std::vector<NodeId>& voters = scenario.team->members;
   return 2 * std::ranges::count_if(voters, is_beyond) > std::ssize(voters);
 }
 
@@ -59,6 +58,8 @@ TimeSpans leader_gaps(const Setting& setting, bool several, SimInstant begin, Si
 TimeSpans cut_off_leaders(const Retelling& retelling, const Setting& setting, SimInstant begin,
                           SimInstant end) {
   const scenario::Scenario& scenario = retelling.scenario_of(setting);
+  // The holder of a lease serves without its store.
+  if (std::holds_alternative<protocol::LeaseSettings>(scenario.watch)) return {};
   const world::FaultHistory& faults = retelling.faults(setting.world);
   std::set<SimInstant> changes{end};
   const auto add = [&](SimInstant at) {
@@ -88,6 +89,24 @@ TimeSpans cut_off_leaders(const Retelling& retelling, const Setting& setting, Si
     at = until;
   }
   return spans;
+}
+
+TimeSpans without_leader(const Retelling& retelling, const Setting& setting, SimInstant begin,
+                         SimInstant end) {
+  TimeSpans all = cut_off_leaders(retelling, setting, begin, end), out;
+  for (const auto& gap : leader_gaps(setting, false, begin, end)) all.push_back(gap);
+  std::ranges::sort(all);
+  for (const auto& [first, last] : all) {
+    if (out.empty() || out.back().second < first) out.emplace_back(first, last);
+    out.back().second = std::max(out.back().second, last);
+  }
+  return out;
+}
+
+bool is_pause_of_leader(const Setting& setting, SimInstant first, SimInstant last) {
+  const auto later = std::ranges::upper_bound(setting.leaders, first, {}, &sim::Leadership::start);
+  return later != setting.leaders.begin() && (later - 1)->end > last &&
+         (later == setting.leaders.end() || later->start > last);
 }
 
 std::string format_return(const Retelling& retelling, const Setting& setting,

@@ -18,6 +18,13 @@ TimeSpans leader_gaps(const Setting& setting, bool several, SimInstant begin, Si
 TimeSpans cut_off_leaders(const Retelling& retelling, const Setting& setting, SimInstant begin,
                           SimInstant end);
 
+/// The times in which no leader can serve: nobody leads, or the leader is paused or cut off.
+TimeSpans without_leader(const Retelling& retelling, const Setting& setting, SimInstant begin,
+                         SimInstant end);
+
+/// Whether one member holds its role throughout this gap, so that it has only paused.
+bool is_pause_of_leader(const Setting& setting, SimInstant first, SimInstant last);
+
 /// What the leader `old` does between the end of the incident and `until`: "follows node/2 after
 /// 21 s". Empty if the incident has not struck that member, or has no end.
 std::string format_return(const Retelling& retelling, const Setting& setting,

@@ -174,6 +174,21 @@ void Retelling::add_alarm(StorySuspicion& one, const sim::Suspicion* suspected) 
   outcome.open += alarm.end == SimInstant::never() ? 1 : 0;
   outcome.first_alarm = std::min(outcome.first_alarm, alarm.start);
   outcome.last_end = std::max(outcome.last_end, alarm.end);
+  const auto rank = [](const StorySuspicion& any) {
+    const sim::Suspicion& own = any.suspicion;
+    return std::tuple(-static_cast<int>(any.state), own.start, any.setting, own.node, own.by);
+  };
+  if (alarm.start >= from && (!first_alarm_ || rank(one) < rank(*first_alarm_))) first_alarm_ = one;
+}
+
+void Retelling::add_to_close_ups(std::size_t world, const StorySuspicion& one) {
+  const sim::Suspicion& suspicion = one.suspicion;
+  for (IncidentCloseUp& close_up : close_ups) {
+    const sim::CloseUp& beats = close_up.beats;
+    if (close_up.world == world && suspicion.start < beats.to && suspicion.end >= beats.from &&
+        (!beats.monitor || (beats.node == suspicion.node && beats.monitor == suspicion.by)))
+      close_up.suspicions.push_back(one);
+  }
 }
 
 void Retelling::add(std::size_t world, std::vector<StorySuspicion> suspicions) {
@@ -184,12 +199,7 @@ void Retelling::add(std::size_t world, std::vector<StorySuspicion> suspicions) {
     const bool is_event = holds(settings[one.setting].states, one.state);
     if (is_event) add_detections(one);
     if (is_event && suspicion.merit == sim::Merit::mistaken) add_alarm(one, suspected);
-    for (IncidentCloseUp& close_up : close_ups) {
-      const sim::CloseUp& beats = close_up.beats;
-      if (close_up.world == world && suspicion.start < beats.to && suspicion.end >= beats.from &&
-          (!beats.monitor || (beats.node == suspicion.node && beats.monitor == suspicion.by)))
-        close_up.suspicions.push_back(one);
-    }
+    add_to_close_ups(world, one);
     if (!is_event || suspicion.merit == sim::Merit::uncounted || !has_all_events) continue;
     has_all_events = events.size() < request.most_events;
     if (has_all_events) {

@@ -78,6 +78,7 @@ Retelling::Retelling(std::vector<sweep::World> simulated, Request asked)
   select_nodes();
   if (request.wants_charts) plan_close_ups();
   for (std::size_t w = 0; w < worlds.size(); ++w) simulate(w);
+  if (request.wants_charts && close_ups.empty()) add_close_up_of_alarm();
 }
 
 // A node that somebody watches is shown as its monitors see it. A mere monitor is shown with the
@@ -234,6 +235,23 @@ void Retelling::plan_close_ups() {
   }
 }
 
+// Only the first pass can tell where a false alarm is, so its block runs once more.
+void Retelling::add_close_up_of_alarm() {
+  if (!first_alarm_) return;
+  const sim::Suspicion& alarm = first_alarm_->suspicion;
+  const std::size_t world = settings[first_alarm_->setting].world;
+  const scenario::Scenario& one = worlds[world].scenario;
+  const Duration reach = std::min(one.push.interval, kLongestTime / kBeatsAfter) * kBeatsAfter;
+  const sim::CloseUp beats{alarm.node, one.team ? std::nullopt : std::optional(alarm.by),
+                           std::max(alarm.start - reach, SimInstant{} - worlds[world].warm_up),
+                           std::min(to, alarm.start + reach)};
+  close_ups.push_back({{alarm.start}, world, beats, {}, first_alarm_});
+  simulate(world, true);
+  const std::vector<SimInstant>& arrivals = close_ups.front().beats.arrivals;
+  if (const auto next = std::ranges::lower_bound(arrivals, alarm.start); next != arrivals.begin())
+    close_ups.front().incident.start = *(next - 1);
+}
+
 // Small blocks keep few suspicions in memory. Each block costs time for all nodes of the cluster.
 std::vector<sim::Block> Retelling::blocks_of(std::size_t world) const {
   constexpr std::size_t kBlocks = 64, kLargestBlock = 64;
@@ -251,13 +269,15 @@ std::vector<sim::Block> Retelling::blocks_of(std::size_t world) const {
   return blocks;
 }
 
-void Retelling::simulate(std::size_t world) {
+void Retelling::simulate(std::size_t world, bool only_close_ups) {
   const scenario::Scenario& one = worlds[world].scenario;
   const sim::PreparedWorld prepared(aimed_[world] ? aimed_[world]->scenario : one,
                                     worlds[world].warm_up, 0, false);
   const std::vector<sim::JudgedSetting> judged = settings_in(worlds[world].cells);
   // A leader that resigns counts as replaced only once it has a successor, which may come later.
-  const SimInstant end = has_leaders(one) ? SimInstant{one.duration.ns} : to;
+  const SimInstant end = only_close_ups     ? close_ups.front().beats.to
+                         : has_leaders(one) ? SimInstant{one.duration.ns}
+                                            : to;
   const std::vector<sim::Block> blocks = blocks_of(world);
   std::mutex mutex;
   sweep::Cores(request.jobs - 1).for_each(blocks.size(), [&](std::size_t b) {
@@ -271,11 +291,12 @@ void Retelling::simulate(std::size_t world) {
         chronicle.close_ups.push_back(close_up.beats);
       }
     }
+    if (only_close_ups && own.empty()) return;
     chronicle.record(prepared, judged, blocks[b], end, request.stop);
     if (request.stop != nullptr && *request.stop) study::fail(study::kInterrupted, "interrupted");
     if (!chronicle.is_complete()) refuse_size("suspicions");
     std::vector<StorySuspicion> suspicions = requested_suspicions(world, chronicle);
-    if (request.wants_charts) add_profiles(suspicions);
+    if (request.wants_charts && !only_close_ups) add_profiles(suspicions);
     const std::scoped_lock lock(mutex);
     for (std::size_t i = 0; i < own.size(); ++i) {
       sim::CloseUp& recorded = chronicle.close_ups[i];
@@ -283,6 +304,10 @@ void Retelling::simulate(std::size_t world) {
       own[i]->beats.losses = std::move(recorded.losses);
       own[i]->beats.arrivals = std::move(recorded.arrivals);
       own[i]->beats.outlooks = std::move(recorded.outlooks);
+    }
+    if (only_close_ups) {
+      for (const StorySuspicion& suspicion : suspicions) add_to_close_ups(world, suspicion);
+      return;
     }
     for (Setting& setting : settings) {
       if (setting.world != world || !has_leaders(one)) continue;

@@ -91,6 +91,9 @@ struct IncidentCloseUp {
   std::size_t world = 0;
   sim::CloseUp beats;
   std::vector<StorySuspicion> suspicions = {};  ///< Of its pair, or of a whole team.
+  /// If it is set, the close-up is of this false alarm, and `incident` has only a start: the last
+  /// arrival before the alarm, or else its own.
+  std::optional<StorySuspicion> alarm = {};
 };
 
 class Retelling {
@@ -140,14 +143,16 @@ class Retelling {
  private:
   void select_nodes();
   void plan_close_ups();
+  void add_close_up_of_alarm();
   [[nodiscard]] std::optional<sim::CloseUp> close_up_subject(std::size_t world,
                                                              const Incident& incident) const;
   [[nodiscard]] std::vector<sim::Block> blocks_of(std::size_t world) const;
-  void simulate(std::size_t world);
+  void simulate(std::size_t world, bool only_close_ups = false);
   [[nodiscard]] std::vector<StorySuspicion> requested_suspicions(
       std::size_t world, const sim::Chronicle& chronicle) const;
   void add_profiles(std::span<const StorySuspicion> suspicions);
   void add(std::size_t world, std::vector<StorySuspicion> suspicions);
+  void add_to_close_ups(std::size_t world, const StorySuspicion& one);
   void add_detections(StorySuspicion& one);
   void add_alarm(StorySuspicion& one, const sim::Suspicion* suspected);
   [[nodiscard]] std::optional<Incident> culprit_of(const StorySuspicion& one, SimInstant at) const;
@@ -155,6 +160,7 @@ class Retelling {
 
   std::vector<std::unique_ptr<const sim::AimedWorld>> aimed_;  // by world; may be null
   std::vector<world::FaultHistory> faults_;
+  std::optional<StorySuspicion> first_alarm_;                 // of the latest state that has one
   std::vector<bool> is_named_, is_named_monitor_, is_shown_;  // by NodeId
   std::vector<std::vector<std::uint32_t>> sender_numbers_;    // by world and NodeId
 };

@@ -71,8 +71,8 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
   if (std::ranges::any_of(retelling.worlds,
                           [](const sweep::World& world) { return has_leaders(world.scenario); }))
     notes.emplace_back(
-        "A leader that is cut off keeps its role until it steps down, but cannot serve the "
-        "majority.");
+        "The time without a leader includes the time in which the leader is paused, or cut off "
+        "from most members.");
   for (const auto& fault : list_of(retelling.scenario().world.faults)) {
     if (fault.sides == nullptr || !fault.names_leader()) continue;
     const std::vector<NodeId>& other =

@@ -71,6 +71,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
   out.names_pull = std::ranges::any_of(
       plan.judges, [](const auto& judge) { return !judge.by_protocol && judge.label == "pull"; });
   out.has_roles = all.has_roles;
+  out.two_holders = all.two_holders;
   out.is_connected = all.has_only_connections;
   if (!all.has_udp && !all.has_roles) out.tcp_interval_s = plan.base.push.interval.seconds();
   if (all.loses_or_cuts && !sweeps_transport) {

@@ -42,7 +42,28 @@ bool PlacedAxis::sets_in_pull(const std::string& name) const {
   return holds(places, "/watch/pull/" + name);
 }
 
-void PlanSummary::add(const scenario::Scenario& world) {
+// A holder counts from its last granted request, or in client-go from the next one. Its successor
+// serves no sooner than the ttl and the promotion after that grant.
+bool has_two_holders(const scenario::Scenario& scenario) {
+  const auto* lease = std::get_if<protocol::LeaseSettings>(&scenario.watch);
+  if (lease == nullptr || lease->holders.size() < 2) return false;
+  const bool is_plain = lease->product == protocol::LeaseSettings::Product::plain;
+  return lease->holding() + (is_plain ? Duration{} : lease->pace()) > lease->ttl + lease->promotion;
+}
+
+Duration time_to_elect(const scenario::Scenario& scenario) {
+  constexpr std::int64_t kRounds = 10;  // Votes may split several times.
+  if (!scenario.team || !scenario.team->has_leader()) return {};
+  Duration round = scenario.push.interval, promotion{};
+  if (const auto* raft = std::get_if<protocol::RaftSettings>(&scenario.watch))
+    round = raft->election_timeout_max.value_or(raft->election_timeout);
+  if (const auto* lease = std::get_if<protocol::LeaseSettings>(&scenario.watch))
+    promotion = lease->promotion;
+  return std::min(std::min(round, kLongestTime / kRounds) * kRounds + promotion, kLongestTime / 4);
+}
+
+void PlanSummary::add(const scenario::Scenario& world, std::size_t first_cell) {
+  if (has_two_holders(world)) two_holders.insert(static_cast<std::int64_t>(first_cell));
   const world::Model& model = world.world;
   const auto* pull = std::get_if<protocol::PullSettings>(&world.watch);
   const bool is_all_tcp = scenario::is_connected({world.push.to, world.push.from}, model);

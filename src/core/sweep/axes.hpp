@@ -48,9 +48,16 @@ struct PlanSummary {
   std::set<std::uint64_t> nodes;     ///< The sizes of the clusters.
   /// The watched nodes that are simulated, and those that they stand for.
   std::set<std::pair<std::uint64_t, std::uint64_t>> samples;
+  std::set<std::int64_t> two_holders;  ///< The cells whose timers let two nodes hold a lease.
 
-  void add(const scenario::Scenario& world);
+  void add(const scenario::Scenario& world, std::size_t first_cell);
 };
+
+/// Whether the timers of its lease let two nodes hold it at once.
+bool has_two_holders(const scenario::Scenario& scenario);
+
+/// By when a new cluster nearly always has its first leader. It is 0 if nobody leads.
+Duration time_to_elect(const scenario::Scenario& scenario);
 
 /// Both are empty for a plan of worlds that were made elsewhere.
 const std::vector<PlacedAxis>& axes_of(const Plan& plan);

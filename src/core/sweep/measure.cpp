@@ -1,5 +1,5 @@
 // Starts the simulations of one world: the count, crash experiments, the estimate, and the trials
-// of one-off faults.
+// of trust and of one-off faults.
 
 #include "sweep/measure.hpp"
 
@@ -21,13 +21,19 @@ namespace {
 bool add_crashes(const World& world, const Want& want, Measured& measured) {
   if (!world.scenario.team || !world.times_detection) return false;
   const qos::Tally& run = measured.count.tally;
-  const std::int64_t known = crashes_in(measured.crashes ? *measured.crashes : run);
+  const bool is_usable = std::ranges::none_of(judged_rows(world), [&](const sim::JudgedRow& row) {
+    return has_cut_crashes(run, row.tallied);
+  });
+  const std::int64_t known = measured.crashes ? crashes_in(*measured.crashes)
+                             : is_usable      ? crashes_in(run)
+                                              : 0;
   if (static_cast<double>(known) >= rare::kCrashesForBound * sim::crashes_together(world.scenario))
     return false;
+  // The experiments replace the run's crashes, so a longer run has to give more of them too.
   std::optional<qos::Tally> found = rare::crash_experiments(
       world.scenario, settings_in(world.cells),
       crash_budget_ns(world.scenario, static_cast<double>(run.messages), want.worlds),
-      want.is_patient);
+      want.is_patient, crashes_in(run));
   if (!found || crashes_in(*found) <= known) return false;
   measured.crashes = std::move(found);
   return true;
@@ -39,16 +45,18 @@ Trips trips_in(const World& world) {
   std::vector<sim::JudgedSetting> settings = settings_in(world.cells);
   const auto is_program = [](const auto& one) { return detect::is_program(*one.info); };
   if (!rare::has_one_offs(world.scenario) || std::ranges::all_of(settings, is_program)) return {};
-  for (sim::JudgedSetting& own : settings) {
-    if (!is_program(own)) continue;
-    // Tables are also made where no program may start. Any detector can keep the place of its rows.
-    own.info = detect::find_detector("fixed_timeout");
-    own.setting = detect::read_setting(*own.info, {{"timeout", "1d"}}).value();
-  }
+  for (sim::JudgedSetting& own : settings) own = without_program(std::move(own));
   return rare::tripped_in_trials(world.scenario, settings, world.warm_up);
 }
 
 }  // namespace
+
+sim::JudgedSetting without_program(sim::JudgedSetting setting) {
+  if (!detect::is_program(*setting.info)) return setting;
+  setting.info = detect::find_detector("fixed_timeout");
+  setting.setting = detect::read_setting(*setting.info, {{"timeout", "1d"}}).value();
+  return setting;
+}
 
 std::optional<qos::Tally> count_world(const World& world, ExecuteOptions options) {
   const Plan plan = plan_of({world});
@@ -62,6 +70,8 @@ std::optional<qos::Tally> count_world(const World& world, ExecuteOptions options
 bool measure(const World& world, const Want& want, Measured& measured, Work work) {
   double used_ns = 0;
   if (work.used_ns == nullptr) work.used_ns = &used_ns;
+  if (measured.never_trusted.empty())
+    measured.never_trusted = never_trusted_in(world, &measured.count.tally);
   if (want.times && add_crashes(world, want, measured))
     *work.used_ns += rare::expected_crashes_ns(world.scenario);
   const bool estimates = want.rates && world.scenario.down_to;

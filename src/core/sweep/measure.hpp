@@ -10,12 +10,13 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/strands.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/never_trusted.hpp"
 
 namespace flatline::sweep {
 
 /// What is needed beyond the count.
 struct Want {
-  bool times = true;                    ///< Crash experiments, if a team has too few crashes.
+  bool times = true;                    ///< Crash experiments, if the run cannot time a team.
   bool one_offs = true;                 ///< Which one-off faults trip each row.
   bool rates = true;                    ///< The estimate, if the scenario has "down_to".
   std::vector<WantedRate> states = {};  ///< Empty: all rows get the promised precision.
@@ -30,7 +31,12 @@ struct Measured {
   std::optional<qos::Tally> crashes = {};
   std::optional<Estimated> rates = {};
   Trips trips = {};
+  NeverTrusted never_trusted = {};
 };
+
+/// Tables are also made where no program may start, so a detector that trusts any heartbeat takes
+/// the place of a program.
+sim::JudgedSetting without_program(sim::JudgedSetting setting);
 
 /// The ordinary run. It chooses its own engine. Empty if it is stopped.
 std::optional<qos::Tally> count_world(const World& world, ExecuteOptions options = {});

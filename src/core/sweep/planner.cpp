@@ -334,7 +334,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
     hash_.update(identity_of(cell));
   });
   if (plan.worlds.size() == before) return;
-  summary_.add(world.scenario);
+  summary_.add(world.scenario, plan.cells);
   note_sample(choice, world);
   if (world.scenario.down_to != base_.down_to)
     plan.not_estimable = "down_to is an axis, but a sweep has one such rate";
@@ -352,6 +352,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
       "\n");
   plan.automatic_warm_up = std::max(plan.automatic_warm_up,
                                     sim::automatic_warm_up(samples, world.scenario.push.interval));
+  to_elect_ = std::max(to_elect_, time_to_elect(world.scenario));
   if (!world.scenario.warm_up) longest_ = std::max(longest_, world.scenario.duration);
 }
 
@@ -375,6 +376,9 @@ Result<World> Planner::read(const Choice& choice) const {
 
 // A warm-up that is found automatically is the same for all worlds, so that their clocks agree.
 std::optional<Problem> Planner::settle_warm_up(Plan& plan) {
+  // Earlier editions did not wait for an election, and their folders are known by this digest.
+  hash_.update("auto is " + format_duration(plan.automatic_warm_up) + "\n");
+  plan.automatic_warm_up = std::max(plan.automatic_warm_up, to_elect_);
   if (longest_ + plan.automatic_warm_up > kLongestTime) {
     return Problem{document_.file(),
                    0,
@@ -385,7 +389,6 @@ std::optional<Problem> Planner::settle_warm_up(Plan& plan) {
                    "at most " + format_duration(kLongestTime) + " in all",
                    {}};
   }
-  hash_.update("auto is " + format_duration(plan.automatic_warm_up) + "\n");
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     plan.worlds[w].heartbeats += automatic_[w] * plan.automatic_warm_up.seconds();
   }

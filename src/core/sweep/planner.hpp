@@ -127,6 +127,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   bool names_files_ = false;  // the scenario or an axis does
   std::size_t cells_at_once_ = 0;
   std::vector<double> automatic_;  // by world: heartbeats that a second of automatic warm-up adds
+  Duration to_elect_{};            // the longest of all worlds
   Duration longest_{};             // of the worlds with an automatic warm-up
   results::Sha256 hash_;
   std::vector<std::pair<Choice, std::string>> samples_;

@@ -76,6 +76,7 @@ bool fits(const std::string& header, const std::string& rows) {
 // places.
 bool is_added(const std::string& column, std::uint64_t after_edition = 10) {
   static_assert(results::kEdition == 13, "name the measures that the new edition adds");
+  if (column == "never_trusted_nodes") return after_edition < 13;
   if (column.starts_with("no_leader_share")) return after_edition < 12;
   return after_edition < 11 && (column.find("lasting_mistake_share") != std::string::npos ||
                                 column == "unforeseen_crashes");
@@ -230,7 +231,7 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
 template <typename Use>
 void for_each_row(const Plan& plan, const World& world, const Measured& found, std::size_t points,
                   const Use& use) {
-  const WorldMeasurer measurer(world, found.count.tally, found.crashes);
+  const WorldMeasurer measurer(world, found.count.tally, found.crashes, found.never_trusted);
   std::optional<OneOffSplit> split;
   if (summary_of(plan).has_one_offs &&
       (!found.count.recurring.rows.empty() || !rare::has_one_offs(world.scenario)))

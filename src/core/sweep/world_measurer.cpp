@@ -128,9 +128,24 @@ std::int64_t crashes_in(const qos::Tally& of_team) {
   return static_cast<std::int64_t>(crashes);
 }
 
+bool has_cut_crashes(const qos::Tally& of_team, std::size_t row) {
+  constexpr std::int64_t kOneIn = 1000;  // Fewer hardly move the 99 % time.
+  if (row >= of_team.rows.size()) return false;
+  std::int64_t cut = 0, detected = 0;
+  for (const qos::RowBatch& batch : of_team.rows[row].batches) {
+    // A pair also ends if its monitor crashes, and the monitor's downtime is in no measure.
+    cut += batch.missed + (row < of_team.pair_rows ? 0 : batch.censored);
+    detected += batch.crashes_detected;
+  }
+  return cut * kOneIn > detected;
+}
+
 WorldMeasurer::WorldMeasurer(const World& world, const qos::Tally& tally,
-                             std::optional<qos::Tally> crashes)
-    : scenario_(world.scenario), tally_(&tally), crashes_(std::move(crashes)) {
+                             std::optional<qos::Tally> crashes, NeverTrusted never_trusted)
+    : scenario_(world.scenario),
+      tally_(&tally),
+      crashes_(std::move(crashes)),
+      never_trusted_(std::move(never_trusted)) {
   if (crashes_) {
     qos::Knowledge knowledge;
     knowledge.crashes_together = sim::crashes_together(scenario_);
@@ -175,28 +190,44 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
   } else {
     out.measures = of_all_->measure(row, scenario_.duration, scenario_.replications);
   }
-  if (of_crashes_) {
-    // The measures of detection come first.
-    static const auto kOfDetection = static_cast<std::ptrdiff_t>(qos::measure_index("mistakes"));
-    qos::MeasuredRow timed = of_crashes_->measure_with_distribution(
-        row, scenario_.duration, qos::BatchPlan::kBatches, std::max<std::size_t>(2, points));
-    // The experiments wait only so long, and the run may have reached a slower state.
-    const bool is_reached =
-        timed.measures[qos::measure_index("detection_time_max_s")].mean.has_value();
-    const std::int64_t unforeseen = is_reached ? unforeseen_crashes(*tally_, *crashes_, row) : 0;
-    out.measures[qos::measure_index("unforeseen_crashes")].mean = static_cast<double>(unforeseen);
-    const bool holds = is_reached && unforeseen == 0;
-    if (holds) std::copy_n(timed.measures.begin(), kOfDetection, out.measures.begin());
-    if (holds && points > 0) out.distribution = std::move(timed.distribution);
-  }
+  if (scenario_.team) time_team(out, row, points);
   if (row >= tally_->pair_rows) sim::allow_for_ping_phases(scenario_, out.measures);
   if (!strata_.empty()) blend_strata(out.measures, row);
+  if (row < never_trusted_.size()) {
+    const std::vector<NodeId>& nodes = never_trusted_[row];
+    out.measures[qos::measure_index("never_trusted_nodes")].mean =
+        std::round(count_in_fleet(scenario_, nodes));
+  }
   if (estimated) estimated->replace_rates(out.measures, row, *tally_);
   if (!scenario_.node_sample) return out;
   // The interval keeps its relative width: the fleet tells no more than its sample.
   out.measures[kOfCluster] = qos::times(out.measures[kOfCluster], fleet_factor_);
   scale_load(out.measures);
   return out;
+}
+
+// Detection times are those of a crash that lasts. The run's own crashes give them only if they
+// are more than the experiments and all were detected, or if they contradict the experiments.
+void WorldMeasurer::time_team(qos::MeasuredRow& out, std::size_t row, std::size_t points) const {
+  // The measures of detection come first.
+  static const std::size_t kOfDetection = qos::measure_index("mistakes"),
+                           kLongest = qos::measure_index("detection_time_max_s");
+  const bool is_cut = has_cut_crashes(*tally_, row);
+  if (of_crashes_ && (is_cut || crashes_in(*crashes_) > crashes_in(*tally_))) {
+    qos::MeasuredRow timed = of_crashes_->measure_with_distribution(
+        row, scenario_.duration, qos::BatchPlan::kBatches, std::max<std::size_t>(2, points));
+    // The experiments wait only so long, and the run may have reached a slower state.
+    const bool is_reached = timed.measures[kLongest].mean.has_value();
+    const std::int64_t unforeseen = is_reached ? unforeseen_crashes(*tally_, *crashes_, row) : 0;
+    out.measures[qos::measure_index("unforeseen_crashes")].mean = static_cast<double>(unforeseen);
+    if (is_reached && unforeseen == 0) {
+      std::copy_n(timed.measures.begin(), kOfDetection, out.measures.begin());
+      if (points > 0) out.distribution = std::move(timed.distribution);
+      return;
+    }
+  }
+  // The crashes that were cut short may have taken any time.
+  for (std::size_t m = 0; is_cut && m < kLongest; ++m) out.measures[m].hi.reset();
 }
 
 // Replaces the counts, and the measures whose intervals rest on counts.

@@ -10,17 +10,20 @@
 #include "flatline/qos/measures.hpp"
 #include "flatline/sweep/plan.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/never_trusted.hpp"
 
 namespace flatline::sweep {
 
 std::int64_t crashes_in(const qos::Tally& of_team);
+/// Whether so many crashes ended before this row detected them that the others look too quick.
+bool has_cut_crashes(const qos::Tally& of_team, std::size_t row);
 
 class WorldMeasurer {
  public:
   /// `tally` is the sum of run_block() over the world. With `crashes`, those give the detection
   /// times. REQUIRES: `world` and `tally` outlive this.
   WorldMeasurer(const World& world, const qos::Tally& tally,
-                std::optional<qos::Tally> crashes = std::nullopt);
+                std::optional<qos::Tally> crashes = std::nullopt, NeverTrusted never_trusted = {});
   WorldMeasurer(const WorldMeasurer&) = delete;
   WorldMeasurer& operator=(const WorldMeasurer&) = delete;
 
@@ -30,6 +33,7 @@ class WorldMeasurer {
                                          const std::optional<Estimated>& estimated) const;
 
  private:
+  void time_team(qos::MeasuredRow& out, std::size_t row, std::size_t points) const;
   void weigh_strata(const World& world);
   void blend_strata(std::vector<qos::Estimate>& measures, std::size_t row) const;
   void scale_load(std::vector<qos::Estimate>& measures) const;
@@ -41,6 +45,7 @@ class WorldMeasurer {
   const qos::Tally* tally_;  // weighted_, or the world's own
   double fleet_factor_ = 1;  // the fleet's nodes over those that *tally_ counts
   std::optional<qos::Tally> crashes_;
+  NeverTrusted never_trusted_;
   std::unique_ptr<qos::Measurer> of_all_, of_crashes_;
   std::vector<std::unique_ptr<qos::Measurer>> of_strata_;
 };

@@ -30,11 +30,12 @@ Comparison with_estimates(Comparison comparison) {
   for (SettingPair& pair : comparison.pairs) {
     Contrast& judged = pair.judged;
     if (!has_estimate(judged)) continue;
-    const qos::Estimate ratio = ratio_of_estimates(*judged.a, *judged.b);
+    Contrast estimated = judged;
+    estimated.alarms = {ratio_of_estimates(*judged.a, *judged.b)};
     const bool differs = judged.is_worse() || judged.is_better();
-    const bool agrees = ratio.mean > 0.0 && ratio.lo && ratio.hi &&
-                        (judged.is_worse() ? *ratio.lo > 1 : *ratio.hi < 1);
-    if (!differs || agrees) judged.alarms = {ratio};
+    const bool agrees = estimated.alarms.ratio.mean > 0.0 &&
+                        (judged.is_worse() ? estimated.is_worse() : estimated.is_better());
+    if (!differs || agrees) judged = estimated;
     if (!differs) judged.is_by_estimates = true;
   }
   return comparison;

@@ -119,9 +119,11 @@ class Tune(Asking):
         self.says("--seen and --survives choose without it",
                   "tune", self.scenario(), *TARGETS, "--survives", "3s", "--headroom", "2")
 
-    def test_a_setting_without_figures_is_not_proved(self):
-        self.says("the simulation cannot prove it", "tune", self.scenario(link={"delay": "1ms", "loss": 1}),
-                  "--within", "5s")
+    def test_a_dead_link_misses_the_targets_and_names_its_nodes(self):
+        dead = self.scenario(link={"delay": "1ms", "loss": 1})
+        done = self.flatline("tune", dead, "--within", "5s", "--format", "table")
+        self.assertEqual(done.code, 10, done)
+        self.assertRegex(flowing(done.out), "cannot work.*The nodes of worker are never trusted")
 
     @slow
     def test_headroom_needs_a_grid_where_the_estimate_refuses(self):
@@ -201,7 +203,7 @@ class Sweep(Asking):
     def test_a_leader_that_is_cut_off_is_pointed_to_the_timeline(self):
         cut = {"partition": {"a": "leader", "b": "others", "at": "5m", "length": "20s"}}
         self.write("r.json", {**RAFT, "faults": [cut], "down_to": "1/month"})
-        self.says("flatline timeline tells how it goes", "sweep", "r.json", *TARGETS, "--summary")
+        self.says("flatline timeline on the results folder tells", "sweep", "r.json", *TARGETS, "--summary")
 
     def test_no_setting_fails_over(self):
         self.write("r.json", {**RAFT, "nodes": {"server": 2}, "sweep": {"election_timeout": ["1s", "2s"]}})

@@ -190,9 +190,9 @@ class Stopped(PluginTest):
                 self.fault(how, what)
 
     def test_worlds_that_were_finished_before_are_kept(self):
-        # With an interval of two hours too few heartbeats come to do wrong.
+        # On a dead link no heartbeat comes that could make the plug-in go wrong.
         self.write("s.json", small(detectors=[{"bad": {"how": "nan", "timeout": "1s"}}],
-                                   sweep={"interval": ["2h", "1s"]}))
+                                   sweep={"loss": [1, 0]}))
         sweep = ["sweep", "s.json", "--plugin", library("bad"), "--out", "r", "--jobs", "1"]
         done = self.flatline(*sweep)
         self.assertEqual((done.code, done.out), (1, ""), done)

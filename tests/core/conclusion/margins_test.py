@@ -124,6 +124,8 @@ class Margins(ProgramTest):
         # The grid's 5 s make 0.98 false alarms a month, so chance decides whether a run finds them below 1.
         text, conclusion = self.conclude("--headroom", "none", "--axis", "timeout=3s,7s,9.6s")
         self.assertIn("This rests on the example faults of flatline init. The choice holds until", text)
+        page, = self.folder.glob("**/report.html")
+        self.assertIn("The choice holds until", page.read_text(encoding="utf-8"))
         timeout, interval = re.fullmatch(r"timeout (.*), every (.*)", conclusion["choice"]["setting"]).groups()
         self.assertEqual(len(conclusion["margins"]), 8)
         self.hold_against_runs(conclusion, f"timeout={timeout}", f"interval={interval}")

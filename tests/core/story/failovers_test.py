@@ -55,7 +55,7 @@ class NamedLeader(Failovers):
     def test_the_story_has_the_majority_and_the_return(self):
         rows = self.first_chapter(team(RAFT, CUT))
         leader, _, wait = rows["next leader"].partition(" after ")
-        self.assertEqual(rows["majority without a leader"], wait)
+        self.assertEqual(rows["time without a leader"], wait)
         self.assertRegex(rows["the old leader, once back"], f"^follows {leader} after 20")
         self.assertEqual(self.first_chapter(team({"vrrp": {"members": "n"}}, CUT))["the old leader, once back"],
                          "goes on leading")

@@ -159,9 +159,12 @@ class OneFolder(ProgramTest):
         process.wait()
         self.assertEqual(names_in(self.folder / "out"),
                          [".flatline-begun", ".flatline-parts", "plan.json", "scenario.json"])
-        kept = parts.read_bytes().count(b"\npart ")
+        stored = parts.read_bytes()
+        # The signal can cut off the part that is being written, and only whole parts are resumed.
+        kept = sum(header.end() + int(header[1]) <= len(stored)
+                   for header in re.finditer(rb"part \d+ (\d+) [0-9a-f]{64}\n", stored))
         again = self.succeed("sweep", "s.json", "--out", "out")
-        self.assertRegex(again.err, rf"resuming: ({kept}|{kept + 1}) of 900 simulations are done")
+        self.assertIn(f"resuming: {kept} of 900 simulations are done", again.err)
         self.assertEqual(names_in(self.folder / "out"), FINISHED)
 
 

@@ -4,6 +4,7 @@
 import csv
 import io
 import json
+import re
 
 from program import WIDE, ProgramTest, flowing, main, small
 
@@ -29,6 +30,18 @@ class Compare(ProgramTest):
                                r"sooner\.")
         self.assertIn("A: timeout 2 s", text)
         self.assertIn("B: timeout 1.5 s", text)
+
+    def test_the_sentence_has_the_ratio_of_the_table_where_that_has_estimates(self):
+        for side, loss in ("a", 0.02), ("b", 0.12):
+            self.write("s.json", {key: value for key, value in small().items() if key != "down_to"})
+            self.succeed("sweep", "s.json", "--set", f"loss={loss}", "--axis", "timeout=2s,6.5s", "--out", side,
+                         "--summary")
+            self.assertTrue((self.folder / side / "estimate.csv").exists())
+        text = self.succeed("compare", "a", "b", **WIDE).out
+        ratios = re.findall(r"B makes ([\d.,]+) times as many false alarms (\(.*?\))", flowing(text))
+        self.assertTrue(ratios, text)
+        for ratio in ratios:
+            self.assertRegex(text, rf"(?m)^ +B .* {re.escape(' '.join(ratio))}$")
 
     def test_fail_if_decides_the_exit_code_and_the_answer_comes_all_the_same(self):
         for arguments, code in [(("a.json", "b.json", "--fail-if", "worse"), 10),

@@ -28,8 +28,10 @@ double noticed_after(int members, bool of_sample) {
   const auto use = [&](std::size_t, const sweep::World& one, const flatline::qos::Tally& tally) {
     const flatline::qos::Measurer measurer(tally, flatline::sim::knowledge_of(one.scenario));
     const auto rows = sweep::judged_rows(one);
+    const auto most =
+        std::ranges::find(rows, flatline::State::majority, &flatline::sim::JudgedRow::state);
     const auto all =
-        measurer.measure(rows.back().tallied, one.scenario.duration, one.scenario.replications);
+        measurer.measure(most->tallied, one.scenario.duration, one.scenario.replications);
     mean = *all[flatline::qos::measure_index("detection_time_mean_s")].mean;
   };
   REQUIRE(sweep::execute_in_memory(std::span(&plan, 1), use, {}).outcome ==
@@ -42,7 +44,7 @@ double noticed_after(int members, bool of_sample) {
 TEST_CASE("a sample of a large team notices crashes as the whole team does") {
   const double all = noticed_after(300, false);
   // Gossip reaches all members of a sample a little sooner.
-  CHECK(noticed_after(300, true) == Approx(all).epsilon(0.12));
+  CHECK(noticed_after(300, true) == Approx(all).epsilon(0.05));
   // A real team of thirty has a shorter suspicion timeout than a sample of thirty.
   CHECK(noticed_after(30, false) < 0.75 * all);
 }

@@ -109,7 +109,8 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "sim/stream/forgetful_steering.hpp", "results/caches.hpp", "results/consequence.hpp",
           "report/input/judged_row.hpp", "scenario/lost_majority.hpp", "sim/leader_faults.hpp",
           "product_study/store_outage.hpp", "tune/request/logged_cluster.hpp", "sweep/kept_counts.hpp",
-          "study/folder_table.hpp", "report/grid/dial_lines.hpp", "conclusion/whole_curves.hpp"}
+          "study/folder_table.hpp", "report/grid/dial_lines.hpp", "conclusion/whole_curves.hpp",
+          "sweep/never_trusted.hpp", "rare/teams/team_links.hpp", "report/text/conclusion_notes.hpp"}
 
 # The folders of a module that has layers, from the lowest up. A file includes only its own folder and lower ones.
 LAYERS = {"tune": ["settings", "request", "trials", "products", "search", "output"]}

@@ -12,6 +12,7 @@
 #include "report/text/robustness_words.hpp"
 #include "results/consequence.hpp"
 #include "tune/output/advice_json.hpp"
+#include "tune/output/reasons.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/figures.hpp"
 #include "tune/settings/steps.hpp"
@@ -165,7 +166,9 @@ Cells row_of(const Advice& advice, const Candidate& one) {
     out.emplace_back("false_alarms_per_node_month_estimate", cell_of(one.estimate));
   if (advice.weighs_losses)
     out.emplace_back("time_lost_s_per_node_month", cell_of(one.time_lost_s));
-  out.emplace_back("broken", is_rate_unknown(advice, one) ? Cell() : std::int64_t{one.is_broken()});
+  out.emplace_back("broken", is_rate_unknown(advice, one) && !one.is_broken()
+                                 ? Cell()
+                                 : std::int64_t{one.is_broken()});
   if (!one.system && advice.form == Advice::Form::verdict) add_chosen_keys(advice, one, out);
   return out;
 }
@@ -176,7 +179,8 @@ void add_rates(const Advice& advice, const Candidate& one, Json& out) {
   if (one.lost) out["survives_lost_heartbeats"] = one.lost->survived;
   out["false_alarms_per_node_month"] = estimate_json(one.monthly, portable_number);
   if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = portable_number(one.estimate);
-  out["broken"] = is_rate_unknown(advice, one) ? Json(nullptr) : Json(one.is_broken());
+  out["broken"] =
+      is_rate_unknown(advice, one) && !one.is_broken() ? Json(nullptr) : Json(one.is_broken());
   if (advice.weighs_losses) out["time_lost_s_per_node_month"] = portable_number(one.time_lost_s);
   if (one.on_machines) out["on_machines"] = on_machines_json(one, portable_number);
   if (has_alarm_log(advice))
@@ -336,7 +340,9 @@ std::vector<std::string> comment_on(const Advice& advice) {
       "."};
   if (one.survives_s)
     out.push_back("It survives a pause of " + survives_text(one.survives_s) + ".");
-  if (one.is_broken()) out.emplace_back("It makes very many false alarms.");
+  if (one.is_broken())
+    out.emplace_back(one.defect == Defect::no_trust ? "It " + no_trust_text(advice) + "."
+                                                    : "It makes very many false alarms.");
   if (advice.standing != Standing::met)
     out.emplace_back("It is not proved that it meets all targets.");
   return out;

@@ -119,8 +119,8 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
                     lost_time_text(*one.time_lost_s)),
         Need::some);
   if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
-  if (advice_.standing == Standing::missed && target_count() > 0 && !advice_.unexplained &&
-      !has_other_cause())
+  if (advice_.standing == Standing::missed && target_count() > 0 &&
+      one.defect != Defect::no_trust && !advice_.unexplained && !has_other_cause())
     say(out_.lead, other_settings_sentence(advice_), Need::much);
   if (advice_.standing != Standing::met && base_ != nullptr && base_->is_now &&
       base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
@@ -143,7 +143,7 @@ std::string AdviceWriter::headline_for_axis(const Candidate& one, const std::str
   const auto is_low = [&](const Candidate& any) {
     return is_unshipped(advice_, any) && shipping_of(*any.system) == Shipping::below;
   };
-  const bool is_quiet = *one.monthly.mean * static_cast<double>(advice_.nodes) < 1;
+  const bool is_quiet = one.monthly.mean.value_or(1) * static_cast<double>(advice_.nodes) < 1;
   const std::string why =
       !is_quiet || is_low(one)
           ? "makes the fewest false alarms"
@@ -203,6 +203,7 @@ std::string AdviceWriter::headline(const Candidate& one) const {
                            ? fmt::format(" It misses {}.", your_targets())
                            : "");
   }
+  if (one.defect == Defect::no_trust) return fmt::format("As it is, {} cannot work.", name);
   const bool is_missed = advice_.standing == Standing::missed && target_count() > 0;
   if (advice_.form != Advice::Form::choices && advice_.keeps() && one.is_broken() && !is_missed)
     return headline_for_broken(one, name);
@@ -385,7 +386,7 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
                  : fmt::format("{}, on {}: {}{}.", capital(rates_.alarms()),
                                machines ? std::string(name_of(*machines)) + " machines"
                                         : "the assumed pauses",
-                               rate, limit);
+                               assumed_phrase(advice_, one, one.monthly.mean.value_or(0)), limit);
     }
     case Basis::scenario:
       return fmt::format("{}: {}{}.", capital(rates_.alarms()), rate, limit);

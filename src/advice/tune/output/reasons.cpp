@@ -23,6 +23,7 @@ namespace flatline::study {
 namespace {
 
 std::string defect_text(const Advice& advice, const Candidate& one) {
+  if (one.defect == Defect::no_trust) return no_trust_text(advice);
   if (one.defect == Defect::no_pause) return "survives no pause at all";
   const bool is_hourly = one.defect == Defect::hourly;
   const std::string nodes = report::readable_count(static_cast<double>(advice.nodes));
@@ -53,6 +54,28 @@ std::string mistaken_timeout(const Candidate& one) {
 
 }  // namespace
 
+std::string unseen_bound(const Advice& advice, double monthly, double unseen) {
+  constexpr double kFarMore = 3;
+  const RateWords rates(advice);
+  const double most = monthly + unseen;
+  return most > kFarMore * monthly && rates.number(most) != rates.number(0) ? rates.bound(most)
+                                                                            : "";
+}
+
+std::string assumed_phrase(const Advice& advice, const Candidate& one, double monthly) {
+  const RateWords rates(advice);
+  const std::string bound = unseen_bound(advice, monthly, one.unseen);
+  if (bound.empty()) return rates.phrase({monthly, {}, {}});
+  return fmt::format("{} to {} {}", rates.number(monthly), bound, rates.unit());
+}
+
+std::string no_trust_text(const Advice& advice) {
+  const bool leads = holds(std::vector<std::string>{"raft", "lease", "vrrp"}, advice.protocol);
+  return fmt::format(
+      "{}, even without faults: messages are lost, or answers take longer than the wait for them",
+      leads ? "cannot keep a single leader" : "never trusts some healthy nodes");
+}
+
 std::string lost_heartbeats_sentence(const Candidate& one) {
   if (!one.lost || one.always_suspects) return "";
   const auto [survived, timeout, next] = *one.lost;
@@ -79,18 +102,12 @@ void add_defects(const TuneRequest& request, Advice& advice) {
   const Candidate& base = advice.candidates[advice.base.value_or(*advice.chosen)];
   const bool opens_with_causes =
       advice.unexplained || (advice.causes && advice.causes->leading > 0 && !request.system);
-  if (one.is_broken() && !misses_rate(advice, one) && !opens_with_causes) {
+  if (one.is_broken() && one.defect != Defect::no_trust && !misses_rate(advice, one) &&
+      !opens_with_causes) {
     const bool follows_warning =
         advice.standing == Standing::missed || (advice.keeps() && !request.has_wish());
     advice.reasons.push_back((follows_warning ? "It " : "But it ") + defect_text(advice, one) +
                              ".");
-  }
-  // A node that is never trusted is never given up wrongly, so a dead network looks quiet.
-  if (advice.basis == Basis::assumed && !one.detection_p99.mean && !one.is_broken()) {
-    if (const auto& loss = request.base().world.default_link.loss; loss && loss->probability > 0)
-      advice.reasons.push_back(fmt::format(
-          "Do not rely on these rates: with a loss of {} %, this setting may not work at all.",
-          report::plain_number(100 * loss->probability)));
   }
   advice.calls_base_broken =
       base.is_broken() && !one.is_broken() && !advice.judges_alarms() && !advice.unexplained;

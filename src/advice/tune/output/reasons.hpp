@@ -37,4 +37,13 @@ void add_survival(const Advice& advice, report::ChartPage& page);
 /// For a search in which a shorter interval spared no false alarms.
 std::string why_not_more_often(const TuneRequest& request);
 
+/// The upper bound of a sum whose count saw nothing, if that is over 3 times the sum; else empty.
+std::string unseen_bound(const Advice& advice, double monthly, double unseen);
+
+/// An assumed rate of this candidate, with that bound: "0.008 to 2 a day".
+std::string assumed_phrase(const Advice& advice, const Candidate& one, double monthly);
+
+/// What a setting with Defect::no_trust does: "never trusts some healthy nodes, ...".
+std::string no_trust_text(const Advice& advice);
+
 }  // namespace flatline::study

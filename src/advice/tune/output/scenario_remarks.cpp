@@ -110,8 +110,8 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (!figures.counted_because.empty())
     all.push_back("These false alarms were counted, not estimated, because " +
                   figures.counted_because + ".");
-  if (!searched.on_one_offs.empty())
-    advice.reasons.push_back(searched.on_one_offs);
+  if (!searched.cautions.empty())
+    advice.reasons.push_back(searched.cautions);
   else if (!figures.tripped_by.empty())
     advice.reasons.push_back("This setting has false alarms during " + figures.tripped_by +
                              ". The rates omit such one-off faults.");

@@ -40,7 +40,7 @@ inline bool has_alarm_log(const Advice& advice) {
 
 /// A count that pauses do not explain says nothing about the rate of any other setting.
 inline bool is_rate_unknown(const Advice& advice, const Candidate& one) {
-  return advice.unexplained && !one.monthly.mean;
+  return (advice.unexplained || one.defect == Defect::no_trust) && !one.monthly.mean;
 }
 
 /// Whether an expected number of false alarms is so small that answers say "none".

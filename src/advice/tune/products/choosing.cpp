@@ -43,6 +43,10 @@ class Picker {
  private:
   Pick choose() {
     const bool has_wish = request_.has_wish();
+    // More patience does not help if no answer ever comes in time.
+    const std::size_t far = std::min(size() - 1, ladder_.start + 2 * kTenfold);
+    if (evaluator_.never_trusts(id(ladder_.start)) && evaluator_.never_trusts(id(far)))
+      return {ladder_.start};
     // No step is known to spare an alarm, so only a silence or a time limit moves the setting.
     // Nor is it advice to wait out the silences that all senders of a recording share.
     const bool is_shared = !has_wish && evaluator_.basis() == Basis::recording &&

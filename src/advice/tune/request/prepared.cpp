@@ -6,41 +6,20 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
-#include "flatline/study/few_nodes.hpp"
 #include "scenario/node_sample.hpp"
-#include "study/small_cluster.hpp"
 #include "sweep/estimated_plan.hpp"
+#include "sweep/never_trusted.hpp"
 #include "tune/request/question.hpp"
 #include "tune/settings/steps.hpp"
 
 namespace flatline::study {
 namespace {
 
-// Without a check that succeeds, the monitor suspects a node or has no opinion on it.
-bool trusts_a_node(sweep::World world) {
-  constexpr std::size_t kNodes = 8;
-  constexpr std::int64_t kChecks = 200;
-  scenario::Scenario& scenario = world.scenario;
-  const Duration check = std::max(scenario.push.interval, scenario.push.asks->timeout);
-  scenario.world.faults = {};
-  keep_few(scenario, kNodes);
-  scenario.node_sample = nullptr;
-  drop_unused_nodes(scenario);
-  scenario.down_to.reset();
-  scenario.replications = 1;
-  scenario.duration = std::min(check, kLongestTime / (2 * kChecks)) * kChecks;
-  const sweep::Plan plan = sweep::plan_of({std::move(world)});
-  bool is_trusted = false;
-  const auto use = [&](std::size_t, const sweep::World&, const qos::Tally& tally) {
-    for (std::size_t row = 0; row < tally.pair_rows; ++row) {
-      for (std::size_t b = 0; b < tally.common.size(); ++b) {
-        const qos::RowBatch& batch = tally.rows[row].batches[b];
-        is_trusted |= batch.unknown_ns + batch.suspected_ns < tally.common[b].both_up_ns;
-      }
-    }
-  };
-  sweep::execute_in_memory(std::span(&plan, 1), use, {});
-  return is_trusted;
+bool trusts_a_node(const sweep::World& world) {
+  const sweep::NeverTrusted never = sweep::never_trusted_in(world);
+  return std::ranges::any_of(judged_rows(world), [&](const sim::JudgedRow& row) {
+    return never[row.tallied].size() < world.scenario.push.from.size();
+  });
 }
 
 // A search learns nothing from checks that are never answered in time, however long it simulates.

@@ -8,9 +8,12 @@
 #include <memory>
 #include <utility>
 
+#include "conclusion/node_groups.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
 #include "rare/scripted.hpp"
+#include "sweep/axes.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/search/narrower.hpp"
 #include "tune/search/robust_choice.hpp"
@@ -51,6 +54,17 @@ detect::ParameterInfo interval_parameter() {
   return out;
 }
 
+Place last_of(const Narrower& narrower) {
+  const std::vector<Line>& lines = narrower.found().lines;
+  return {lines.size() - 1, lines.back().size() - 1};
+}
+
+// The names of the groups that even the last setting never trusts.
+std::string never_trusted_by(const TuneRequest& request) {
+  const sweep::Plan& plan = request.plans.front();
+  return joined(never_trusted_names(sweep::world_of_cell(plan, plan.cells - 1), ""), " and ");
+}
+
 class ScenarioSearch {
  public:
   ScenarioSearch(const TuneRequest& request, const Question& question, const TrialOptions& options)
@@ -84,15 +98,16 @@ class ScenarioSearch {
     }
     if (!decision) return std::nullopt;
     const Narrower narrower(request_, question_, swept, space);
-    if (!decision->place && !narrower.nearest() && !rare::has_one_offs(request_.base()))
-      fail_as_useless();
-    const Place place =
-        decision->place.value_or(Place{space.lines.size() - 1, space.lines.back().size() - 1});
+    const Place last = last_of(narrower);
+    if (!decision->place && !narrower.nearest() && !rare::has_one_offs(request_.base()) &&
+        !narrower.found().at(last).never_trusts)
+      fail_as_useless(request_);
+    const Place place = decision->place.value_or(last);
     Selection out = around(narrower, place);
     out.concluded = decision->standing;
     out.is_counted = swept.grid == counted;
     out.headline = decision->headline;
-    out.on_one_offs = decision->on_one_offs;
+    out.cautions = decision->cautions;
     out.robustness = decision->robustness;
     if (!is_estimated(request_)) return out;
     out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
@@ -222,7 +237,12 @@ class ScenarioSearch {
     narrower.narrow(Narrower::kAllLooks);
     const std::optional<Place> best = narrower.best();
     std::optional<Place> chosen = best ? best : narrower.nearest();
-    if (!chosen) fail_as_useless();
+    if (!chosen) {
+      if (!narrower.found().at(last_of(narrower)).never_trusts) fail_as_useless(request_);
+      Selection out = around(narrower, last_of(narrower));
+      out.cautions = "The nodes of " + never_trusted_by(request_) + " are never trusted.";
+      return out;
+    }
     // Then people ask how slow a setting would have to be.
     if (!best) narrower.extend(chosen->line);
     report::Robustness found;
@@ -324,7 +344,11 @@ Duration longest_time(const TuneRequest& request, const Question& question) {
   return std::min(kLongestTime / 8, std::max(request.base().push.interval * 1000, minutes(10)));
 }
 
-void fail_as_useless() {
+void fail_as_useless(const TuneRequest& request) {
+  if (const std::string names = never_trusted_by(request); !names.empty())
+    fail(kInvalid, "the nodes of " + names +
+                       " are never trusted, even without faults; expected links that let their "
+                       "messages through in time");
   fail(kInvalid,
        "every setting that was tried suspects healthy nodes all the time; expected a link that "
        "lets more heartbeats through, or longer times allowed by --within");

@@ -26,7 +26,7 @@ struct Selection {
   std::optional<Standing> concluded;  ///< The verdict of a sweep, if its conclusion has chosen.
   bool is_counted = false;            ///< That sweep has no "down_to".
   std::string headline;               ///< The opening sentences of that sweep.
-  std::string on_one_offs;            ///< What that sweep says about one-off faults.
+  std::string cautions;  ///< What that sweep says of one-off faults and useless settings.
   bool rests_on_tie = false;          ///< With any jitter, the chosen one would miss a target.
   std::optional<Shown> unlisted;      ///< A better setting, whose value is not listed.
   /// Null unless a conclusion or headroom has chosen.
@@ -37,7 +37,7 @@ struct Selection {
 Duration longest_time(const TuneRequest& request, const Question& question);
 
 /// Throws Failure(kInvalid): no setting that was tried is of any use.
-[[noreturn]] void fail_as_useless();
+[[noreturn]] void fail_as_useless(const TuneRequest& request);
 
 /// `given`: the plan before prepared(). Throws Failure.
 Selection best_setting(const TuneRequest& request, const sweep::Plan& given,

@@ -64,7 +64,8 @@ void take_worst(Figures& worst, const Figures& other) {
   worst.is_repeatable = worst.is_repeatable && other.is_repeatable;
   if (worst.counted_because.empty()) worst.counted_because = other.counted_because;
   if (worst.tripped_by.empty()) worst.tripped_by = other.tripped_by;
-  worst.always_suspects = worst.always_suspects || other.always_suspects;
+  for (const auto flag : {&Figures::always_suspects, &Figures::distrusts, &Figures::never_trusts})
+    worst.*flag = worst.*flag || other.*flag;
   for (std::size_t c = 0; c < qos::kCauses; ++c) worst.by_cause[c] += other.by_cause[c];
   if (worst.majority && other.majority) take_larger(*worst.majority, *other.majority);
 }

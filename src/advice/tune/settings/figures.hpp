@@ -39,6 +39,8 @@ struct Figures : Sight {
   Duration interval{};               ///< Of the heartbeats.
   std::vector<qos::Estimate> asked;  ///< One for each target.
   bool always_suspects = false;      ///< It suspects at more than one heartbeat in ten.
+  /// It suspects healthy nodes most of the time, or never trusts some. So it misses every target.
+  bool distrusts = false, never_trusts = false;
   std::array<std::int64_t, qos::kCauses> by_cause{};  ///< In proportion to the false alarms.
   std::optional<Sight> majority;       ///< If most of several monitors have to agree.
   std::string time_state, rate_state;  ///< Of the times and of `monthly`.

@@ -325,6 +325,8 @@ std::vector<Site> sites_of(const TuneRequest& request) {
       sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});
     }
   }
+  const auto is_unsafe = [](const Site& site) { return sweep::has_two_holders(site.scenario()); };
+  if (!std::ranges::all_of(sites, is_unsafe)) std::erase_if(sites, is_unsafe);
   return sites;
 }
 

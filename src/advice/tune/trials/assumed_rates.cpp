@@ -105,7 +105,7 @@ bool SettingEvaluator::needs_network(Id id) {
 qos::Estimate SettingEvaluator::assumed_rate(Id id, const std::string& state,
                                              const scenario::Scenario& stops) {
   const double stopped = tolerance(id, Interruption::stop, state).monthly(stops);
-  qos::Estimate rest;
+  qos::Estimate rest{0, 0, 0};
   if (needs_network(id)) {
     id = over_network(id);
     rest = network(id).monthly;
@@ -116,7 +116,13 @@ qos::Estimate SettingEvaluator::assumed_rate(Id id, const std::string& state,
     }
   }
   return {stopped + rest.mean.value_or(0), stopped * (1 - kCurveError) + rest.lo.value_or(0),
-          stopped * (1 + kCurveError) + rest.hi.value_or(0)};
+          rest.hi ? std::optional(stopped * (1 + kCurveError) + *rest.hi) : std::nullopt};
+}
+
+double SettingEvaluator::unseen_rate(Id id) {
+  if (!needs_network(id)) return 0;
+  const qos::Estimate& rate = network(over_network(id)).monthly;
+  return rate.mean > 0 ? 0 : rate.hi.value_or(0);
 }
 
 const qos::Estimate& SettingEvaluator::assumed_rate(Id id) {

@@ -50,7 +50,9 @@ class CellRows {
       const TargetJudged one = judge.judge({0, rows_.size()}, t);
       out.asked.push_back(one.row ? one.measured : qos::Estimate{{}, kNoSuchState, kNoSuchState});
     }
-    out.always_suspects = rated.always_suspects();
+    out.never_trusts = rated.never_trusts() || timed.never_trusts();
+    out.distrusts = out.never_trusts || rated.mostly_suspects();
+    out.always_suspects = out.never_trusts || rated.always_suspects();
     const std::vector<double> shares = rated.cause_shares();
     for (std::size_t c = 0; c < std::min(shares.size(), qos::kCauses); ++c)
       out.by_cause[c] = std::llround(kCauseParts * shares[c]);

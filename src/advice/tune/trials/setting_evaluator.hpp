@@ -68,6 +68,7 @@ class SettingEvaluator {
   bool is_quiet(Id id);
   /// Whether the user has said which false alarms are acceptable, by a limit or by their cost.
   [[nodiscard]] bool judges_alarms() const;
+  bool never_trusts(Id id);
   bool is_broken(Id id) { return defect(id) != Defect::none; }
   /// Seconds per node and month. REQUIRES: the question has losses.
   double time_lost(Id id);
@@ -126,6 +127,7 @@ class SettingEvaluator {
   const Figures& network(Id id);
   qos::Estimate assumed_rate(Id id, const std::string& state, const scenario::Scenario& stops);
   const qos::Estimate& assumed_rate(Id id);
+  double unseen_rate(Id id);
   const ByMachines& assumed_on_machines(Id id, const systems::System& system);
   std::optional<ByMachines> on_machines(Id id);
   bool is_more_fragile(Id id);

@@ -12,9 +12,9 @@
 namespace flatline::study {
 namespace {
 
-// Nearly all crashes strike a node that is suspected already, and so take no time to detect.
+// Nearly all crashes strike a node that is suspected already, or some nodes are never trusted.
 bool has_no_time(const Figures& figures) {
-  return figures.detection_p99.mean == 0.0;
+  return figures.detection_p99.mean == 0.0 || figures.never_trusts;
 }
 
 }  // namespace
@@ -24,6 +24,7 @@ bool SettingEvaluator::judges_alarms() const {
 }
 
 Defect SettingEvaluator::defect(Id id) {
+  if (never_trusts(id)) return Defect::no_trust;
   const qos::Estimate rate = monthly(id);
   const double hourly = kHoursOfMonth / static_cast<double>(request_.nodes());
   if (node_months_) {
@@ -109,6 +110,12 @@ bool SettingEvaluator::is_quick(Id id) {
   return true;
 }
 
+// A search asks this of many steps, so it spares the simulation where a record or a calm link
+// rules the case out.
+bool SettingEvaluator::never_trusts(Id id) {
+  return basis_ != Basis::recording && needs_network(id) && figures(id).never_trusts;
+}
+
 bool SettingEvaluator::is_too_noisy(Id id) {
   for (std::size_t t = 0; t < request_.targets.size(); ++t) {
     if (request_.targets[t].is_rate() && judged_rate(id, t).standing == Standing::missed)
@@ -129,6 +136,7 @@ bool SettingEvaluator::survives_enough(Id id) {
 
 bool SettingEvaluator::is_quiet(Id id) {
   if (!judges_alarms()) return !is_broken(id);
+  if (never_trusts(id)) return false;
   for (std::size_t t = 0; t < request_.targets.size(); ++t) {
     const scenario::Target& target = request_.targets[t];
     if (!target.is_rate()) continue;
@@ -184,7 +192,10 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
 
   out.monthly = monthly(id);
   if (!has_stops_apart_) out.by_cause = found.by_cause;
-  if (basis_ == Basis::assumed) out.on_machines = on_machines(id);
+  if (basis_ == Basis::assumed) {
+    out.on_machines = on_machines(id);
+    out.unseen = unseen_rate(id);
+  }
   if (node_months_) out.count = count(id);
   if (const auto alarms = can_prove() ? std::nullopt : estimate(id))
     out.estimate = *alarms / *node_months_;
@@ -193,8 +204,18 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
   }
   for (const systems::Silence& silence : request_.survives)
     out.targets.push_back(judged_silence(id, silence));
-  for (const JudgedFigure& one : out.targets) out.standing = std::max(out.standing, one.standing);
-  out.defect = defect(id);
+  for (JudgedFigure& one : out.targets) {
+    if (found.distrusts) one.standing = Standing::missed;
+    if (found.never_trusts) one.found = {};
+    out.standing = std::max(out.standing, one.standing);
+  }
+  if (found.never_trusts) {
+    out.standing = Standing::missed;
+    out.on_machines.reset();
+    out.survives_s.reset();
+    if (!node_months_) out.monthly = {};
+  }
+  out.defect = found.never_trusts ? Defect::no_trust : defect(id);
   if (question_.losses && std::isfinite(time_lost(id))) out.time_lost_s = time_lost(id);
   return out;
 }

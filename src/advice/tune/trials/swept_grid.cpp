@@ -3,12 +3,15 @@
 
 #include "tune/trials/swept_grid.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <memory>
 #include <utility>
 
 #include "conclusion/decision.hpp"
 #include "flatline/study/dial.hpp"
+#include "report/text/conclusion_notes.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/next_step.hpp"
 #include "report/text/one_off_words.hpp"
@@ -122,9 +125,13 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   if (place == place_of_cell.end()) return std::nullopt;
   const bool would_estimate =
       has_few_alarms(conclusion.grid, table_) && plan_of_own_estimate(plan_, judging);
+  std::vector cautions{report::outlasting_sentences(conclusion),
+                       report::never_trusted_sentence(conclusion),
+                       report::two_holders_sentence(conclusion)};
+  std::erase(cautions, "");
   return Decision{place->second,
                   best->apart.standing,
-                  report::outlasting_sentences(conclusion),
+                  fmt::format("{}", fmt::join(cautions, " ")),
                   would_estimate || best->apart.standing == Standing::undecided ||
                       report::is_quietest_unknown(conclusion),
                   conclusion.robustness,

@@ -44,7 +44,7 @@ class SweptGrid {
   struct Decision {
     std::optional<Place> place;               ///< Empty if the sweep finds no setting usable.
     Standing standing = Standing::undecided;  ///< Without one-off faults.
-    std::string on_one_offs;                  ///< What the sweep says about them. May be empty.
+    std::string cautions;  ///< On one-off faults and useless settings. May be empty.
     bool is_open = false;  ///< Rarer false alarms could change the choice or its verdict.
     std::shared_ptr<const report::Robustness> robustness = {};
     std::string headline = {};

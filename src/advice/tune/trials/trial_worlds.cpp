@@ -18,6 +18,7 @@
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "study/small_cluster.hpp"
+#include "sweep/axes.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
@@ -220,7 +221,8 @@ Duration warm_up_for_cells(const sweep::World& world) {
   for (const sweep::Cell& cell : world.cells)
     samples = std::max(samples, detect::samples_wanted(*cell.judged.info, cell.judged.setting));
   return world.scenario.warm_up.value_or(
-      sim::automatic_warm_up(samples, world.scenario.push.interval));
+      std::max(sim::automatic_warm_up(samples, world.scenario.push.interval),
+               sweep::time_to_elect(world.scenario)));
 }
 
 bool may_alarm_by_itself(const Scenario& scenario) {

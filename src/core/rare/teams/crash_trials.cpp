@@ -14,6 +14,7 @@
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/episodes.hpp"
+#include "rare/model_queries.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "rare/teams/team_faults.hpp"
@@ -35,7 +36,6 @@ constexpr double kCheapNs = 6e7, kPatientNs = 1e9;
 struct Victims {
   std::vector<NodeId> nodes;
   double weight = 0;
-  std::optional<random::Sampler> down = {};  // Empty: they stay down until they are detected.
   bool is_timing_only = false;
   bool with_leader = false;  // whoever that is
 };
@@ -54,9 +54,8 @@ std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faul
     const world::Process process =
         world::random_process(fault.mean_time_between, fault.variation, fault.down);
     const double in_run = team.scenario.duration.seconds() / std::max(process.mean_gap_s, 1e-9);
-    const auto down = fault.is_timing_only ? std::nullopt : std::optional(process.length);
-    for (const NodeId node : fault.target.nodes) add({{node}, in_run, down, fault.is_timing_only});
-    for (const world::Place& place : fault.target.places) add({place.nodes, in_run, down});
+    for (const NodeId node : fault.target.nodes) add({{node}, in_run, fault.is_timing_only});
+    for (const world::Place& place : fault.target.places) add({place.nodes, in_run});
   }
   std::map<Duration, std::vector<NodeId>> by_instant;
   std::set<Duration> of_leader;
@@ -68,7 +67,7 @@ std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faul
       nodes.push_back(fault.node);
     }
   }
-  for (const auto& [at, nodes] : by_instant) add({nodes, 1, {}, false, of_leader.contains(at)});
+  for (const auto& [at, nodes] : by_instant) add({nodes, 1, false, of_leader.contains(at)});
   for (std::size_t i = 0, n = plan.empty() ? team.watched.size() : 0; i < n; ++i)
     plan.push_back({{team.watched[i]}, 1});
   return plan;
@@ -152,12 +151,14 @@ struct CalmCrashes {
 // member leads, one cluster has many experiments, so that each finds it with a past.
 class CrashExperiments {
  public:
-  CrashExperiments(const TeamWorld& team, const OpenEndedWorld& world, const CalmCrashes& calm,
-                   std::vector<Victims> plan)
+  // With `links`, their outages are faults, and `world` has no bursts.
+  CrashExperiments(const TeamWorld& team, const OpenEndedWorld& world, const TeamLinks* links,
+                   const CalmCrashes& calm, std::vector<Victims> plan)
       : team_(team),
         world_(world),
+        links_(links),
         calm_(calm),
-        faults_(team, world, nullptr, calm.patience, kNegligible),
+        faults_(team, world, links, calm.patience, kNegligible),
         plan_(std::move(plan)),
         usual_wait_(calm.patience * 3 / 2 + team.pace * 5) {}
 
@@ -180,7 +181,7 @@ class CrashExperiments {
     // The faults may name only members that never lead.
     if (number == kClustersWithoutCrash && crashes_ == 0) plan_ = crash_plan(team_, {});
     SequentialDraws draws = team_.draws_of(number);
-    TeamScript script(nullptr, draws);
+    TeamScript script(links_, team_.draws_of(~number));
     const std::vector<Slot> slots = slots_in(script, draws);
     sim::ShortRun run(world_.prepared, team_.settings, number, &script);
     std::vector<sim::JudgedRow> never;
@@ -268,10 +269,11 @@ class CrashExperiments {
     return sum > 0 ? &plan_[draws.pick(weights, sum)] : nullptr;
   }
 
-  // Returns when the victims are back. If they stay down, `never` gets the rows that missed them.
+  // The victims stay down until they are detected, whatever the scenario's `down` is. Returns when
+  // they are back. If that is never, `never` gets the rows that missed them.
   SimInstant experiment(sim::ShortRun& run, const Slot& slot, SequentialDraws& draws,
                         std::vector<sim::JudgedRow>& never) {
-    constexpr std::int64_t kPatiences = 30, kShortestDown = 3;
+    constexpr std::int64_t kPatiences = 30, kLongWaits = 3;
     const Victims* const picked = slot.is_timed ? pick(run, draws) : nullptr;
     // A leader that the scenario's crashes spare makes way for another.
     std::vector<NodeId> victims = picked != nullptr ? picked->nodes : std::vector<NodeId>();
@@ -293,21 +295,20 @@ class CrashExperiments {
     crashes_ += picked != nullptr ? 1 + further : 0;
     for (const auto& [end, skipped] : slot.cuts)
       run.skip(slot.crash + (end - SimInstant{}), skipped);
-    SimInstant limit =
+    // A failover may be tried again only after minutes. Once a few crashes have outlasted so long a
+    // wait, the others need not show that again.
+    const SimInstant limit =
         std::min(slot.over, slot.crash + time_of(team_.pace.seconds() * kLongestTrial)) +
-        calm_.patience * kPatiences;
-    // As in a long run, a crash ends in time even if it is not detected. But one that ends before a
-    // calm team can detect it would tell nothing.
-    const Duration shortest = calm_.patience * kShortestDown;
-    const bool ends = picked != nullptr && picked->down;
-    if (ends && picked->down->mean_seconds() > shortest.seconds()) {
-      const Duration down = std::max(shortest, Duration{(*picked->down)(draws.bits())});
-      limit =
-          std::min(limit, slot.crash + (in_trial(SimInstant{} + down, slot.cuts) - SimInstant{}));
-    }
+        std::max(calm_.patience * kPatiences,
+                 undetected_ < kLongWaits ? faults_.longest() : Duration{});
     std::vector<sim::JudgedRow> open = calm_.reached;
     const SimInstant last = await(run, awaited, team_.pace, slot.crash, limit, open);
-    if (!open.empty() && !ends) {
+    // A team that has a new leader has skipped the states that are still open.
+    const auto is_last = [](const sim::JudgedRow& row) { return row.state == State::replaced; };
+    const bool is_over =
+        std::ranges::any_of(calm_.reached, is_last) && std::ranges::none_of(open, is_last);
+    if (!open.empty() && !is_over) {
+      ++undetected_;
       // A pair also sees nothing if its monitor is among the victims.
       std::ranges::copy_if(open, std::back_inserter(never), [&](const sim::JudgedRow& row) {
         return victims.size() == 1 || row.state > State::dead;
@@ -320,6 +321,7 @@ class CrashExperiments {
 
   const TeamWorld& team_;
   const OpenEndedWorld& world_;
+  const TeamLinks* links_;
   const CalmCrashes& calm_;
   TeamFaults faults_;
   std::vector<Victims> plan_;
@@ -327,7 +329,7 @@ class CrashExperiments {
   std::vector<double> past_rates_;  // by band
   double past_ = 0;                 // faults before each experiment, on average
   std::size_t at_once_ = victims_at_once(team_, plan_);
-  std::uint32_t crashes_ = 0;
+  std::uint32_t crashes_ = 0, undetected_ = 0;
   double work_ = calm_.work;
 };
 
@@ -339,6 +341,15 @@ bool is_uneven(const TeamWorld& team) {
     return fault.target != nullptr ? fault.target->nodes.size() < team.members.size() : true;
   };
   return std::ranges::any_of(list_of(model.faults), spares_some);
+}
+
+// Whether a burst of loss can take several heartbeats. A short run by itself would meet too few of
+// those, because it is over, or has stopped waiting, before the next one comes.
+bool has_outages(const TeamWorld& team) {
+  const auto is_long = [&](const world::LinkRule& rule) {
+    return has_bursts(rule) && (rule.loss->bursts->laws || rule.loss->bursts->bad_mean > team.pace);
+  };
+  return world::any_link_rule(team.scenario.world, is_long) && !has_too_many_kinds(team.scenario);
 }
 
 // Detectors report their verdicts only later, so ever longer runs are tried until all detect.
@@ -380,14 +391,17 @@ double expected_crashes_ns(const scenario::Scenario& scenario) {
 
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
                                             const std::vector<scenario::JudgedSetting>& settings,
-                                            double budget_ns, bool is_patient) {
+                                            double budget_ns, bool is_patient,
+                                            std::int64_t wanted) {
   const random::KeptLaws kept;
   const scenario::Scenario recurring = recurring_part(scenario);
   TeamWorld team(recurring, settings);
-  const OpenEndedWorld world(recurring);
+  const std::optional links = has_outages(team) ? std::optional(TeamLinks(team)) : std::nullopt;
+  const OpenEndedWorld world(links ? without_bursts(recurring) : recurring);
   const CalmCrashes calm(team, world, budget_ns / 4);
   if (calm.reached.empty()) return std::nullopt;
-  CrashExperiments experiments(team, world, calm, crash_plan(team, scenario.world.faults));
+  CrashExperiments experiments(team, world, links ? &*links : nullptr, calm,
+                               crash_plan(team, scenario.world.faults));
   // A fault of the past costs about as much as a calm crash. It gets only what the budget can
   // spare.
   if (team.has_leader() && is_uneven(team)) {
@@ -398,7 +412,9 @@ std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
   qos::Tally all;
   for (std::uint32_t number = 0; number == 0 || experiments.work() < budget_ns; ++number) {
     const std::uint32_t crashes = experiments.crashes();
-    if (crashes >= kMost || (crashes >= kEnough && experiments.work() > cheap_ns)) break;
+    const bool is_enough =
+        crashes >= kMost || (crashes >= kEnough && experiments.work() > cheap_ns);
+    if (is_enough && crashes >= wanted) break;
     if (number == 2 * CrashExperiments::kClustersWithoutCrash && crashes == 0) break;
     qos::Tally one = experiments.run(number);
     one.first_batch = number % one.all_batches;

@@ -11,7 +11,6 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "flatline/qos/scaled.hpp"
-#include "flatline/world/network.hpp"
 #include "rare/group_estimate.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/fault_trials.hpp"
@@ -33,11 +32,6 @@ constexpr double kLongBudget = 6e9;  // for Precision::side_at_length
 Scenario without_faults(Scenario scenario) {
   scenario.world.faults = {};
   return scenario;
-}
-
-bool has_too_many_kinds(const Scenario& scenario) {
-  const std::vector<std::size_t> kinds = world::kinds_of_nodes(scenario.world);
-  return *std::ranges::max_element(kinds) >= TeamLinks::kMostKinds;
 }
 
 // Jitter and wrong clocks can cause a false alarm even on perfect links.
@@ -113,10 +107,10 @@ class TeamEstimate {
                     std::min(4 + runs / 2.0, work > 0 ? usual_budget_ / 8 * runs / work : 2)))
         return std::nullopt;
     }
-    const double lowest = kLowest * task_.down_to, kept = share_kept_by_loss();
+    const double lowest = kLowest * task_.down_to;
     for (const sim::JudgedRow& row : team_.rows) {
-      auto [rate, stratum, forced_share, lasting_share] = rate_of(row);
-      if (rate.monthly.lo) *rate.monthly.lo *= plain_exp(forced_share * plain_log(kept));
+      auto [rate, stratum, calm_share, is_forced, lasting_share] = rate_of(row);
+      allow_for_past(rate.monthly, calm_share, is_forced);
       out[row.tallied] = *rate.monthly.hi < lowest
                              ? VouchedRate{{{std::nullopt, std::nullopt, lowest}}, {}}
                              : VouchedRate{rate, {}, lasting_share};
@@ -290,7 +284,7 @@ class TeamEstimate {
     std::optional<std::size_t> next;
     std::tuple<double, bool, double> most{work_ / budget_, true, HUGE_VAL};
     for (const sim::JudgedRow& row : team_.rows) {
-      const auto [rate, stratum, forced_share, lasting_share] = rate_of(row);
+      const auto [rate, stratum, calm_share, is_forced, lasting_share] = rate_of(row);
       const std::tuple own(
           budget_share_for(row, rate.monthly), is_main(row),
           (*rate.monthly.hi - rate.monthly.lo.value_or(0)) / (*rate.monthly.hi + task_.down_to));
@@ -301,37 +295,52 @@ class TeamEstimate {
     return next;
   }
 
-  // Forced trials of loss begin with a new cluster, but loss gives a cluster a past too. This is
-  // how much of their rate a long run keeps at least. If links differ, a leader with good links may
-  // stay.
-  //
-  // A follower of etcd keeps its random timeout until the next election. A short timeout ends its
-  // own term sooner, so a long run has fewer false alarms than trials with fresh timeouts. If r is
-  // the rate for the shortest timeout among the followers, the ratio is 1 / (E[r] x E[1 / r]).
-  [[nodiscard]] double share_kept_by_loss() const {
+  // Trials of loss have a young cluster, but loss gives a cluster a past too. If links differ, a
+  // leader with good links may stay. And a follower of etcd keeps its drawn timeout until the next
+  // election. The upper bound stays that of a young cluster, which a restart brings back.
+  void allow_for_past(qos::Estimate& rate, double calm_share, bool is_forced) const {
     constexpr double kNextToNothing = 1e-3;
-    if (team_.has_past() && !team_.scenario.world.links.empty()) return kNextToNothing;
+    const bool is_uneven = team_.has_past() && !team_.scenario.world.links.empty();
     const auto* raft = std::get_if<protocol::RaftSettings>(&team_.scenario.watch);
-    if (raft == nullptr || raft->product != protocol::RaftSettings::Product::etcd) return 1;
-    const std::int64_t ticks = raft->election_timeout.ns / team_.pace.ns;
+    const double kept = raft != nullptr && raft->product == protocol::RaftSettings::Product::etcd
+                            ? share_kept_by_timeouts(*raft, is_forced ? 0 : past_.longest_past_s())
+                            : 1;
+    if (rate.lo)
+      *rate.lo *= plain_exp(calm_share * plain_log(is_uneven && is_forced ? kNextToNothing : kept));
+    // Without pre-vote every false alarm ends the term, as the formula takes it.
+    if (rate.mean && kept < 1 && !is_uneven && !raft->pre_vote)
+      *rate.mean *= 1 - calm_share * (1 - kept);
+  }
+
+  // A short timeout ends its own term sooner, so an old cluster mostly has long ones. This is its
+  // rate over that of a cluster of the given age. If a term lasts T, with the rate r of its
+  // shortest timeouts, these are 1 / E[T] and about P(T < age) / E[min(T, age)].
+  [[nodiscard]] double share_kept_by_timeouts(const protocol::RaftSettings& raft,
+                                              double age_s) const {
+    const std::int64_t ticks = raft.election_timeout.ns / team_.pace.ns;
+    const auto followers = static_cast<double>(team_.members.size() - 1);
     const auto none_below = [&](std::int64_t more) {
-      double chance = 1;
-      for (std::size_t m = 1; m < team_.members.size(); ++m)
-        chance *= 1 - static_cast<double>(more) / static_cast<double>(ticks);
-      return chance;
+      const double one = 1 - static_cast<double>(more) / static_cast<double>(ticks);
+      return one > 0 ? plain_exp(followers * plain_log(one)) : 0;
     };
     const double loss = links_.of(team_.members[0], team_.members[1]).loss;
-    double mean = 0, mean_inverse = 0, by_loss = 1 / team_.pace.seconds();
+    double term_s = 0, ended = 0, lived_s = 0, by_loss = 1 / team_.pace.seconds();
     for (std::int64_t tick = 1; tick < 2 * ticks; ++tick, by_loss *= loss) {
       if (tick < ticks) continue;
-      double rate = by_loss + 1e-200;
+      const double share = none_below(tick - ticks) - none_below(tick - ticks + 1);
+      if (!(share > 0)) continue;
+      const double tied =
+          followers * none_below(tick - ticks) / static_cast<double>(2 * ticks - tick) / share;
+      double rate = tied * by_loss * (1 - loss) * loss + 1e-200;
       for (const LengthBand& band : faults_.bands())
         rate += band.outer.above >= team_.pace * (tick - 1) ? band.per_second : 0;
-      const double share = none_below(tick - ticks) - none_below(tick - ticks + 1);
-      mean += share * rate;
-      mean_inverse += share / rate;
+      const double in_age = rate * std::max(age_s, 1.0);
+      const double ends = in_age < 1e-6 ? in_age : 1 - plain_exp(-std::min(in_age, 40.0));
+      term_s += share / rate;
+      ended += share * ends;
+      lived_s += share * ends / rate;
     }
-    return 1 / (mean * mean_inverse);
+    return std::min(1.0, lived_s / ended / term_s);
   }
 
   // What the runs that were made for a stratum took. Other strata may have trials in them too.

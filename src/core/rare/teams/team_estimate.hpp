@@ -37,10 +37,11 @@ Duration patience_of_team(const scenario::Scenario& steady,
 /// A time of 99 % has an upper bound only from this many crashes on: 0.99^368 < 0.025.
 inline constexpr std::int64_t kCrashesForBound = 368;
 /// The tally of members that crash amid the scenario's recurring faults. The experiments stop early
-/// once their events would take about `budget_ns`. Empty if none is detected. REQUIRES: a team.
+/// once their events would take about `budget_ns`. Empty if none is detected. They go on until
+/// there are `wanted` crashes, if that is more than usual. REQUIRES: a team.
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
                                             const std::vector<scenario::JudgedSetting>& settings,
-                                            double budget_ns, bool is_patient = false);
+                                            double budget_ns, bool is_patient, std::int64_t wanted);
 /// About how many nanoseconds they take if their budget is enough.
 double expected_crashes_ns(const scenario::Scenario& scenario);
 

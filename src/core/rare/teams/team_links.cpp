@@ -59,6 +59,11 @@ void TeamLinks::add(const TeamWorld& team, const world::LinkLaw& given) {
   }
 }
 
+bool has_too_many_kinds(const scenario::Scenario& scenario) {
+  return std::ranges::any_of(world::kinds_of_nodes(scenario.world),
+                             [](auto kind) { return kind >= TeamLinks::kMostKinds; });
+}
+
 scenario::Scenario without_bursts(scenario::Scenario scenario) {
   // A link over TCP sends again only if it can lose.
   static constexpr double kHardlyEver = 1e-15;

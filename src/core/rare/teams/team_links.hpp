@@ -47,6 +47,8 @@ class TeamLinks {
   bool loses_ = false, has_lasting_delays_ = false, has_brief_contacts_ = false;
 };
 
+bool has_too_many_kinds(const scenario::Scenario& scenario);
+
 /// The same links with the loss of their good times. A TeamScript adds the bursts.
 scenario::Scenario without_bursts(scenario::Scenario scenario);
 

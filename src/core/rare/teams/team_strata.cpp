@@ -73,7 +73,8 @@ class RowSum {
     // Likelihood ratios are skewed, so a sample of them mostly shows too little of their variance.
     if (taken == TeamStrata::kForced) variances_[taken] *= 2;
     unseen_[taken] += hidden;
-    of_forced_ = taken == TeamStrata::kForced ? mean_ : 0;
+    of_calm_ = mean_;
+    is_forced_ = taken == TeamStrata::kForced;
   }
 
   // The bands [first, end) of one fault, from the longest down.
@@ -128,7 +129,8 @@ class RowSum {
     }
     rate = interval_around(mean_, variance);
     rate.hi = mean_ + std::sqrt(hidden + (*rate.hi - mean_) * (*rate.hi - mean_));
-    out.forced_share = std::min(1.0, of_forced_ / mean_);
+    out.calm_share = std::min(1.0, of_calm_ / mean_);
+    out.is_forced = is_forced_;
     out.lasting_share = std::clamp(lasting_ / mean_, 0.0, 1.0);
     double caused = 0;
     for (const double part : by_cause_) caused += std::max(0.0, part);
@@ -161,8 +163,8 @@ class RowSum {
   const TeamStrata& strata_;
   const std::vector<TeamStratum>& all_;
   std::size_t row_;
-  double at_once_, mean_ = 0, of_forced_ = 0, lasting_ = 0;
-  bool wants_count_ = false;
+  double at_once_, mean_ = 0, of_calm_ = 0, lasting_ = 0;
+  bool wants_count_ = false, is_forced_ = false;
   std::vector<double> variances_, unseen_, weights_;  // by stratum
   std::array<double, qos::kCauses> by_cause_{};
 };

@@ -74,7 +74,8 @@ struct TeamStrata {
 struct TeamRate {
   Rate rate;
   std::size_t least_known = 0;  ///< The stratum in which work narrows the interval most.
-  double forced_share = 0;      ///< Of the rate, that comes from forced loss.
+  double calm_share = 0;        ///< Of the rate, that comes without a fault.
+  bool is_forced = false;       ///< That part comes from forced loss, and not from the count.
   double lasting_share = 0;
 };
 

@@ -273,7 +273,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   Choice out;
   out.settings = all.size();
   if (!asked.limits.empty()) out.meeting = filtered(all, is_met).size();
-  Candidates usable = filtered(all, [](const GridPoint& p) { return !p.always_suspects; });
+  Candidates usable = filtered(all, is_usable);
   if (usable.empty() || limit_without_state(grid, asked) != nullptr) return out;
   const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
   if (out.meeting == 0 && !std::ranges::all_of(usable, is_blind)) std::erase_if(usable, is_blind);

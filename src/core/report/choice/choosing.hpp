@@ -11,13 +11,16 @@ using Candidates = std::vector<const GridPoint*>;
 
 inline constexpr double kRoundingOfLimit = 1 + 1e-4;
 
+inline bool is_usable(const GridPoint& point) {
+  return !point.always_suspects && !point.is_ruled_out;
+}
 /// Whether the setting gives exit code 0: it is usable, and meets the targets with one-off faults.
 inline bool passes(const GridPoint& point) {
-  return !point.always_suspects && point.counted.standing == Standing::met;
+  return is_usable(point) && point.counted.standing == Standing::met;
 }
 /// Whether it is usable, and meets the targets without them.
 inline bool is_met(const GridPoint& point) {
-  return !point.always_suspects && point.apart.standing == Standing::met;
+  return is_usable(point) && point.apart.standing == Standing::met;
 }
 
 /// Whether the choice surely meets the targets, or the limit that holds without any.

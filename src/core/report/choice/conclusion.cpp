@@ -49,8 +49,10 @@ GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   for (const auto holds : {&GridPoint::outlasts, &GridPoint::is_fast_enough,
                            &GridPoint::seems_quiet, &GridPoint::is_surely_quiet})
     out.*holds = a.*holds && b.*holds;
-  for (const auto holds : {&GridPoint::always_suspects, &GridPoint::misses_crashes,
-                           &GridPoint::splits, &GridPoint::has_unforeseen_crashes})
+  for (const auto holds :
+       {&GridPoint::always_suspects, &GridPoint::misses_crashes, &GridPoint::splits,
+        &GridPoint::has_unforeseen_crashes, &GridPoint::never_trusts, &GridPoint::has_two_holders,
+        &GridPoint::is_ruled_out})
     out.*holds = a.*holds || b.*holds;
   return out;
 }

@@ -88,6 +88,8 @@ struct Robustness {
   bool counts_loss = false;                   ///< The estimate of its team cannot force loss.
   bool omits_restarts = false;  ///< The estimate leaves out crashes that can cause false alarms.
   std::string lost_majority;    ///< Why some crashes have no failover, if that is plain.
+  /// The groups that the first setting with GridPoint::never_trusts never trusts.
+  std::vector<std::string> never_trusted;
   std::vector<GridPoint> worse_line;  ///< The choice and its neighbours in a worse world.
   /// By cell: the settings that headroom has picked for the contenders that lost.
   std::map<std::int64_t, RivalHeadroom> rivals;

@@ -152,6 +152,10 @@ class GridReader {
     grid_.reasons_to_count.resize(reasons_.size());
     for (const auto& [reason, id] : reasons_) grid_.reasons_to_count[id] = reason;
     take_facts();
+    const bool has_safe = std::ranges::any_of(grid_.points, [](const GridPoint& point) {
+      return !point.has_two_holders && !point.always_suspects;
+    });
+    for (GridPoint& point : grid_.points) point.is_ruled_out = has_safe && point.has_two_holders;
     name_points();
     assign_roles(grid_, asked_);
     return std::move(grid_);
@@ -197,7 +201,9 @@ class GridReader {
       hold_against(limit, at ? rows[*at].of(limit.measure) : Estimate{}, point);
     }
     const Row& row = rows[rate_at.value_or(0)];
-    point.always_suspects = row.always_suspects();
+    point.never_trusts = row.never_trusts() || (time_at && rows[*time_at].never_trusts());
+    point.always_suspects = row.always_suspects() || point.never_trusts;
+    point.has_two_holders = input_.facts && input_.facts->two_holders.contains(row.cell);
     point.outlasts =
         rate_at && !tripped.is_unknown && tripped.by.size() == (tripped.is_by_restarts ? 1 : 0);
     point.cell = row.cell;

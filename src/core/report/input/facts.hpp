@@ -5,6 +5,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,7 @@ struct Facts {
   /// By cell: its rows if a heartbeat that arrives exactly on its deadline is late. The conclusion
   /// takes its false alarms from these.
   std::map<std::int64_t, std::vector<Row>> late_rows;
+  std::set<std::int64_t> two_holders;  ///< The cells whose timers let two nodes hold a lease.
 
   /// Whether a false alarm closes the connection. A custom detector's suspicion also does.
   [[nodiscard]] bool disconnects() const {

@@ -15,7 +15,7 @@ Chart pair_chart(const PairCloseUp& pair) {
       Lane{pair.node, pair.monitor, pair.sends, pair.losses, pair.arrivals, {}, {}});
   for (const auto& [fault, node] : pair.faults)
     lane.truth.push_back({fault.from, fault.to, fault.what, node});
-  BeatWords words{"time since the fault began", {}, {}};
+  BeatWords words{pair.axis, {}, {}};
   for (const PairCloseUp::Detector& detector : pair.detectors) {
     timeline.labels.push_back(detector.name);
     words.rows.push_back(detector.name + ": " + detector.outcome);

@@ -48,7 +48,7 @@ struct Gauge {
   std::vector<std::pair<double, double>> curve = {}, limit = {};  ///< Times and values.
 };
 
-/// The heartbeats of one pair around a fault. Times count from the start of the fault.
+/// The heartbeats of one pair around a fault or a false alarm. Times count from its start.
 struct PairCloseUp {
   struct Detector {
     std::string name, outcome;
@@ -62,6 +62,7 @@ struct PairCloseUp {
   std::vector<double> sends = {}, losses = {}, arrivals = {};
   std::vector<std::pair<Shade, std::string>> faults = {};  ///< Each with the node that it strikes.
   std::vector<Detector> detectors = {};
+  std::string axis = {};
 };
 
 /// A fault or a part of the run, and what each setting made of it.

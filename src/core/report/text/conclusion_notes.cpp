@@ -159,7 +159,43 @@ std::string gray_caution(const Grid& grid) {
          ": check the service itself as well.";
 }
 
+// "With timeout 1 s and 2 other settings, ". Empty if the grid has no such setting.
+std::string with_settings(const Grid& grid, bool GridPoint::*flag) {
+  const auto first = std::ranges::find_if(grid.points, flag);
+  if (first == grid.points.end()) return "";
+  const auto others = static_cast<std::size_t>(std::ranges::count_if(grid.points, flag)) - 1;
+  if (others + 1 == grid.points.size())
+    return others == 0 ? "With this setting, " : "With each of these settings, ";
+  const std::string& condition = grid.conditions[first->condition];
+  return "With " + name_in_sentence(grid, *first) + (condition.empty() ? "" : " at " + condition) +
+         (others == 0 ? "" : ", and with " + plural(others, "other setting")) + ", ";
+}
+
 }  // namespace
+
+std::string never_trusted_sentence(const Conclusion& c) {
+  const auto first = std::ranges::find_if(c.grid.points, &GridPoint::never_trusts);
+  if (first == c.grid.points.end()) return "";
+  const std::string with = with_settings(c.grid, &GridPoint::never_trusts);
+  if (!std::isnan(first->no_leader_share))
+    return with + "the members cannot keep a single leader, even without faults.";
+  constexpr std::size_t kMostNamed = 4;
+  std::vector<std::string> names = robustness_of(c).never_trusted;
+  if (names.size() > kMostNamed) {
+    names[kMostNamed - 1] = plural(names.size() + 1 - kMostNamed, "more group");
+    names.resize(kMostNamed);
+  }
+  return with + (names.empty() ? "some nodes" : "the nodes of " + joined(names, " and ")) +
+         " are never trusted, even without faults: their messages are lost or come too late.";
+}
+
+std::string two_holders_sentence(const Conclusion& c) {
+  const std::string with = with_settings(c.grid, &GridPoint::has_two_holders);
+  if (with.empty()) return "";
+  const bool is_ruled_out = std::ranges::any_of(c.grid.points, &GridPoint::is_ruled_out);
+  return with + "a holder that is cut off serves on past the ttl, so the lease has two holders. " +
+         (is_ruled_out ? "Such a setting is never chosen." : "Shorten give_up_after.");
+}
 
 std::string average_note(const Conclusion& c) {
   const UnlikeNodes& unlike = c.asked.unlike;
@@ -195,6 +231,11 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
   const Grid& grid = c.grid;
   std::vector<Remark> out;
   add_useless_detectors(grid, out);
+  // Without a choice, the answer itself names the nodes that are never trusted.
+  for (std::string text :
+       {c.choice.best ? never_trusted_sentence(c) : "", two_holders_sentence(c)}) {
+    if (!text.empty()) out.push_back({Priority::essential, std::move(text)});
+  }
   add_two_states(c, out);
   add_only_counted(c, out);
   add_crashes_and_splits(c, out);
@@ -224,7 +265,7 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
     out.push_back(
         {Priority::page_only, "Some crashed nodes were back before this setting detected them."});
   const std::size_t always_suspecting =
-      count_points(grid, [](const GridPoint& p) { return p.always_suspects; });
+      count_points(grid, [](const GridPoint& p) { return p.always_suspects && !p.never_trusts; });
   if (always_suspecting > 0 && always_suspecting < grid.points.size())
     out.push_back({Priority::page_only,
                    plural(always_suspecting, "setting") +

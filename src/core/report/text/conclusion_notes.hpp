@@ -16,4 +16,9 @@ std::vector<std::string> facts_of(const Conclusion& conclusion);
 /// On heartbeats that arrive exactly on a deadline. Its text is empty if they do not matter.
 Remark deadline_tie_remark(const Conclusion& conclusion);
 
+/// Which nodes some settings never trust, and which settings let two nodes hold a lease. Each is
+/// empty if there are none.
+std::string never_trusted_sentence(const Conclusion& c);
+std::string two_holders_sentence(const Conclusion& c);
+
 }  // namespace flatline::report

@@ -77,7 +77,9 @@ void add_setting_row(const Conclusion& c, const std::string& name, const GridPoi
   const bool lacks_headroom =
       rivals.contains(point.cell) && rivals.at(point.cell) == RivalHeadroom::less;
   if (!c.asked.limits.empty())
-    row.emplace_back(lacks_headroom ? "no headroom" : standing_word(point.apart.standing));
+    row.emplace_back(point.is_ruled_out ? "two holders"
+                     : lacks_headroom   ? "no headroom"
+                                        : standing_word(point.apart.standing));
   table.rows.push_back(std::move(row));
 }
 

@@ -66,6 +66,8 @@ class ConclusionWriter {
     if (c_.input.source.earlier && !c_.input.facts && !c_.input.source.one_offs.empty() &&
         !grid_.is_estimated)
       parts.emplace_back("The rows of this older folder still count one-off faults.");
+    if (choice_.best) parts.push_back(never_trusted_sentence(c_));
+    parts.push_back(two_holders_sentence(c_));
     parts.push_back(deadline_tie_remark(c_).text);
     parts.push_back(exit_code_sentence(c_));
     std::string out;
@@ -395,6 +397,11 @@ class ConclusionWriter {
   void explain_lack_of_choice() {
     if (grid_.points.empty()) {
       out_.headline = "The results hold no setting";
+    } else if (choice_.settings > 0 &&
+               std::ranges::any_of(grid_.points, &GridPoint::never_trusts) && !choice_.best) {
+      out_.headline = is_single() ? "The setting cannot work" : "None of these settings can work";
+      if (has_conditions()) out_.headline += " under every condition";
+      out_.answer.push_back({Priority::essential, never_trusted_sentence(c_)});
     } else if (never_fails_over()) {
       out_.headline = is_single() ? "No failover happens" : "No failover happens with any setting";
       out_.answer.push_back(

@@ -124,7 +124,7 @@ std::string undecided_rivals(const Conclusion& c) {
   const std::deque<GridPoint> settings = settings_of(c.grid);
   Candidates faster, cheaper;
   for (const GridPoint& point : settings) {
-    if (point.apart.standing != Standing::undecided || point.always_suspects) continue;
+    if (point.apart.standing != Standing::undecided || !is_usable(point)) continue;
     if (c.asked.preferred && !point.is_surely_quiet) continue;  // It cannot have headroom.
     if (is_faster(point, *c.choice.best)) {
       faster.push_back(&point);

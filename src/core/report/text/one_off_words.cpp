@@ -109,7 +109,7 @@ std::string outlasting_sentences(const Conclusion& c) {
   // To replace a leader that is cut off for long is no needless election.
   if (const auto& done = consequence_in(c.grid, c.grid.state); done.result != nullptr)
     return "With this setting, " + std::string(done.mistake) + " during " + format_faults(names) +
-           ". The rates omit that, and flatline timeline tells how it goes." +
+           ". The rates omit that, and flatline timeline on the results folder tells how it goes." +
            (c.choice.survivor ? survivor_sentences(c) : "");
   return "This setting has " + alarm_word(c.grid) + "s during " + format_faults(names) +
          ". The rates omit such one-off faults." + survivor_sentences(c);

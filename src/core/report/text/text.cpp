@@ -87,6 +87,8 @@ std::string weekly_text(const Row& row) {
 }
 
 std::string brief_rate_text(const Row& row, const Shape& shape) {
+  if (row.never_trusts())
+    return row.of(Measure::no_leader_share).has_mean() ? "no leader" : "never trusted";
   if (row.mostly_suspects() && !shape.facts.disconnects()) return "P_A < 0.5";
   const Estimate& hourly = row.of(Measure::mistake_rate);
   return count_said({hourly.mean * kOnceAnHour, kAbsent, hourly.hi * kOnceAnHour}) +

@@ -60,6 +60,8 @@ bool Ledger::is_detected(NodeId node, State state) const {
   const Member& dead = members_[number_of_[node.value]];
   if (state == State::suspected) return dead.suspects >= dead.witnesses;
   if (state == State::dead) return dead.dead_to >= dead.witnesses;
+  // A member that starts after the crash never meets the node, so no verdict can come any more.
+  if (state < State::replaced && dead.witnesses == 0) return true;
   return dead.held[static_cast<std::size_t>(state) - kLevels].holds;
 }
 

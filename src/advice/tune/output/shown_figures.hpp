@@ -1,0 +1,34 @@
+#pragma once
+// Prepares the values and rates of a setting for the sentences and the table of an answer.
+
+#include <string>
+
+#include "flatline/report/rates.hpp"
+#include "flatline/tune/advice.hpp"
+#include "tune/output/views.hpp"
+
+namespace flatline::study {
+
+inline std::string text_of_value(const NamedValue& value, const std::string& text) {
+  return value.name.empty() ? text : value.name + " " + text;
+}
+
+inline bool is_always_suspecting(const Candidate& one) {
+  return one.always_suspects && !one.detection_p99.mean && !one.detection_mean.mean;
+}
+
+inline report::Estimate for_report(const qos::Estimate& estimate, double factor = 1) {
+  const auto scale = [&](std::optional<double> end) {
+    return end ? *end * factor : report::kAbsent;
+  };
+  return {scale(estimate.mean), scale(estimate.lo), scale(estimate.hi)};
+}
+
+/// Turns a monthly rate per node into a rate per second, of all nodes if the limit counts them all.
+inline double sweep_factor(const Advice& advice) {
+  const scenario::Target* limit = first_rate_limit(advice);
+  const bool is_of_all = limit != nullptr && limit->of_cluster();
+  return report::kOnceAMonth * (is_of_all ? static_cast<double>(advice.nodes) : 1);
+}
+
+}  // namespace flatline::study
