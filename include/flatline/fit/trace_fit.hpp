@@ -87,6 +87,7 @@ struct Feature {
   bool holds = true;
   std::optional<double> p_value;  ///< Empty: not a test but a statement.
   std::string found;
+  bool is_made_up_for = false;  ///< The scenario does without this assumption if it fails.
 };
 /// Features with a smaller p value do not hold.
 inline constexpr double kLeastPValue = 0.01;

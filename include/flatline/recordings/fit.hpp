@@ -21,7 +21,8 @@ struct FitRequest {
   Duration resolution{};  ///< Of a log of histograms; 0: not given.
   bool needs_identity = true;  ///< Fitted::identity takes another pass over the file.
   std::int64_t fewest_beats = kFewestBeats;  ///< Less if other senders add their heartbeats.
-  bool checks_itself = false;  ///< The answer holds the scenario against a replay of the trace.
+  /// The scenario is for people: it has round values, and is held against a replay of the trace.
+  bool checks_itself = false;
 };
 
 struct Fitted {
@@ -30,6 +31,7 @@ struct Fitted {
   std::string scenario;  ///< JSON with comments; study::load_text takes it with `answer.files`.
   Answer answer;         ///< `files`: the recorded durations that the scenario draws from.
   std::vector<Duration> pauses;  ///< Of a log of pauses: how long each of them was.
+  report::ChartPage screen = {};  ///< What a terminal shows of the answer's page.
 };
 
 /// Requests for parts of one log of pauses, which was rotated, as one. Throws Failure.

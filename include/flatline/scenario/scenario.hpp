@@ -69,6 +69,7 @@ struct Evidence {
   Duration worth{};             ///< Independent heartbeats would tell as much in this time, > 0.
   std::int64_t heartbeats = 0;  ///< 0: not said.
   double rarest_per_hour = 0;   ///< The rarest rate it can speak of, > 0.
+  std::string recording = {};   ///< The path of its file; may be empty.
 };
 /// What a record of this length has not seen happens less often, with 97.5 % certainty.
 double rarest_per_hour(double record_s);

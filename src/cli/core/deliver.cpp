@@ -26,7 +26,8 @@ std::string text_of(const study::Answer& answer, const Delivery& delivery) {
   if (format == "markdown")
     return report::markdown(answer.page) +
            (delivery.tells_why ? report::markdown_details(answer.page) : "");
-  const std::string text = report::plain_text(answer.page, terminal_width());
+  const std::string text = report::plain_text(
+      delivery.screen != nullptr ? *delivery.screen : answer.page, terminal_width());
   if (delivery.tells_why) return text + report::plain_details(answer.page, terminal_width());
   return delivery.has_why && !answer.page.sections.empty() && !delivery.quiet
              ? text + "--why tells the rest.\n"

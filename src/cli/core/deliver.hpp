@@ -21,6 +21,7 @@ struct Delivery {
   std::vector<NamedPath> named;          ///< The other files of the command line.
   bool has_why = false;                  ///< The command takes --why.
   bool tells_why = false;                ///< The details follow the answer.
+  const report::ChartPage* screen = nullptr;  ///< What a terminal shows, if not the whole page.
 };
 
 /// Adds --format, --html, --out and --quiet.

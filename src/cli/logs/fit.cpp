@@ -145,18 +145,22 @@ int fit_command(const Command& command, const Arguments& arguments) {
   const trace::Kind kind = fitted_kind(observed);
   take_traces(observed.traces(kind), request);
   study::Fitted fitted = study::fit_file(request);
-  std::vector<std::string>& summary = fitted.answer.page.summary;
-  for (const auto& more : {study::sentences_on(observed.found().doubts_on(kind)),
-                           study::sentences_on_reading(observed, kind), observed.left_aside(kind)})
-    summary.insert(summary.end(), more.begin(), more.end());
+  for (const auto& more :
+       {study::sentences_on(observed.found().doubts_on(kind)),
+        study::sentences_on_reading(observed, kind), observed.left_aside(kind)}) {
+    for (std::vector<std::string>* summary : {&fitted.answer.page.summary, &fitted.screen.summary})
+      summary->insert(summary->end(), more.begin(), more.end());
+  }
   if (delivery.out.empty()) delivery.out = default_folder(delivery, fitted);
   if (!takes_fit(delivery, fitted)) {
     fail(kInputOutput,
          delivery.out + ": holds other files; expected a new folder, or that of the same fit");
   }
   fitted.answer.files.push_back({"scenario.json", std::move(fitted.scenario)});
-  fitted.answer.remarks.push_back("to find settings: flatline sweep " +
-                                  path_for_shell(delivery.out + "/scenario.json"));
+  const std::string sweep = "flatline sweep " + path_for_shell(delivery.out + "/scenario.json");
+  fitted.screen.closing.push_back("To draw the curves of intervals and timeouts:  " + sweep);
+  delivery.screen = &fitted.screen;
+  if (delivery.format != "table") fitted.answer.remarks.push_back("to find settings: " + sweep);
   return deliver(fitted.answer, delivery);
 }
 

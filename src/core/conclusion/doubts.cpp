@@ -18,6 +18,7 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
+#include "report/text/next_step.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
@@ -175,8 +176,11 @@ void add_doubts(const ScenarioOrigin& origin, report::Conclusion& c, const sweep
   if (source.replayed || !c.choice.best) return;
   const Judging asked = with_usual_limit(judging);
   const std::optional<report::GridGap> gap = report::gap_beside_choice(c);
-  if (gap && !sim::has_program(plan.base))
+  if (plan.base.evidence && report::is_beyond_record(c)) {
+    doubts.tune_command = tune_command(*plan.base.evidence, judging.targets);
+  } else if (gap && !sim::has_program(plan.base)) {
     doubts.tune_command = tune_command(origin, plan, c, *gap, asked.targets);
+  }
   const std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
   if (worlds.empty()) return;
   add_examples(worlds, doubts);

@@ -69,4 +69,8 @@ std::string tune_command(ScenarioOrigin origin, const sweep::Plan& plan,
                          const report::Conclusion& conclusion, const report::GridGap& gap,
                          const std::vector<scenario::Target>& targets);
 
+/// The `tune` command that asks these targets of the recording behind a fitted scenario.
+std::string tune_command(const scenario::Evidence& evidence,
+                         const std::vector<scenario::Target>& targets);
+
 }  // namespace flatline::study

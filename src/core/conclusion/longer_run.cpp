@@ -37,7 +37,8 @@ std::string to_decide(const Judging& judging, std::size_t target, const qos::Est
                                                : "take a trace ";
   const double times = std::max(2.0, std::ceil(times_as_long(judging, target, measured)));
   // No simulation narrows what the record leaves open.
-  if (times >= kMuchLonger || judging.rarest_per_hour) return what + "much longer to know";
+  if (judging.rarest_per_hour && !lacks_crashes) return "record the network for longer to know";
+  if (times >= kMuchLonger) return what + "much longer to know";
   std::string out = what + plain_number(times) + " times as long to know";
   if (judging.simulated && judging.replications > 1)
     return out + " (--set replications=" + format_number(times * judging.replications) + ")";

@@ -79,6 +79,14 @@ std::string options_of(const ScenarioOrigin& origin, const std::vector<scenario:
 
 }  // namespace
 
+std::string tune_command(const scenario::Evidence& evidence,
+                         const std::vector<scenario::Target>& targets) {
+  std::string out = "flatline tune ";
+  out += evidence.recording.empty() ? "RECORDING" : path_for_shell(evidence.recording);
+  for (const scenario::Target& target : targets) out += " " + option_for(target);
+  return out;
+}
+
 std::string tune_command(ScenarioOrigin origin, const sweep::Plan& plan,
                          const report::Conclusion& c, const report::GridGap& gap,
                          const std::vector<scenario::Target>& targets) {

@@ -225,6 +225,7 @@ std::string resolved_without_texts(Scenario scenario) {
   for (std::string* text : {&scenario.name, &scenario.why, &scenario.expect}) text->clear();
   scenario.targets.clear();
   scenario.headroom.reset();
+  if (scenario.evidence) scenario.evidence->recording.clear();
   return resolved_json(scenario);
 }
 

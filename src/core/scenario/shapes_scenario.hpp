@@ -30,7 +30,11 @@ inline constexpr auto kShape<scenario::Evidence> = shape<scenario::Evidence>(
     field("rarest_per_hour", &scenario::Evidence::rarest_per_hour,
           "The rarest rate that the record can show; absent: the rate that it rules out because it "
           "contains no such event, ln 40 / record.",
-          key::optional, key::above(0)));
+          key::optional, key::above(0)),
+    field("recording", &scenario::Evidence::recording,
+          "The path of the recording. It is not read, but an answer that proposes `flatline tune` "
+          "names it.",
+          key::optional));
 
 template <>
 inline constexpr auto kShape<scenario::ZoneSource> = shape<scenario::ZoneSource>(

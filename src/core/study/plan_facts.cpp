@@ -81,6 +81,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
   if (std::ranges::any_of(all.samples, [](const auto& one) { return one.first < one.second; }))
     out.sample_nodes = plan.base.sample_nodes;
   out.fewest_nodes = static_cast<double>(*all.nodes.begin());
+  if (plan.base.evidence) out.rarest = plan.base.evidence->rarest_per_hour / 3600;
   if (plan.base.down_to)
     out.down_to = scenario::parse_down_to(*plan.base.down_to).value() * report::kOnceAMonth;
   return out;

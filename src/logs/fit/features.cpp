@@ -34,8 +34,9 @@ class Checker {
   void test(std::string name, double p_value, const std::string& found) {
     out_.features.push_back(tested(std::move(name), p_value, found));
   }
-  void state(std::string name, bool holds, std::string found) {
-    out_.features.push_back({std::move(name), holds, std::nullopt, std::move(found)});
+  void state(std::string name, bool holds, std::string found, bool is_made_up_for = false) {
+    out_.features.push_back(
+        {std::move(name), holds, std::nullopt, std::move(found), is_made_up_for});
   }
 
   void check_grid() {
@@ -46,7 +47,8 @@ class Checker {
     }
     state("heartbeats keep to a grid", false,
           "each interval starts at the last send; the model draws each gap, evenly spread by " +
-              percent(out_.jitter_ratio));
+              percent(out_.jitter_ratio),
+          true);
   }
 
   void check_delay() {
@@ -67,6 +69,7 @@ class Checker {
     if (!found.p_value || out_.shown == Shown::nothing) return;
     Feature feature = tested("successive delays are independent", *found.p_value, found.text());
     feature.holds = !out_.delays_depend;
+    feature.is_made_up_for = out_.law.recorded;
     if (out_.delays_depend && out_.law.recorded) {
       feature.found += "; the recorded delays are drawn in stretches of " +
                        rough_duration(out_.stretch) + ", so that slow times stay together";
@@ -106,6 +109,7 @@ class Checker {
                  : stalls.dispersion_p_value < kLeastPValue
                      ? ", in clusters: they are drawn with the delays"
                      : ": they are drawn with the delays"));
+    out_.features.back().is_made_up_for = stalls.in_delays;
   }
 
   void check_leaps() {
@@ -124,7 +128,8 @@ class Checker {
                 "; taken out" +
                 (leap.of == Leap::Of::receiver_clock
                      ? ". Or the way became another one: two clocks cannot tell"
-                     : ""));
+                     : ""),
+            leap.of != Leap::Of::receiver_clock);
     }
   }
 
@@ -162,6 +167,7 @@ Feature law_feature(std::string name, const DrawnLaw& law, const std::string& th
              std::string(name_of(best.law.family)) + " fits best, its rates of late " + things +
                  " are off by at most " + percent(goodness.rate_error));
   feature.holds = goodness.rates_match;
+  feature.is_made_up_for = law.recorded;
   if (law.too_far) feature.found += "; it goes far beyond the record, which is drawn instead";
   return feature;
 }

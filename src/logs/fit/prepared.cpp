@@ -323,6 +323,8 @@ std::vector<Leap> leaps_in(const Record& record, const Prepared& p) {
   std::vector<Leap> leaps;
   const std::int64_t begin = p.parts.front().sent;
   const auto add = [&](Leap::Of of, std::int64_t size, std::int64_t sent) {
+    // ping rounds its round trips, and the times of sending are derived from them.
+    if (of == Leap::Of::clock && record.round_trip && std::abs(size) < milliseconds(1).ns) return;
     leaps.push_back({of, size, Duration{sent - begin}});
   };
   std::vector<ClockLine::Step> between;

@@ -142,6 +142,18 @@ Model model_of(const std::vector<Scanned>& senders, Duration interval,
   return out;
 }
 
+Duration longest_silence(const std::vector<Scanned>& senders) {
+  Duration out{};
+  for (const Scanned& one : senders) {
+    LocalInstant last = one.scan.first;
+    for_each_arrival(one.input, [&](const trace::Arrival& arrival, std::int64_t) {
+      out = std::max(out, arrival.at - last);
+      last = std::max(last, arrival.at);
+    });
+  }
+  return out;
+}
+
 FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders,
                   const Model& model) {
   const fit::TraceFit& fitted = model.all;
@@ -185,11 +197,16 @@ FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders
                             " is not used: the heartbeats were sent every " + every);
   }
   parts.scenario = scenario_of(
-      fitted, name.slug,
+      request, fitted,
       "Fitted by flatline " FLATLINE_VERSION " from " + name.file + ": " + parts.size + ".",
       model.links);
   parts.fitted = numbers_by_part(fitted, model.links);
-  parts.page = page_of(fitted, name.file, model.links);
+  parts.page = page_of(fitted, name.file, senders.front().scan.facts.round_trip,
+                       longest_silence(senders), model.links);
+  if (is_of_pings(request.input))
+    parts.page.summary.emplace_back(
+        "A ping sees no pause of your own process. The scenario has a line for adding yours.");
+  parts.features = fitted.features;
   parts.numbers = numbers_of(fitted);
   for (const FittedLink& link : model.links) {
     parts.numbers["links"].push_back({{"target", link.target}});
@@ -222,6 +239,18 @@ Fitted fit_trace(const FitRequest& request) {
 }
 
 }  // namespace
+
+bool fit_disagrees(const TraceInput& input) try {
+  FitRequest request;
+  request.input = input;
+  const std::vector<Scanned> senders = scanned_senders(request);
+  const Model model = model_of(senders, {}, {});
+  const FitCheck found =
+      compared(replayed_curves(request, model.all), parts_of(request, senders, model).scenario);
+  return found.differs_widely() || found.detection_differs();
+} catch (const Failure&) {
+  return false;
+}
 
 // One of the three kinds of files, by its first lines; a table of numbers is one if a column is
 // named.

@@ -192,7 +192,9 @@ std::vector<report::Check> checks_of(const std::vector<fit::Feature>& features) 
     // Scripts know a feature by its name in fit.json, so only people get the plainer word.
     std::string name = feature.name;
     if (name.ends_with(" a law")) name.replace(name.rfind(' ') + 1, name.size(), "distribution");
-    out.push_back({verdict, std::move(name), feature.found});
+    const bool is_harmless = !feature.holds && feature.is_made_up_for;
+    out.push_back({verdict, std::move(name),
+                   feature.found + (is_harmless ? ". The scenario makes up for this." : "")});
   }
   return out;
 }

@@ -179,6 +179,22 @@ std::vector<ComparedPoint> differing(const ComparedCurve& curve) {
   return out;
 }
 
+std::vector<ComparedPoint> widely_differing(const ComparedCurve& curve) {
+  constexpr double kWide = 1.05;
+  const std::vector<ComparedPoint>& all = curve.points;
+  std::vector<ComparedPoint> out;
+  for (auto first = all.begin(); first != all.end();) {
+    const auto end = std::find_if(first, all.end(), std::mem_fn(&ComparedPoint::agrees));
+    if (end == all.end() || end->value > kWide * first->value) out.insert(out.end(), first, end);
+    first = std::find_if_not(end, all.end(), std::mem_fn(&ComparedPoint::agrees));
+  }
+  return out;
+}
+
+bool FitCheck::differs_widely() const {
+  return !widely_differing(timeouts).empty() || !widely_differing(phi).empty();
+}
+
 bool ComparedDetection::agrees() const {
   const double own = expected_s - added_s;
   return own <= kLater * recorded_s + step_s && recorded_s <= kLater * own + step_s;

@@ -47,6 +47,9 @@ bool is_phi(const ComparedCurve& curve);
 std::string axis_of(const ComparedCurve& curve);
 /// The points that do not agree.
 std::vector<ComparedPoint> differing(const ComparedCurve& curve);
+/// Those of them that matter. A step of the curve may lie a little to one side, so this leaves out
+/// ranges of timeouts that are at most 5 % wide.
+std::vector<ComparedPoint> widely_differing(const ComparedCurve& curve);
 
 struct FitCheck {
   ComparedCurve timeouts{"fixed_timeout", "timeout"}, phi{"phi_normal", "threshold"};
@@ -57,6 +60,7 @@ struct FitCheck {
 
   /// Whether the false alarms differ.
   [[nodiscard]] bool differs() const;
+  [[nodiscard]] bool differs_widely() const;
   [[nodiscard]] bool detection_differs() const;
 };
 
@@ -67,8 +71,14 @@ FitCheck compared(FitCheck replayed, const FittedScenario& scenario);
 /// Whether `one` differs at far fewer settings than `other`.
 bool is_much_closer(const FitCheck& one, const FitCheck& other);
 
-/// Puts the verdict before all other sentences, and the curves before all other charts.
-void add_comparison(const FitCheck& comparison, const FitRequest& request, report::ChartPage& page);
+/// Whether the scenario that `tune` fits to these heartbeats is known to disagree with their
+/// replay.
+bool fit_disagrees(const TraceInput& input);
+
+/// Puts the verdict before all other sentences of the page and of its short form for a terminal,
+/// and the curves before all other charts.
+void add_comparison(const FitCheck& comparison, const FitRequest& request, report::ChartPage& page,
+                    report::ChartPage& screen);
 nlohmann::ordered_json json_of(const FitCheck& comparison);
 
 }  // namespace flatline::study

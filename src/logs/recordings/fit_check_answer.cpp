@@ -28,7 +28,7 @@ std::string value_text(const ComparedCurve& curve, const ComparedPoint& point) {
 // "fewer false alarms from a timeout of 3 s on and more from 8 s on (up to 20 s)". REQUIRES: some
 // differ.
 std::string difference_text(const ComparedCurve& curve) {
-  const std::vector<ComparedPoint> points = differing(curve);
+  const std::vector<ComparedPoint> points = widely_differing(curve);
   const bool fewer = has_fewer(points.front());
   std::string out = fmt::format("{} false alarms from a {} of {} on", fewer ? "fewer" : "more",
                                 curve.parameter, value_text(curve, points.front()));
@@ -47,16 +47,16 @@ std::string verdict_of(const FitCheck& comparison) {
   if (!comparison.why_not.empty())
     return "The fitted scenario was not compared with a replay, because " + comparison.why_not +
            ".";
-  if (!comparison.differs() && comparison.detection_differs())
+  if (!comparison.differs_widely() && comparison.detection_differs())
     return "The fitted scenario does not agree with a replay of the recording on detection times, "
            "though it does on false alarms, so take these times from flatline replay.";
-  if (!comparison.differs()) {
+  if (!comparison.differs_widely()) {
     return fmt::format(
         "The fitted scenario agrees with a replay of the recording, for timeouts from {} on{}.",
         value_text(timeouts, timeouts.points.front()),
         phi.points.empty() ? " (phi could not be replayed)" : " and for phi");
   }
-  const bool only_phi = differing(timeouts).empty();
+  const bool only_phi = widely_differing(timeouts).empty();
   return fmt::format(
       "The fitted scenario does not agree with a replay of the recording{}: it has {}, so judge {} "
       "with flatline replay on the recording itself.",
@@ -66,7 +66,7 @@ std::string verdict_of(const FitCheck& comparison) {
 
 // The largest difference, in the dangerous direction if there is one.
 std::string details_of(const ComparedCurve& curve) {
-  const std::vector<ComparedPoint> points = differing(curve);
+  const std::vector<ComparedPoint> points = widely_differing(curve);
   const auto weight = [](const ComparedPoint& point) {
     const double ratio = (static_cast<double>(point.recorded) + 1) / (point.expected + 1);
     return std::pair(has_fewer(point), std::max(ratio, 1 / ratio));
@@ -138,7 +138,7 @@ report::LineChart curves_chart(const ComparedCurve& curve, const std::string& he
 nlohmann::ordered_json curve_json(const ComparedCurve& curve) {
   if (curve.points.empty()) return nullptr;
   const std::string unit = is_phi(curve) ? "" : "_s";
-  const std::vector<ComparedPoint> points = differing(curve);
+  const std::vector<ComparedPoint> points = widely_differing(curve);
   nlohmann::ordered_json out{
       {"detector", curve.detector}, {"settings", curve.settings}, {"agrees", points.empty()}};
   out["differs_from" + unit] = number(points.empty() ? report::kAbsent : points.front().value);
@@ -155,13 +155,13 @@ nlohmann::ordered_json curve_json(const ComparedCurve& curve) {
 
 }  // namespace
 
-void add_comparison(const FitCheck& comparison, const FitRequest& request,
-                    report::ChartPage& page) {
+void add_comparison(const FitCheck& comparison, const FitRequest& request, report::ChartPage& page,
+                    report::ChartPage& screen) {
   std::vector<std::string> sentences{verdict_of(comparison)};
   if (comparison.why_not.empty()) {
     for (const ComparedCurve* curve : {&comparison.timeouts, &comparison.phi}) {
       const std::size_t before = sentences.size();
-      if (!differing(*curve).empty()) sentences.push_back(details_of(*curve));
+      if (!widely_differing(*curve).empty()) sentences.push_back(details_of(*curve));
       if (curve->detection && !curve->detection->agrees())
         sentences.push_back(detection_text(*curve, *curve->detection));
       if (sentences.size() == before) continue;
@@ -169,7 +169,8 @@ void add_comparison(const FitCheck& comparison, const FitRequest& request,
         page.closing = {"To judge settings on the recording itself:  " +
                         replay_command(request, *curve)};
     }
-    if (const std::vector<ComparedPoint> points = differing(comparison.timeouts); !points.empty()) {
+    if (const std::vector<ComparedPoint> points = widely_differing(comparison.timeouts);
+        !points.empty()) {
       if (points.front().value < comparison.rounded_up_to.seconds())
         sentences.push_back(
             "The times are whole seconds, so rounding alone can make false alarms below " +
@@ -178,10 +179,13 @@ void add_comparison(const FitCheck& comparison, const FitRequest& request,
         sentences.emplace_back(
             "The replay also counts the silences that the fit takes for crashes.");
     }
-    sentences.push_back(fmt::format(
-        "Counts agree if they are within a factor of 2, or within chance. The longest silence took "
-        "{}: of longer timeouts the recording only tells that false alarms are rare.",
-        report::exact_time(comparison.longest_silence.seconds(), 4)));
+  }
+  screen.summary.insert(screen.summary.begin(), sentences.begin(), sentences.end());
+  screen.closing = page.closing;
+  if (comparison.why_not.empty()) {
+    sentences.emplace_back(
+        "Counts agree if they are within a factor of 2, or within chance. Small shifts of a curve, "
+        "by up to 5 % of the timeout, do not count.");
     if (!comparison.phi.points.empty())
       page.charts.insert(page.charts.begin(),
                          curves_chart(comparison.phi, "Recording and scenario: phi"));
@@ -196,7 +200,7 @@ void add_comparison(const FitCheck& comparison, const FitRequest& request,
 nlohmann::ordered_json json_of(const FitCheck& comparison) {
   nlohmann::ordered_json out{{"agrees", nullptr}, {"verdict", verdict_of(comparison)}};
   if (!comparison.why_not.empty()) return out;
-  out["agrees"] = !comparison.differs() && !comparison.detection_differs();
+  out["agrees"] = !comparison.differs_widely() && !comparison.detection_differs();
   out["longest_silence_s"] = comparison.longest_silence.seconds();
   out["timeouts"] = curve_json(comparison.timeouts);
   out["phi"] = curve_json(comparison.phi);

@@ -10,26 +10,23 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/trace/durations.hpp"
 #include "recordings/fit_parts.hpp"
+#include "recordings/round_fit.hpp"
 
 namespace flatline::study {
 
 std::string delay_scenario(const FitRequest& request, const char* measured,
-                           const std::string& network, const char* from, const char* to,
-                           Duration longest_delay) {
+                           const std::string& network, const char* from, const char* to) {
   const Duration interval = request.interval.ns > 0 ? request.interval : kUsualInterval;
   return fmt::format(R"({{
   "name": {},
   "why": "Which settings suit the {} that were measured.",
   "duration": {},
 {}  "watch": {{"push": {{"from": "{}", "to": "{}", "interval": {}}}}},
-  "detectors": [
-    {{"fixed_timeout": {{"timeout": {}}}}}
-  ]
-}}
+{}}}
 )",
                      quoted("fit of " + name_of_fit(request).slug), measured,
                      quoted(std::max(hours(1), interval)), network, from, to, quoted(interval),
-                     quoted(interval * 3 + longest_delay));
+                     settings_text(interval));
 }
 
 Fitted fit_round_trip_list(const FitRequest& request) {
@@ -56,10 +53,10 @@ Fitted fit_round_trip_list(const FitRequest& request) {
   const std::string network = fmt::format(
       "  \"nodes\": {{\"sender\": 1, \"monitor\": 1}},\n"
       "  \"link\": {{\"delay\": {}, \"loss\": {}}},\n",
-      delay.recorded ? R"({"empirical": "delays.csv"})" : law_text(delay.families.front().law),
+      delay.recorded ? R"({"empirical": "delays.csv"})"
+                     : law_text(with_round_values(delay).families.front().law),
       loss);
-  parts.scenario.text +=
-      delay_scenario(request, "round trips", network, "sender", "monitor", longest);
+  parts.scenario.text += delay_scenario(request, "round trips", network, "sender", "monitor");
   if (delay.recorded) parts.scenario.files = {{"delays.csv", recorded_file("delay_ns", delays)}};
   parts.page.kind = "flatline fit";
   parts.page.title = name.file;

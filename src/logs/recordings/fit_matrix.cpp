@@ -34,7 +34,6 @@ std::string links_of(const trace::RttMatrix& matrix) {
 
 FittedScenario scenario(const FitRequest& request, const trace::RttMatrix& matrix,
                         const fit::RoundTripFit& fit, const std::string& source) {
-  const Duration longest{std::max<std::int64_t>(fit.one_way_ns.back(), 1)};
   FittedScenario out;
   std::string text = "  \"nodes\": {\"node\": " + std::to_string(matrix.nodes) + "},\n";
   text += "  \"link\": {\n";
@@ -51,7 +50,7 @@ FittedScenario scenario(const FitRequest& request, const trace::RttMatrix& matri
   text += "  },\n";
   if (matrix.nodes <= kMostLinks) text += links_of(matrix);
   out.text = "// " + source + "\n// One-way delays are halves of round trips.\n" +
-             delay_scenario(request, "distances", text, "node", "node/0", longest);
+             delay_scenario(request, "distances", text, "node", "node/0");
   return out;
 }
 
@@ -110,7 +109,6 @@ report::ChartPage page_of(const fit::RoundTripFit& fit, const std::string& file)
       "The matrix carries statements down to a share of " +
           format_number(fit.law.farthest_tail, 2) +
           " of the pairs, two decades beyond their number; it says nothing about rarer cases."};
-  page.checks = checks_of(fit.features);
   const report::LineChart tail = tail_chart(
       "one_way_tail.svg", "How far the farthest are",
       "Share of pairs farther apart than a one-way delay." + how_to_read_tails("farthest"),
@@ -152,6 +150,7 @@ Fitted fit_matrix(const FitRequest& request) {
   parts.fitted = numbers_by_part(fitted);
   parts.page = page_of(fitted, file);
   parts.numbers = numbers_of(fitted);
+  parts.features = fitted.features;
   return put_together(request, std::move(parts));
 }
 

@@ -1,9 +1,13 @@
 #include "recordings/fit_page.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cmath>
 
 #include "flatline/base/text.hpp"
+#include "flatline/recordings/alarm_log.hpp"
 #include "flatline/report/units.hpp"
 
 namespace flatline::study {
@@ -68,13 +72,32 @@ report::PageTable parts(const fit::TraceFit& fit) {
   return table;
 }
 
-std::string summary(const fit::TraceFit& fit) {
-  std::size_t failing = 0;
-  for (const fit::Feature& feature : fit.features) failing += feature.holds ? 0 : 1;
-  if (failing == 0) return "No assumption of the fitted model fails its test.";
-  return std::to_string(failing) + " of " + std::to_string(fit.features.size()) +
-         " assumptions of the fitted model " + (failing == 1 ? "fails" : "fail") +
-         ". The list below shows which.";
+// What the network is like.
+std::string summary(const fit::TraceFit& fit, bool is_round_trip) {
+  const auto time = [](std::int64_t ns) { return report::exact_time(seconds_of(ns), 3); };
+  std::vector<std::string> out;
+  const bool has_delays = fit.shown == fit::Shown::delay && fit.parts.size() > 1;
+  if (has_delays) {
+    const std::vector<double>& way = fit.parts[1].quantiles;  // at kPartShares
+    out.push_back(fmt::format("Half of the {} take up to {}, 99 % up to {}, and the slowest {}.",
+                              is_round_trip ? "round trips" : "heartbeats",
+                              time(std::llround(way[1])), time(std::llround(way[3])),
+                              time(std::llround(way.back()))));
+  }
+  if (fit.loss && fit.loss->lost == 0) out.emplace_back("No heartbeat was lost.");
+  if (fit.loss && fit.loss->lost > 0)
+    out.push_back(fmt::format("The loss is {} %{}.",
+                              format_number(100 * fit.loss->probability.value, 2),
+                              fit.loss->choose_bursts ? ", and comes in bursts" : ""));
+  const auto add = [&](const char* what, const fit::StallPart& stalls) {
+    if (has_delays && stalls.seen > 0 && !stalls.lengths_ns.empty())
+      out.push_back(fmt::format("{} {}, for up to {}.", what, so_many(stalls.seen, "time"),
+                                time(stalls.lengths_ns.back())));
+  };
+  add("The sender stalled", fit.sender);
+  if (fit.way) add("The network held heartbeats up", *fit.way);
+  if (fit.monitor) add("The monitor stalled", *fit.monitor);
+  return fmt::format("{}", fmt::join(out, " "));
 }
 
 // Each link has a row and a curve of its own.
@@ -136,8 +159,8 @@ std::vector<PartNumbers> numbers_by_part(const fit::TraceFit& fit,
   return out;
 }
 
-report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file,
-                          const std::vector<FittedLink>& links) {
+report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file, bool is_round_trip,
+                          Duration longest_silence, const std::vector<FittedLink>& links) {
   report::ChartPage page;
   page.kind = "flatline fit";
   page.title = file;
@@ -146,16 +169,15 @@ report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file,
                 "every " + report::exact_time(fit.interval.seconds(), 3)};
   if (fit.loss) page.facts.push_back(report::readable_odds(fit.loss->probability.value) + " lost");
   if (fit.duplicates > 0) page.facts.push_back(std::to_string(fit.duplicates) + " twice");
-  page.summary = {summary(fit), limits_text("heartbeats", fit.observed_s, "silences") +
-                                    " Any figure beyond that is an assumption."};
-  page.checks = checks_of(fit.features);
+  page.summary = {summary(fit, is_round_trip),
+                  "The longest silence took " + report::exact_time(longest_silence.seconds(), 3) +
+                      ". " + limits_text("heartbeats", fit.observed_s, "silences") +
+                      " Any figure beyond that is an assumption."};
+  std::erase(page.summary, "");
   if (fit.shown != fit::Shown::delay) {
-    page.summary.push_back(
-        std::string("The delay is not known, because the recording has only times of arrival. ") +
-        (fit.shown == fit::Shown::lateness
-             ? "The scenario's delay is only how much later than the earliest ones they come. "
-             : "") +
-        "--least-delay adds the delay of your network.");
+    page.summary.emplace_back(
+        "The delay is not known, because the recording has only times of arrival. --least-delay "
+        "adds the delay of your network.");
   }
   if (!links.empty()) {
     add_links(links, page);

@@ -16,7 +16,7 @@ std::vector<PartNumbers> numbers_by_part(const fit::TraceFit& fit,
                                          const std::vector<FittedLink>& links = {});
 
 /// `file`: the trace's name. `links`: as in scenario_of().
-report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file,
-                          const std::vector<FittedLink>& links);
+report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file, bool is_round_trip,
+                          Duration longest_silence, const std::vector<FittedLink>& links);
 
 }  // namespace flatline::study

@@ -97,9 +97,14 @@ Fitted put_together(const FitRequest& request, FitParts parts) {
   nlohmann::ordered_json all{{"identity", out.identity}, {"version", FLATLINE_VERSION}};
   all.update(parts.numbers);
   all["remarks"] = remarks;
+  parts.page.checks = checks_of(parts.features);
+  std::erase_if(parts.features,
+                [](const fit::Feature& one) { return one.holds || one.is_made_up_for; });
+  out.screen.checks = checks_of(parts.features);
+  out.screen.summary = parts.page.summary;
   if (request.checks_itself) {
     all["against_replay"] = json_of(parts.comparison);
-    add_comparison(parts.comparison, request, parts.page);
+    add_comparison(parts.comparison, request, parts.page, out.screen);
   }
   answer.json = all.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
   answer.rows = numbers_rows(parts.fitted);

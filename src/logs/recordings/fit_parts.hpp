@@ -37,6 +37,7 @@ struct FitParts {
   FittedScenario scenario;
   std::vector<PartNumbers> fitted;
   report::ChartPage page;  ///< Code, notes and version are filled in by put_together.
+  std::vector<fit::Feature> features;
   std::vector<std::string> remarks;
   nlohmann::ordered_json numbers;
   FitCheck comparison{.why_not = "the file has no heartbeats to replay"};
@@ -45,8 +46,7 @@ Fitted put_together(const FitRequest& request, FitParts parts);
 
 /// The scenario for a file that holds only delays. `network` has the lines for nodes and links.
 std::string delay_scenario(const FitRequest& request, const char* measured,
-                           const std::string& network, const char* from, const char* to,
-                           Duration longest_delay);
+                           const std::string& network, const char* from, const char* to);
 
 /// Fits of files that hold no heartbeats.
 Fitted fit_pause_log(const FitRequest& request);

@@ -121,7 +121,7 @@ FittedScenario scenario(const FitRequest& request, const fit::PauseFit& fit,
   delay.law.value = kUsualDelay;
   model.law.families.push_back(delay);
   model.law.recorded = false;
-  return scenario_of(model, name_of_fit(request).slug, source);
+  return scenario_of(request, model, source);
 }
 
 LineChart over_time(const fit::PauseFit& fit) {
@@ -196,12 +196,16 @@ report::ChartPage page_of(const trace::PauseLog& log, const fit::PauseFit& fit,
   page.facts = {report::readable_count(static_cast<double>(fit.stalls.seen)) + " pauses",
                 "over " + report::exact_time(fit.stalls.observed_s, 3),
                 format_number(100 * fit.stalled_share, 3) + " % of the time"};
+  const auto length = [&](double share) {
+    return report::exact_time(share_of(fit.stalls.lengths_ns, share), 3);
+  };
   page.summary = {"Pauses as " + log.format.substr(log.format.find(' ') + 1) +
                       " shows them, as stalls of a scenario. The log does not describe the "
                       "network: fill in its delay and loss yourself.",
+                  "Half of the pauses take up to " + length(0.5) + ", 99 % up to " + length(0.99) +
+                      ", and the longest " + length(1) + ".",
                   limits_text("the log", fit.stalls.observed_s, "pauses") +
                       " Any figure beyond that is an assumption."};
-  page.checks = checks_of(fit.features);
   const fit::DrawnLaw& law = fit.stalls.length;
   const LineChart tail =
       tail_chart("pause_tail.svg", "How long the longest are",
@@ -260,6 +264,7 @@ Fitted fit_pause_log(const FitRequest& request) {
   parts.numbers = numbers_of(log, fitted);
   parts.size +=
       ", the longest " + report::exact_time(seconds_of(fitted.stalls.lengths_ns.back()), 3);
+  parts.features = fitted.features;
   Fitted out = put_together(request, std::move(parts));
   for (const std::int64_t length : fitted.stalls.lengths_ns) out.pauses.push_back({length});
   return out;

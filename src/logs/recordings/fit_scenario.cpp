@@ -2,10 +2,16 @@
 
 #include <algorithm>
 #include <cmath>
+#include <filesystem>
 
+#include "flatline/base/printable.hpp"
+#include "flatline/base/round_numbers.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "recordings/column_options.hpp"
+#include "recordings/fit_parts.hpp"
+#include "recordings/round_fit.hpp"
 
 namespace flatline::study {
 namespace {
@@ -108,15 +114,26 @@ std::string range_text(std::int64_t from, std::int64_t to) {
   return least == most ? least : least + " to " + most;
 }
 
+// Whether another command needs nothing but the path to read the same recording.
+bool is_read_by_its_name(const FitRequest& request) {
+  const auto is_given = [&](const ColumnOption& option) {
+    return !(request.input.columns.*option.value).empty();
+  };
+  std::error_code unknown;
+  return request.rotated.empty() && std::ranges::none_of(kColumnOptions, is_given) &&
+         printable(request.input.path) == request.input.path &&
+         std::filesystem::is_regular_file(request.input.path, unknown);
+}
+
 class Writer {
  public:
-  Writer(const fit::TraceFit& fit, const std::string& name, const std::string& source,
+  Writer(const FitRequest& request, const fit::TraceFit& fit, const std::string& source,
          const std::vector<FittedLink>& links)
-      : fit_(fit), links_(links) {
+      : request_(request), fit_(fit), links_(links) {
     add("// " + source);
     add("// Numbers in brackets are 95 % intervals. report.html shows how well each part fits.");
     add("{");
-    add("  \"name\": " + quoted("fit of " + name) + ",");
+    add("  \"name\": " + quoted("fit of " + name_of_fit(request).slug) + ",");
     add(std::string("  \"why\": \"Which settings ") +
         (fit_.delays.empty() ? "bear the pauses that were recorded"
                              : "suit the network that was recorded") +
@@ -125,8 +142,7 @@ class Writer {
     write_links();
     write_push();
     write_faults();
-    write_detectors();
-    write_sweep();
+    out_.text += settings_text(fit_.interval);
     add("}");
   }
 
@@ -162,6 +178,8 @@ class Writer {
       evidence += ", \"worth\": " + time(fit_.observed_s / 2);
     }
     if (!pauses) evidence += ", \"heartbeats\": " + std::to_string(fit_.received);
+    if (request_.checks_itself && is_read_by_its_name(request_))
+      evidence += ", \"recording\": " + quoted(request_.input.path);
     add("  \"evidence\": {" + evidence + ", \"rarest_per_hour\": " +
         format_number(scenario::rarest_per_hour(fit_.observed_s), 3) + "},");
     add("  \"nodes\": {\"sender\": " + std::to_string(senders()) + ", \"monitor\": 1},");
@@ -319,6 +337,13 @@ class Writer {
       write_fault(faults, *fit_.monitor, "stalls of the monitor", "monitor-stalls.csv",
                   "{\"stall\": {\"nodes\": \"monitor\"");
     }
+    if (is_of_pings(request_.input)) {
+      const std::string stall =
+          R"({"stall": {"nodes": "sender", "mean_time_between": "1h", "length": "200ms..2s"}})";
+      add("  // A ping sees no pause of your own process, such as a garbage collection. Add yours" +
+          std::string(faults.empty() ? ":" : " to the faults:"));
+      add("  // " + (faults.empty() ? "\"faults\": [" + stall + "]," : stall + ","));
+    }
     if (faults.empty()) return;
     add("  \"faults\": [");
     for (std::size_t i = 0; i < faults.size(); ++i)
@@ -326,35 +351,41 @@ class Writer {
     add("  ],");
   }
 
-  void write_detectors() {
-    add("  \"detectors\": [");
-    add("    {\"fixed_timeout\": {\"timeout\": " + quoted(to_few_digits(times(fit_.interval, 5))) +
-        "}},");
-    add("    {\"nfd_e\": {\"safety_margin\": " + quoted(to_few_digits(times(fit_.interval, 4))) +
-        ", \"window\": 100}},");
-    add("    {\"phi_normal\": {\"threshold\": 8, \"window\": 500, \"min_deviation\": " +
-        quoted(to_few_digits(fit_.interval)) + "}}");
-    add("  ],");
-  }
-
-  void write_sweep() {
-    add("  \"sweep\": {");
-    add("    \"timeout\": {\"from\": " + quoted(to_few_digits(times(fit_.interval, 3) / 2)) +
-        ", \"to\": " + quoted(to_few_digits(times(fit_.interval, 60))) +
-        ", \"points\": 16, \"scale\": \"log\"},");
-    add("    \"safety_margin\": {\"from\": " + quoted(to_few_digits(fit_.interval / 2)) +
-        ", \"to\": " + quoted(to_few_digits(times(fit_.interval, 60))) +
-        ", \"points\": 12, \"scale\": \"log\"},");
-    add("    \"threshold\": [1, 2, 4, 8, 12, 16, 32, 64, 128]");
-    add("  }");
-  }
-
+  const FitRequest& request_;
   const fit::TraceFit& fit_;
   const std::vector<FittedLink>& links_;
   FittedScenario out_;
 };
 
 }  // namespace
+
+std::string settings_text(Duration interval) {
+  constexpr std::size_t kOnOneLine = 12;
+  const auto nearest = [](Duration time) {
+    const double wanted = time.seconds();
+    const std::vector<double> near = round_times(wanted / 2, wanted * 2);
+    const auto best =
+        std::ranges::min_element(near, {}, [&](double one) { return std::abs(one - wanted); });
+    return quoted(std::min(kLongestTime, Duration{std::llround(*best * 1e9)}));
+  };
+  std::string timeouts;
+  std::size_t count = 0;
+  for (const double time : round_times(1.1 * interval.seconds(), times(interval, 60).seconds())) {
+    if (count > 0) timeouts += count % kOnOneLine == 0 ? ",\n                " : ", ";
+    timeouts += quoted(Duration{std::llround(time * 1e9)});
+    ++count;
+  }
+  return R"(  "detectors": [{"fixed_timeout": {"timeout": )" + nearest(times(interval, 5)) +
+         "}}],\n  \"sweep\": {\n    \"interval\": [" + nearest(interval / 2) + ", " +
+         quoted(interval) + ", " + nearest(times(interval, 2)) + "],\n    \"timeout\": [" +
+         timeouts + "]\n  }\n";
+}
+
+bool is_of_pings(const TraceInput& input) {
+  const trace::Format format = input.format();
+  return format == trace::Format::ping || format == trace::Format::fping ||
+         !input.columns.round_trips.empty();
+}
 
 std::string limits_text(const std::string& things, double record_s, const std::string& events) {
   return report::exact_time(record_s, 3) + " of " + things + " say nothing about " + events +
@@ -372,9 +403,12 @@ std::string with_interval(const fit::Parameter& p) {
          (std::isinf(p.hi) ? "any" : readable_value(p, p.hi)) + ")";
 }
 
-FittedScenario scenario_of(const fit::TraceFit& fit, const std::string& name,
+FittedScenario scenario_of(const FitRequest& request, const fit::TraceFit& fit,
                            const std::string& source, const std::vector<FittedLink>& links) {
-  return Writer(fit, name, source, links).take();
+  if (!request.checks_itself) return Writer(request, fit, source, links).take();
+  std::vector<FittedLink> round = links;
+  for (FittedLink& link : round) link.fit = with_round_values(std::move(link.fit));
+  return Writer(request, with_round_values(fit), source, round).take();
 }
 
 }  // namespace flatline::study

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "flatline/fit/trace_fit.hpp"
-#include "flatline/study/answer.hpp"
+#include "flatline/recordings/fit.hpp"
 
 namespace flatline::study {
 
@@ -22,9 +22,15 @@ struct FittedLink {
 
 /// With `links`, each target is a sender with its own link and faults, and `fit` is that of all.
 /// Without recorded delays (a log of pauses) the first family stands in for them.
-/// `name`: of the trace, for the scenario's name. `source`: what it was fitted from, one line.
-FittedScenario scenario_of(const fit::TraceFit& fit, const std::string& name,
+/// `source`: what it was fitted from, one line.
+FittedScenario scenario_of(const FitRequest& request, const fit::TraceFit& fit,
                            const std::string& source, const std::vector<FittedLink>& links = {});
+
+/// The last lines of a scenario: a timeout, and the axes of intervals and timeouts around it.
+std::string settings_text(Duration interval);
+
+/// Whether the recording measures the network alone, without the pauses of the user's process.
+bool is_of_pings(const TraceInput& input);
 
 /// "33.3 min of heartbeats say nothing of silences that come less than once in 9 min."
 std::string limits_text(const std::string& things, double record_s, const std::string& events);

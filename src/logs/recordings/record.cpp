@@ -19,6 +19,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "recordings/alarm_setting.hpp"
+#include "recordings/fit_check.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "recordings/silences.hpp"
@@ -364,6 +365,11 @@ std::vector<std::string> Record::cautions(const Tried& setting, const Tried& ran
                               breaks ? "That node breaks the limit, whatever the mean does."
                                      : "Its own rate is far above the mean of all nodes."));
   }
+  if (observed().kind() == trace::Kind::heartbeats && !replays(setting) &&
+      fit_disagrees(observed().traces(trace::Kind::heartbeats).front()))
+    out.emplace_back(
+        "This setting cannot be replayed, so its times rest on a fitted scenario. That scenario "
+        "does not agree with a replay of the recording; flatline fit shows where.");
   if (tally.has_bad_days(parts_->days)) out.push_back(bad_days_text(tally));
   return out;
 }

@@ -39,6 +39,15 @@ ReplayedCrashes::ReplayedCrashes(const Observed& observed) {
   }
 }
 
+double ReplayedCrashes::mean_delay_s() const {
+  double sum = 0, count = 0;
+  for (const std::vector<sim::Arrival>& stretch : stretches_) {
+    for (const sim::Arrival& one : stretch) sum += (one.at - one.left).seconds();
+    count += static_cast<double>(stretch.size());
+  }
+  return sum / std::max(1.0, count);
+}
+
 std::optional<ReplayedCrashes::Times> ReplayedCrashes::of(const sim::JudgedSetting& judged,
                                                           Duration interval) const {
   constexpr std::size_t kPoints = 200;

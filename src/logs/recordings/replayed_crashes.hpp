@@ -20,6 +20,8 @@ class ReplayedCrashes {
 
   /// Nothing if the detector gets warm in no stretch.
   [[nodiscard]] std::optional<Times> of(const sim::JudgedSetting& judged, Duration interval) const;
+  /// The mean time from sending to arrival, which each of these times includes.
+  [[nodiscard]] double mean_delay_s() const;
 
  private:
   std::vector<std::vector<sim::Arrival>> stretches_;  // each of one sender that did not crash

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <tuple>
 
 #include "flatline/recordings/alarm_log.hpp"
@@ -184,35 +185,63 @@ double Silences::stop_s(const Silence& silence) const {
   return (silence.to - silence.from - nodes_[silence.node].interval / 2).seconds();
 }
 
+// A sender that skips runs has a mean gap far above its usual one, and a fit may take anything
+// between these for its interval. A sender that was hardly heard has no interval to speak of.
+std::vector<bool> Silences::senders_at(Duration interval) const {
+  constexpr double kAlike = 1.25, kSame = 1.05;
+  constexpr std::int64_t kFewBeats = 10;
+  const double asked = interval.seconds();
+  std::vector<bool> out;
+  double least = HUGE_VAL, most = 0;
+  for (std::size_t i = 0; i < nodes_.size(); ++i) {
+    const TraceScan& scanned = senders_[i].second;
+    const auto [from, to] =
+        std::minmax({nodes_[i].interval.seconds(), scanned.mean_interval().seconds()});
+    out.push_back(from <= kAlike * asked && asked <= kAlike * to);
+    if (!out.back() && scanned.arrivals >= kFewBeats) return {};
+    if (!out.back()) continue;
+    least = std::min(least, from);
+    most = std::max(most, to);
+  }
+  if (least > kSame * asked || asked > kSame * most) out.clear();
+  return out;
+}
+
 std::optional<Silences::Alarming> Silences::replayed(const scenario::Scenario& scenario) const {
   const Duration interval = scenario.push.interval;
   if (senders_.empty() || scenario.team || scenario.push.asks || scenario.push.gossips)
     return std::nullopt;
-  // Clocks differ, and senders wait a little longer than they were told.
-  const auto is_other = [&](Duration own) {
-    return std::abs((own - interval).ns) > interval.ns / 20;
-  };
+  const std::vector<bool> takes_part = senders_at(interval);
+  if (takes_part.empty()) return std::nullopt;
+  Duration coarsest{};
+  double own_s = 0, all_s = 0;
   for (std::size_t i = 0; i < nodes_.size(); ++i) {
-    if (is_other(nodes_[i].interval) && is_other(senders_[i].second.mean_interval()))
-      return std::nullopt;
+    all_s += nodes_[i].watched.seconds();
+    if (!takes_part[i]) continue;
+    own_s += nodes_[i].watched.seconds();
+    coarsest = std::max(coarsest, nodes_[i].interval);
   }
   const std::optional<Duration> timeout = plain_timeout(scenario.detectors.front());
-  if (!timeout || *timeout < ordinary_gap(coarsest_))
-    return shadowed(scenario.detectors.front(), interval);
-  Alarming out;
-  std::copy_if(all_.begin(), all_.end(), std::back_inserter(out.silences),
-               [&](const Silence& one) { return one.to - one.from > *timeout; });
+  if (!timeout || *timeout < ordinary_gap(coarsest))
+    return shadowed(scenario.detectors.front(), interval, takes_part);
+  Alarming out{{}, own_s < all_s ? own_s / all_s : 1};
+  std::ranges::copy_if(all_, std::back_inserter(out.silences), [&](const Silence& one) {
+    return takes_part[one.node] && one.to - one.from > *timeout;
+  });
   return out;
 }
 
 std::optional<Silences::Alarming> Silences::shadowed(const scenario::JudgedSetting& judged,
-                                                     Duration interval) const {
+                                                     Duration interval,
+                                                     const std::vector<bool>& takes_part) const {
   const std::size_t acted_on = sim::rows_of({judged}, false).size() - 1;
   sim::Shadow shadow({judged}, interval);
   Alarming out;
   double warm_s = 0, all_s = 0;
   for (std::size_t node = 0; node < senders_.size(); ++node) {
     const TraceScan& scanned = senders_[node].second;
+    all_s += nodes_[node].watched.seconds();
+    if (!takes_part[node]) continue;
     if (judged.info->needs_sent_at && !scanned.has_sent) return std::nullopt;
     std::int64_t row = 0;
     Duration last = scanned.first - zero_, warm{};
@@ -229,7 +258,6 @@ std::optional<Silences::Alarming> Silences::shadowed(const scenario::JudgedSetti
       ++row;
     });
     warm_s += warm.seconds();
-    all_s += nodes_[node].watched.seconds();
   }
   if (2 * warm_s <= all_s) return std::nullopt;
   out.judged = warm_s / all_s;

@@ -37,7 +37,7 @@ class Silences {
   /// The silences that make false alarms.
   struct Alarming {
     std::vector<Silence> silences;
-    double judged = 1;  ///< The share of the record in which the detector was warm.
+    double judged = 1;  ///< The share of the record that a warm detector has judged.
   };
 
   /// Throws Failure. REQUIRES: the files hold pauses or heartbeats.
@@ -74,7 +74,10 @@ class Silences {
   void find_shared();
   [[nodiscard]] double stop_s(const Silence& silence) const;
   [[nodiscard]] std::optional<Alarming> shadowed(const scenario::JudgedSetting& judged,
-                                                 Duration interval) const;
+                                                 Duration interval,
+                                                 const std::vector<bool>& takes_part) const;
+  // By node: whether it sends at about this interval. Empty if one that matters does not.
+  [[nodiscard]] std::vector<bool> senders_at(Duration interval) const;
 
   std::vector<Node> nodes_;
   std::vector<std::pair<TraceInput, TraceScan>> senders_;  // by node

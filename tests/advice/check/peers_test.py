@@ -154,12 +154,15 @@ class Peers(GateTest):
                 ("websockets", "a.py", "serve(ping_timeout=0.3)\n", []),
                 ("nats", "nats.conf", 'ping_interval: "120ms"\n', []),
                 ("grpc", "a.go", "keepalive.ClientParameters{Time: time.Hour, Timeout: 20 * time.Millisecond}\n", []),
-                ("heartbeat", "b.conf", "interval=30s\ntimeout=60ms\n", ["--set", "transport=tcp"]),
                 ("heartbeat", "a.conf", "interval=1s\ntimeout=1200ms\n", ["--set", "transport=tcp"])):
             with self.subTest(system):
                 self.write(name, text)
                 answer = self.judged(CANNOT_TELL, name, "--system", system, "--within", "1h", *FEW, *more)
                 self.assertEqual(conflicts(answer), {"short-wait": "cannot_tell"})
+        # A timeout far below the interval does not work even without a retry.
+        answer = self.judged(BROKEN, self.write("b.conf", "interval=30s\ntimeout=60ms\n"), "--system", "heartbeat",
+                             "--within", "1h", *FEW, "--set", "transport=tcp")
+        self.assertEqual(conflicts(answer), {"short-wait": "cannot_tell"})
         self.judged(HELD, "a.conf", "--system", "heartbeat", "--within", "1h")
         self.judged(HELD, self.write("a.js", SERVER % (6000, 1000)), "--within", "1h", *FEW)
 

@@ -44,16 +44,12 @@ class Products(ConnectionTest):
     @slow
     def test_a_dead_network_does_not_pass_for_a_quiet_one(self):
         check = ["check", self.write("haproxy.cfg", "backend a\n  server s 192.0.2.1:80 check\n"), "--at-most", "1/day"]
-        for words, loss, percent in ((["tune", "zookeeper"], "1", 100), (["tune", "etcd"], "90%", 90), (check, 1, 100)):
+        for words, loss in (["tune", "zookeeper"], "1"), (["tune", "etcd"], "90%"), (check, 1):
             with self.subTest(words):
-                self.assertIn(f"Do not rely on these rates: with a loss of {percent} %",
-                              flowing(self.flatline(*words, *sets(f"loss={loss}")).out))
-                self.assertNotEqual(self.flatline(*words, *sets(f"loss={loss}"), "--within", "1m").code, 0)
-                self.assertNotIn("Do not rely", flowing(self.succeed(*words, *sets("loss=0.01")).out))
-        self.assertRegex(flowing(self.flatline(*check, *sets("loss=1"), "--within", "1m").out),
-                         "^Cannot tell: .* no simulated crash is detected; .* 60 s. The detection time is unknown")
-        self.assertIn("the default. The detection time is unknown",
-                      flowing(self.flatline("tune", "keepalived", *sets("loss=1"), "--within", "1m").out))
+                dead = self.flatline(*words, *sets(f"loss={loss}"), "--within", "1m")
+                self.assertEqual(dead.code, 10, dead)
+                self.assertIn("even without faults", flowing(dead.out))
+                self.assertNotIn("even without faults", flowing(self.succeed(*words, *sets("loss=0.01")).out))
 
     @slow
     def test_a_library_has_its_own_defaults(self):

@@ -39,7 +39,7 @@ class Members(ProgramTest):
         done = self.succeed("tune", "etcd", "--set", "nodes=5", "--set", "disk_write=1500ms", "--axis",
                             "election-timeout=1000,3000", "-q")
         self.assertTrue(done.out.startswith("Of these values, election-timeout 3000 "), done)
-        self.assertIn("With election-timeout 1000 (1 s) no crash is detected: that cannot work.", flowing(done.out))
+        self.assertIn("election-timeout 1000 (1 s), is broken: it cannot keep a single leader", flowing(done.out))
 
     @slow
     def test_the_values_that_were_asked_about_are_answered_first(self):

@@ -119,6 +119,13 @@ class Tune(Asking):
         self.says("--seen and --survives choose without it",
                   "tune", self.scenario(), *TARGETS, "--survives", "3s", "--headroom", "2")
 
+    @slow
+    def test_no_product_works_on_a_dead_network(self):
+        for product in "haproxy", "keepalived", "redis-sentinel", "redis-cluster", "corosync", "consul", "etcd":
+            done = self.flatline("tune", product, "--set", "loss=1", "--at-most", "1/month", "--format", "table")
+            self.assertEqual(done.code, 10, done)
+            self.assertIn("cannot work", done.out)
+
     def test_a_dead_link_misses_the_targets_and_names_its_nodes(self):
         dead = self.scenario(link={"delay": "1ms", "loss": 1})
         done = self.flatline("tune", dead, "--within", "5s", "--format", "table")

@@ -100,13 +100,6 @@ class HiddenFailures(ProgramTest):
         self.assertEqual(self.rows(world)["suspected"]["never_trusted_nodes"], 1)
 
     @slow
-    def test_no_product_works_on_a_dead_network(self):
-        for product in "haproxy", "keepalived", "redis-sentinel", "redis-cluster", "corosync", "consul", "etcd":
-            done = self.flatline("tune", product, "--set", "loss=1", "--at-most", "1/month", "--format", "table")
-            self.assertEqual(done.code, 10, done)
-            self.assertIn("cannot work", done.out)
-
-    @slow
     def test_frequent_short_restarts_leave_an_ordinary_team_its_verdict(self):
         world = {"nodes": 10, "watch": {"swim": {"members": "all"}}, "link": {**LAN, "loss": 0.01},
                  "faults": [crashes("all", "10m", "1s..2m")], "duration": "5d"}

@@ -417,9 +417,11 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
 }
 
 std::string AdviceWriter::other_end(const Candidate& other) const {
-  const char* suffices = !advice_.survives.empty() ? "waits long enough"
+  std::string suffices = !advice_.survives.empty() ? "waits long enough"
                          : advice_.seen            ? "is quiet enough if your count was a lucky one"
                                                    : "is quiet enough";
+  if (advice_.survives.empty() && rates_.limit().empty())
+    suffices = fmt::format("has fewer {}, {}", rates_.alarms(), rates_.phrase(other.monthly));
   return fmt::format("The slower {} {}, but it needs {} for a crash{}.",
                      name_of(other, &advice_.choice()), suffices,
                      time_text(advice_, other.detection_p99.mean),

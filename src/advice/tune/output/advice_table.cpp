@@ -93,7 +93,7 @@ void add_counted_columns(const Advice& advice, const Candidates& rows, report::P
   });
   if (std::ranges::none_of(rows, [](const Candidate* one) { return one->estimate.has_value(); }))
     return;
-  add_column(rows, "estimated, " + rates.unit(), table, [&](const Candidate& one) {
+  add_column(rows, "cautious estimate, " + rates.unit(), table, [&](const Candidate& one) {
     return one.estimate ? rates.number(*one.estimate) : "not known";
   });
 }

@@ -72,7 +72,7 @@ std::string assumed_phrase(const Advice& advice, const Candidate& one, double mo
 std::string no_trust_text(const Advice& advice) {
   const bool leads = holds(std::vector<std::string>{"raft", "lease", "vrrp"}, advice.protocol);
   return fmt::format(
-      "{}, even without faults: messages are lost, or answers take longer than the wait for them",
+      "{}, even without faults: messages are lost, or come later than it waits for them",
       leads ? "cannot keep a single leader" : "never trusts some healthy nodes");
 }
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <functional>
-#include <set>
+#include <map>
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
@@ -143,15 +143,16 @@ std::string watched_by(const systems::System& system, const std::string& scenari
   return scenario::json_of(document.root());
 }
 
-// Clocks differ, and a ping waits a little longer than it was told: measured intervals this near
-// each other are one. Gives the plainest time within what may be meant; nothing if all are equal
-// anyway, or too far apart. Short records measure more roughly.
-std::optional<Duration> common_interval(const std::vector<Duration>& measured, bool are_short) {
+// Clocks differ, and workers sleep after their work: measured intervals this near each other are
+// one. Gives the plainest time within what may be meant, which is that of the slowest sender if
+// more than clocks differ. Nothing if all are equal anyway, or too far apart.
+std::optional<Duration> common_interval(const std::vector<Duration>& measured) {
   constexpr std::int64_t kMeant = 1000;  // a thousandth
-  const std::int64_t same = are_short ? 20 : 100;
+  constexpr std::int64_t kSame = 5;      // a fifth
   const auto [shortest, longest] = std::minmax_element(measured.begin(), measured.end());
-  if (*shortest == *longest || *longest - *shortest > *longest / same) return std::nullopt;
-  const std::int64_t least = shortest->ns - shortest->ns / kMeant;
+  if (*shortest == *longest || *longest - *shortest > *longest / kSame) return std::nullopt;
+  const Duration from = *longest - *shortest > *longest / 100 ? *longest : *shortest;
+  const std::int64_t least = from.ns - from.ns / kMeant;
   const std::int64_t most = longest->ns + longest->ns / kMeant;
   std::int64_t step = 1;
   while (most / step >= 10) step *= 10;
@@ -225,7 +226,7 @@ std::vector<std::string> common_setting(const std::vector<FitRequest>& traces,
   std::vector<Duration> intervals;
   for (std::size_t i = 0; i < fits.size(); ++i)
     intervals.push_back(recorded_interval(fits[i], traces[i].input.path));
-  const auto interval = common_interval(intervals, traces.front().fewest_beats < kFewestBeats);
+  const auto interval = common_interval(intervals);
   if (!interval) return {};
   return {"/watch/push/interval=" + format_duration(*interval)};
 }
@@ -294,7 +295,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
   Duration longest{};  // pause
   std::string longest_in;
   std::vector<Duration> records;
-  std::set<std::int64_t> intervals;
+  std::map<Duration, std::string> intervals;  // with one sender each
   Kind kind;
   const std::vector<Fitted> fits = fits_of(traces, out.origin.remarks);
   Overrides all = overrides;
@@ -322,7 +323,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     const bool is_log = trace::is_pause_log(format);
     kind = kind_of(format);
     records.push_back(loaded.scenario.evidence->record);
-    intervals.insert(loaded.scenario.push.interval.ns);
+    intervals.emplace(loaded.scenario.push.interval, name_of(trace.input));
     if (is_log) {
       // Who stops is silent for as long, and for what was left of the interval.
       for (const Duration& pause : fitted.pauses)
@@ -336,9 +337,11 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     }
   }
   if (intervals.size() > 1) {
-    fail(kInvalid, "the traces have heartbeats every " + rough_duration({*intervals.begin()}) +
-                       " to every " + rough_duration({*intervals.rbegin()}) +
-                       "; expected traces of hosts that are watched in the same way");
+    const auto &first = *intervals.begin(), &last = *intervals.rbegin();
+    fail(kInvalid, first.second + " sends every " + rough_duration(first.first) + ", and " +
+                       last.second + " every " + rough_duration(last.first) +
+                       "; expected hosts that are watched in the same way, or --set interval=TIME "
+                       "with the interval that all of them will have");
   }
   if (traces.size() > kRemarked && longest.ns > 0) {
     out.origin.remarks.push_back(

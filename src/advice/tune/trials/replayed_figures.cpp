@@ -33,17 +33,32 @@ Figures figures_of(const ReplayedCrashes::Times& times, const scenario::Scenario
   return out;
 }
 
-// A pause makes a false alarm if a crash at its beginning would have been detected before its end.
-Tolerance held_against(const ReplayedCrashes::Times& times, Duration interval,
+// A pause makes a false alarm if a crash at its beginning would have been detected before the next
+// heartbeat arrives, which is one delay after its end.
+Tolerance held_against(const ReplayedCrashes::Times& times, double delay_s, Duration interval,
                        const Tolerance& simulated) {
   Tolerance out{{Tolerance::Point{}}};
+  // The silences that make a false alarm by themselves say nothing about pauses. Their crashes have
+  // a time of 0 during the alarm, and evenly spread times before it.
+  const auto of = [&](std::string_view name) {
+    return times.measures[qos::measure_index(name)].mean.value_or(0);
+  };
+  const double during = of("already_suspected"), per_second = of("mistake_rate_per_hour") / 3600;
+  double most = 0;
   for (const qos::DetectionPoint& point : times.distribution) {
-    const double chance =
+    const double time_s = Duration{point.detection_time_ns}.seconds();
+    const double all =
         static_cast<double>(point.cumulative_ns) / static_cast<double>(point.total_ns);
-    out.points.push_back({Duration{point.detection_time_ns}.seconds(), chance, chance});
+    most = std::max(most, all - during - per_second * time_s);
+    out.points.push_back({std::max(0.0, time_s - delay_s), most, most});
   }
   const std::optional<double> survives_s = simulated.survives_s();
-  return survives_s && out.survives_s() > *survives_s + interval.seconds() ? out : simulated;
+  if (!survives_s || most <= 0) return simulated;
+  for (Tolerance::Point& point : out.points)
+    point = {point.length_s, point.chance / most, point.chance / most};
+  const bool is_refuted = out.survives_s() > *survives_s + interval.seconds() ||
+                          *survives_s > out.points.back().length_s;
+  return is_refuted ? out : simulated;
 }
 
 }  // namespace flatline::study

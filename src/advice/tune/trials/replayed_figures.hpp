@@ -14,7 +14,7 @@ Figures figures_of(const ReplayedCrashes::Times& times, const scenario::Scenario
 
 /// The simulated tolerance, unless the replay survives pauses that are more than an interval
 /// longer. The model has then taken skipped heartbeats for delay.
-Tolerance held_against(const ReplayedCrashes::Times& times, Duration interval,
+Tolerance held_against(const ReplayedCrashes::Times& times, double delay_s, Duration interval,
                        const Tolerance& simulated);
 
 }  // namespace flatline::study

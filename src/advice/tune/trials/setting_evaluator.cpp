@@ -182,7 +182,7 @@ const Tolerance& SettingEvaluator::tolerance(Id id, Interruption interruption,
   if (found != known.end()) return found->second;
   Tolerance out = tolerance_of(scenario(id), row, interruption, options_.execute);
   if (interruption == Interruption::stop && replayed(id))
-    out = held_against(*replayed(id), scenario(id).push.interval, out);
+    out = held_against(*replayed(id), crashes_->mean_delay_s(), scenario(id).push.interval, out);
   return known[{interruption, row}] = std::move(out);
 }
 

@@ -40,7 +40,8 @@ class PanelPainter {
     lay_out(scene_.height + 8);
     add_axes();
     for (const ShownLine& line : panel_.lines) add_points(line);
-    if (curves_.has_bands) add_intervals();
+    if (curves_.has_bands) curves_.reach > 0 ? add_backed_band() : add_intervals();
+    add_reach();
     for (const ShownLine& line : panel_.lines) add_curve(line);
     add_marks();
     label_choice();
@@ -197,7 +198,8 @@ class PanelPainter {
     }
     constexpr std::size_t kManyPoints = 14;
     const bool is_dense =
-        own.size() > kManyPoints && length < kDenseBelow * static_cast<double>(own.size());
+        own.size() > kManyPoints &&
+        (curves_.reach > 0 || length < kDenseBelow * static_cast<double>(own.size()));
     const auto chosen = std::find_if(own.begin(), own.end(),
                                      [&](const Placed& p) { return p.point == panel_.choice; });
     std::optional<Pixel> last_marked, last_drawn;
@@ -248,6 +250,33 @@ class PanelPainter {
     }
   }
 
+  // The record makes all lines of a fitted scenario unsure in the same way, so one band serves.
+  void add_backed_band() {
+    const auto chosen = std::ranges::find_if(
+        panel_.lines, [&](const ShownLine& line) { return holds(line.points, panel_.choice); });
+    if (chosen == panel_.lines.end()) return;
+    for (std::vector<const GridPoint*> run : paths_.runs_of(*chosen)) {
+      std::erase_if(run, [](const GridPoint* point) { return point->is_assumed; });
+      if (run.size() < 2) continue;
+      scene_.shapes.push_back({ShapeRole::band, paths_.band_of(run), chosen->series});
+      return;
+    }
+  }
+
+  [[nodiscard]] double reach_y() const {
+    return curves_.reach > 0 ? upright().at(curves_.reach) : HUGE_VAL;
+  }
+
+  void add_reach() {
+    const double y = reach_y();
+    if (y < plot_.top || y > plot_.bottom - kTextLine) return;
+    scene_.shapes.push_back({ShapeRole::axis, {{plot_.left, y}, {plot_.right, y}}});
+    const SceneLabel label{
+        LabelRole::tick, {plot_.right - 2, y + 14}, "too rare for the record", Anchor::end};
+    placer_.add_box(box_of(label));
+    scene_.labels.push_back(label);
+  }
+
   // Dashes lead from the end of a line to its next setting, which has only a bound.
   void lead_into_strip(const ShownLine& line, std::optional<Pixel> end) {
     for (const Placed& one : points_) {
@@ -279,8 +308,9 @@ class PanelPainter {
 
   void add_curve(const ShownLine& line) {
     const std::size_t before = scene_.shapes.size();
+    const bool is_thin = line.curve.empty() && !(curves_.reach > 0);
     for (const auto& run : paths_.runs_of(line))
-      add_path(run, line.curve.empty() ? ShapeRole::thin : ShapeRole::curve, line.series);
+      add_path(run, is_thin ? ShapeRole::thin : ShapeRole::curve, line.series);
     lead_into_strip(line, scene_.shapes.size() > before
                               ? std::optional(scene_.shapes.back().points.back())
                               : std::nullopt);
@@ -298,12 +328,15 @@ class PanelPainter {
   }
 
   void add_path(const std::vector<const GridPoint*>& run, ShapeRole role, int series) {
-    for (const auto& path : paths_.paths_of(run, false, [](const GridPoint& p) {
+    for (auto& path : paths_.paths_of(run, false, [](const GridPoint& p) {
            return p.rate.has_mean() ? p.rate.mean : p.rate.hi;
          })) {
-      if (path.size() < 2) continue;
-      scene_.shapes.push_back({role, without_straights(path), series});
-      placer_.add_line(scene_.shapes.back().points);
+      const std::vector<Pixel> beyond = CurvePaths::cut_off_below(path, reach_y());
+      for (const auto& [own, part] : {std::pair(role, path), {ShapeRole::unbacked, beyond}}) {
+        if (part.size() < 2) continue;
+        scene_.shapes.push_back({own, without_straights(part), series});
+        placer_.add_line(scene_.shapes.back().points);
+      }
     }
   }
 
@@ -418,33 +451,9 @@ class PanelPainter {
   }
 
   void add_legend() {
-    constexpr double kSample = 16, kBetweenNames = 14;
-    constexpr double kLegendRow = kTextLine + 1;
-    LegendFlow flow({2, scene_.height + kLegendRow}, width_, kBetweenNames, kLegendRow);
-    for (const ShownLine& line : panel_.lines) {
-      const auto lines = label_lines(line.name, width_ - kSample - 4, LabelRole::line_name);
-      for (std::size_t l = 0; l < lines.size(); ++l) {
-        const Pixel at = flow.place(kSample + label_width(lines[l], LabelRole::line_name));
-        if (lines.size() > 1) flow.end_row();
-        if (l == 0) scene_.shapes.push_back({ShapeRole::mark, {{at.x + 5, at.y - 8}}, line.series});
-        scene_.labels.push_back({LabelRole::line_name,
-                                 {at.x + kSample, at.y - 4},
-                                 lines[l],
-                                 Anchor::start,
-                                 line.series});
-        scene_.height = at.y;
-      }
-    }
-    for (const ShownLine& line : panel_.lines) {
-      if (worse_points(line).size() < 2) continue;
-      const std::string name = "with worse faults";
-      const Pixel at = flow.place(kSample + label_width(name, LabelRole::value));
-      scene_.shapes.push_back(
-          {ShapeRole::faint, {{at.x, at.y - 8}, {at.x + 12, at.y - 8}}, line.series});
-      scene_.labels.push_back(
-          {LabelRole::value, {at.x + kSample, at.y - 4}, name, Anchor::start, line.series});
-      scene_.height = at.y;
-    }
+    const auto worse = std::ranges::find_if(
+        panel_.lines, [&](const ShownLine& line) { return worse_points(line).size() > 1; });
+    add_curve_legend(scene_, panel_, worse == panel_.lines.end() ? nullptr : &*worse);
   }
 
   const Curves& curves_;

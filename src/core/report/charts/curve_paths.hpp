@@ -65,6 +65,18 @@ class CurvePaths {
     return paths;
   }
 
+  // Cuts a path where it first falls below a height, and returns the lower part.
+  static std::vector<Pixel> cut_off_below(std::vector<Pixel>& path, double y) {
+    const auto low = std::ranges::find_if(path, [&](Pixel at) { return at.y > y; });
+    std::vector<Pixel> rest(low, path.end());
+    path.erase(low, path.end());
+    if (path.empty() || rest.empty()) return rest;
+    const Pixel from = path.back(), to = rest.front();
+    path.push_back({from.x + (to.x - from.x) * (y - from.y) / (to.y - from.y), y});
+    rest.insert(rest.begin(), path.back());
+    return rest;
+  }
+
   // Where a confidence interval has no end, the band reaches the edge of the plot.
   [[nodiscard]] std::vector<Pixel> band_of(const std::vector<const GridPoint*>& run) const {
     std::vector<Pixel> band = paths_of(run, true, [&](const GridPoint& p) {

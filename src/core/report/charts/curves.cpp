@@ -173,6 +173,10 @@ std::vector<const GridPoint*> points_of_curves(const Curves& curves) {
 }
 
 void set_ranges(Curves& curves) {
+  const Grid& grid = *curves.grid;
+  if (!grid.points.empty())
+    curves.reach =
+        facts_about(grid).rarest * (grid.is_of_cluster ? grid.points.front().watched : 1);
   const std::vector<const GridPoint*> points = shown_points(curves);
   curves.draws_always_suspecting = std::ranges::all_of(points, &GridPoint::always_suspects);
   double time_lo = curves.within, rate_lo = curves.most, rate_hi = curves.most, bound = kAbsent;
@@ -325,9 +329,16 @@ std::string curves_caption(const Curves& curves) {
     out += facts_about(grid).is_run ? " The ring marks the setting that the answer describes."
                                     : " The ring marks the choice.";
   if (curves.is_asked) out += " The shaded corner holds the targets.";
-  if (has_lines(grid))
+  if (curves.reach > 0) {
+    out +=
+        " A line is solid as far as the record backs it, and dashed where only the fitted model "
+        "does.";
+  } else if (has_lines(grid)) {
     out += " A thin line only joins marks, and no measurement backs a dashed one.";
-  if (curves.has_bands) out += " Bands and upright bars are 95 % intervals.";
+  }
+  if (curves.has_bands)
+    out += curves.reach > 0 ? " The band is a 95 % interval."
+                            : " Bands and upright bars are 95 % intervals.";
   if (grid.is_estimated) {
     const std::size_t counted = only_counted(grid);
     out += " Rates are estimated, " +

@@ -60,6 +60,8 @@ struct Curves {
   bool draws_always_suspecting = false;
   /// The numbers of points in `panels` that are drawn, and that are left out for each reason.
   std::size_t drawn = 0, always_suspecting = 0, untimed = 0, slow = 0;
+  double reach =
+      kAbsent;  ///< The rarest rate that a record backs. NaN: the scenario is not fitted.
   double strip_bound = kAbsent;  ///< The rates in the strip are below this. NaN: there is no strip.
 
   /// Whether the settings in the strip may exceed the limit on the rate.
@@ -97,6 +99,10 @@ std::size_t dial_of(const Grid& grid, const ShownPanel& panel);
 std::string curves_heading(const Grid& grid);
 /// Explains how to read the curves, and what they leave out.
 std::string curves_caption(const Curves& curves);
+
+/// Adds the names of the panel's lines at the scene's foot. `with_worse` is the line that has a
+/// faint twin for a worse world; it may be null.
+void add_curve_legend(Scene& scene, const ShownPanel& panel, const ShownLine* with_worse);
 
 /// One scene for each panel, `width` pixels wide. REQUIRES: curves.drawn > 0.
 std::vector<Scene> panel_scenes(const Curves& curves, double width);

@@ -18,7 +18,7 @@ enum class ShapeRole : std::uint8_t {
   pointer,   ///< A line from the choice to its label.
   curve,     ///< A line.
   thin,      ///< A line: it only joins measured points.
-  unbacked,  ///< A dashed line: it leads to a point that has only a bound.
+  unbacked,  ///< A dashed line: no measurement backs it.
   faint,     ///< A line: a curve in a worse world.
   whisker,   ///< A line: the interval of one point.
   band,      ///< An area.

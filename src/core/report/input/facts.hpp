@@ -53,6 +53,7 @@ struct Facts {
   std::optional<std::int64_t> sample_nodes;
   double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
   double down_to = kAbsent;       ///< Per second.
+  double rarest = kAbsent;        ///< Per second and node: the rarest rate that a record backs.
   /// The rows are those of an estimate that came by itself. cells.csv is counted.
   bool is_beside_count = false;
   /// About how long one core takes for the grid with an estimate, if the answer proposes that.

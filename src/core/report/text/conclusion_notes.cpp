@@ -245,9 +245,6 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
     out.push_back({Priority::essential, std::move(text)});
   add_idle_connection(c, out);
   add_idle_counter(c, out);
-  if (c.choice.best && c.choice.best->is_assumed)
-    out.push_back({Priority::important,
-                   "The rate is assumed: the record behind the scenario is too short to know it."});
   constexpr double kSeveral = 1.5, kMany = 30;
   if (const auto& best = c.choice.best; best && best->rate.has_mean() && best->watched > kSeveral &&
                                         !grid.is_of_cluster && !is_fleet(c)) {

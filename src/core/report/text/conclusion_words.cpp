@@ -93,11 +93,16 @@ class ConclusionWriter {
     return "one " + alarm_word(grid_) + (is_of_leader(grid_) ? " a month" : " per node per month");
   }
 
+  [[nodiscard]] std::string basis() const {
+    return facts_about(grid_).rarest > 0 ? "record" : c_.input.source.replayed ? "trace" : "run";
+  }
+
   void add_headline(const GridPoint& best) {
     out_.headline = headline(best);
+    const std::string too_short = " " + basis() + " is too short to choose";
     if (is_too_short(c_))
-      out_.headline = c_.asked.limits.empty() ? "The run is too short to choose a setting"
-                                              : out_.headline + ": the run is too short to choose";
+      out_.headline = c_.asked.limits.empty() ? "The" + too_short + " a setting"
+                                              : out_.headline + ": the" + too_short;
     if (lists_settings()) out_.headline = run_headline(c_).value_or(out_.headline);
     if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
       out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
@@ -383,8 +388,7 @@ class ConclusionWriter {
     std::string text = "Among the settings that surely make at most " + one_a_month() +
                        ", this is " + fastest + "." + simpler + how;
     if (choice_.ground == Ground::seems_quiet)
-      text = std::string(c_.input.source.replayed ? "The trace" : "The run") +
-             (is_too_short(c_) ? " cannot" : " is too short to") +
+      text = "The " + basis() + (is_too_short(c_) ? " cannot" : " is too short to") +
              " prove that any setting makes at most " + one_a_month() + "." +
              (tie.empty() ? "" : " This one is " + tie + ".");
     if (choice_.ground == Ground::quietest)

@@ -132,7 +132,17 @@ std::vector<Remark> format_doubts(const Conclusion& c) {
   if (has_shortest_interval(c))
     out.push_back(
         {Priority::useful, "The interval lies at the edge of the grid: no shorter one was tried."});
-  if (const std::optional<Between>& between = robustness_of(c).between) {
+  if (is_beyond_record(c)) {
+    const std::string& command = c.doubts.tune_command;
+    out.push_back(
+        {Priority::essential,
+         "This setting lies beyond the record. Its rate rests on the fitted model alone, "
+         "so its timeout may be too short." +
+             std::string(command.empty() ? ""
+                                         : " For cautious advice from the recording "
+                                           "alone, without your changes to the scenario:"),
+         command});
+  } else if (const std::optional<Between>& between = robustness_of(c).between) {
     out.push_back(between_remark(c, *between));
   } else if (const std::optional<GridGap> gap = gap_beside_choice(c);
              gap &&

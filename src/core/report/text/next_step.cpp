@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
@@ -53,6 +54,18 @@ std::string to_decide(const Conclusion& c, const GridPoint& best) {
   return open + capitalised(c.asked.to_decide(best.apart.limit, best.apart.measured)) + ".";
 }
 
+std::string longer_record(const Conclusion& c, const GridPoint& best) {
+  std::string out = "Only a longer record of the network can tell, not a longer simulation.";
+  if (c.choice.ground != Ground::unproven) return out;
+  const double times = best.apart.rarest / c.asked.limits[best.apart.limit].most;
+  // A record without an event rules out ln 40 events in its length.
+  const double needed_s = times * plain_log(40) / facts_about(c.grid).rarest;
+  if (!(needed_s > 0)) return out;
+  const double days = needed_s / hours(24).seconds();
+  return out + " It would have to last " +
+         (days >= 2 ? plain_number(days) + " days." : exact_time(needed_s, 2) + ".");
+}
+
 std::string both_ends(const Conclusion& c) {
   const Choice& choice = c.choice;
   std::string text;
@@ -86,6 +99,11 @@ bool is_too_short(const Conclusion& c) {
           (ground == Ground::open && c.asked.limits[c.choice.best->apart.limit].is_rate()));
 }
 
+bool is_beyond_record(const Conclusion& c) {
+  const auto& best = c.choice.best;
+  return best && (best->is_assumed || (facts_about(c.grid).rarest > 0 && !best->rate.has_mean()));
+}
+
 std::string format_cost(const Conclusion& c, double times) {
   constexpr double kLongSeconds = 10;
   const double seconds = times * facts_about(c.grid).proposal_s;
@@ -106,11 +124,8 @@ std::string next_step(const Conclusion& c) {
   if (robustness_of(c).between) return "";
   if (ground == Ground::open) return to_decide(c, best);
   if (ground == Ground::nearest) return both_ends(c);
-  if (ground == Ground::unproven) {
-    const double times = std::ceil(best.apart.rarest / c.asked.limits[best.apart.limit].most);
-    return "Only a longer record of the network can tell, not a longer simulation." +
-           (times > 0 ? " Record " + plain_number(std::max(2.0, times)) + " times as long." : "");
-  }
+  if (ground == Ground::unproven || (is_too_short(c) && facts_about(c.grid).rarest > 0))
+    return longer_record(c, best);
   if (is_quietest_unknown(c) && can_estimate(c))
     return "A slower setting may be quieter. Add --down-to 1/year to tell" + format_cost(c) + ".";
   if (ground == Ground::seems_quiet && can_estimate(c))

@@ -25,6 +25,9 @@ std::string format_depth(double most);
 /// Whether a sweep has only counted, and seen too little to tell which setting is quiet enough.
 bool is_too_short(const Conclusion& c);
 
+/// Whether the choice of a fitted scenario has fewer false alarms than its record can show.
+bool is_beyond_record(const Conclusion& c);
+
 /// Names the settings that beat a proved choice in time or in messages, but are only undecided.
 std::string undecided_rivals(const Conclusion& conclusion);
 

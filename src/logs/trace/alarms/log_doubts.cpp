@@ -5,6 +5,7 @@
 #include <iterator>
 #include <set>
 
+#include "flatline/base/text.hpp"
 #include "flatline/trace/rotated.hpp"
 #include "trace/alarms/log_scan.hpp"
 #include "trace/time/decimal.hpp"
@@ -126,6 +127,15 @@ void doubt_span(const Coverage::Span& span, AlarmLog& log) {
         {"No line was written in " + days_text(span.empty) + " of the " + days_text(span.length) +
              " that the record covers. Lines may be missing, or a clock was wrong.",
          true, false});
+  } else if (span.holes > 0) {
+    const auto time = [](std::int64_t ns) {
+      return ns < hours(48).ns ? rough_duration({ns}) : days_text(ns);
+    };
+    log.doubts.push_back({"The log mostly has a line within " + time(span.usual_gap) +
+                              ", but no lines for " + time(span.holes) +
+                              " in all. If the monitor was not running then, false alarms are "
+                              "more frequent than they seem here.",
+                          true, false});
   }
 }
 

@@ -182,7 +182,13 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const ProductMatch& match, cons
   Coverage all;
   for (const auto& [path, covered] : of_logs) all.take(covered, [](std::int64_t ns) { return ns; });
   for (Observer& observer : signs.observers) observer.last_ns = of_logs[observer.path].span().last;
-  const Coverage::Span span = all.span();
+  Coverage::Span span = all.span();
+  // The runs of several monitors at once would add up and hide the holes.
+  const auto has_holes = [](const auto& log) { return log.second.span().holes > 0; };
+  if (span.holes == 0 && !of_logs.empty() && std::ranges::all_of(of_logs, has_holes)) {
+    const Coverage::Span own = of_logs.begin()->second.span();
+    std::tie(span.holes, span.usual_gap) = std::pair(own.holes, own.usual_gap);
+  }
   out.from_ns = span.first;
   out.span_ns = span.length;
   doubt_span(span, out);

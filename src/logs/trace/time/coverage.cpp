@@ -4,6 +4,7 @@
 #include "trace/time/coverage.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cstdlib>
 #include <utility>
 #include <vector>
@@ -47,6 +48,11 @@ void Coverage::add_in_order(std::int64_t ns) {
   if (in_order_ == 1) top_ = ns;
   if (in_order_ == 2) second_ = ns;
   if (in_order_ > 1 && ns != pending_) ++(ns > pending_ ? steps_on_ : steps_back_);
+  if (in_order_ > 1) {
+    const std::int64_t gap = std::min(std::abs(ns - pending_), kLongestGap);
+    Gaps& own = gaps_[std::bit_width(static_cast<std::uint64_t>(gap))];
+    own = {own.count + 1, std::min(own.sum + gap, kLongestGap), std::max(own.longest, gap)};
+  }
   bool is_stray = false;
   if (in_order_ > 2) {
     const std::int64_t off = std::min(std::abs(pending_ - before_), std::abs(pending_ - ns));
@@ -71,6 +77,7 @@ void Coverage::end_order() {
 
 void Coverage::add_sure(std::int64_t ns) {
   add({ns, ns, 0, true});
+  ++sure_;
 }
 
 void Coverage::take(const Coverage& other,
@@ -78,6 +85,12 @@ void Coverage::take(const Coverage& other,
   for (const auto& [day, one] : other.days_)
     add({placed(one.first), placed(one.last), one.lines, one.is_sure});
   strays_ += other.strays_;
+  sure_ += other.sure_;
+  for (std::size_t i = 0; i < gaps_.size(); ++i) {
+    const Gaps &own = gaps_[i], &more = other.gaps_[i];
+    gaps_[i] = {own.count + more.count, std::min(own.sum + more.sum, kLongestGap),
+                std::max(own.longest, more.longest)};
+  }
 }
 
 Coverage::Span Coverage::span() const {
@@ -113,7 +126,33 @@ Coverage::Span Coverage::span() const {
     last = out.last = run.last;
   }
   out.empty = empty_in(out);
+  find_holes(out);
   return out;
+}
+
+// A steady log has many gaps of much the same length in each run of its program, and far longer
+// ones between the runs. Lines that come only around alarms are no such runs.
+void Coverage::find_holes(Span& span) const {
+  constexpr std::size_t kApart = 3, kFirst = 27;  // binary digits; the first gap has about 0.1 s
+  constexpr std::int64_t kGapsOfRun = 10, kFewestGaps = 30;
+  constexpr std::int64_t kShortestRun = seconds(20).ns, kAroundAlarm = minutes(1).ns;
+  std::int64_t all = 0;
+  for (std::size_t i = kFirst; i < gaps_.size(); ++i) all += gaps_[i].count;
+  std::size_t median = kFirst, usual = kFirst;  // nine of ten gaps are at most `usual`
+  for (std::int64_t below = 0; 10 * (below += gaps_[usual].count) < 9 * all; ++usual) {
+    if (2 * below < all) median = usual + 1;
+  }
+  std::int64_t steady = 0, runs = 1;
+  for (std::size_t i = 0; i < gaps_.size(); ++i) {
+    steady += i <= usual + kApart ? gaps_[i].sum : 0;
+    runs += i <= usual + kApart ? 0 : gaps_[i].count;
+  }
+  if (all < std::max(kFewestGaps, kGapsOfRun * runs) || usual > median + kApart ||
+      steady / runs < kShortestRun || steady / std::max<std::int64_t>(1, sure_) < kAroundAlarm ||
+      span.length - steady <= std::max(span.length / 4, minutes(5).ns))
+    return;
+  span.holes = span.length - steady;
+  span.usual_gap = gaps_[usual].longest;
 }
 
 std::int64_t Coverage::empty_in(const Span& span) const {

@@ -1,6 +1,7 @@
 #pragma once
 // The time that the lines of logs cover. Outlying timestamps do not change it.
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -28,6 +29,8 @@ class Coverage {
     std::int64_t strays = 0;       ///< Lines whose stamps were left out.
     std::int64_t empty = 0;        ///< The part of `length` in gaps of more than five weeks.
     std::int64_t longest_gap = 0;  ///< Between lines that are no outliers.
+    /// If the log has lines at a steady pace but for long holes: their time, and the usual gap.
+    std::int64_t holes = 0, usual_gap = 0;
   };
   [[nodiscard]] Span span() const;
 
@@ -38,10 +41,16 @@ class Coverage {
   };
   void add(const Stretch& stretch);
   [[nodiscard]] std::int64_t empty_in(const Span& span) const;
+  void find_holes(Span& span) const;
   void settle(std::int64_t ns, bool is_stray);
 
+  struct Gaps {
+    std::int64_t count = 0, sum = 0, longest = 0;
+  };
+
   std::map<std::int64_t, Stretch> days_;
-  std::int64_t lines_ = 0, strays_ = 0, steps_on_ = 0, steps_back_ = 0;
+  std::array<Gaps, 64> gaps_{};  // between neighbouring lines, by the binary digits of the length
+  std::int64_t lines_ = 0, strays_ = 0, steps_on_ = 0, steps_back_ = 0, sure_ = 0;
   std::int64_t in_order_ = 0;                 // lines that add_in_order() got
   std::int64_t before_ = 0, pending_ = 0;     // the last two of them
   std::optional<std::int64_t> top_, second_;  // the first two, judged once the order is known
