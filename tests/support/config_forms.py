@@ -73,7 +73,7 @@ FORMS = [
      "totem {\n  version: 2\n  token: 5000\n  token_retransmits_before_loss_const: 10\n}\n"),
     ("my.cnf", "galera", {"evs.suspect_timeout": "30", "evs.inactive_timeout": "60"},
      '[mysqld]\nwsrep_provider_options="gcache.size=1G; evs.suspect_timeout=PT30S;evs.inactive_timeout=PT1M"\n'),
-    ("frr.conf", "bfd", {"detect-multiplier": "5", "transmit-interval": "200"},
+    ("frr.conf", "bfd", {"detect-multiplier": "5", "transmit-interval": "300"},
      "bfd\n peer 10.0.0.2\n  detect-multiplier 5\n  transmit-interval 200\n exit\n!\nexit\n"),
     ("sysctl.conf", "tcp-keepalive", {"net.ipv4.tcp_keepalive_time": "600", "net.ipv4.tcp_keepalive_probes": "5"},
      "; local\nnet.ipv4.tcp_keepalive_time = 600\nnet.ipv4.tcp_keepalive_probes=5\n"),

@@ -14,6 +14,7 @@ import textwrap
 
 import checks
 import connections
+import cuts
 import headroom
 import lifeguard
 import lossy_link
@@ -35,7 +36,7 @@ again and writes this page, except its last section. The real times are in `test
 PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.
 PARTS = {"timeouts": stacks.timeouts, "checks": checks.compare, "stacks": stacks.layers, "pauses": pauses.survived,
-         "proven": proven.compare, "outages": outages.compare, "teams": teams.compare,
+         "proven": proven.compare, "outages": outages.compare, "teams": teams.compare, "cuts": cuts.compare,
          "tcp": lossy_link.compare, "connections": connections.compare, "headroom": headroom.compare}
 
 

@@ -61,6 +61,8 @@ def lines(sections: str) -> list[list[str]]:
              f"{off(ratios(sections, 'HAProxy on a lossy link', 'real (count)'))}."),
         line("etcd, memberlist and keepalived under loss", "Teams on lossy links", "yes",
              f"Sums differ by up to {off(ratios(sections, 'Teams on lossy links', 'real'))}."),
+        line("six products under loss and cuts", "Products under loss and cuts", "mostly",
+             "Up to 10 % loss and under cuts, counts are within a factor of 1.5 or chance."),
         line("elections in the Raft thesis", raft, "roughly",
              f"Medians differ by up to {off(ratios(sections, raft, 'thesis: median, mean'))}."),
         line("TCP on Linux", "TCP", "roughly",

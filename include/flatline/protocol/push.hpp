@@ -66,6 +66,8 @@ struct PushSettings {
   /// A heartbeat says whether the service works that the node is there for; one that says no counts
   /// as none. Only then are gray failures found.
   bool reports_health = false;
+  /// Results have one state, `suspected`, which holds while any monitor suspects. Empty: false.
+  std::optional<bool> any_monitor = {};
   std::optional<Asking> asks = {};        ///< Then no node beats by itself; checks have the jitter.
   std::optional<Gossiping> gossips = {};  ///< The same; `from` and `to` are its members.
 
@@ -252,6 +254,10 @@ inline constexpr auto kShape<It> = shape<It>(
     field("reports_health", &It::reports_health,
           "Whether a heartbeat reports a service that is dead although its process lives; such a "
           "heartbeat does not count.",
-          key::setting));
+          key::setting),
+    field("any_monitor", &It::any_monitor,
+          "Whether the results have only the state `first`, under the name `suspected`. With two "
+          "monitors, that is a session which falls when either end times out; absent: false.",
+          key::optional));
 
 }  // namespace flatline

@@ -37,6 +37,10 @@ class TeamSettings {
   virtual ~TeamSettings() = default;
   /// The members of a run in a cluster of so many nodes.
   [[nodiscard]] virtual std::unique_ptr<Team> gather(std::uint32_t nodes) const = 0;
+  /// The same where no message is ever lost or held up, which may make some messages needless.
+  [[nodiscard]] virtual std::unique_ptr<Team> gather_on_sound_links(std::uint32_t nodes) const {
+    return gather(nodes);
+  }
   /// Between two probes of one member.
   [[nodiscard]] virtual Duration pace() const = 0;
   /// What stands for its verdicts where others name a detector.

@@ -16,6 +16,7 @@ struct TotemSettings final : TeamSettings {
   /// What carries the messages: corosync's `transport`.
   enum class Carrier : std::uint8_t { udpu, knet };
   Carrier carrier = Carrier::udpu;
+  std::optional<bool> link_pings;  ///< With knet: a lost ping can take a link down. Empty: false.
 
   static constexpr std::size_t kMostMembers = 64;
 
@@ -32,15 +33,19 @@ struct TotemSettings final : TeamSettings {
   [[nodiscard]] Duration holds_for() const {
     return retransmits_after() * 8 / 10 - milliseconds(10);
   }
-  /// knet wants answers to two pings, which it sends on a grid of 200 ms, before it uses a link.
-  [[nodiscard]] Duration links_up_after() const {
+  [[nodiscard]] bool has_pings() const { return carrier == Carrier::knet && link_pings == true; }
+  /// knet sends its pings on a grid of 200 ms.
+  [[nodiscard]] Duration ping_every() const {
     constexpr Duration kGrid = milliseconds(200);
-    return kGrid * (2 * (((token_timeout() / 4).ns + kGrid.ns - 1) / kGrid.ns));
+    return kGrid * (((token_timeout() / 4).ns + kGrid.ns - 1) / kGrid.ns);
   }
+  /// knet wants answers to two more pings before it uses a link again.
+  [[nodiscard]] Duration links_up_after() const { return ping_every() * 2; }
   [[nodiscard]] Duration least_consensus() const { return token_timeout() * 12 / 10; }
   [[nodiscard]] Duration agrees_within() const { return consensus.value_or(least_consensus()); }
 
   [[nodiscard]] std::unique_ptr<Team> gather(std::uint32_t nodes) const override;
+  [[nodiscard]] std::unique_ptr<Team> gather_on_sound_links(std::uint32_t nodes) const override;
   [[nodiscard]] Duration pace() const override { return holds_for(); }
   [[nodiscard]] const detect::DetectorInfo& verdicts() const override;
 
@@ -91,6 +96,10 @@ inline constexpr auto kShape<It> = shape<It>(
           key::words({{"udpu", protocol::TotemSettings::Carrier::udpu},
                       {"knet", protocol::TotemSettings::Carrier::knet}}),
           key::setting),
+    field("link_pings", &It::link_pings,
+          "With knet: members ping each other four times in each timeout of the token, and take a "
+          "link down after half of that timeout without an answer; absent: false.",
+          key::optional, key::setting),
     Rule<It>{It::wrong_timeout});
 
 }  // namespace flatline

@@ -56,7 +56,7 @@ struct GridPoint {
   bool splits = false;   ///< See Row::splits(). One-off faults count too.
   bool has_unforeseen_crashes = false;  ///< So `time` is that of the run's own crashes.
   double no_leader_share = kAbsent;     ///< Of the run, if one member leads.
-  double busiest = kAbsent;  ///< Messages a second that the busiest node sends and receives.
+  double busiest = kAbsent;   ///< Messages a second that the busiest node sends and receives.
   bool never_trusts = false;  ///< See Row::never_trusts().
   /// Its timers let two nodes hold a lease. That rules it out if another setting is usable.
   bool has_two_holders = false, is_ruled_out = false;

@@ -308,6 +308,8 @@ class System {
   /// are from.
   [[nodiscard]] const std::vector<std::string>& simulated() const;
   [[nodiscard]] const std::vector<std::string>& not_simulated() const;
+  /// Names those of them that matter in a world with such faults. Empty if none does.
+  [[nodiscard]] std::string gaps_sentence(bool has_loss, bool has_cuts) const;
   [[nodiscard]] const std::vector<std::string>& corrections() const;
   [[nodiscard]] const std::vector<std::string>& sources() const;
 

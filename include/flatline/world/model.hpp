@@ -97,6 +97,11 @@ struct Tcp {
   Duration longest_timeout = seconds(120);     ///< The timeout doubles up to this.
   /// Linux's tcp_retries2. After the time that it stands for, what waits is lost. 0 to 63.
   std::int64_t retries = 15;
+  /// The sender replaces a connection on which a message has waited this long. Empty: never.
+  std::optional<Duration> redial_after = {};
+  std::optional<Duration> redial_least_age = {};  ///< It keeps a younger connection.
+  std::optional<Duration> redial_pause = {};      ///< Before each attempt to connect.
+  std::optional<Duration> redial_attempt = {};    ///< How long an attempt lasts. Empty: 2 min.
 };
 
 /// A recorded delay taken a stretch at a time, so that its slow times stay together: time is cut

@@ -80,6 +80,8 @@ void print_remarks(const LoadedScenario& loaded) {
     print_remark("a distribution has so heavy a tail that it is cut off at 36 years");
   if (!loaded.product) return;
   for (const std::string& remark : loaded.product->remarks()) print_remark(remark);
+  if (const std::string gaps = loaded.product->gaps_in(loaded.scenario); !gaps.empty())
+    print_remark(gaps);
 }
 
 std::string overruled_remark(const scenario::Document& document,

@@ -5,12 +5,15 @@
 #include <span>
 #include <utility>
 
+#include "protocol/knet_links.hpp"
 #include "protocol/member.hpp"
+#include "protocol/service_barriers.hpp"
 
 namespace flatline::protocol {
 namespace {
 
-constexpr TimerId kTokenLost{0}, kSendAgain{1}, kHeld{2}, kMerge{3}, kJoin{4}, kConsensus{5};
+constexpr TimerId kTokenLost{0}, kSendAgain{1}, kHeld{2}, kMerge{3}, kJoin{4}, kConsensus{5},
+    kPing{6}, kProbeLost{7};
 constexpr Duration kJoinsEvery = milliseconds(50);
 constexpr Duration kMergesAfter = milliseconds(200);
 // So often the token goes round before a new ring counts, and before it is held for the first time.
@@ -40,39 +43,58 @@ struct TotemLetter {
     token,
     join,    // whom the sender knows, and whom it leaves out
     commit,  // goes round a new ring, before its token
-    merge    // to those outside: here is a ring
+    merge,   // to those outside: here is a ring
+    barrier,
+    ping,  // knet's own, from here on
+    pong,
+    probe,  // of the largest packet size
+    probed
   };
   Kind kind{};
-  std::uint64_t hops = 0;  // of a token or commit
+  std::uint64_t hops = 0;  // of a token or commit; or the barrier, a ping's time, a probe's size
   Ring ring{};             // of a join: the newest that the sender knows
   Set members = 0, failed = 0;
 };
 
 struct TotemTeam final : Team {
-  TotemTeam(const TotemSettings& of, std::uint32_t nodes)
-      : settings(of), places(places_in(of.members, nodes)) {}
+  TotemTeam(const TotemSettings& of, std::uint32_t nodes, bool with_pings)
+      : settings(of), places(places_in(of.members, nodes)), pings(with_pings) {}
   [[nodiscard]] std::unique_ptr<NodeProgram> start(NodeId member) override;
 
   const TotemSettings settings;
   const std::vector<std::uint32_t> places;
+  const bool pings;
 };
 
 class RingMember final : public NodeProgram {
  public:
   RingMember(const TotemTeam& team, NodeId self)
-      : team_(&team), self_(team.places[self.value]), members_(only(self_)) {}
+      : team_(&team), self_(team.places[self.value]), members_(only(self_)), told_(members_) {}
 
   void on_start(Context& context) override {
     looked_at_ = context.now();
     // The number of the last ring is on the disk: no two rings of one founder have the same.
     if (context.storage().size() == sizeof newest_)
       std::memcpy(&newest_, context.storage().data(), sizeof newest_);
+    if (team_->pings) {
+      const std::uint32_t life = context.incarnation().value;
+      next_ping_ = looked_at_ + time_below(context.draw(context.open_draws("knet"), life),
+                                           settings().ping_every());
+      links_.emplace(settings().members.size(), self_, settings().token_timeout(),
+                     next_ping_ - settings().ping_every(), life == 0);
+      context.set_timer(kPing, next_ping_);
+    }
     gather(context);
   }
 
   void on_timer(Context& context, TimerId timer, CatchUp) override {
     look(context);
     switch (timer.value) {
+      case kPing.value:
+        return ping(context);
+      case kProbeLost.value:
+        links_->end_probe(false, context.now());
+        return probe(context);
       case kTokenLost.value:
         return gather(context);
       case kSendAgain.value:
@@ -83,7 +105,7 @@ class RingMember final : public NodeProgram {
       case kMerge.value:
         return call_outsiders(context);
       case kJoin.value:
-        suspect(context, members_ & ~(agreed_ | failed_ | suspects_));
+        suspect(context, members_ & told_ & ~(agreed_ | failed_ | suspects_));
         return join(context);
       case kConsensus.value:
         failed_ |= known_ & ~agreed_;
@@ -93,10 +115,25 @@ class RingMember final : public NodeProgram {
 
   void on_message(Context& context, NodeId from, std::span<const std::byte> payload) override {
     look(context);
-    if (context.now() < linked_at_) return;
     const auto letter = read_as<TotemLetter>(payload);
-    const Set sender = only(team_->places[from.value]);
+    const std::uint32_t place = team_->places[from.value];
+    const Set sender = only(place);
+    if (letter.kind < TotemLetter::Kind::ping && !is_linked(context, place)) return;
     switch (letter.kind) {
+      case TotemLetter::Kind::ping:
+        return send(context, place, {TotemLetter::Kind::pong, letter.hops});
+      case TotemLetter::Kind::pong:
+        links_->take_pong(place, {static_cast<std::int64_t>(letter.hops)}, context.now());
+        return probe(context);
+      case TotemLetter::Kind::probe:
+        return send(context, place, {TotemLetter::Kind::probed, letter.hops});
+      case TotemLetter::Kind::probed:
+        if (links_->awaits(place, letter.hops)) links_->end_probe(true, context.now());
+        return probe(context);
+      case TotemLetter::Kind::barrier:
+        if (letter.ring != ring_ || !barriers_) return;
+        barriers_->hear(place, letter.hops);
+        return tell_if_agreed(context);
       case TotemLetter::Kind::token:
         return take_token(context, letter);
       case TotemLetter::Kind::join:
@@ -123,7 +160,25 @@ class RingMember final : public NodeProgram {
   }
   void send(Context& context, std::uint32_t to, const TotemLetter& letter) {
     constexpr std::int64_t kBytes = 100;
-    if (context.now() >= linked_at_) context.send(settings().members[to], bytes_of(letter), kBytes);
+    if (letter.kind >= TotemLetter::Kind::ping || is_linked(context, to))
+      context.send(settings().members[to], bytes_of(letter), kBytes);
+  }
+  bool is_linked(const Context& context, std::uint32_t other) {
+    return links_ ? links_->is_up(other, context.now()) : context.now() >= linked_at_;
+  }
+  void probe(Context& context) {
+    const std::optional<KnetLinks::Probe> next = links_->next_probe(context.now());
+    if (!next) return;
+    send(context, next->to, {TotemLetter::Kind::probe, next->size});
+    context.set_timer(kProbeLost, next->until);
+  }
+  void ping(Context& context) {
+    const LocalInstant now = context.now();
+    send_to(context, all_others(), {TotemLetter::Kind::ping, static_cast<std::uint64_t>(now.ns)});
+    // After a pause, the pings go on from its end.
+    next_ping_ =
+        (now - next_ping_ < settings().ping_every() ? next_ping_ : now) + settings().ping_every();
+    context.set_timer(kPing, next_ping_);
   }
   void send_to(Context& context, Set others, const TotemLetter& letter) {
     for (; others != 0; others &= others - 1) send(context, first_in(others), letter);
@@ -151,6 +206,7 @@ class RingMember final : public NodeProgram {
     phase_ = Phase::gathers;
     for (const TimerId timer : {kTokenLost, kSendAgain, kHeld, kMerge}) context.cancel_timer(timer);
     calls_ = false;
+    barriers_.reset();
     known_ |= only(self_);
     agreed_ = only(self_);
     commit_hops_ = 0;
@@ -174,6 +230,11 @@ class RingMember final : public NodeProgram {
 
   void take_join(Context& context, Set sender, const TotemLetter& letter) {
     newest_ = std::max(newest_, letter.ring.number);
+    // Under loss the first ring can take long. A member that crashes before it has to leave too.
+    if (links_ && !has_all(std::exchange(met_, met_ | sender), sender)) {
+      told_ |= sender;
+      context.announce({Fact::Kind::believes, settings().members[first_in(sender)], Belief::alive});
+    }
     if (phase_ != Phase::gathers) {
       // What was sent before this ring began is done with.
       const bool is_inside = has_all(ring_members_, sender);
@@ -186,10 +247,16 @@ class RingMember final : public NodeProgram {
                has_all(failed_, sender)) {
       return;
     }
+    const std::pair before{known_, failed_};
     known_ |= letter.members;
     // Who leaves this member out is left out.
-    failed_ |= has_all(letter.failed, only(self_)) ? sender : letter.failed;
-    gather(context);
+    if (has_all(letter.failed, only(self_))) {
+      failed_ |= sender;
+    } else if (!links_ || has_all(members_, sender)) {  // An outsider's verdicts do not count.
+      failed_ |= letter.failed;
+    }
+    // Two outsiders that disagree would otherwise answer each other's joins without end.
+    if (phase_ != Phase::gathers || before != std::pair(known_, failed_)) gather(context);
   }
 
   // If all agree, the first of them founds the ring.
@@ -210,6 +277,7 @@ class RingMember final : public NodeProgram {
     const auto stored = bytes_of(newest_);
     context.storage().assign(stored.begin(), stored.end());
     ring_members_ = commit.members;
+    if (links_) barriers_.emplace(settings().members.size(), ring_members_, self_);
     context.cancel_timer(kJoin);
     context.cancel_timer(kConsensus);
   }
@@ -233,12 +301,18 @@ class RingMember final : public NodeProgram {
     pass_on(context, letter);
   }
 
-  void take_token(Context& context, const TotemLetter& letter) {
+  void take_token(Context& context, TotemLetter letter) {
     if (letter.ring != ring_ || phase_ == Phase::gathers || phase_ == Phase::commits) return;
     // One that was sent again still says that the member before this one lives.
     context.set_timer(kTokenLost, context.now() + settings().token_timeout());
     if (letter.hops <= token_hops_) return;
     token_hops_ = letter.hops;
+    if (phase_ == Phase::operates && barriers_ && barriers_->take_token(letter.members)) {
+      send_to(context, ring_members_ & ~only(self_),
+              {TotemLetter::Kind::barrier, barriers_->own(), ring_});
+      rounds_ = kRoundsToRecover;
+      tell_if_agreed(context);
+    }
     if (++rounds_ == kRoundsToRecover) operate(context);
     if (ring_.founder != self_) return pass_on(context, letter);
     if (phase_ == Phase::operates) call_later(context, kMergesAfter);
@@ -255,18 +329,29 @@ class RingMember final : public NodeProgram {
     send(context, next(), letter);
   }
 
-  // The ring counts from now on: who was in the last one and is not in this has left.
+  // The ring counts from now on.
   void operate(Context& context) {
     phase_ = Phase::operates;
-    Set changed = (members_ ^ ring_members_) | suspects_;
+    members_ = known_ = ring_members_;
+    failed_ = 0;
+    if (!links_ || members_ == only(self_)) tell(context);
+  }
+
+  void tell_if_agreed(Context& context) {
+    if (barriers_->are_passed()) tell(context);
+  }
+
+  // Who was in the last ring that was told, and is not in this one, has left.
+  void tell(Context& context) {
+    Set changed = (told_ ^ ring_members_) | suspects_;
     for (; changed != 0; changed &= changed - 1) {
       const std::uint32_t other = first_in(changed);
       const bool left = !has_all(ring_members_, only(other));
       context.announce(
           {Fact::Kind::believes, settings().members[other], left ? Belief::dead : Belief::alive});
     }
-    members_ = known_ = ring_members_;
-    failed_ = suspects_ = 0;
+    told_ = ring_members_;
+    suspects_ = 0;
   }
 
   void call_later(Context& context, Duration wait) {
@@ -283,6 +368,8 @@ class RingMember final : public NodeProgram {
   std::uint32_t self_;
   Phase phase_ = Phase::gathers;
   Set members_;                 // of the last ring that counted
+  Set told_;                    // of the last ring that applications learnt of
+  Set met_ = 0;                 // have asked to join at any time
   Set known_ = 0, failed_ = 0;  // as this member says when it joins
   Set agreed_ = 0;              // have said the same
   Set suspects_ = 0;            // have not answered in time
@@ -294,7 +381,11 @@ class RingMember final : public NodeProgram {
   TotemLetter passed_on_{};
   bool calls_ = false;  // outsiders, soon
   LocalInstant looked_at_{}, woke_at_ = LocalInstant::never();
-  LocalInstant linked_at_ = LocalInstant::before_all();  // until then it hears and reaches nobody
+  // Without pings, only a pause takes links down. Until then it hears and reaches nobody.
+  LocalInstant linked_at_ = LocalInstant::before_all();
+  std::optional<KnetLinks> links_;
+  std::optional<ServiceBarriers> barriers_;  // of this ring; only with `links_`
+  LocalInstant next_ping_{};
 };
 
 std::unique_ptr<NodeProgram> TotemTeam::start(NodeId member) {
@@ -304,7 +395,12 @@ std::unique_ptr<NodeProgram> TotemTeam::start(NodeId member) {
 }  // namespace
 
 std::unique_ptr<Team> TotemSettings::gather(std::uint32_t nodes) const {
-  return std::make_unique<TotemTeam>(*this, nodes);
+  return std::make_unique<TotemTeam>(*this, nodes, has_pings());
+}
+
+// Pings outnumber the token by far, and here they would all be answered.
+std::unique_ptr<Team> TotemSettings::gather_on_sound_links(std::uint32_t nodes) const {
+  return std::make_unique<TotemTeam>(*this, nodes, false);
 }
 
 const detect::DetectorInfo& TotemSettings::verdicts() const {

@@ -59,9 +59,6 @@ bool report_unknown(Context& context, const Spot& spot, const Nodes& nodes) {
   }
   const auto names = known_names(nodes);
   if (names.empty()) return false;
-  if (name == "all" && nodes.cluster.groups().size() > 1)
-    return context.refuse(spot, R"("all" stands for the nodes only where there is one group)",
-                          "the groups in a list, out of " + list_of(names));
   std::string nearest = nearest_name(first, names);
   if (!nearest.empty()) nearest += name.substr(first.size());
   return context.refuse(spot, "unknown node or group " + in_quotes(name),

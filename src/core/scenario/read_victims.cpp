@@ -65,8 +65,14 @@ world::PartitionSides read_sides(Fields& partition, const Scenario& scenario) {
   }
   if (sides.others == Side::none) return sides;
   std::vector<NodeId>& others = sides.others == Side::a ? sides.a : sides.b;
+  // With `each`, the others of a node include the rest of its side, if these watch each other.
+  const bool is_each = partition.value<bool>("each").value_or(false) && sides.others == Side::b;
+  const auto is_named = [&](NodeId node) { return named.contains(node); };
+  const bool includes_own =
+      is_each && named.size() > 1 &&
+      (named.size() == cluster.size() || std::ranges::any_of(scenario.push.to, is_named));
   for (std::uint32_t node = 0; node < cluster.size(); ++node) {
-    if (!named.contains({node})) others.push_back({node});
+    if (includes_own || !is_named({node})) others.push_back({node});
   }
   if (others.empty() && context.problems().empty())
     context.refuse(partition.get(sides.others == Side::a ? "a" : "b"), "there are no other nodes",

@@ -140,7 +140,7 @@ inline constexpr auto kPartition = shape<ByHand>(
         key::required),
     row("each", Takes::boolean,
         "Whether every node of a is cut off from b by itself, at random times of its own; not with "
-        "at.",
+        "at. \"others\" as b are then all but that node.",
         key::if_absent("false")),
     kTimingRows, kPlainLength, kDirection);
 

@@ -95,6 +95,20 @@ inline constexpr auto kShape<world::Tcp> = shape<world::Tcp>(
           "of 200 ms, the connection is "
           "reset: waiting messages are lost.",
           key::from(0, 63), key::setting),
+    field("redial_after", &world::Tcp::redial_after,
+          "With `push` and in teams: the sender replaces a connection on which a message has "
+          "waited this long, and sends it on the new one; absent: never, but half of the timeout "
+          "of a `quorum` if redial_least_age is given, as in Redis Sentinel.",
+          key::optional, key::above(0), key::setting),
+    field("redial_least_age", &world::Tcp::redial_least_age,
+          "The sender keeps a connection that is younger than this; absent: 0s.", key::optional,
+          key::setting),
+    field("redial_pause", &world::Tcp::redial_pause,
+          "The sender waits this long before each attempt to connect; absent: 0s.", key::optional,
+          key::setting),
+    field("redial_attempt", &world::Tcp::redial_attempt,
+          "The sender gives an attempt up after this time; absent: 2m.", key::optional,
+          key::above(0), key::setting),
     Rule<world::Tcp>{[](const world::Tcp& tcp) -> std::optional<Flaw> {
       if (tcp.longest_timeout >= tcp.first_timeout) return std::nullopt;
       return Flaw{"longest_timeout", "the longest timeout is shorter than the first",

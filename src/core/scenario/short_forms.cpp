@@ -1,6 +1,7 @@
 // Rewrites the short forms of a scenario, such as "nodes": 5 and "round_trip", as the long ones.
 #include "scenario/short_forms.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -13,13 +14,14 @@ namespace {
 
 class MemberNamer {
  public:
-  /// `has_all`: a place is called "all".
-  MemberNamer(std::string group, bool has_all) : group_(std::move(group)), has_all_(has_all) {}
+  /// `has_all`: a place or a group is called "all".
+  MemberNamer(const Node& groups, bool has_all) : groups_(groups), has_all_(has_all) {}
 
   void name_in(Node& object, std::string_view shape) const {
     for (Member& member : object.members) {
       const Key* const key = find_key(shape, member.name);
       if (key == nullptr) continue;
+      if (key->takes == Takes::nodes && groups_.members.size() > 1) list_all(member.value);
       if (key->takes == Takes::node || key->takes == Takes::nodes) name(member.value);
       if (key->takes == Takes::object) name_in(member.value, key->shape);
       if (key->takes != Takes::list && key->takes != Takes::places) continue;
@@ -31,18 +33,41 @@ class MemberNamer {
   }
 
  private:
+  [[nodiscard]] bool is_all(const Node& name) const {
+    return name.kind == Kind::text && name.text == "all" && !has_all_;
+  }
+
+  void list_all(Node& nodes) const {
+    const auto says_all = [&](const Member& one) { return is_all(one.value); };
+    if (!is_all(nodes) &&
+        (nodes.kind != Kind::list || std::ranges::none_of(nodes.members, says_all)))
+      return;
+    Node name = nodes;
+    name.kind = Kind::text;
+    name.members.clear();
+    std::erase_if(nodes.members, says_all);
+    nodes.kind = Kind::list;
+    nodes.text.clear();
+    for (const Member& group : groups_.members) {
+      name.text = group.name;
+      nodes.members.push_back({"", nodes.line, name});
+    }
+  }
+
   void name(Node& nodes) const {
+    if (groups_.members.size() != 1) return;
+    const std::string& group = groups_.members.front().name;
     if (nodes.kind == Kind::list) {
       for (Member& one : nodes.members) name(one.value);
     } else if (nodes.kind == Kind::integer) {
       nodes.kind = Kind::text;
-      nodes.text = group_ + "/" + nodes.text;
-    } else if (nodes.kind == Kind::text && nodes.text == "all" && !has_all_) {
-      nodes.text = group_;
+      nodes.text = group + "/" + nodes.text;
+    } else if (is_all(nodes)) {
+      nodes.text = group;
     }
   }
 
-  std::string group_;
+  const Node& groups_;
   bool has_all_;
 };
 
@@ -54,9 +79,10 @@ void expand_nodes(Node& root) {
     groups->kind = Kind::object;
     groups->text.clear();
   }
-  if (groups->kind != Kind::object || groups->members.size() != 1) return;
+  if (groups->kind != Kind::object) return;
   const Node* const places = root.find("places");
-  MemberNamer(groups->members.front().name, places != nullptr && places->find("all") != nullptr)
+  MemberNamer(*groups, groups->find("all") != nullptr ||
+                           (places != nullptr && places->find("all") != nullptr))
       .name_in(root, "scenario");
 }
 

@@ -7,7 +7,7 @@
 
 namespace flatline::scenario {
 
-/// Makes a group of `"nodes": 5`, names of the numbers and of "all" where there is one group, and a
+/// Makes a group of `"nodes": 5`, names of "all", and of numbers where there is one group, and a
 /// delay of a link's round trip. What is wrong stays as it is, for the reader to report. `written`
 /// is the pointer that was just set, if any: a round trip there replaces the delay beside it.
 void expand_short_forms(Node& root, std::string_view written = {});

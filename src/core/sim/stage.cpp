@@ -4,6 +4,7 @@
 
 #include "detect/ping_counter.hpp"
 #include "flatline/base/draws.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/world/steering.hpp"
 #include "sim/check_exchange.hpp"
 #include "sim/external/programs.hpp"
@@ -254,6 +255,10 @@ world::Conditions Stage::conditions_of(NodeId from, NodeId to) const {
 world::LinkParts Stage::parts_of_link(NodeId from, NodeId to) {
   world::LinkParts parts{world->links().law(from, to), link_name(from, to),
                          conditions_of(from, to)};
+  world::Tcp& tcp = parts.law.tcp;
+  if (const auto* quorum = std::get_if<protocol::QuorumSettings>(&world->scenario().watch);
+      quorum != nullptr && tcp.redial_least_age && !tcp.redial_after)
+    tcp.redial_after = quorum->patience() / 2;
   if (truth.steering() != nullptr) parts.conditions.steering = truth.steering()->link(from, to);
   if (!parts.law.queue.shared.empty()) {
     std::shared_ptr<world::Bottleneck>& shared = queues_[parts.law.queue.shared];
@@ -280,8 +285,19 @@ world::ReturnPath Stage::return_path(NodeId from, NodeId to) const {
 
 world::Link Stage::open_link(NodeId from, NodeId to) {
   world::LinkParts parts = parts_of_link(from, to);
-  if (parts.law.transport == world::Transport::tcp)
-    parts.conditions.return_path = std::make_shared<world::ReturnPath>(return_path(from, to));
+  if (parts.law.transport == world::Transport::tcp) {
+    const auto back = parts.conditions.return_path =
+        std::make_shared<world::ReturnPath>(return_path(from, to));
+    // A monitor of a team asks on its own connection, and gets its answers there.
+    const auto& team = world->scenario().team;
+    if (team && parts.law.tcp.redial_after &&
+        holds(team->watched, from) != holds(team->watched, to)) {
+      auto& connected = connected_[std::minmax(from, to)];
+      if (!connected) connected = std::make_shared<SimInstant>(SimInstant::before_all());
+      back->connected = connected;
+      back->only_answers = holds(team->watched, from);
+    }
+  }
   return {std::move(parts.law),        streams,       parts.name,
           std::move(parts.conditions), truth.begin(), std::move(parts.shared_queue)};
 }

@@ -9,6 +9,7 @@
 #include "flatline/study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cores.hpp"
+#include "sweep/reported_rows.hpp"
 
 namespace flatline::story {
 namespace {
@@ -53,7 +54,7 @@ Retelling::Retelling(std::vector<sweep::World> simulated, Request asked)
       // An event exactly at --to belongs to the part.
       to{std::min(scenario().duration, request.to.value_or(kLongestTime) + nanoseconds(1)).ns} {
   for (std::size_t w = 0; w < worlds.size(); ++w) {
-    const std::vector<sim::JudgedRow> rows = sweep::judged_rows(worlds[w]);
+    const std::vector<sim::JudgedRow> rows = sweep::simulated_rows(worlds[w]);
     for (std::size_t cell = 0; cell < worlds[w].cells.size(); ++cell) {
       Setting& setting = settings.emplace_back(Setting{w, cell, states_with_events(rows, cell)});
       for (const sim::JudgedRow& row : rows) {

@@ -87,6 +87,8 @@ std::string format_sides(const scenario::Scenario& scenario, const std::vector<N
   const bool has_leader = holds(a, kTheLeader) || holds(sides.b, kTheLeader);
   if (has_leader && a.size() + sides.b.size() >= scenario.world.cluster.size())
     (holds(a, kTheLeader) ? names_b : names_a) = {"all other nodes"};
+  else if (sides.b.size() == scenario.world.cluster.size())
+    names_b = {"all other nodes"};
   else if (a.size() + sides.b.size() == scenario.world.cluster.size() && larger.size() > 1)
     larger = {"all other nodes"};
   const std::string one = joined(names_a, " and "), other = joined(names_b, " and ");

@@ -11,6 +11,7 @@
 #include "flatline/study/failure.hpp"
 #include "report/input/facts.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/reported_rows.hpp"
 
 namespace flatline::study {
 namespace {
@@ -78,8 +79,11 @@ ListedAlarm repeat_alarm(sweep::Plan plan, const AlarmRow& row, const std::strin
          where + " is of the program " + row.text("label") +
              ", and the folder does not keep its answers; expected a row of another detector");
   const auto wanted = mistake_in(row, world.scenario);
-  for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
-    if (!wanted || name_of(judged.state) != row.text("state")) continue;
+  const std::vector<sim::JudgedRow> all = sweep::simulated_rows(world);
+  for (const sim::JudgedRow& listed : sweep::reported(all, world)) {
+    if (!wanted || name_of(listed.state) != row.text("state")) continue;
+    const sim::JudgedRow& judged =
+        *std::ranges::find(all, listed.tallied, &sim::JudgedRow::tallied);
     if (auto found = sim::retrace(world.scenario, world.warm_up, setting, judged.tallied, *wanted))
       return {std::move(plan), std::move(world), judged.state, *std::move(found)};
     if (must_recur) break;

@@ -23,6 +23,8 @@ class ProductNotes {
   [[nodiscard]] virtual std::string verdict_state() const = 0;
   /// Sentences on values that the product does not take as they are.
   [[nodiscard]] virtual std::vector<std::string> remarks() const = 0;
+  /// Names what is not simulated, and matters in this scenario. May be empty.
+  [[nodiscard]] virtual std::string gaps_in(const scenario::Scenario& scenario) const = 0;
   /// Sentences on the assumed troubles. `set` is what the user gave to --set.
   [[nodiscard]] virtual std::string assumptions(const std::vector<std::string>& set) const = 0;
   /// The steps from a crash until the product has acted.

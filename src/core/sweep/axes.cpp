@@ -14,14 +14,7 @@
 
 namespace flatline::sweep {
 
-namespace {
-
-bool loses_messages(const world::LinkRule& rule) {
-  return (rule.loss && (rule.loss->bursts || rule.loss->probability > 0)) ||
-         (rule.queue && rule.queue->buffer_bytes > 0);
-}
-
-}  // namespace
+namespace {}  // namespace
 
 std::string PlacedAxis::name_in_cell() const {
   const auto into = scenario::pointer_into_way(axis.name);
@@ -73,9 +66,7 @@ void PlanSummary::add(const scenario::Scenario& world, std::size_t first_cell) {
   has_udp = has_udp || !is_all_tcp;
   for (const auto& fault : list_of(model.faults))
     strikes_leader = strikes_leader || fault.names_leader();
-  loses_or_cuts = loses_or_cuts || world::any_link_rule(model, loses_messages) ||
-                  !model.faults.scheduled_partitions.empty() ||
-                  !model.faults.random_partitions.empty();
+  loses_or_cuts = loses_or_cuts || world::loses_or_cuts(model);
   has_only_pings = has_only_pings && pull != nullptr && pull->fall == 1;
   has_only_connections =
       has_only_connections && pull != nullptr && is_all_tcp && !pull->asks.connects_anew();

@@ -20,6 +20,7 @@
 #include "results/consequence.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
+#include "sweep/reported_rows.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sweep {
@@ -80,9 +81,9 @@ std::size_t tallied_rows(const std::vector<sim::JudgedRow>& rows) {
   return std::ranges::max_element(rows, {}, &sim::JudgedRow::tallied)->tallied + 1;
 }
 
-std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows,
+std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows, std::size_t tallied,
                                     const std::vector<WantedRate>& wanted) {
-  std::vector<rare::RowGoal> goals(tallied_rows(rows), {wanted.empty(), false});
+  std::vector<rare::RowGoal> goals(tallied, {wanted.empty(), false});
   for (rare::RowGoal& goal : goals)
     goal.is_read = std::ranges::all_of(wanted, &WantedRate::reads_others);
   for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
@@ -121,7 +122,7 @@ std::optional<Estimated> Estimated::of(const World& world, const std::vector<Wan
   Estimated out;
   out.world_ = &world;
   out.down_to_ = scenario::parse_down_to(*world.scenario.down_to).value();
-  const std::vector<sim::JudgedRow> rows = judged_rows(world);
+  const std::vector<sim::JudgedRow> rows = simulated_rows(world);
   out.rates_.assign(tallied_rows(rows), {{}, "the estimate cannot serve a program"});
   out.tripped_by_.resize(out.rates_.size());
   out.is_of_pair_.resize(out.rates_.size());
@@ -132,7 +133,10 @@ std::optional<Estimated> Estimated::of(const World& world, const std::vector<Wan
       rare::recurring_part(world.scenario).world.faults.scheduled_crashes.size() < set_crashes;
   if (settings.empty()) return out;
   const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
-  rare::Task task{out.down_to_, work.go_on, {}, goals_of(estimated, wanted), work.used_ns, most_ns};
+  rare::Task task{
+      out.down_to_, work.go_on,
+      {},           goals_of(reported(estimated, world), tallied_rows(estimated), wanted),
+      work.used_ns, most_ns};
   if (Cores* const cores = work.cores)
     task.for_each = [cores](std::size_t count, const auto& job) { cores->for_each(count, job); };
   auto rates = rare::estimate_with_doubts(world.scenario, settings, task);

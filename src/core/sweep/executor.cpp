@@ -13,6 +13,7 @@
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/sweep/timeline.hpp"
 #include "sweep/one_off_split.hpp"
+#include "sweep/reported_rows.hpp"
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {
@@ -175,7 +176,8 @@ class Executor {
     running->world = plan.world(portion.world);
     const World& world = running->world;
     const std::size_t mistakes =
-        lists_mistakes_ ? sim::mistakes_to_keep(judged_rows(world).size(), plan.worlds.size()) : 0;
+        lists_mistakes_ ? sim::mistakes_to_keep(simulated_rows(world).size(), plan.worlds.size())
+                        : 0;
     running->prepared = std::make_unique<sim::PreparedWorld>(world.scenario, world.warm_up,
                                                              mistakes, world.times_detection);
     if (store_.want) running->recurring = recurring_world(plan, world);

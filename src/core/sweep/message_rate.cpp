@@ -3,6 +3,7 @@
 #include <type_traits>
 
 #include "sweep/work_size.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -16,6 +17,14 @@ double number_of(const std::vector<NodeId>& nodes) {
 // Each member sends one message in a round, unless its protocol is listed below.
 double messages_per_round(const protocol::TeamSettings& team) {
   return number_of(team.members);
+}
+
+// The pings of knet are simulated only where messages can be lost.
+double pings_per_second(const scenario::Scenario& scenario) {
+  const auto* totem = std::get_if<protocol::TotemSettings>(&scenario.watch);
+  if (totem == nullptr || !totem->has_pings() || !world::loses_or_cuts(scenario.world)) return 0;
+  const double members = number_of(totem->members);
+  return kWithAnswer * members * (members - 1) / totem->ping_every().seconds();
 }
 
 double messages_per_round(const protocol::GossipSettings& gossip) {
@@ -75,7 +84,7 @@ double sent_per_second(const scenario::Scenario& scenario) {
       return 0.0;
     }
   };
-  return std::visit(sent, scenario.watch);
+  return std::visit(sent, scenario.watch) + pings_per_second(scenario);
 }
 
 }  // namespace flatline::sweep

@@ -10,6 +10,7 @@
 #include "rare/teams/team_links.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/measure.hpp"
+#include "sweep/reported_rows.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sweep {
@@ -112,7 +113,7 @@ double least_time_up(const scenario::Scenario& scenario) {
 NeverTrusted never_trusted_in(const World& world, const qos::Tally* count) {
   const scenario::Scenario& scenario = world.scenario;
   const bool has_leader = scenario.team && scenario.team->has_leader();
-  const std::vector<sim::JudgedRow> rows = judged_rows(world);
+  const std::vector<sim::JudgedRow> rows = simulated_rows(world);
   NeverTrusted out(std::max(kStates.size(), rows.size()),
                    has_leader ? std::vector<NodeId>() : unheard_members(scenario));
   if (!out.front().empty()) return out;
@@ -133,7 +134,7 @@ NeverTrusted never_trusted_in(const World& world, const qos::Tally* count) {
     World one = calm;
     watch_only(one.scenario, {kind.front()});
     const qos::Tally tally = count_world(one).value();
-    const std::vector<sim::JudgedRow> tried = judged_rows(one);
+    const std::vector<sim::JudgedRow> tried = simulated_rows(one);
     for (const sim::JudgedRow& row : rows) {
       const auto first = std::ranges::lower_bound(tried, row.setting, {}, &sim::JudgedRow::setting);
       const auto last = std::ranges::upper_bound(tried, row.setting, {}, &sim::JudgedRow::setting);

@@ -9,6 +9,7 @@
 #include "results/one_off_columns.hpp"
 #include "scenario/places.hpp"
 #include "sweep/planner.hpp"
+#include "sweep/reported_rows.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -169,10 +170,22 @@ std::vector<std::string> condition_columns(const Plan& plan) {
   return columns;
 }
 
-std::vector<sim::JudgedRow> judged_rows(const World& world) {
+std::vector<sim::JudgedRow> simulated_rows(const World& world) {
   std::vector<sim::JudgedSetting> settings;
   for (const Cell& cell : world.cells) settings.push_back(cell.judged);
   return sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
+}
+
+std::vector<sim::JudgedRow> reported(std::vector<sim::JudgedRow> rows, const World& world) {
+  const protocol::PushSettings& push = world.scenario.push;
+  if (!push.any_monitor.value_or(false) || !sim::has_several_monitors(push)) return rows;
+  std::erase_if(rows, [](const sim::JudgedRow& row) { return row.state != State::first; });
+  for (sim::JudgedRow& row : rows) row.state = State::suspected;
+  return rows;
+}
+
+std::vector<sim::JudgedRow> judged_rows(const World& world) {
+  return reported(simulated_rows(world), world);
 }
 
 std::vector<std::vector<results::Cell>> parameter_rows(const Plan& plan, const World& world) {

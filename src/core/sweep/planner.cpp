@@ -15,6 +15,7 @@
 #include "flatline/sweep/strands.hpp"
 #include "sim/leader_faults.hpp"
 #include "sweep/counted_checks.hpp"
+#include "sweep/reported_rows.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::sweep {
@@ -330,7 +331,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
     samples = std::max(samples, detect::samples_wanted(*cell.judged.info, cell.judged.setting));
     ++plan.worlds.back().cells;
     if (is_hasty(cell.judged, world.scenario.push.interval)) ++plan.worlds.back().hasty;
-    plan.worlds.back().rows += sim::rows_of({cell.judged}, several).size();
+    plan.worlds.back().rows += reported(sim::rows_of({cell.judged}, several), world).size();
     hash_.update(identity_of(cell));
   });
   if (plan.worlds.size() == before) return;

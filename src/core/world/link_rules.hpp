@@ -18,6 +18,21 @@ inline bool has_tcp(const Model& model) {
                        [](const LinkRule& rule) { return rule.transport == Transport::tcp; });
 }
 
+inline bool loses_messages(const LinkRule& rule) {
+  return (rule.loss && (rule.loss->bursts || rule.loss->probability > 0)) ||
+         (rule.queue && rule.queue->buffer_bytes > 0);
+}
+
+/// Whether a link may be down for a while: by a partition, or by a burst of loss.
+inline bool has_cuts(const Model& model) {
+  return !model.faults.scheduled_partitions.empty() || !model.faults.random_partitions.empty() ||
+         any_link_rule(model, [](const LinkRule& rule) { return rule.loss && rule.loss->bursts; });
+}
+
+inline bool loses_or_cuts(const Model& model) {
+  return any_link_rule(model, loses_messages) || has_cuts(model);
+}
+
 /// The longest time for which TCP waits between two retries. 0 without TCP.
 inline Duration longest_backoff(const Model& model) {
   if (!has_tcp(model)) return {};

@@ -9,7 +9,11 @@ namespace flatline::world {
 
 OneWayConnection::OneWayConnection(LinkParts out, ReturnPath back,
                                    const random::StreamFactory& streams, SimInstant begin)
-    : connection_(LinkParts{std::move(out.law), std::move(out.name), std::move(out.conditions),
+    : law_(out.law.tcp),
+      connected_(back.connected ? std::move(back.connected)
+                                : std::make_shared<SimInstant>(SimInstant::before_all())),
+      only_answers_(back.only_answers),
+      connection_(LinkParts{std::move(out.law), std::move(out.name), std::move(out.conditions),
                             out.shared_queue},
                   std::move(back.link), streams, begin),
       crashes_(std::move(back.sender_crashes)) {
@@ -34,23 +38,50 @@ void OneWayConnection::keep_alive(SimInstant t) {
   }
 }
 
-// One attempt: a SYN, its answer, and the reader's request, which TCP sends until it arrives.
+// Sends a packet of a handshake from this end, and moves on to its arrival.
+bool OneWayConnection::passes(std::size_t end) {
+  const SimInstant arrival = connection_.send_bare(end, ahead_);
+  if (arrival != SimInstant::never()) ahead_ = arrival;
+  return arrival != SimInstant::never();
+}
+
+// The reader's request on a new connection, which TCP sends until it arrives, for some seconds.
+bool OneWayConnection::asks() {
+  for (Duration wait = Tcp{}.first_timeout; !passes(1); wait = wait * 2) {
+    ahead_ += wait;
+    if (wait * 2 > Redial::kReadTimeout) return false;
+  }
+  return true;
+}
+
+// The sender makes attempts until it has a new connection. Linux repeats a SYN five times after a
+// second each, and then waits twice as long each time.
+bool OneWayConnection::redial(SimInstant until) {
+  constexpr int kEvenRetries = 5;
+  connection_.restart();
+  while ((ahead_ += law_.redial_pause.value_or(Duration{})) < until) {
+    *connected_ = ahead_;
+    const SimInstant end = std::min(
+        until, ahead_ + std::max(law_.first_timeout, law_.redial_attempt.value_or(minutes(2))));
+    Duration wait = seconds(1);
+    for (int retry = 1; ahead_ < end; ++retry) {
+      const SimInstant next = std::min(end, ahead_ + wait);
+      if (passes(0) && passes(1) && (!only_answers_ || asks())) return true;
+      ahead_ = std::max(ahead_, next);
+      if (retry >= kEvenRetries) wait = wait * 2;
+    }
+  }
+  return false;
+}
+
+// One attempt of etcd's reader: a SYN, its answer, and the request.
 void OneWayConnection::dial() {
   const SimInstant next_attempt = ahead_ + seconds(1);
-  const auto passes = [&](std::size_t end) {
-    const SimInstant arrival = connection_.send_bare(end, ahead_);
-    if (arrival != SimInstant::never()) ahead_ = arrival;
-    return arrival != SimInstant::never();
-  };
   if (!passes(1) || !passes(0)) {
     ahead_ = std::max(ahead_, next_attempt);
     return;
   }
-  for (Duration wait = Tcp{}.first_timeout; !passes(1); wait = wait * 2) {
-    ahead_ += wait;
-    if (wait * 2 > Redial::kReadTimeout) return;
-  }
-  redial_ = Redial{ahead_, ahead_};
+  if (asks()) redial_ = Redial{ahead_, ahead_};
 }
 
 // Returns false if the connection gave up, and is now a new one.
@@ -131,7 +162,7 @@ Passage OneWayConnection::transmit_by_steps(SimInstant t, std::optional<std::uin
 // gap.
 bool OneWayConnection::run_ahead(SimInstant t, std::int64_t bytes) {
   const Connection::Sending& it = connection_.sending(0);
-  const std::int64_t message = it.written;
+  std::int64_t message = it.written;
   Duration pace = messages_ > 1 ? (t - first_message_) / (messages_ - 1) : Duration{};
   SimInstant closes = SimInstant::never();
   if (redial_) {
@@ -139,15 +170,30 @@ bool OneWayConnection::run_ahead(SimInstant t, std::int64_t bytes) {
     closes = std::max(ahead_, redial_->read + Redial::kReadTimeout);
   }
   const SimInstant last = std::min({next_crash_, closes, SimInstant{kLongestTime.ns}});
+  const auto redial_time = [&](SimInstant sent) {
+    if (!law_.redial_after) return SimInstant::never();
+    const Duration age = law_.redial_least_age.value_or(Duration{});
+    return std::max({ahead_, sent + *law_.redial_after, *connected_ + age});
+  };
+  SimInstant redials = redial_time(t);
   while (it.through < message) {
+    if (ahead_ >= redials) {
+      constexpr Duration kLongestWait = minutes(15);  // about as long as TCP itself tries
+      if (!redial(std::min(last, t + kLongestWait))) return false;
+      connection_.write(0, ahead_, 1, bytes);
+      message = it.written;
+      redials = redial_time(ahead_);
+      continue;
+    }
     SimInstant later = SimInstant::never();
     if (pace.ns > 0 && connection_.may_send(0)) later = t + pace * ((ahead_ - t).ns / pace.ns + 1);
-    ahead_ = std::min({connection_.next(), later, last});
+    ahead_ = std::min({connection_.next(), later, last, redials});
     if (ahead_ == closes) {
       connection_.restart();
       redial_->is_dialling = true;
     }
     if (ahead_ == last) return false;
+    if (ahead_ == redials) continue;
     if (ahead_ < connection_.next()) {
       connection_.write(0, ahead_, 1, bytes);
     } else if (!take_step()) {

@@ -45,6 +45,9 @@ class OneWayConnection {
   };
   void keep_alive(SimInstant t);
   void dial();
+  bool passes(std::size_t end);
+  bool asks();
+  bool redial(SimInstant until);
 
   Passage transmit_by_steps(SimInstant t, std::optional<std::uint64_t> index, std::int64_t bytes);
   std::size_t send_calmly(std::span<const SimInstant> sent, std::uint64_t first,
@@ -54,6 +57,9 @@ class OneWayConnection {
   bool run_ahead(SimInstant t, std::int64_t bytes);
   [[nodiscard]] Passage late(SimInstant t) const;
 
+  Tcp law_;
+  std::shared_ptr<SimInstant> connected_;
+  bool only_answers_;
   Connection connection_;
   TimelineView crashes_;
   SimInstant next_crash_ = SimInstant::before_all();

@@ -56,11 +56,15 @@ class Cut {
       : a_(members(sides.a)), b_(members(sides.b)), direction_(sides.direction) {}
 
   [[nodiscard]] bool lies_between(NodeId from, NodeId to) const {
-    return (has(a_, from) && has(b_, to) && direction_ != Direction::b_to_a) ||
-           (has(b_, from) && has(a_, to) && direction_ != Direction::a_to_b);
+    return leaves_a(from, to) || enters_a(from, to);
   }
-  /// The end of such a pair that is on side a.
-  [[nodiscard]] NodeId end_in_a(NodeId from, NodeId to) const { return has(a_, from) ? from : to; }
+  /// Both can hold where each node of side a is cut off from all others.
+  [[nodiscard]] bool leaves_a(NodeId from, NodeId to) const {
+    return has(a_, from) && has(b_, to) && direction_ != Direction::b_to_a;
+  }
+  [[nodiscard]] bool enters_a(NodeId from, NodeId to) const {
+    return has(b_, from) && has(a_, to) && direction_ != Direction::a_to_b;
+  }
 
  private:
   using Members = std::vector<NodeId>;  // ascending: thousands of cuts may name few nodes each

@@ -265,8 +265,12 @@ Timeline Truth::partitions(NodeId from, NodeId to) const {
     // Pairs that use the same stream see the same intervals: all pairs across the cut, or with
     // `each` all pairs of one node.
     const RandomPartitions& fault = model_->faults.random_partitions[i];
-    const std::string own = fault.each ? "/" + model_->cluster.name(cut.end_in_a(from, to)) : "";
-    sources.push_back(source_of(process, fault.stream + own));
+    const auto add = [&, &drawn = process](NodeId end) {
+      const std::string own = fault.each ? "/" + model_->cluster.name(end) : "";
+      sources.push_back(source_of(drawn, fault.stream + own));
+    };
+    if (cut.leaves_a(from, to)) add(from);
+    if (cut.enters_a(from, to)) add(to);
   }
   return Timeline(std::move(sources));
 }

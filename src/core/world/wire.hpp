@@ -25,6 +25,9 @@ struct ReturnPath {
   LinkParts link;
   Timeline sender_crashes;
   bool redials = false;  ///< The reader replaces a silent connection, as etcd does.
+  /// When the connection was opened, if the link of the other direction uses the same one.
+  std::shared_ptr<SimInstant> connected = nullptr;
+  bool only_answers = false;  ///< The reader opens the connection, and has to ask again on it.
 };
 
 /// A packet of this size goes past the queue of its link.

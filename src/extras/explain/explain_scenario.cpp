@@ -56,7 +56,7 @@ const Rows& values() {
        "number `3` is enough."},
       {"nodes",
        "A node, a group or a place, or a list of these. The name of a group or place stands for "
-       "all its members. Where a scenario has one group, so does `\"all\"`, unless a place has "
+       "all its members. `\"all\"` stands for all nodes, unless a group or a place has "
        "that name."},
       {"distribution",
        "The distribution from which a duration is drawn: by name with its parameters, a range such "

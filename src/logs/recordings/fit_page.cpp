@@ -86,8 +86,8 @@ std::string summary(const fit::TraceFit& fit, bool is_round_trip) {
   }
   if (fit.loss && fit.loss->lost == 0) out.emplace_back("No heartbeat was lost.");
   if (fit.loss && fit.loss->lost > 0)
-    out.push_back(fmt::format("The loss is {} %{}.",
-                              format_number(100 * fit.loss->probability.value, 2),
+    out.push_back(fmt::format("The loss is {}{}.",
+                              report::readable_odds(fit.loss->probability.value),
                               fit.loss->choose_bursts ? ", and comes in bursts" : ""));
   const auto add = [&](const char* what, const fit::StallPart& stalls) {
     if (has_delays && stalls.seen > 0 && !stalls.lengths_ns.empty())

@@ -205,6 +205,21 @@ struct Record::Parts {
           "--in and --on are for logs of alarms; a recording shows itself how much was watched.");
   }
 
+  // Members take recorded silences for pauses. For some products, single lost packets matter too.
+  void doubt_loss(const systems::System& product) {
+    constexpr double kLittle = 0.005;
+    const double loss = silences.value().loss();
+    if (loss < kLittle || !product.dial().judge->of_team() ||
+        product.gaps_sentence(true, false).empty())
+      return;
+    doubts.push_back(
+        {fmt::format("The recording lost {:.1f} % of its packets, but only its silences "
+                     "count here. For the false alarms that loss makes in {}, see "
+                     "flatline tune {} --set loss={:.3f}.",
+                     100 * loss, product.name(), product.name(), loss),
+         true, false});
+  }
+
   // A search asks for the same slow results at each of its steps.
   template <typename Map, typename Compute>
   const typename Map::mapped_type& cached(Map& cache, const typename Map::key_type& key,
@@ -267,6 +282,7 @@ Record::Record(std::shared_ptr<const Observed> observed,
   parts->observed = std::move(observed);
   if (of != trace::Kind::alarms) {
     parts->take_silences(product && product->watched() == "leader", said);
+    if (product) parts->doubt_loss(*product);
   } else if (product) {
     parts->take_alarms(*product, said);
     doubt_setting(parts->observed->alarms(), *product, ran, parts->doubts);

@@ -180,6 +180,16 @@ AlarmCauses Silences::causes() const {
       1};
 }
 
+double Silences::loss() const {
+  std::int64_t sent = 0, lost = 0;
+  for (const auto& [sender, scanned] : senders_) {
+    const std::int64_t own = scanned.has_seq ? scanned.distinct_span - scanned.skipped : 0;
+    sent += own;
+    lost += std::max<std::int64_t>(0, own - scanned.arrivals);
+  }
+  return static_cast<double>(lost) / static_cast<double>(std::max<std::int64_t>(1, sent));
+}
+
 // A stop begins half an interval after the last heartbeat, on average.
 double Silences::stop_s(const Silence& silence) const {
   return (silence.to - silence.from - nodes_[silence.node].interval / 2).seconds();

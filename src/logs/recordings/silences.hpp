@@ -65,6 +65,8 @@ class Silences {
   [[nodiscard]] const std::string& form() const { return form_; }
   /// The longest interval of any sender. A shorter stop need not show in the heartbeats.
   [[nodiscard]] Duration coarsest() const { return coarsest_; }
+  /// The share of the numbered heartbeats that never came.
+  [[nodiscard]] double loss() const;
   /// The number of senders that were left out because they have a single heartbeat.
   [[nodiscard]] std::int64_t heard_once() const { return heard_once_; }
 

@@ -80,14 +80,19 @@ std::size_t arm_of_head(const Text& text, std::size_t scope) {
   return head > 0 ? text.words()[head - 1].arm : 0;
 }
 
-void keep_largest(std::vector<Hit>& hits, const std::string& name) {
+void keep_largest(const Text& text, const Way& way, std::vector<Hit>& hits) {
+  const std::string& name = way.largest;
   std::string largest;
+  std::set<std::string> spellings;
   bool is_unknown = false;
   for (const Hit& hit : hits) {
     if (hit.given.name != name || hit.is_vague) continue;
+    spellings.emplace(text.words()[hit.word].text);
     is_unknown = is_unknown || hit.given.is_variable;
     if (!is_above(largest, hit.given.value)) largest = hit.given.value;
   }
+  if (spellings.size() == 1 && is_above(way.largest_default, largest))
+    largest = way.largest_default;
   std::erase_if(hits, [&](const Hit& hit) {
     if (hit.given.name != name || hit.arm != 0) return false;
     return is_unknown ? !hit.given.is_variable : is_above(largest, hit.given.value);
@@ -194,7 +199,7 @@ std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, co
   for (auto& [scope, block] : own_blocks(text, way)) {
     if (is_off(scope)) continue;
     const std::size_t arm = arm_of_head(text, scope);
-    keep_largest(inside[scope], way.largest);
+    keep_largest(text, way, inside[scope]);
     block.settings = final_values(text, inside[scope], arm);
     for (const Given& given : final_values(text, near_to(text, way, outside, scope), arm)) {
       if (block.find(given.name) == nullptr) block.set(given);

@@ -54,14 +54,15 @@ std::vector<std::string> faults_in(const std::string& folder, const scenario::Sc
 bool was_watched_otherwise(const scenario::Scenario& then, const scenario::Scenario& today) {
   if (then.name != today.name || then.seed != today.seed) return false;
   const scenario::Node before = tree(then), now = tree(today);
-  for (const char* pointer :
-       {"/watch/memberlist", "/watch/vrrp", "/detectors/0/fixed_timeout", "/sweep"}) {
+  for (const char* pointer : {"/watch/memberlist", "/watch/vrrp", "/watch/totem", "/link/tcp",
+                              "/detectors/0/fixed_timeout", "/sweep"}) {
     const scenario::Node *was = node_at(before, pointer), *is = node_at(now, pointer);
     if (was != nullptr && is != nullptr && scenario::json_of(*was) != scenario::json_of(*is))
       return true;
   }
   return !today.team &&
-         (then.watch.index() != today.watch.index() || then.push.interval != today.push.interval);
+         (then.watch.index() != today.watch.index() || then.push.interval != today.push.interval ||
+          then.push.any_monitor != today.push.any_monitor);
 }
 
 }  // namespace

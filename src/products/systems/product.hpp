@@ -159,6 +159,7 @@ struct Product {
   std::vector<std::string> known_by;
   Metrics metrics;
   std::vector<std::string> simulated, not_simulated, corrections, sources;
+  std::vector<std::size_t> gaps_with_loss, gaps_with_cuts;  ///< Places in `not_simulated`.
   std::string hang;  ///< The parameter that says how long the assumed troubles last, or nothing.
   /// What people take for a setting, with what holds instead.
   std::vector<std::pair<std::string, std::string>> instead;

@@ -37,16 +37,15 @@ constexpr Words4 kBlocks{"merged", "each", "apart", "by_line"};
 
 config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   config::Way way;
-  if (!reader.object(spot,
-                     {"signs",   "unless",     "under",         "names",      "env",
-                      "common",  "blocks",     "inside",        "with",       "without",
-                      "resets",  "nodes",      "version",       "syntax",     "units",
-                      "guessed", "bare",       "defaults",      "notes",      "as",
-                      "largest", "not_behind", "not_simulated", "needs",      "in_yaml",
-                      "roles",   "unlike",     "includes",      "whole_with", "unset",
-                      "same",    "only",       "refuses",       "rooted",     "lacks_defaults",
-                      "unknown", "off",        "sections",      "traits",     "disuse",
-                      "implies"}))
+  if (!reader.object(
+          spot,
+          {"signs",   "unless",  "under",    "names",           "env",        "common",
+           "blocks",  "inside",  "with",     "without",         "resets",     "nodes",
+           "version", "syntax",  "units",    "guessed",         "bare",       "defaults",
+           "notes",   "as",      "largest",  "largest_default", "not_behind", "not_simulated",
+           "needs",   "in_yaml", "roles",    "unlike",          "includes",   "whole_with",
+           "unset",   "same",    "only",     "refuses",         "rooted",     "lacks_defaults",
+           "unknown", "off",     "sections", "traits",          "disuse",     "implies"}))
     return way;
   way.signs = reader.texts(spot, "signs");
   way.unless = reader.texts(spot, "unless");
@@ -64,6 +63,7 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   }
   way.nodes = reader.text(spot, "nodes");
   way.largest = reader.text(spot, "largest");
+  way.largest_default = reader.text(spot, "largest_default");
   way.not_behind = reader.text(spot, "not_behind");
   way.not_simulated = pairs_of(reader, spot, "not_simulated", nullptr);
   way.as = reader.text(spot, "as");

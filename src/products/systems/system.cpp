@@ -255,6 +255,16 @@ const std::vector<std::vector<LogLine>>& System::log() const {
 const std::vector<std::string>& System::simulated() const {
   return product_->simulated;
 }
+std::string System::gaps_sentence(bool has_loss, bool has_cuts) const {
+  std::string out;
+  for (std::size_t gap = 0; gap < product_->not_simulated.size(); ++gap) {
+    if ((has_loss && holds(product_->gaps_with_loss, gap)) ||
+        (has_cuts && holds(product_->gaps_with_cuts, gap)))
+      out += " " + product_->not_simulated[gap];
+  }
+  return out.empty() ? out : "Not simulated:" + out;
+}
+
 const std::vector<std::string>& System::not_simulated() const {
   return product_->not_simulated;
 }

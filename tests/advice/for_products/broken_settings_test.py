@@ -56,7 +56,7 @@ class BrokenSettings(Asking):
     def test_a_time_limit_that_allows_only_broken_settings_says_so(self):
         told = self.told("heartbeat", *sets("pause_length=5s..90s", "interval=5s"), "--within", "30s")
         self.assertRegex(told, r"^Set timeout to \d+ s\. But it makes more than one false alarm an hour")
-        self.assertRegex(told, r"The slower timeout \d+ s is quiet enough")
+        self.assertRegex(told, r"The slower timeout \d+ s has fewer false alarms, about \d+ a month")
 
     @slow
     def test_the_users_own_limit_decides(self):

@@ -118,19 +118,20 @@ class Tune(Recordings):
         draw = random.Random(5)
         gaps = {f"w{work}": [10 + draw.uniform(0, work / 500) for _ in range(300)] for work in (20, 250, 900)}
         # The slowest worker decides: its gaps are up to 11.8 s, and 10.9 s on average.
-        self.assertRegex(self.text("tune", self.write("w.csv", arrivals(gaps)), "--survives", "5s"), "^Set timeout to (1[6-9]|20) s")
+        file = self.write("w.csv", arrivals(gaps))
+        self.assertRegex(self.text("tune", file, "--survives", "5s"), "^Set timeout to (1[6-9]|20) s")
         done = self.flatline("tune", self.write("w.csv", arrivals({**gaps, "slow": [30] * 200})), "--within", "60s")
         self.assertEqual(done.code, 3, done)
-        self.assertRegex(flowing(done.err), "slow every 30s.*--set interval=")
+        self.assertRegex(flowing(done.err), "slow in w.csv every 30s.*--set interval=")
 
     def test_a_log_with_holes_between_the_runs_of_its_monitor_proves_no_limit(self):
         def answer(gap_s, seconds=range(0, 300, 2)):
             words = {100: "a is offline", 130: "a is online"}
             lines = [f"{stamp(run * gap_s + second)} INFO {words.get(second, 'heartbeat from a')}\n"
                      for run in range(3) for second in seconds]
-            done = self.flatline("tune", self.write("m.log", "".join(lines)), "--system", "heartbeat", "--format", "table",
+            done = self.flatline("tune", self.write("m.log", "".join(lines)), "--system", "heartbeat",
                                  "--now", "timeout=15s", "--down", "{node} is offline", "--up", "{node} is online",
-                                 "--at-most", "10/month")
+                                 "--at-most", "10/month", "--format", "table")
             return done.code == 0, "If the monitor was not running" in flowing(done.out)
         for gap_s in 3600, 20 * 86400:
             self.assertEqual(answer(gap_s), (False, True))

@@ -43,7 +43,7 @@ class Workers(RecordTest):
         asked = ("beats.csv", "--at-most", "1/week per cluster")
         told = self.told(*asked, code=10)
         self.assertRegex(told, r"With timeout 100 s there is none either\. The rest is a margin")
-        self.assertIn("estimated", told)
+        self.assertIn("estimate, a week", told)
         answer = self.data(*asked)
         estimates = [one["false_alarms_per_node_month"]["estimate"] for one in answer["neighbours"]]
         self.assertEqual(estimates, sorted(estimates, reverse=True))

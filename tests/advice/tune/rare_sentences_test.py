@@ -67,7 +67,7 @@ class Tune(Asking):
 
     def test_recordings_need_the_same_interval(self):
         files = [self.write(f"{n}.csv", "time,sender\n" + heartbeats("a", 300, n)) for n in (1, 5)]
-        self.refuse(3, ["tune", *files, *TARGETS], "the traces have heartbeats every 1")
+        self.refuse(3, ["tune", *files, *TARGETS], "a in 1.csv sends every 1s, and a in 5.csv every 5s")
 
     def test_a_matrix_is_no_recording(self):
         self.write("m.csv", "1\t80\t200\n80\t1\t150\n200\t150\t1\n")

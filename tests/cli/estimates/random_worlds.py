@@ -132,8 +132,9 @@ class World:
         if self.is_tcp:
             link.pop("duplicate", None)
             link.pop("order", None)
-            link |= {"transport": "tcp", **self.some(0.2, tcp={"first_timeout": "300ms", "retries": 6,
-                                                               "longest_timeout": "30s"})}
+            tcp = {"first_timeout": "300ms", "retries": 6, "longest_timeout": "30s", "redial_after": "2s",
+                   "redial_least_age": "5s", "redial_pause": "100ms", "redial_attempt": "10s"}
+            link |= {"transport": "tcp", **self.some(0.2, tcp=tcp)}
             if self.way == "pull" and self.sometimes(0.6):
                 self.connect_anew(link)
         elif self.sometimes(0.2):

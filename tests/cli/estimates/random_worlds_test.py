@@ -22,6 +22,7 @@ LEFT_OUT = {
     "headroom",  # It decides no row.
     "evidence", "stretches", "load", "packet_bytes", "sfd",  # The estimate refuses them.
     "gossip", "swim", "memberlist", "raft", "lease", "quorum", "controller", "vrrp", "totem",  # See random_teams.py.
+    "any_monitor",  # It only renames a state.
     "round_trip",  # It is read as a delay.
     "times", "recover_after", "stagger", "slow_start", "timing_only",  # They have no rate.
     "$schema", "why", "expect", "targets", "sweep", "warm_up", "replications", "detection_times", "sample_nodes",

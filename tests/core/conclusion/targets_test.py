@@ -44,7 +44,7 @@ class Targets(ProgramTest):
         done = self.flatline("sweep", "s.json", "--out", "r", *SWEEP[:2], "--at-most", "2000/month")
         self.assertEqual(done.code, 10, done)
         self.assertIn("beyond the evidence", done.out)
-        self.assertIn("Record 2 times as long", flowing(done.err))
+        self.assertIn("It would have to last 80 min", flowing(done.err))
 
     def test_targets_of_the_scenario_decide_no_row(self):
         first = self.standings()

@@ -48,7 +48,7 @@ TEST_CASE("a conclusion says why it has no choice") {
 TEST_CASE("a conclusion names the figures that it does not know") {
   Conclusion c = with_time_limit();
   c.choice.best->is_assumed = true;
-  check_says(c, "The rate is assumed: the record behind the scenario is too short");
+  check_says(c, "Its rate rests on the fitted model alone");
   c.choice.best->time = {};
   check_says(c, "The run cannot tell its detection time.");
   c = sample::conclusion();

@@ -56,9 +56,12 @@ class Nodes(First):
                          watch={"ring": {"members": "all", "interval": "1s"}})
         self.assertEqual(self.resolved(scenario)["watch"]["ring"]["members"], ["db/0", "db/1"])
 
+    def test_all_stands_for_all_groups(self):
+        scenario = small(watch={"ring": {"members": "all", "interval": "1s"}})
+        self.assertEqual(self.resolved(scenario)["watch"]["ring"]["members"], ["worker", "monitor"])
+
     def test_with_several_groups_the_error_names_them(self):
         self.assert_one_error('"worker/1"', faults=[{"crash": {"node": 1, "at": "1s"}}])
-        self.assert_one_error('"worker" or "monitor"', watch={"ring": {"members": "all", "interval": "1s"}})
         self.assert_one_error('"node/0" to "node/4"', **cluster(5, "all", [0, 1, 2, 3, 4]) | {
             "faults": [{"crash": {"node": 5, "at": "1s"}}]})
 

@@ -155,7 +155,9 @@ class Explain(ProgramTest):
         self.assertIn("queue.bytes_per_second", printed)
         self.assertNotIn("tcp.retries", printed)
         rows = json.loads(self.succeed("explain", "scenario", "tcp", "--format", "json").out)
-        self.assertEqual([row["key"] for row in rows], ["tcp.first_timeout", "tcp.longest_timeout", "tcp.retries"])
+        self.assertEqual([row["key"] for row in rows],
+                         ["tcp.first_timeout", "tcp.longest_timeout", "tcp.retries", "tcp.redial_after",
+                          "tcp.redial_least_age", "tcp.redial_pause", "tcp.redial_attempt"])
         self.refuse(2, ["explain", "scenario", "queu"], 'did you mean "queue"')
 
 

@@ -89,7 +89,7 @@ class Fit(ProgramTest):
         self.assertIn("// Fitted by flatline", text)
         self.succeed("validate", "fitted/scenario.json")
         done = self.succeed("run", "fitted/scenario.json", "--set", "duration=10m", "--format", "json", "-q")
-        self.assertEqual([row["label"] for row in json.loads(done.out)], ["fixed_timeout", "nfd_e", "phi_normal"])
+        self.assertEqual([row["label"] for row in json.loads(done.out)], ["fixed_timeout"])
         self.assertIn("combinations", self.succeed("sweep", "fitted/scenario.json", "--dry-run").out)
 
     @slow

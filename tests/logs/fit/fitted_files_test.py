@@ -48,7 +48,7 @@ class FittedFiles(ProgramTest):
     def test_odd_names_give_a_valid_scenario_and_a_command_that_runs(self):
         trace = self.write("a\nb.csv", probes(range(110)))
         for out in ("my network", "-x", "it's", "a\nb c", "a long name " * 9):
-            said = self.succeed("fit", trace, "--out=" + out).err
+            said = self.succeed("fit", trace, "--out=" + out).out
             path = re.search(r"flatline sweep (.*)", said)[1]
             done = subprocess.run(["bash", "-c", f'"$0" validate {path}', program.FLATLINE], cwd=self.folder,
                                   capture_output=True, check=False)

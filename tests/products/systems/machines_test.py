@@ -73,14 +73,14 @@ class EarlierFiles(ProductTest):
         self.assertIn("once an hour a server stops answering, for 300 ms", self.explained("./haproxy.json")["assumed"])
 
     def test_a_sweep_goes_on_with_the_faults_that_it_began_with(self):
-        for name in ("bfd", "kubernetes"):
+        for name, kept in ("bfd", "assumed other heartbeats"), ("kubernetes", "assumed other faults"):
             sweep = ["sweep", name, *sets("duration=10m", "nodes=2"), "--axis", "delay=1ms,2ms", "--out",
                      f"begun/{name}", "--shard", "2/2"]
             self.refuse(4, [*sweep, "--set", "machines=calm", "-q"], "another plan")
-            self.assertIn("assumed other faults", " ".join(self.succeed(*sweep).err.split()))
+            self.assertIn(kept, " ".join(self.succeed(*sweep).err.split()))
             # The folder is of an earlier edition, so its first shard begins again, with the same faults.
             self.refuse(5, ["merge", f"begun/{name}"], "--shard 1/2")
-            self.assertIn("assumed other faults", " ".join(self.succeed(*sweep[:-1], "1/2").err.split()))
+            self.assertIn(kept, " ".join(self.succeed(*sweep[:-1], "1/2").err.split()))
             self.succeed("merge", f"begun/{name}")
 
 

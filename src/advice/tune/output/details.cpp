@@ -22,6 +22,7 @@
 #include "tune/settings/space.hpp"
 #include "tune/trials/trial_worlds.hpp"
 #include "tune/trials/worse_times.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -80,6 +81,13 @@ std::string caution_on_transport(const TuneRequest& request) {
 // What the reader must know of the transport, of late timers and of the product itself.
 void add_cautions(const TuneRequest& request, Advice& advice) {
   std::vector<std::string> all{request.system ? request.system->caution() : ""};
+  if (request.system) {
+    const world::Model& world = request.base().world;
+    all.push_back(request.system->gaps_sentence(
+        world::any_link_rule(world, world::loses_messages) || sweeps_loss(request),
+        world::has_cuts(world) ||
+            std::ranges::any_of(request.survives, &systems::Silence::is_cut)));
+  }
   if (advice.basis == Basis::assumed || advice.basis == Basis::scenario)
     all.push_back(caution_on_transport(request));
   for (const systems::Silence& silence : request.survives) {

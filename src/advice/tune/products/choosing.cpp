@@ -224,6 +224,12 @@ class Picker {
     if (evaluator_.judges_alarms() || !is_broken(from)) return from;
     if (evaluator_.is_counted_today()) return std::max(from, worth_it());
     const std::size_t usual = first_default(from);
+    // Steady loss that even a tenfold wait leaves at a tenth of its false alarms needs another
+    // cure.
+    if (const double lost = evaluator_.rate_of_steady_loss(id(usual));
+        from == usual && lost > 0 && usual + kTenfold < size() && is_broken(usual + kTenfold) &&
+        10 * evaluator_.rate_of_steady_loss(id(usual + kTenfold)) > lost)
+      return from;
     const std::size_t end = std::min(size(), usual + 2 * kTenfold + 1);
     const std::size_t usable =
         first_where(from + 1, end, usual, [&](std::size_t i) { return !is_broken(i); });

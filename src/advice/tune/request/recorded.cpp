@@ -323,7 +323,9 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     const bool is_log = trace::is_pause_log(format);
     kind = kind_of(format);
     records.push_back(loaded.scenario.evidence->record);
-    intervals.emplace(loaded.scenario.push.interval, name_of(trace.input));
+    const std::string sender = name_of(trace.input);
+    intervals.emplace(loaded.scenario.push.interval,
+                      sender == name ? name : sender + " in " + name);
     if (is_log) {
       // Who stops is silent for as long, and for what was left of the interval.
       for (const Duration& pause : fitted.pauses)

@@ -26,9 +26,9 @@ struct Selection {
   std::optional<Standing> concluded;  ///< The verdict of a sweep, if its conclusion has chosen.
   bool is_counted = false;            ///< That sweep has no "down_to".
   std::string headline;               ///< The opening sentences of that sweep.
-  std::string cautions;  ///< What that sweep says of one-off faults and useless settings.
-  bool rests_on_tie = false;          ///< With any jitter, the chosen one would miss a target.
-  std::optional<Shown> unlisted;      ///< A better setting, whose value is not listed.
+  std::string cautions;           ///< What that sweep says of one-off faults and useless settings.
+  bool rests_on_tie = false;      ///< With any jitter, the chosen one would miss a target.
+  std::optional<Shown> unlisted;  ///< A better setting, whose value is not listed.
   /// Null unless a conclusion or headroom has chosen.
   std::shared_ptr<const report::Robustness> robustness;
 };

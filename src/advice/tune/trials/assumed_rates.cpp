@@ -12,6 +12,7 @@
 #include "scenario/node_sample.hpp"
 #include "tune/trials/setting_evaluator.hpp"
 #include "tune/trials/trial_worlds.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -117,6 +118,13 @@ qos::Estimate SettingEvaluator::assumed_rate(Id id, const std::string& state,
   }
   return {stopped + rest.mean.value_or(0), stopped * (1 - kCurveError) + rest.lo.value_or(0),
           rest.hi ? std::optional(stopped * (1 + kCurveError) + *rest.hi) : std::nullopt};
+}
+
+double SettingEvaluator::rate_of_steady_loss(Id id) {
+  const world::Model& world = scenario(id).world;
+  if (basis_ != Basis::assumed || !world::loses_or_cuts(world) || world::has_cuts(world)) return 0;
+  const qos::Estimate& rate = network(over_network(id)).monthly;
+  return rate.lo > 1.0 ? rate.mean.value_or(0) : 0;
 }
 
 double SettingEvaluator::unseen_rate(Id id) {

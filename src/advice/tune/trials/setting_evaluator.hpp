@@ -69,6 +69,8 @@ class SettingEvaluator {
   /// Whether the user has said which false alarms are acceptable, by a limit or by their cost.
   [[nodiscard]] bool judges_alarms() const;
   bool never_trusts(Id id);
+  /// A product's false alarms a month from its network, if that only loses messages. Otherwise 0.
+  double rate_of_steady_loss(Id id);
   bool is_broken(Id id) { return defect(id) != Defect::none; }
   /// Seconds per node and month. REQUIRES: the question has losses.
   double time_lost(Id id);

@@ -218,6 +218,33 @@ void set_ranges(Curves& curves) {
   }
 }
 
+/// The caption's last sentence, which counts what the chart leaves out. It is empty if nothing is.
+std::string what_is_not_drawn(const Curves& curves) {
+  const Grid& grid = *curves.grid;
+  std::size_t hidden_lines = 0;
+  std::vector<bool> has_condition(grid.conditions.size(),
+                                  std::ranges::any_of(curves.panels, &ShownPanel::has_fronts) ||
+                                      !has_panels_by_condition(grid));
+  for (const ShownPanel& panel : curves.panels) {
+    hidden_lines += panel.hidden_lines;
+    has_condition[panel.condition] = true;
+  }
+  std::string left_out;
+  const auto add = [&](std::size_t count, const char* thing, const std::string& which) {
+    if (count > 0)
+      left_out += (left_out.empty() ? " Not drawn: " : "; ") + plural(count, thing) + which;
+  };
+  add(static_cast<std::size_t>(std::count(has_condition.begin(), has_condition.end(), false)),
+      "further condition", "");
+  add(curves.hidden_panels, "further panel", "");
+  add(hidden_lines, "further line", "");
+  add(curves.slow, "slower setting", " of the strip");
+  add(curves.always_suspecting, "setting",
+      " with a " + alarm_word(grid) + " at more than one heartbeat in ten, or most of the time");
+  add(curves.untimed, "setting", " without a detection time or a rate");
+  return left_out + (left_out.empty() ? "" : ".");
+}
+
 }  // namespace
 
 std::vector<const GridPoint*> shown_points(const Curves& curves) {
@@ -374,27 +401,7 @@ std::string curves_caption(const Curves& curves) {
   if (has_two_states(grid))
     out += " The times are those of the state " + grid.time_state + ", and the rates those of " +
            grid.state + ".";
-  std::size_t hidden_lines = 0;
-  std::vector<bool> has_condition(grid.conditions.size(),
-                                  has_fronts || !has_panels_by_condition(grid));
-  for (const ShownPanel& panel : curves.panels) {
-    hidden_lines += panel.hidden_lines;
-    has_condition[panel.condition] = true;
-  }
-  std::string left_out;
-  const auto add = [&](std::size_t count, const char* thing, const std::string& which) {
-    if (count > 0)
-      left_out += (left_out.empty() ? " Not drawn: " : "; ") + plural(count, thing) + which;
-  };
-  add(static_cast<std::size_t>(std::count(has_condition.begin(), has_condition.end(), false)),
-      "further condition", "");
-  add(curves.hidden_panels, "further panel", "");
-  add(hidden_lines, "further line", "");
-  add(curves.slow, "slower setting", " of the strip");
-  add(curves.always_suspecting, "setting",
-      " with a " + alarm_word(grid) + " at more than one heartbeat in ten, or most of the time");
-  add(curves.untimed, "setting", " without a detection time or a rate");
-  return out + left_out + (left_out.empty() ? "" : ".");
+  return out + what_is_not_drawn(curves);
 }
 
 }  // namespace flatline::report

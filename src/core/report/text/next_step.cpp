@@ -60,7 +60,8 @@ std::string longer_record(const Conclusion& c, const GridPoint& best) {
   const double times = best.apart.rarest / c.asked.limits[best.apart.limit].most;
   // A record without an event rules out ln 40 events in its length.
   const double needed_s = times * plain_log(40) / facts_about(c.grid).rarest;
-  if (!(needed_s > 0)) return out;
+  if (!(needed_s > 0))
+    return times > 0 ? out + " Record " + plain_number(std::ceil(times)) + " times as long." : out;
   const double days = needed_s / hours(24).seconds();
   return out + " It would have to last " +
          (days >= 2 ? plain_number(days) + " days." : exact_time(needed_s, 2) + ".");

@@ -6,6 +6,7 @@
 #include "flatline/base/check.hpp"
 #include "sim/event/event_nodes.hpp"
 #include "sim/stop_flag.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::sim {
 
@@ -98,7 +99,9 @@ void EventEngine::add_nodes(const Block& block) {
 void EventEngine::add_team(const protocol::TeamSettings& settings) {
   const scenario::Scenario& scenario = stage_->world->scenario();
   const std::uint32_t nodes = scenario.world.cluster.size();
-  team_ = settings.gather(nodes);
+  const bool is_sound =
+      !world::loses_or_cuts(scenario.world) && scenario.world.faults.hold_ups.empty();
+  team_ = is_sound ? settings.gather_on_sound_links(nodes) : settings.gather(nodes);
   fetches_ = settings.members.size() > protocol::kMembersInCache;
   ledger_ = std::make_unique<Ledger>(scenario, stage_->truth, books_, listener_);
   nodes_.reserve(settings.members.size());

@@ -40,7 +40,7 @@ constexpr std::uint64_t delivery_data(std::uint64_t arrival, std::uint32_t place
 
 // (place of the node, incarnation, timer) in one word: what the expiry of timer 0 carries.
 inline constexpr std::uint64_t kTimerMask = 0xffff;
-inline constexpr std::size_t kTimers = 6;  // of one node
+inline constexpr std::size_t kTimers = 8;  // of one node
 constexpr std::uint64_t timer_data(std::uint32_t place, Incarnation incarnation) {
   return std::uint64_t{place} << 40 | std::uint64_t{incarnation.value} << 16;
 }
