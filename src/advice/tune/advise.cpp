@@ -51,7 +51,7 @@ class Adviser {
       advise_on_scenario(has_wish);
     }
     if (is_off()) advice_.reasons.push_back(request_.system->dial().off);
-    std::vector<const Step*> steps = finish();
+    std::vector<const TrialSetting*> settings = finish();
     if (advice_.chosen && advice_.choice().system) {
       const systems::System& system = *advice_.choice().system;
       advice_.traffic = traffic_of(system, advice_.nodes);
@@ -61,7 +61,7 @@ class Adviser {
         has_alarms())
       return std::move(advice_);
     if (request_.on_draft) request_.on_draft(answer_of(advice_));
-    add_details(request_, question_, options_, evaluator_, steps, advice_);
+    add_details(request_, question_, options_, evaluator_, settings, advice_);
     return std::move(advice_);
   }
 
@@ -69,15 +69,16 @@ class Adviser {
     if (request_.system) {
       const std::vector<std::string> turned = request_.system->turned();
       chosen_ = evaluator_.add(
-          step_of(*request_.system, site_of_product(request_), turned, *request_.system));
+          trial_setting(*request_.system, setup_of_product(request_), turned, *request_.system));
       rows_ = {{*chosen_, 0}};
       for (const Choice& choice : request_.choices)
         rows_.emplace_back(add_choice(choice, turned, *request_.system), 0);
     } else {
       const Space space = space_of(request_, longest_time(request_, question_), {});
-      const Line& line = space.lines.front();
+      const SettingRange& range = space.lines.front();
       chosen_ = evaluator_.add(
-          step_of(request_, std::make_shared<const Site>(space.sites.front()), line, line.judged));
+          trial_setting(request_, std::make_shared<const ClusterSetup>(space.sites.front()), range,
+                        range.judged));
       rows_ = {{*chosen_, 0}};
     }
     finish();
@@ -107,9 +108,9 @@ class Adviser {
     return out;
   }
 
-  SettingEvaluator::Id add_today(Step step) {
-    step.candidate.is_now = true;
-    base_ = evaluator_.add(std::move(step));
+  SettingEvaluator::Id add_today(TrialSetting setting) {
+    setting.candidate.is_now = true;
+    base_ = evaluator_.add(std::move(setting));
     return *base_;
   }
 
@@ -118,15 +119,16 @@ class Adviser {
     TuneRequest own;
     own.plans = {choice.plan};
     own.system = choice.system;
-    Step step = step_of(choice.system, site_of_product(own), turned, today);
-    step.candidate.as_typed = choice.value;
+    TrialSetting setting = trial_setting(choice.system, setup_of_product(own), turned, today);
+    setting.candidate.as_typed = choice.value;
     // A version is no parameter, and several versions may share their values.
     if (choice.name == "version")
-      step.candidate.values = {{choice.name, choice.value, choice.value}};
+      setting.candidate.values = {{choice.name, choice.value, choice.value}};
     const bool has_default = today.dial().off.empty() || choice.name != today.dial().name;
-    if (choice.whose == "default" && has_default && step.candidate.default_of.empty())
-      step.candidate.default_of = choice.whose;
-    return choice.whose == "now" ? add_today(std::move(step)) : evaluator_.add(std::move(step));
+    if (choice.whose == "default" && has_default && setting.candidate.default_of.empty())
+      setting.candidate.default_of = choice.whose;
+    return choice.whose == "now" ? add_today(std::move(setting))
+                                 : evaluator_.add(std::move(setting));
   }
 
   void take(const Ladder& ladder, const Pick& pick) {
@@ -144,16 +146,16 @@ class Adviser {
     const systems::System today = with_now(*request_.system, now_of(request_));
     const bool knows_today = !now_of(request_).empty() || has_alarms();
     // A refusal comes before any sign of progress.
-    const auto site = request_.choices.empty() ? site_of_product(request_) : nullptr;
+    const auto setup = request_.choices.empty() ? setup_of_product(request_) : nullptr;
     if (request_.on_look) request_.on_look("trying settings");
     if (!request_.choices.empty()) return compare_axis_values(today, knows_today, has_wish);
-    auto paced = with_chosen_interval(request_, question_, site, today, evaluator_);
+    auto paced = with_chosen_interval(request_, question_, setup, today, evaluator_);
     Ladder ladder;
     const auto climb = [&] {
       if (knows_today)
-        add_today(step_of(today, site, paced ? paced->turned : today.turned(), today));
-      ladder = ladder_of_product(request_, site, paced ? *paced : start_of_product(request_), today,
-                                 evaluator_);
+        add_today(trial_setting(today, setup, paced ? paced->turned : today.turned(), today));
+      ladder = ladder_of_product(request_, setup, paced ? *paced : start_of_product(request_),
+                                 today, evaluator_);
       take(ladder, pick(request_, question_, evaluator_, ladder));
     };
     climb();
@@ -165,10 +167,10 @@ class Adviser {
         advice_.reasons.push_back(spare->sentence);
       }
     }
-    const Candidate& start = evaluator_.step(ladder.steps[ladder.start]).candidate;
+    const Candidate& start = evaluator_.setting(ladder.steps[ladder.start]).candidate;
     if (knows_today || is_off()) return;
     if (paced) {
-      base_ = evaluator_.add(step_of(today, site, paced->turned, today));
+      base_ = evaluator_.add(trial_setting(today, setup, paced->turned, today));
     } else if (start.dial == today.dial_value()) {
       base_ = ladder.steps[ladder.start];
     }
@@ -177,7 +179,7 @@ class Adviser {
   void compare_axis_values(const systems::System& today, bool knows_today, bool has_wish) {
     advice_.axis = request_.choices.front().name;
     const std::vector<std::string> turned{advice_.axis};
-    if (knows_today) add_today(step_of(today, site_of_product(request_), turned, today));
+    if (knows_today) add_today(trial_setting(today, setup_of_product(request_), turned, today));
     // If a log has no lengths, only today's row is counted, and that row comes first.
     if (has_alarms() && evaluator_.basis() == Basis::count) rows_.emplace_back(*base_, 0);
     Ladder ladder{{}, 0, true};
@@ -220,14 +222,14 @@ class Adviser {
       if (!chosen_ || monthly < evaluator_.monthly(*chosen_).mean) chosen_ = id;
       // An assumption must not undercut what vendors ship.
       const bool is_low = evaluator_.basis() == Basis::assumed &&
-                          shipping_of(*evaluator_.step(id).candidate.system) == Shipping::below;
+                          shipping_of(*evaluator_.setting(id).candidate.system) == Shipping::below;
       if (monthly * static_cast<double>(request_.nodes()) < 1 && !is_low) return;
     }
   }
 
   void advise_on_scenario(bool has_wish) {
-    std::optional<Step> today;
-    if (!now_of(request_).empty()) add_today(*(today = step_now(request_)));
+    std::optional<TrialSetting> today;
+    if (!now_of(request_).empty()) add_today(*(today = todays_setting(request_)));
     if (evaluator_.unexplained() && request_.survives.empty()) {
       advice_.form = Advice::Form::verdict;
       chosen_ = base_;
@@ -236,10 +238,11 @@ class Adviser {
       TrialOptions options = options_;
       options.monthly = 0;
       const bool is_counted = evaluator_.basis() == Basis::recording;
-      for (auto& [step, figures] :
+      for (auto& [setting, figures] :
            offer(request_, options, longest_time(request_, question_), !is_counted)) {
         rows_.emplace_back(
-            evaluator_.add(std::move(step), is_counted ? std::nullopt : std::optional(figures)), 0);
+            evaluator_.add(std::move(setting), is_counted ? std::nullopt : std::optional(figures)),
+            0);
       }
       if (rows_.empty() && !base_) fail_as_useless(request_);
       advice_.form = Advice::Form::offer;
@@ -249,7 +252,7 @@ class Adviser {
       if (evaluator_.basis() == Basis::recording) choose_in_offer();
     } else if (evaluator_.basis() == Basis::recording || !request_.survives.empty() ||
                (request_.seen && !request_.search_interval && !request_.losses)) {
-      pick_across_lines(today ? &*today : nullptr);
+      pick_across_ranges(today ? &*today : nullptr);
     } else {
       take(with_useful_interval(best_setting(request_, given_, question_, options_)));
     }
@@ -275,7 +278,7 @@ class Adviser {
   // If the limit on false alarms is missed anyway, another interval has to spare some for sure.
   Selection with_useful_interval(Selection searched) {
     const Shown& found = searched.all[searched.chosen];
-    const Duration interval = found.step.site->interval();
+    const Duration interval = found.setting.setup->interval();
     bool is_missed = false;
     for (std::size_t t = 0; t < request_.targets.size(); ++t)
       is_missed = is_missed || question_.standing_of_wish(found.figures, t) == Standing::missed;
@@ -289,7 +292,7 @@ class Adviser {
     as_it_is.search_interval = false;
     Selection plain = best_setting(as_it_is, given_, question_, options_);
     const Shown& own = plain.all[plain.chosen];
-    if (own.step.site->interval() != given || own.figures.always_suspects ||
+    if (own.setting.setup->interval() != given || own.figures.always_suspects ||
         question_.standing(own.figures, false) != Standing::met ||
         own.figures.monthly.lo > found.figures.monthly.hi)
       return searched;
@@ -297,18 +300,19 @@ class Adviser {
     return plain;
   }
 
-  // Picks a step on the ladder of each line, and takes the best of those.
-  void pick_across_lines(const Step* today) {
+  // Picks a step on the ladder of each range, and takes the best of those.
+  void pick_across_ranges(const TrialSetting* today) {
     if (request_.on_look) request_.on_look("trying settings");
     const Duration longest =
         std::max(longest_time(request_, {}), longest_time(request_, question_));
     const Space space = space_of(request_, longest, longest_time(request_, question_));
-    std::vector<std::shared_ptr<const Site>> sites;
-    for (const Site& site : space.sites) sites.push_back(std::make_shared<const Site>(site));
+    std::vector<std::shared_ptr<const ClusterSetup>> setups;
+    for (const ClusterSetup& setup : space.sites)
+      setups.push_back(std::make_shared<const ClusterSetup>(setup));
     std::vector<std::pair<Ladder, Pick>> picks;
     std::vector<Candidate> found;
-    for (const Line& line : space.lines) {
-      Ladder ladder = ladder_of_line(request_, sites[line.site], line, today, evaluator_);
+    for (const SettingRange& range : space.lines) {
+      Ladder ladder = ladder_of_range(request_, setups[range.setup], range, today, evaluator_);
       const Pick picked = pick(request_, question_, evaluator_, ladder);
       found.push_back(evaluator_.candidate(ladder.steps[picked.chosen], 0));
       picks.emplace_back(std::move(ladder), picked);
@@ -324,12 +328,12 @@ class Adviser {
     // Ways to watch may differ in how many nodes they watch.
     if (taken.figures.is_swept && !request_.evidence()) {
       request_.cluster = 0;
-      for (const Met& met : taken.step.site->worlds)
+      for (const WeightedWorld& weighted : taken.setting.setup->worlds)
         request_.cluster =
-            std::max<std::size_t>(*request_.cluster, watched_in_all(met.world.scenario));
+            std::max<std::size_t>(*request_.cluster, watched_in_all(weighted.world.scenario));
     }
     for (const Shown& one : selection.all) {
-      const SettingEvaluator::Id id = evaluator_.add(one.step, one.figures);
+      const SettingEvaluator::Id id = evaluator_.add(one.setting, one.figures);
       if (&one == &taken) chosen_ = id;
       if (!other_end_ && chosen_ && id != chosen_ && !question_.is_beyond() &&
           question_.standing(taken.figures, true) != Standing::met &&
@@ -357,12 +361,13 @@ class Adviser {
     advice_.ends_list =
         selection.is_listed && selection.all.size() > 1 && rows_.back().first == chosen_;
     searched_ = selection;
-    if (const std::string chen = chen_sentence(request_, taken.step.line->judged); !chen.empty())
+    if (const std::string chen = chen_sentence(request_, taken.setting.range->judged);
+        !chen.empty())
       advice_.asides.push_back(chen);
   }
 
-  // Turns the rows into candidates, and gives their steps.
-  std::vector<const Step*> finish() {
+  // Turns the rows into candidates, and gives their settings.
+  std::vector<const TrialSetting*> finish() {
     std::vector<SettingEvaluator::Id> ids;
     for (const auto& [id, rank] : rows_) ids.push_back(id);
     if (base_) ids.push_back(*base_);
@@ -375,22 +380,22 @@ class Adviser {
       };
       rows_.insert(std::ranges::find_if(rows_, is_slower), {*base_, 0});
     }
-    std::vector<const Step*> steps;
+    std::vector<const TrialSetting*> settings;
     for (const auto& [id, rank] : rows_) {
-      if (holds(steps, &evaluator_.step(id))) continue;
-      if (id == chosen_) advice_.chosen = steps.size();
-      if (id == base_) advice_.base = steps.size();
-      if (id == other_end_) advice_.other_end = steps.size();
-      steps.push_back(&evaluator_.step(id));
+      if (holds(settings, &evaluator_.setting(id))) continue;
+      if (id == chosen_) advice_.chosen = settings.size();
+      if (id == base_) advice_.base = settings.size();
+      if (id == other_end_) advice_.other_end = settings.size();
+      settings.push_back(&evaluator_.setting(id));
       advice_.candidates.push_back(evaluator_.candidate(id, id == base_ ? 0 : rank));
     }
     for (const SettingEvaluator::Id id : asked_)
-      advice_.asked.push_back(
-          static_cast<std::size_t>(std::ranges::find(steps, &evaluator_.step(id)) - steps.begin()));
+      advice_.asked.push_back(static_cast<std::size_t>(
+          std::ranges::find(settings, &evaluator_.setting(id)) - settings.begin()));
     describe();
     if (chosen_) describe_choice();
     add_assumptions(request_, options_, advice_);
-    return steps;
+    return settings;
   }
 
   void describe() {
@@ -441,11 +446,12 @@ class Adviser {
     advice_.cautions = evaluator_.cautions(*chosen_);
     if (!request_.system && !request_.record) {
       Figures figures = evaluator_.figures(*chosen_);
-      const Step& step = evaluator_.step(*chosen_);
+      const TrialSetting& setting = evaluator_.setting(*chosen_);
       if (figures.method >= Method::count && !figures.is_swept && figures.tripped_by.empty())
-        figures.tripped_by = tripping_one_offs(*step.site, step.line->judged, figures.rate_state);
+        figures.tripped_by =
+            tripping_one_offs(*setting.setup, setting.range->judged, figures.rate_state);
       advice_.robustness = std::make_shared<const report::Robustness>(
-          robustness_for(request_, options_, {step, figures}, searched_, advice_.standing));
+          robustness_for(request_, options_, {setting, figures}, searched_, advice_.standing));
       add_condition_remarks(request_, options_, searched_, advice_);
       add_scenario_remarks(request_, figures, searched_, advice_);
     }

@@ -9,7 +9,7 @@
 #include "flatline/tune/advice_words.hpp"
 #include "support/catch.hpp"
 #include "tune/settings/setting_rules.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {
@@ -19,7 +19,7 @@ Candidate etcd_at(int milliseconds, double monthly) {
   const systems::System usual = systems::System::find("etcd").value();
   const systems::System system =
       usual.with("election-timeout", std::to_string(milliseconds)).value();
-  Candidate out = step_of(system, nullptr, {"election-timeout"}, usual).candidate;
+  Candidate out = trial_setting(system, nullptr, {"election-timeout"}, usual).candidate;
   const double wait = milliseconds / 1000.0;
   out.detection_mean = {1.3 * wait, {}, {}};
   out.detection_p99 = {1.8 * wait, {}, {}};

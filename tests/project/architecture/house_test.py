@@ -34,7 +34,7 @@ PLANTED = [
     ("arrow", "src/cli/core/run.cpp", '#include "flatline/study/product.hpp"'),
     ("arrow", "src/cli/core/run.cpp", '#include "cli/logs/stored_replay.hpp"'),
     ("layer", "src/advice/tune/trials/frequency.cpp", '#include "tune/output/views.hpp"'),
-    ("layer", "src/advice/tune/settings/site.hpp", '#include "tune/request/question.hpp"'),
+    ("layer", "src/advice/tune/settings/cluster_setup.hpp", '#include "tune/request/question.hpp"'),
     ("table", "CMakeLists.txt", "flatline_module(core/extra USES base)"),
     ("table", "CMakeLists.txt", "flatline_module(core/detect USES base)"),
     ("room", "src/attic/old.cpp", "int old;"),

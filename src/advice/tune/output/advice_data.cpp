@@ -15,7 +15,7 @@
 #include "tune/output/reasons.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/figures.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -17,7 +17,7 @@
 #include "results/consequence.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/views.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -15,7 +15,7 @@
 #include "tune/output/reasons.hpp"
 #include "tune/products/pace.hpp"
 #include "tune/settings/setting_rules.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -21,7 +21,7 @@
 #include "results/consequence.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/shown_figures.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -103,16 +103,16 @@ void add_cautions(const TuneRequest& request, Advice& advice) {
 
 // Charts a false alarm of the chosen setting, or of the next faster one whose false alarms a short
 // search may find.
-std::optional<report::BeatChart> first_mistake(const std::vector<const Step*>& steps,
+std::optional<report::BeatChart> first_mistake(const std::vector<const TrialSetting*>& settings,
                                                const Advice& advice) {
   constexpr double kSearchNs = 3e8, kLeastExpected = 0.3;
   for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
     const Candidate& one = advice.candidates[i];
     if (one.rank > Candidate::kAside) continue;
-    const auto [site, line] = steps[i]->placed();
-    const double node_s = kSearchNs / ns_of_node_second(site.scenario(), 1);
+    const auto [setup, range] = settings[i]->setup_and_range();
+    const double node_s = kSearchNs / ns_of_node_second(setup.scenario(), 1);
     if (one.monthly.mean.value_or(0) * node_s < kLeastExpected * kMonth) continue;
-    sweep::World world{{}, site.scenario(), {}, {{0, line.setting(0)}}};
+    sweep::World world{{}, setup.scenario(), {}, {{0, range.setting(0)}}};
     const double length_s = node_s / static_cast<double>(watched_at_once(world.scenario));
     world.scenario.duration =
         Duration{std::llround(std::min(length_s, (kLongestTime / 4).seconds()) * 1e9)};
@@ -130,7 +130,7 @@ std::optional<report::BeatChart> first_mistake(const std::vector<const Step*>& s
 
 // A record and a tolerance give only the number of the false alarms.
 void add_causes(const TuneRequest& request, const Question& question, TrialOptions options,
-                SettingEvaluator& evaluator, const std::vector<const Step*>& steps,
+                SettingEvaluator& evaluator, const std::vector<const TrialSetting*>& settings,
                 Advice& advice) {
   options.is_rough = true;
   const TuneRequest simulated = as_simulated(request);
@@ -138,8 +138,8 @@ void add_causes(const TuneRequest& request, const Question& question, TrialOptio
   for (std::size_t i = 0; i <= *advice.chosen; ++i) {
     if (advice.candidates[i].rank >= Candidate::kAside) continue;
     advice.candidates[i].by_cause = advice.basis == Basis::assumed
-                                        ? evaluator.assumed_causes(evaluator.add(*steps[i]))
-                                        : fitted.figures(fitted.add(*steps[i])).by_cause;
+                                        ? evaluator.assumed_causes(evaluator.add(*settings[i]))
+                                        : fitted.figures(fitted.add(*settings[i])).by_cause;
   }
 }
 
@@ -186,26 +186,26 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
 }
 
 void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
-                 SettingEvaluator& evaluator, const std::vector<const Step*>& steps,
+                 SettingEvaluator& evaluator, const std::vector<const TrialSetting*>& settings,
                  Advice& advice) {
-  auto [site, line] = steps[*advice.chosen]->placed();
+  auto [setup, range] = settings[*advice.chosen]->setup_and_range();
   // The assumptions in a product's file say nothing about a cluster whose false alarms were
   // counted.
   if (!request.system || request.evidence() || advice.basis == Basis::assumed) {
     if (request.on_look) request.on_look("trying the same setting under worse conditions");
-    advice.strains = in_worse_times(request, question, options, *steps[*advice.chosen]);
+    advice.strains = in_worse_times(request, question, options, *settings[*advice.chosen]);
     if (advice.basis == Basis::recording || advice.basis == Basis::assumed)
-      add_causes(request, question, options, evaluator, steps, advice);
-    advice.first_mistake = first_mistake(steps, advice);
+      add_causes(request, question, options, evaluator, settings, advice);
+    advice.first_mistake = first_mistake(settings, advice);
   }
-  if (line.dial) {
-    for (const Step* step : steps) {
-      if (step->site == steps[*advice.chosen]->site && step->candidate.dial)
-        line.values.push_back(*step->candidate.dial);
+  if (range.dial) {
+    for (const TrialSetting* setting : settings) {
+      if (setting->setup == settings[*advice.chosen]->setup && setting->candidate.dial)
+        range.values.push_back(*setting->candidate.dial);
     }
-    line.values = ascending(line.values);
+    range.values = ascending(range.values);
   }
-  advice.scenario_files = scenario_files(request, site, line);
+  advice.scenario_files = scenario_files(request, setup, range);
 }
 
 }  // namespace flatline::study

@@ -12,9 +12,9 @@ namespace flatline::study {
 void add_assumptions(const TuneRequest& request, const TrialOptions& options, Advice& advice);
 
 /// Adds the chosen setting's figures under worse conditions, the chart of one false alarm, and the
-/// scenario. `steps` has one step for each candidate. REQUIRES: advice.chosen.
+/// scenario. `settings` has one entry for each candidate. REQUIRES: advice.chosen.
 void add_details(const TuneRequest& request, const Question& question, const TrialOptions& options,
-                 SettingEvaluator& evaluator, const std::vector<const Step*>& steps,
+                 SettingEvaluator& evaluator, const std::vector<const TrialSetting*>& settings,
                  Advice& advice);
 
 }  // namespace flatline::study

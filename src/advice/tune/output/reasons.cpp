@@ -17,7 +17,7 @@
 #include "recordings/likely_causes.hpp"
 #include "tune/output/spare_sentences.hpp"
 #include "tune/settings/setting_rules.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

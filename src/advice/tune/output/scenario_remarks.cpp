@@ -33,7 +33,7 @@ std::string remark_on_unlisted(const Shown& unlisted, const Advice& advice) {
   return fmt::format(
       "{} is not listed, but meets your target{}{}: it detects 99 % of crashes within {}. To take "
       "such values, add  --search between",
-      "The setting with " + name_of(unlisted.step.candidate, &advice.choice()),
+      "The setting with " + name_of(unlisted.setting.candidate, &advice.choice()),
       advice.targets.size() == 1 ? "" : "s", is_met ? " too" : "",
       time_text(advice, unlisted.figures.detection_p99.mean));
 }
@@ -81,7 +81,7 @@ void add_condition_remarks(const TuneRequest& request, const TrialOptions& optio
   std::vector<std::map<std::string, Figures>> under_each;
   under_each.reserve(searched.all.size());
   for (const Shown& one : searched.all)
-    under_each.push_back(options.grid->by_condition(*one.step.site, *one.step.line));
+    under_each.push_back(options.grid->by_condition(*one.setting.setup, *one.setting.range));
   // The condition under which another setting gains most.
   std::string sentence;
   double most_gain = 0;
@@ -95,7 +95,7 @@ void add_condition_remarks(const TuneRequest& request, const TrialOptions& optio
       most_gain = gain;
       sentence = fmt::format(
           "With {} alone, {} would lose {} a month, not {}. If that guess is wrong, it loses {}.",
-          condition, name_of(other.step.candidate, &advice.choice()),
+          condition, name_of(other.setting.candidate, &advice.choice()),
           lost_time_text(question.rank(own->second)), lost_time_text(question.rank(chosen)),
           lost_time_text(question.rank(other.figures)));
     }

@@ -35,7 +35,7 @@ class Picker {
       const std::size_t slow =
           first_where(0, size(), ladder_.start, [&](std::size_t i) { return !is_quick(i); });
       wants_other_end_ = false;
-      if (slow > 0 && slow < size() && !is_patient(slow - 1)) return last_quick(slow).chosen;
+      if (slow > 0 && slow < size() && !waits_long_enough(slow - 1)) return last_quick(slow).chosen;
     }
     return choose().chosen;
   }
@@ -43,7 +43,7 @@ class Picker {
  private:
   Pick choose() {
     const bool has_wish = request_.has_wish();
-    // More patience does not help if no answer ever comes in time.
+    // A longer wait does not help if no answer ever comes in time.
     const std::size_t far = std::min(size() - 1, ladder_.start + 2 * kTenfold);
     if (evaluator_.never_trusts(id(ladder_.start)) && evaluator_.never_trusts(id(far)))
       return {ladder_.start};
@@ -61,13 +61,13 @@ class Picker {
       return {past_broken(std::max({lowest(), worth_it(), past_broken(ladder_.start)}))};
     const std::size_t least = lowest();
     const std::size_t from = stays() ? std::max(least, past_broken(ladder_.start)) : least;
-    std::size_t wanted = past_broken(first_patient(from));
+    std::size_t wanted = past_broken(first_long_enough(from));
     if (!is_quick(wanted)) return last_quick(wanted);
     if (request_.losses) wanted = least_loss(wanted);
     if (wants_margin()) wanted = with_margin(wanted);
     const bool is_held_up = wanted == least && least > 0 &&
                             evaluator_.basis() == Basis::recording && !ladder_.is_given &&
-                            is_patient(least - 1);
+                            waits_long_enough(least - 1);
     return {wanted, {}, is_held_up};
   }
 
@@ -91,7 +91,7 @@ class Picker {
   [[nodiscard]] SettingEvaluator::Id id(std::size_t i) const { return ladder_.steps[i]; }
   [[nodiscard]] std::size_t size() const { return ladder_.steps.size(); }
   [[nodiscard]] const std::optional<systems::System>& system(std::size_t i) const {
-    return evaluator_.step(id(i)).candidate.system;
+    return evaluator_.setting(id(i)).candidate.system;
   }
   [[nodiscard]] bool asks(bool for_rate) const {
     return std::ranges::any_of(request_.targets,
@@ -99,7 +99,7 @@ class Picker {
   }
   bool is_quick(std::size_t i) { return evaluator_.is_quick(id(i)); }
   bool is_broken(std::size_t i) { return evaluator_.is_broken(id(i)); }
-  bool is_patient(std::size_t i) {
+  bool waits_long_enough(std::size_t i) {
     return evaluator_.survives_enough(id(i)) && evaluator_.is_quiet(id(i));
   }
 
@@ -127,7 +127,7 @@ class Picker {
   // no reason to shorten it.
   [[nodiscard]] bool stays() const {
     if (request_.prefer || request_.losses) return false;
-    const bool is_known = evaluator_.step(id(ladder_.start)).candidate.is_now;
+    const bool is_known = evaluator_.setting(id(ladder_.start)).candidate.is_now;
     if (ladder_.is_given) return is_known;
     return is_known || (request_.system && (evaluator_.basis() != Basis::recording || !asks(true) ||
                                             !evaluator_.can_prove()));
@@ -179,7 +179,7 @@ class Picker {
                        [&](std::size_t i) { return evaluator_.survives_enough(id(i)); });
   }
 
-  std::size_t first_patient(std::size_t from) {
+  std::size_t first_long_enough(std::size_t from) {
     from = first_surviving(from);
     if (!asks(true) || evaluator_.is_quiet(id(std::max(from, ladder_.start))))
       return first_where(from, std::max(from, ladder_.start), asks(true) ? ladder_.start : from,
@@ -290,8 +290,9 @@ class Picker {
     };
     is_refined_ = true;
     std::size_t added = 0;
-    for (Step& step : ladder_.between(evaluator_.step(id(slow - 1)), evaluator_.step(id(slow)))) {
-      const SettingEvaluator::Id fine = evaluator_.add(std::move(step));
+    for (TrialSetting& setting :
+         ladder_.between(evaluator_.setting(id(slow - 1)), evaluator_.setting(id(slow)))) {
+      const SettingEvaluator::Id fine = evaluator_.add(std::move(setting));
       if (!holds(ladder_.steps, fine)) ladder_.steps.insert(at(slow + added++), fine);
     }
     const std::size_t end = first_where(slow, slow + added, slow + added / 2,
@@ -302,34 +303,35 @@ class Picker {
     return end;
   }
 
-  // The first patient step after `chosen`. `wanted` may lie beyond it, as a default that stays
-  // does.
+  // The first step after `chosen` that waits long enough. `wanted` may lie beyond it, as a default
+  // that stays does.
   std::optional<std::size_t> other_end(std::size_t chosen, std::size_t wanted) {
-    if (!wants_other_end_ || !is_patient(wanted)) return std::nullopt;
+    if (!wants_other_end_ || !waits_long_enough(wanted)) return std::nullopt;
     // A count says nothing about the false alarms of quicker settings.
     const bool is_blind = evaluator_.judges_alarms() && evaluator_.is_counted_today();
     const std::size_t from = std::min(wanted, std::max(chosen + 1, is_blind ? ladder_.start : 0));
-    return first_where(from, wanted, from, [&](std::size_t i) { return is_patient(i); });
+    return first_where(from, wanted, from, [&](std::size_t i) { return waits_long_enough(i); });
   }
 
-  // `wanted` is too slow, so this picks the most patient step that is quick enough.
+  // `wanted` is too slow, so this picks the longest wait that is quick enough.
   Pick last_quick(std::size_t wanted) {
     const auto is_slow = [&](std::size_t i) { return !is_quick(i); };
     std::size_t slow = first_where(0, wanted, std::min(wanted, ladder_.start), is_slow);
     if (slow == 0) {
       const std::size_t usable = first_where(
           0, wanted, 0, [&](std::size_t i) { return !evaluator_.figures(id(i)).always_suspects; });
-      return {usable, is_patient(usable) ? std::nullopt : other_end(usable, wanted), false, true};
+      return {usable, waits_long_enough(usable) ? std::nullopt : other_end(usable, wanted), false,
+              true};
     }
-    if (!is_patient(slow - 1) && ladder_.between) {
+    if (!waits_long_enough(slow - 1) && ladder_.between) {
       const std::size_t from = slow;
       slow = add_finer_steps(from);
       wanted += slow - from;
-      const std::size_t patient =
-          first_where(from, slow, slow, [&](std::size_t i) { return is_patient(i); });
-      if (patient < slow) return {wants_margin() ? with_margin(patient) : patient};
+      const std::size_t enough =
+          first_where(from, slow, slow, [&](std::size_t i) { return waits_long_enough(i); });
+      if (enough < slow) return {wants_margin() ? with_margin(enough) : enough};
     }
-    if (is_patient(slow - 1)) return {slow - 1};
+    if (waits_long_enough(slow - 1)) return {slow - 1};
     Pick out{slow - 1, other_end(slow - 1, wanted)};
     // A longer wait that spares no alarm of the log is no gain.
     if (evaluator_.basis() == Basis::alarms && request_.survives.empty() &&
@@ -423,7 +425,7 @@ std::size_t best_among(const std::vector<Candidate>& steps, const Question& ques
   for (std::size_t i = 0; i < steps.size(); ++i) {
     const Candidate& one = steps[i];
     if (shortfall(one) != least) continue;
-    static_cast<Sight&>(figures[i]) = {one.detection_mean, one.detection_p99, one.monthly};
+    static_cast<MainFigures&>(figures[i]) = {one.detection_mean, one.detection_p99, one.monthly};
     figures[i].interval = one.interval;
     places.push_back(i);
     rivals.push_back({&figures[i], one.detector});
@@ -432,7 +434,7 @@ std::size_t best_among(const std::vector<Candidate>& steps, const Question& ques
 }
 
 bool outlasts_own_silence(SettingEvaluator& evaluator, SettingEvaluator::Id id) {
-  const std::optional<systems::System>& system = evaluator.step(id).candidate.system;
+  const std::optional<systems::System>& system = evaluator.setting(id).candidate.system;
   const auto silence = system ? system->own_silence() : std::nullopt;
   // Makers measure such a silence from the last heartbeat, so the setting need only survive it at
   // most phases.

@@ -11,35 +11,36 @@
 
 namespace flatline::study {
 
-/// Settings from quick to patient.
+/// A ladder lists settings from the shortest wait to the longest. Each of them is a step.
 struct Ladder {
   std::vector<SettingEvaluator::Id> steps;
-  std::size_t start = 0;  ///< The setting as it is: today's, the user's or the default.
+  std::size_t start = 0;  ///< This step is today's setting, the user's or the default.
   bool is_given = false;  ///< The user has listed the steps.
   /// Gives finer steps between two neighbours. The function may be empty.
-  std::function<std::vector<Step>(const Step&, const Step&)> between = {};
+  std::function<std::vector<TrialSetting>(const TrialSetting&, const TrialSetting&)> between = {};
 };
 
-/// Indices into Ladder::steps.
+/// Names the recommended step and its alternatives by their indices in Ladder::steps.
 struct Pick {
   std::size_t chosen = 0;
-  std::optional<std::size_t> other_end = {};  ///< The first that is patient enough, but too slow.
-  bool is_held_up = false;                    ///< The product's own silence forbids a quicker step.
-  bool is_at_bottom = false;                  ///< Even the quickest usable step is too slow.
-  /// The first that outlasts the measured silences, if the alarms may have another cause.
+  /// This is the first step that waits long enough, if it detects crashes too late.
+  std::optional<std::size_t> other_end = {};
+  bool is_held_up = false;    ///< The product's own silence forbids a quicker step.
+  bool is_at_bottom = false;  ///< Even the quickest usable step is too slow.
+  /// This is the first step that outlasts the measured silences, if alarms may have another cause.
   std::optional<std::size_t> outlasting = {};
 };
 
-/// May add steps to the ladder.
+/// Chooses the step to recommend. It may add finer steps to the ladder.
 Pick pick(const TuneRequest& request, const Question& question, SettingEvaluator& evaluator,
           Ladder& ladder);
 
-/// The same Pick::chosen. This spends no work on steps that are too slow.
+/// Returns only Pick::chosen, and so spends no work on steps that are too slow.
 std::size_t pick_only(const TuneRequest& request, const Question& question,
                       SettingEvaluator& evaluator, Ladder& ladder);
 
-/// The place of the best of the steps that several ladders have given. If none meets the targets,
-/// that is the one with the fewest false alarms. REQUIRES: there is one.
+/// Returns the index of the best of the steps that several ladders have given. If none meets the
+/// targets, that is the one with the fewest false alarms. REQUIRES: there is one.
 std::size_t best_among(const std::vector<Candidate>& steps, const Question& question);
 
 /// Whether the setting outlasts the silence that its product causes by itself. True if there is

@@ -17,8 +17,8 @@ namespace flatline::study {
 namespace {
 
 // Values that people would type between the dials of two steps.
-std::vector<detect::Value> values_within(const detect::ParameterInfo& dial, const Step& below,
-                                         const Step& above) {
+std::vector<detect::Value> values_within(const detect::ParameterInfo& dial,
+                                         const TrialSetting& below, const TrialSetting& above) {
   constexpr std::size_t kFiner = 11;
   const detect::Value &from = *below.candidate.dial, &to = *above.candidate.dial;
   if (!(from < to)) return {};
@@ -40,24 +40,24 @@ systems::System start_of(const TuneRequest& request) {
   return with_now(*request.system, now);
 }
 
-std::vector<detect::Value> round_values(const Line& line) {
-  const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
-  const double from = size_of(line.values.front()), to = size_of(line.values.back());
-  if (line.given || from <= 0 || (dial.max > 0 && dial.max <= 1)) return line.values;
+std::vector<detect::Value> round_values(const SettingRange& range) {
+  const detect::ParameterInfo& dial = range.judged.info->parameters[*range.dial];
+  const double from = size_of(range.values.front()), to = size_of(range.values.back());
+  if (range.given || from <= 0 || (dial.max > 0 && dial.max <= 1)) return range.values;
   std::vector<detect::Value> out;
-  if (std::holds_alternative<Duration>(line.values.front())) {
+  if (std::holds_alternative<Duration>(range.values.front())) {
     for (const double time : round_times(from, to))
       out.emplace_back(Duration{std::llround(time * 1e9)});
-    return out.empty() ? line.values : out;
+    return out.empty() ? range.values : out;
   }
   for (const double number : round_numbers(from, to)) {
-    if (std::holds_alternative<double>(line.values.front())) {
+    if (std::holds_alternative<double>(range.values.front())) {
       out.emplace_back(number);
     } else if (number == std::floor(number)) {
       out.emplace_back(static_cast<std::int64_t>(number));
     }
   }
-  return out.empty() ? line.values : out;
+  return out.empty() ? range.values : out;
 }
 
 // Gives steps their ranks in the table. The most informative step has the lowest rank.
@@ -76,7 +76,7 @@ class Ranking {
     if (ranks_.size() < most) put(at, static_cast<int>(ranks_.size()) + 1);
   }
   [[nodiscard]] const Candidate& at(std::ptrdiff_t place) const {
-    return evaluator_.step(ladder_.steps[static_cast<std::size_t>(place)]).candidate;
+    return evaluator_.setting(ladder_.steps[static_cast<std::size_t>(place)]).candidate;
   }
   // The steps that are a default or the first with a shipped value, from the chosen one outwards.
   [[nodiscard]] std::vector<std::ptrdiff_t> shipped(std::ptrdiff_t direction) const {
@@ -144,13 +144,13 @@ LadderStart start_of_product(const TuneRequest& request) {
   return {start, start.turned()};
 }
 
-Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                         const LadderStart& from, const systems::System& today,
-                         SettingEvaluator& evaluator) {
+Ladder ladder_of_product(const TuneRequest& request,
+                         const std::shared_ptr<const ClusterSetup>& setup, const LadderStart& from,
+                         const systems::System& today, SettingEvaluator& evaluator) {
   const systems::System& start = from.system;
   const std::vector<std::string> turned = from.turned;
-  const auto step = [=](const systems::System& system) {
-    return step_of(system, site, turned, today);
+  const auto make_step = [=](const systems::System& system) {
+    return trial_setting(system, setup, turned, today);
   };
   std::vector<detect::Value> given = dial_values_in(request);
   Ladder out;
@@ -159,11 +159,11 @@ Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const
   if (out.is_given && !now_of(request).empty()) given.push_back(start.dial_value());
   for (const detect::Value& value : ascending(given)) {
     const auto system = value == start.dial_value() ? std::optional(start) : start.dialled(value);
-    if (system) out.steps.push_back(evaluator.add(step(*system)));
+    if (system) out.steps.push_back(evaluator.add(make_step(*system)));
     if (size_of(value) <= size_of(start.dial_value()) && system) out.start = out.steps.size() - 1;
   }
   if (!out.steps.empty()) return out;
-  const SettingEvaluator::Id own = evaluator.add(step(start));
+  const SettingEvaluator::Id own = evaluator.add(make_step(start));
   const bool asks_only_cuts =
       request.survives.empty() ? systems::has_gaps(start)
                                : std::ranges::all_of(request.survives, &systems::Silence::is_cut);
@@ -171,55 +171,56 @@ Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const
     if (size_of(system.dial_value()) < from.least_dial) continue;
     // No cut is survived by waiting for longer than the other side does.
     if (asks_only_cuts && system.dial_value() > start.dial_value() && system.over_network()) break;
-    out.steps.push_back(evaluator.add(step(system)));
+    out.steps.push_back(evaluator.add(make_step(system)));
     if (out.steps.back() == own) out.start = out.steps.size() - 1;
   }
   if (out.steps.empty()) out.steps = {own};
   evaluator.set_order(out.steps);
-  out.between = [=](const Step& below, const Step& above) {
+  out.between = [=](const TrialSetting& below, const TrialSetting& above) {
     const systems::System& system = *above.candidate.system;
     const auto& parameters = system.dial().judge->parameters;
     const auto dial =
         std::ranges::find(parameters, system.dial().parameter, &detect::ParameterInfo::name);
-    std::vector<Step> finer;
+    std::vector<TrialSetting> finer;
     if (dial == parameters.end() || !holds(turned, system.dial().name)) return finer;
     for (const detect::Value& value : values_within(*dial, below, above)) {
-      if (const auto one = system.dialled(value)) finer.push_back(step(*one));
+      if (const auto one = system.dialled(value)) finer.push_back(make_step(*one));
     }
     return finer;
   };
   return out;
 }
 
-Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                      const Line& line, const Step* today, SettingEvaluator& evaluator) {
-  const auto step = [&request, site, line](const detect::Value& value) {
-    scenario::JudgedSetting judged = line.judged;
-    judged.setting[*line.dial] = value;
-    return step_of(request, site, line, judged);
+Ladder ladder_of_range(const TuneRequest& request, const std::shared_ptr<const ClusterSetup>& setup,
+                       const SettingRange& range, const TrialSetting* today,
+                       SettingEvaluator& evaluator) {
+  const auto make_step = [&request, setup, range](const detect::Value& value) {
+    scenario::JudgedSetting judged = range.judged;
+    judged.setting[*range.dial] = value;
+    return trial_setting(request, setup, range, judged);
   };
   Ladder out;
-  out.is_given = line.given || !line.dial;
-  if (!line.dial) {
-    out.steps = {evaluator.add(step_of(request, site, line, line.judged))};
+  out.is_given = range.given || !range.dial;
+  if (!range.dial) {
+    out.steps = {evaluator.add(trial_setting(request, setup, range, range.judged))};
     return out;
   }
-  std::vector<detect::Value> values = line.allowed(round_values(line));
-  if (values.empty()) values = line.values;
-  const bool has_today = today != nullptr && today->line->judged.info == line.judged.info;
+  std::vector<detect::Value> values = range.allowed(round_values(range));
+  if (values.empty()) values = range.values;
+  const bool has_today = today != nullptr && today->range->judged.info == range.judged.info;
   if (has_today) values.push_back(*today->candidate.dial);
   values = ascending(values);
   out.start = values.size() / 3;
   for (const detect::Value& value : values) {
     if (has_today && value <= *today->candidate.dial) out.start = out.steps.size();
-    out.steps.push_back(evaluator.add(step(value)));
+    out.steps.push_back(evaluator.add(make_step(value)));
   }
-  if (line.given) return out;
-  out.between = [step, line](const Step& below, const Step& above) {
-    std::vector<Step> finer;
+  if (range.given) return out;
+  out.between = [make_step, range](const TrialSetting& below, const TrialSetting& above) {
+    std::vector<TrialSetting> finer;
     for (const detect::Value& value :
-         line.allowed(values_within(line.judged.info->parameters[*line.dial], below, above)))
-      finer.push_back(step(value));
+         range.allowed(values_within(range.judged.info->parameters[*range.dial], below, above)))
+      finer.push_back(make_step(value));
     return finer;
   };
   return out;

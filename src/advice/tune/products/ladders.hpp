@@ -1,6 +1,6 @@
 #pragma once
 // Builds the lists of settings from short to long timeouts ("ladders") from which `tune` chooses,
-// and selects the settings that are shown beside the chosen one.
+// and selects those that are shown beside the chosen one. Each setting of a ladder is a "step".
 
 #include <memory>
 #include <string>
@@ -11,29 +11,31 @@
 
 namespace flatline::study {
 
-/// The setting from which the steps of a product lead up and down.
+/// A product's ladder leads up and down from this setting.
 struct LadderStart {
   systems::System system;
-  std::vector<std::string> turned;  ///< The settings that name a step.
-  double least_dial = 0;            ///< Steps with a smaller dial are left out.
+  std::vector<std::string> turned;  ///< The steps differ in these parameters.
+  double least_dial = 0;            ///< The tuned parameter is at least this in each step.
 };
 
 LadderStart start_of_product(const TuneRequest& request);
 
-/// The steps of the request's product, or the values that the user gave. `today`: what runs.
-Ladder ladder_of_product(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                         const LadderStart& from, const systems::System& today,
-                         SettingEvaluator& evaluator);
+/// Builds the ladder of the request's product, or of the values that the user gave. `today` is the
+/// setting that runs now.
+Ladder ladder_of_product(const TuneRequest& request,
+                         const std::shared_ptr<const ClusterSetup>& setup, const LadderStart& from,
+                         const systems::System& today, SettingEvaluator& evaluator);
 
-/// The round values along a line of a scenario, or the values that the user gave. `today` may be
-/// null.
-Ladder ladder_of_line(const TuneRequest& request, const std::shared_ptr<const Site>& site,
-                      const Line& line, const Step* today, SettingEvaluator& evaluator);
+/// Builds a ladder of the round values in a scenario's range, or of the values that the user gave.
+/// `today` may be null.
+Ladder ladder_of_range(const TuneRequest& request, const std::shared_ptr<const ClusterSetup>& setup,
+                       const SettingRange& range, const TrialSetting* today,
+                       SettingEvaluator& evaluator);
 
-/// A candidate of an answer, and its Candidate::rank.
+/// A row of the answer's table is a setting and its Candidate::rank.
 using Row = std::pair<SettingEvaluator::Id, int>;
 
-/// The chosen step and the most informative steps around it, in the order of the ladder.
+/// Returns the chosen step and the most informative steps around it, in the order of the ladder.
 std::vector<Row> rows_around(const TuneRequest& request, const Ladder& ladder, const Pick& pick,
                              SettingEvaluator& evaluator);
 

@@ -49,16 +49,16 @@ class SpareSearch {
         round_times(kShortest * pace.time->seconds(), kShorter * pace.time->seconds());
     std::ranges::reverse(values);
     std::vector<std::string> turned{pace.name};
-    for (const NamedValue& value : evaluator_.step(chosen_).candidate.values) {
+    for (const NamedValue& value : evaluator_.setting(chosen_).candidate.values) {
       if (value.name != pace.name) turned.push_back(value.name);
     }
     const auto found = std::partition_point(values.begin(), values.end(), [&](double value) {
-      return !quick_step(pace.name, value, turned);
+      return !quick_setting(pace.name, value, turned);
     });
-    const auto id = found == values.end() ? std::nullopt : quick_step(pace.name, *found, turned);
+    const auto id = found == values.end() ? std::nullopt : quick_setting(pace.name, *found, turned);
     if (!id || (evaluator_.survives_enough(chosen_) && !evaluator_.survives_enough(*id)))
       return std::nullopt;
-    const Candidate& one = evaluator_.step(*id).candidate;
+    const Candidate& one = evaluator_.setting(*id).candidate;
     // A record and a count tell of the pace that ran.
     const bool is_open = evaluator_.basis() == Basis::assumed && dial_values_in(request_).empty() &&
                          !today_.pace().interval.empty() && !request_.system->is_given(pace.name);
@@ -66,17 +66,17 @@ class SpareSearch {
         {*one.system, turned, size_of(*one.dial)},
         is_open && (evaluator_.is_quiet(*id) || !evaluator_.is_quiet(chosen_)),
         fmt::format("To survive a lost heartbeat and still be quick enough, take {}.",
-                    name_of(one, &evaluator_.step(chosen_).candidate))};
+                    name_of(one, &evaluator_.setting(chosen_).candidate))};
   }
 
  private:
   // The setting with this pace that just survives a lost heartbeat, if it is quick enough.
-  std::optional<SettingEvaluator::Id> quick_step(const std::string& name, double value_s,
-                                                 const std::vector<std::string>& turned) {
+  std::optional<SettingEvaluator::Id> quick_setting(const std::string& name, double value_s,
+                                                    const std::vector<std::string>& turned) {
     constexpr double kRoom = 1.05;
-    const Step& from = evaluator_.step(chosen_);
+    const TrialSetting& from = evaluator_.setting(chosen_);
     const auto add = [&](const systems::System& system) {
-      return evaluator_.add(step_of(system, from.site, turned, today_));
+      return evaluator_.add(trial_setting(system, from.setup, turned, today_));
     };
     const auto paced = from.candidate.system->with(name, format_duration(in_milliseconds(value_s)));
     const auto lost = paced.ok() ? evaluator_.lost_heartbeats(add(paced.value())) : std::nullopt;
@@ -112,7 +112,7 @@ std::optional<SpareHeartbeat> with_spare_heartbeat(const TuneRequest& request,
                                                    const systems::System& today,
                                                    SettingEvaluator::Id chosen,
                                                    SettingEvaluator& evaluator) {
-  const systems::System& system = *evaluator.step(chosen).candidate.system;
+  const systems::System& system = *evaluator.setting(chosen).candidate.system;
   const auto lost = evaluator.lost_heartbeats(chosen);
   if (!lost || lost->survived > 0 || !std::holds_alternative<Duration>(system.dial_value()) ||
       !(system.dial_value() < start_of_product(request).system.dial_value()))

@@ -55,7 +55,7 @@ std::vector<Paced> with_round_intervals(const systems::System& system, double us
 // Where the other side gives up after some intervals, only a longer interval outlasts a long cut.
 // Nothing if the usual interval will do.
 std::optional<LadderStart> with_interval_for_cuts(const TuneRequest& request,
-                                                  const std::shared_ptr<const Site>& site,
+                                                  const std::shared_ptr<const ClusterSetup>& setup,
                                                   const LadderStart& usual,
                                                   SettingEvaluator& evaluator) {
   constexpr double kFar = 4;
@@ -69,7 +69,8 @@ std::optional<LadderStart> with_interval_for_cuts(const TuneRequest& request,
   if (!patient || !patient->over_network()) return std::nullopt;
   LadderStart out = usual;
   const auto survives = [&](const systems::System& system) {
-    const SettingEvaluator::Id id = evaluator.add(step_of(system, site, out.turned, usual.system));
+    const SettingEvaluator::Id id =
+        evaluator.add(trial_setting(system, setup, out.turned, usual.system));
     return !(evaluator.tolerance(id, Interruption::cut).survives_s() < cut.seconds());
   };
   if (survives(*patient)) return std::nullopt;
@@ -81,7 +82,8 @@ std::optional<LadderStart> with_interval_for_cuts(const TuneRequest& request,
                                         [&](const Paced& one) { return survives(one.system); });
   if (end == longer.begin()) return std::nullopt;
   out.system = std::prev(end)->system;
-  if (!evaluator.is_quick(evaluator.add(step_of(out.system, site, out.turned, usual.system))))
+  if (!evaluator.is_quick(
+          evaluator.add(trial_setting(out.system, setup, out.turned, usual.system))))
     return std::nullopt;
   return out;
 }
@@ -90,7 +92,7 @@ std::optional<LadderStart> with_interval_for_cuts(const TuneRequest& request,
 
 std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
                                                 const Question& question,
-                                                const std::shared_ptr<const Site>& site,
+                                                const std::shared_ptr<const ClusterSetup>& setup,
                                                 const systems::System& today,
                                                 SettingEvaluator& evaluator) {
   const LadderStart usual = start_of_product(request);
@@ -99,7 +101,7 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
   // A record and a count tell of the interval that ran.
   if (name.empty() || today.is_given(name) || evaluator.basis() != Basis::assumed)
     return std::nullopt;
-  if (auto longer = with_interval_for_cuts(request, site, usual, evaluator)) return longer;
+  if (auto longer = with_interval_for_cuts(request, setup, usual, evaluator)) return longer;
   if (!within_s) return std::nullopt;
   const double usual_s = request.base().push.interval.seconds();
   const bool is_cheap = request.prefer == Preference::cheap;
@@ -120,15 +122,15 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
     return start;
   };
   const auto reach_of = [&](const LadderStart& start) {
-    Ladder ladder = ladder_of_product(request, site, start, today, evaluator);
+    Ladder ladder = ladder_of_product(request, setup, start, today, evaluator);
     const std::size_t place = pick_only(request, question, evaluator, ladder);
     const SettingEvaluator::Id id = ladder.steps[place];
     // Only --within has pressed the dial this far down, so a shorter interval serves better.
     const bool is_pressed = &start == &usual && place != ladder.start && !request.prefer &&
                             !request.losses &&
-                            size_of(*evaluator.step(id).candidate.dial) < least_dial(usual_s);
+                            size_of(*evaluator.setting(id).candidate.dial) < least_dial(usual_s);
     if (is_pressed || !evaluator.is_quick(id)) return Reach::nothing;
-    if (fails_check(*evaluator.step(id).candidate.system)) return Reach::doubted;
+    if (fails_check(*evaluator.setting(id).candidate.system)) return Reach::doubted;
     return evaluator.survives_enough(id) && evaluator.is_quiet(id) ? Reach::all_targets
                                                                    : Reach::quick_enough;
   };

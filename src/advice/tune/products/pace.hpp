@@ -14,7 +14,7 @@ namespace flatline::study {
 /// of the wait than the default does.
 std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
                                                 const Question& question,
-                                                const std::shared_ptr<const Site>& site,
+                                                const std::shared_ptr<const ClusterSetup>& setup,
                                                 const systems::System& today,
                                                 SettingEvaluator& evaluator);
 

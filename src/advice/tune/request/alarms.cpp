@@ -14,7 +14,7 @@
 #include "recordings/alarm_setting.hpp"
 #include "tune/request/logged_cluster.hpp"
 #include "tune/request/set_values.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

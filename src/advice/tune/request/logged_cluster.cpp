@@ -5,7 +5,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/product.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -10,7 +10,7 @@
 #include "sweep/estimated_plan.hpp"
 #include "sweep/never_trusted.hpp"
 #include "tune/request/question.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -168,7 +168,7 @@ std::size_t Question::best_of(const std::vector<Rival>& rivals) const {
     report::GridPoint& point = grid.points.emplace_back();
     point.index = point.detector = static_cast<std::uint32_t>(grid.detectors.size());
     grid.detectors.emplace_back().kind = kind;
-    // Each line offers its longest wait then, so the times differ only by the size of its steps.
+    // Each range offers its longest wait then, so the times differ only by the gaps of its values.
     const Figures& timed = prefer == Preference::quiet ? *rivals.front().figures : *figures;
     point.time.mean = timed.detection_p99.mean.value_or(report::kAbsent);
     point.rate.mean = figures->monthly.mean.value_or(0) / kMonth;

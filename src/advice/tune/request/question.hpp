@@ -47,7 +47,7 @@ struct Question {
   /// Whether the figures by themselves are within the targets, whatever their intervals.
   [[nodiscard]] bool is_within(const Figures& figures,
                                std::optional<bool> of_rates = std::nullopt) const;
-  /// Guides a search along one line: the smaller, the better.
+  /// Guides a search along one range of settings: the smaller, the better.
   [[nodiscard]] double rank(const Figures& figures) const;
 
   struct Rival {

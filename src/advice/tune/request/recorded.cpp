@@ -11,7 +11,7 @@
 #include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "tune/request/set_values.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,7 +1,7 @@
-// Searches for the value of a tuned parameter (dial) at which a target begins to hold. A line is a
+// Searches for the value of a tuned parameter (dial) at which a target begins to hold. A range is a
 // list of settings that differ only in that value, and a look is one round of simulation. Each look
-// adds finer values around the best one. A look at a value that was tried before
-// is pooled with the earlier ones.
+// adds finer values around the best one. A look at a value that was tried before is pooled with the
+// earlier ones.
 
 #include "tune/search/narrower.hpp"
 
@@ -18,9 +18,9 @@
 namespace flatline::study {
 namespace {
 
-// Ratios of detection times. Nobody needs a step below kFineStep, and a bracket below kNarrow is
+// Ratios of detection times. Nobody needs a gap below kFineGap, and a bracket below kNarrow is
 // not worth another look.
-constexpr double kFineStep = 1.015, kNarrow = 1.03;
+constexpr double kFineGap = 1.015, kNarrow = 1.03;
 constexpr int kLooksToConfirm = 3;
 
 // The setting that misses the targets by the least factor.
@@ -76,32 +76,33 @@ std::optional<detect::Value> time_asked(const Question& question, const detect::
 Narrower::Narrower(const TuneRequest& request, const Question& question,
                    const TrialOptions& options, Space space)
     : request_(request), question_(question), options_(options), space_(std::move(space)) {
-  found_.lines = space_.lines;
-  for (Line& line : found_.lines) line.values.clear();
+  found_.ranges = space_.lines;
+  for (SettingRange& range : found_.ranges) range.values.clear();
   found_.figures.resize(space_.lines.size());
   std::vector<std::size_t> all(space_.lines.size());
   std::iota(all.begin(), all.end(), std::size_t{0});
   look_at(all, space_.lines);
 }
 
-void Narrower::look_at(const std::vector<std::size_t>& numbers, const std::vector<Line>& lines) {
+void Narrower::look_at(const std::vector<std::size_t>& numbers,
+                       const std::vector<SettingRange>& ranges) {
   std::size_t settings = 0;
-  for (const Line& line : lines) settings += line.size();
+  for (const SettingRange& range : ranges) settings += range.size();
   if (request_.on_look)
     request_.on_look("trying " + std::to_string(settings) +
                      (settings == 1 ? " setting" : " settings"));
   TrialOptions options = options_;
   options.wants_fastest = !question_.losses && !wants_quiet();
-  auto all = try_out(space_.sites, lines, looks_++, options);
-  for (std::size_t l = 0; l < lines.size(); ++l) {
-    std::vector<detect::Value>& values = found_.lines[numbers[l]].values;
+  auto all = try_out(space_.sites, ranges, looks_++, options);
+  for (std::size_t l = 0; l < ranges.size(); ++l) {
+    std::vector<detect::Value>& values = found_.ranges[numbers[l]].values;
     std::vector<Figures>& figures = found_.figures[numbers[l]];
-    if (!lines[l].dial) figures = all[l];
-    for (std::size_t i = 0; lines[l].dial && i < lines[l].size(); ++i) {
-      const auto at = std::ranges::lower_bound(values, lines[l].values[i]);
+    if (!ranges[l].dial) figures = all[l];
+    for (std::size_t i = 0; ranges[l].dial && i < ranges[l].size(); ++i) {
+      const auto at = std::ranges::lower_bound(values, ranges[l].values[i]);
       const auto known = figures.begin() + (at - values.begin());
-      if (at == values.end() || *at != lines[l].values[i]) {
-        values.insert(at, lines[l].values[i]);
+      if (at == values.end() || *at != ranges[l].values[i]) {
+        values.insert(at, ranges[l].values[i]);
         figures.insert(known, std::move(all[l][i]));
       } else if (may_improve(*known)) {
         pool(*known, std::move(all[l][i]), request_.targets);
@@ -126,9 +127,9 @@ bool Narrower::meets(const Figures& figures, std::optional<bool> of_rates) const
          question_.standing(figures, of_rates) == Standing::met;
 }
 
-// Along a line the slower setting is the quieter one, whatever two estimates say by chance.
-std::optional<std::size_t> Narrower::best_on(std::size_t line) const {
-  const std::vector<Figures>& figures = found_.figures[line];
+// Within a range the slower setting is the quieter one, whatever two estimates say by chance.
+std::optional<std::size_t> Narrower::best_on(std::size_t range) const {
+  const std::vector<Figures>& figures = found_.figures[range];
   std::optional<std::size_t> out;
   for (std::size_t i = 0; i < figures.size(); ++i) {
     if (meets(figures[i]) &&
@@ -138,11 +139,11 @@ std::optional<std::size_t> Narrower::best_on(std::size_t line) const {
   return out;
 }
 
-std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t line) const {
-  const std::vector<Figures>& figures = found_.figures[line];
-  if (!found_.lines[line].dial || found_.lines[line].given) return std::nullopt;
-  if (const auto best = question_.losses ? best_on(line) : std::nullopt)
-    return Bracket{line, *best - std::min<std::size_t>(*best, 1),
+std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t range) const {
+  const std::vector<Figures>& figures = found_.figures[range];
+  if (!found_.ranges[range].dial || found_.ranges[range].given) return std::nullopt;
+  if (const auto best = question_.losses ? best_on(range) : std::nullopt)
+    return Bracket{range, *best - std::min<std::size_t>(*best, 1),
                    std::min(*best + 1, figures.size() - 1)};
   // The first value that is too slow, or that is quiet enough where the fastest is wanted.
   const auto end = std::ranges::find_if(figures, [&](const Figures& one) {
@@ -157,14 +158,14 @@ std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t line) const {
     return !meets(one, true) && !one.always_suspects && question_.is_within(one, true);
   };
   while (first > 0 && is_open(figures[first])) --first;
-  return Bracket{line, first, last};
+  return Bracket{range, first, last};
 }
 
 std::vector<Narrower::Bracket> Narrower::promising() const {
-  constexpr std::size_t kMostLines = 4;
+  constexpr std::size_t kMostRanges = 4;
   const std::optional<Place> known = best();
   std::vector<std::pair<std::pair<double, double>, Bracket>> all;
-  for (std::size_t l = 0; l < found_.lines.size(); ++l) {
+  for (std::size_t l = 0; l < found_.ranges.size(); ++l) {
     const std::optional<Bracket> bracket = bracket_on(l);
     if (!bracket) continue;
     const Figures &first = found_.at({l, bracket->first}), &last = found_.at({l, bracket->last});
@@ -179,29 +180,29 @@ std::vector<Narrower::Bracket> Narrower::promising() const {
   }
   std::ranges::stable_sort(all, {}, &decltype(all)::value_type::first);
   std::vector<Bracket> out;
-  for (std::size_t i = 0; i < std::min(all.size(), kMostLines); ++i) out.push_back(all[i].second);
+  for (std::size_t i = 0; i < std::min(all.size(), kMostRanges); ++i) out.push_back(all[i].second);
   return out;
 }
 
-// New values in the bracket; none if its steps are fine enough.
+// New values in the bracket; none if its values are close enough.
 std::vector<detect::Value> Narrower::finer_values(const Bracket& bracket) const {
-  constexpr std::size_t kSteps = 16;
-  const Line& line = found_.lines[bracket.line];
+  constexpr std::size_t kFinerValues = 16;
+  const SettingRange& range = found_.ranges[bracket.range];
   if (bracket.first == bracket.last) return {};
-  const Place first{bracket.line, bracket.first}, last{bracket.line, bracket.last};
+  const Place first{bracket.range, bracket.first}, last{bracket.range, bracket.last};
   // With losses the optimum is flat, so one finer look is enough.
-  const bool is_coarse_step =
-      question_.losses && best_on(bracket.line)
+  const bool is_wide_gap =
+      question_.losses && best_on(bracket.range)
           ? is_coarse(first) && is_coarse(last)
           : detection_p99_s(found_.at(last)) /
-                    detection_p99_s(found_.at({bracket.line, bracket.last - 1})) >
-                kFineStep;
-  if (!is_coarse_step) return {};
+                    detection_p99_s(found_.at({bracket.range, bracket.last - 1})) >
+                kFineGap;
+  if (!is_wide_gap) return {};
   const auto new_from = [&](std::size_t from) {
     std::vector<detect::Value> out =
-        line.allowed(even_values(line.judged.info->parameters[*line.dial], line.values[from],
-                                 line.values[bracket.last], kSteps));
-    std::erase_if(out, [&](const detect::Value& value) { return holds(line.values, value); });
+        range.allowed(even_values(range.judged.info->parameters[*range.dial], range.values[from],
+                                  range.values[bracket.last], kFinerValues));
+    std::erase_if(out, [&](const detect::Value& value) { return holds(range.values, value); });
     return out;
   };
   const std::vector<detect::Value> whole = new_from(bracket.first);
@@ -211,9 +212,9 @@ std::vector<detect::Value> Narrower::finer_values(const Bracket& bracket) const 
 // Whether narrower intervals in the bracket could change the answer.
 bool Narrower::needs_precision(const Bracket& bracket) const {
   if (bracket.first == bracket.last) return false;
-  const Figures& passed = found_.at({bracket.line, bracket.last});
+  const Figures& passed = found_.at({bracket.range, bracket.last});
   for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
-    const Figures& one = found_.at({bracket.line, i});
+    const Figures& one = found_.at({bracket.range, i});
     const bool is_open =
         i < bracket.last && question_.standing(one) != Standing::missed && !meets(one, true);
     const bool matters = detection_p99_s(passed) / detection_p99_s(one) > kNarrow || !meets(passed);
@@ -226,20 +227,20 @@ bool Narrower::needs_precision(const Bracket& bracket) const {
 }
 
 // The values to try next; nothing if another look would not change the answer.
-std::optional<Line> Narrower::next_look_at(const Bracket& bracket) const {
+std::optional<SettingRange> Narrower::next_look_at(const Bracket& bracket) const {
   std::vector<detect::Value> values = finer_values(bracket);
   if (values.empty() && !needs_precision(bracket)) return std::nullopt;
-  Line line = found_.lines[bracket.line];
+  SettingRange range = found_.ranges[bracket.range];
   for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
-    if (may_improve(found_.at({bracket.line, i}))) values.push_back(line.values[i]);
+    if (may_improve(found_.at({bracket.range, i}))) values.push_back(range.values[i]);
   }
-  line.values = ascending(std::move(values));
-  return line;
+  range.values = ascending(std::move(values));
+  return range;
 }
 
 bool Narrower::has_hope() const {
   return std::ranges::any_of(promising(), [&](const Bracket& bracket) {
-    return question_.standing(found_.at({bracket.line, bracket.last}), true) != Standing::missed;
+    return question_.standing(found_.at({bracket.range, bracket.last}), true) != Standing::missed;
   });
 }
 
@@ -253,15 +254,15 @@ bool Narrower::narrow(int looks) {
   for (; looks > 0; --looks) {
     if (looks_ > most) return false;
     std::vector<std::size_t> numbers;
-    std::vector<Line> lines;
+    std::vector<SettingRange> ranges;
     for (const Bracket& bracket : promising()) {
-      std::optional<Line> line = next_look_at(bracket);
-      if (!line) continue;
-      numbers.push_back(bracket.line);
-      lines.push_back(*std::move(line));
+      std::optional<SettingRange> range = next_look_at(bracket);
+      if (!range) continue;
+      numbers.push_back(bracket.range);
+      ranges.push_back(*std::move(range));
     }
-    if (lines.empty()) return false;
-    look_at(numbers, lines);
+    if (ranges.empty()) return false;
+    look_at(numbers, ranges);
   }
   return true;
 }
@@ -269,50 +270,50 @@ bool Narrower::narrow(int looks) {
 void Narrower::extend(std::size_t number) {
   constexpr double kReachOfOtherEnd = 5;
   constexpr std::size_t kFurtherValues = 16;
-  Line line = found_.lines[number];
+  SettingRange range = found_.ranges[number];
   const Figures& slowest = found_.figures[number].back();
   // Without a limit on time, the first look has gone as far as anyone would.
-  if (!line.dial || line.given || meets(slowest, true) || meets(slowest, false)) return;
-  const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
-  const detect::Value last = line.values.back();
-  line.values.clear();
+  if (!range.dial || range.given || meets(slowest, true) || meets(slowest, false)) return;
+  const detect::ParameterInfo& dial = range.judged.info->parameters[*range.dial];
+  const detect::Value last = range.values.back();
+  range.values.clear();
   for (const detect::Value& value : values_around(dial, last, kReachOfOtherEnd, kFurtherValues)) {
-    if (last < value) line.values.push_back(rounder(dial, value).back());
+    if (last < value) range.values.push_back(rounder(dial, value).back());
   }
-  line.values = line.allowed(ascending(line.values));
-  if (!line.values.empty()) look_at({number}, {line});
+  range.values = range.allowed(ascending(range.values));
+  if (!range.values.empty()) look_at({number}, {range});
 }
 
-Place Narrower::add_stops(Place place) {
-  Line line = found_.lines[place.line];
-  if (!line.dial || line.given) return place;
-  const detect::Value value = line.values[place.value];
-  line.values = slider_stops(line, value);
-  const std::vector<detect::Value>& known = found_.lines[place.line].values;
-  std::erase_if(line.values, [&](const detect::Value& stop) { return holds(known, stop); });
-  if (!line.values.empty()) look_at({place.line}, {line});
+Place Narrower::add_slider_values(Place place) {
+  SettingRange range = found_.ranges[place.line];
+  if (!range.dial || range.given) return place;
+  const detect::Value value = range.values[place.value];
+  range.values = slider_stops(range, value);
+  const std::vector<detect::Value>& known = found_.ranges[place.line].values;
+  std::erase_if(range.values, [&](const detect::Value& stop) { return holds(known, stop); });
+  if (!range.values.empty()) look_at({place.line}, {range});
   return {place.line, static_cast<std::size_t>(std::ranges::find(known, value) - known.begin())};
 }
 
 Place Narrower::rounded(Place place) const {
-  const Line& line = found_.lines[place.line];
-  if (!line.dial || line.given) return place;
-  const detect::Value& value = line.values[place.value];
-  std::vector<detect::Value> round = rounder(line.judged.info->parameters[*line.dial], value);
+  const SettingRange& range = found_.ranges[place.line];
+  if (!range.dial || range.given) return place;
+  const detect::Value& value = range.values[place.value];
+  std::vector<detect::Value> round = rounder(range.judged.info->parameters[*range.dial], value);
   const std::optional<detect::Value> time = time_asked(question_, value);
   if (time) round.insert(round.begin(), *time);
   const Standing own = question_.standing(found_.at(place));
   for (const detect::Value& one : round) {
-    const auto at = std::ranges::find(line.values, one);
-    if (at == line.values.end()) continue;
-    const Place other{place.line, static_cast<std::size_t>(at - line.values.begin())};
+    const auto at = std::ranges::find(range.values, one);
+    if (at == range.values.end()) continue;
+    const Place other{place.line, static_cast<std::size_t>(at - range.values.begin())};
     const double ratio = detection_p99_s(found_.at(other)) / detection_p99_s(found_.at(place));
     // A value of the grid is never given up for a worse one.
     const bool may_yield = !found_.at(place).is_swept;
     // The allowance on the time limit serves only a value that is proved.
     const bool is_as_good = question_.standing(found_.at(other)) <= own ||
                             (one == time && one < value && own != Standing::met);
-    if (may_yield && is_as_good && std::max(ratio, 1 / ratio) <= kFineStep) return other;
+    if (may_yield && is_as_good && std::max(ratio, 1 / ratio) <= kFineGap) return other;
   }
   return place;
 }
@@ -320,7 +321,7 @@ Place Narrower::rounded(Place place) const {
 std::optional<Place> Narrower::best() const {
   std::vector<Place> places;
   std::vector<Question::Rival> rivals;
-  for (std::size_t l = 0; l < found_.lines.size(); ++l) {
+  for (std::size_t l = 0; l < found_.ranges.size(); ++l) {
     if (const std::optional<std::size_t> own = best_on(l))
       rivals.push_back(found_.rival(places.emplace_back(Place{l, *own})));
   }
@@ -345,7 +346,7 @@ std::optional<Place> Narrower::nearest() const {
 }
 
 bool Narrower::is_coarse(Place place) const {
-  return holds(space_.lines[place.line].values, found_.lines[place.line].values[place.value]);
+  return holds(space_.lines[place.line].values, found_.ranges[place.line].values[place.value]);
 }
 
 }  // namespace flatline::study

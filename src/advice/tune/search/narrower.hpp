@@ -19,14 +19,14 @@ std::optional<detect::Value> time_asked(const Question& question, const detect::
 
 /// The settings that were tried.
 struct Found {
-  std::vector<Line> lines;
-  std::vector<std::vector<Figures>> figures;  ///< By line and setting.
+  std::vector<SettingRange> ranges;
+  std::vector<std::vector<Figures>> figures;  ///< They are indexed by range and setting.
 
   [[nodiscard]] const Figures& at(const Place& place) const {
     return figures[place.line][place.value];
   }
   [[nodiscard]] Question::Rival rival(const Place& place) const {
-    return {&at(place), lines[place.line].judged.info->name};
+    return {&at(place), ranges[place.line].judged.info->name};
   }
 };
 
@@ -40,10 +40,10 @@ class Narrower {
   static constexpr int kAllLooks = 14;
   /// Takes at most so many further looks. Returns false once no look can tell more.
   bool narrow(int looks);
-  /// Tries slower values too, unless the line lists its values or has one that is quiet enough.
-  void extend(std::size_t line);
+  /// Tries slower values too, unless the range lists its values or has one that is quiet enough.
+  void extend(std::size_t range);
   /// Tries the round values of a page's slider around this setting. Returns its new place.
-  Place add_stops(Place place);
+  Place add_slider_values(Place place);
 
   /// The best setting that surely meets the targets, or a rounder one that is as good.
   [[nodiscard]] std::optional<Place> best() const;
@@ -53,29 +53,29 @@ class Narrower {
   [[nodiscard]] bool has_hope() const;
 
   [[nodiscard]] const Found& found() const { return found_; }
-  [[nodiscard]] const Site& site_of(std::size_t line) const {
-    return space_.sites[found_.lines[line].site];
+  [[nodiscard]] const ClusterSetup& setup_of(std::size_t range) const {
+    return space_.sites[found_.ranges[range].setup];
   }
   /// Whether the first look had this value.
   [[nodiscard]] bool is_coarse(Place place) const;
 
  private:
-  // Two values of a line, with the best one between them.
+  // Two values of a range, with the best one between them.
   struct Bracket {
-    std::size_t line = 0, first = 0, last = 0;
+    std::size_t range = 0, first = 0, last = 0;
   };
 
   [[nodiscard]] bool may_improve(const Figures& figures) const;
   [[nodiscard]] bool wants_quiet() const;
   [[nodiscard]] bool meets(const Figures& figures, std::optional<bool> of_rates = {}) const;
-  [[nodiscard]] std::optional<std::size_t> best_on(std::size_t line) const;
-  [[nodiscard]] std::optional<Bracket> bracket_on(std::size_t line) const;
+  [[nodiscard]] std::optional<std::size_t> best_on(std::size_t range) const;
+  [[nodiscard]] std::optional<Bracket> bracket_on(std::size_t range) const;
   [[nodiscard]] std::vector<Bracket> promising() const;
   [[nodiscard]] std::vector<detect::Value> finer_values(const Bracket& bracket) const;
   [[nodiscard]] bool needs_precision(const Bracket& bracket) const;
-  [[nodiscard]] std::optional<Line> next_look_at(const Bracket& bracket) const;
+  [[nodiscard]] std::optional<SettingRange> next_look_at(const Bracket& bracket) const;
   [[nodiscard]] Place rounded(Place place) const;
-  void look_at(const std::vector<std::size_t>& numbers, const std::vector<Line>& lines);
+  void look_at(const std::vector<std::size_t>& numbers, const std::vector<SettingRange>& ranges);
 
   const TuneRequest& request_;
   const Question& question_;

@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kShown = 12;
 
 struct Offered {
-  Line line;  // with this one setting
+  SettingRange line;  // with this one setting
   Figures figures;
 };
 
@@ -56,7 +56,7 @@ std::vector<Offered> best_of(const std::vector<Offered>& all) {
 // Everything that can be set, in numbers that people would type.
 Space space_to_offer(const TuneRequest& request, Duration longest) {
   Space space = space_of(request, longest, longest);
-  for (Line& line : space.lines) {
+  for (SettingRange& line : space.lines) {
     if (!line.dial || line.given) continue;
     line.values = rounded_values(line, line.values.size());
   }
@@ -65,8 +65,9 @@ Space space_to_offer(const TuneRequest& request, Duration longest) {
 
 }  // namespace
 
-std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const TrialOptions& given,
-                                            Duration longest, bool keeps_figures) {
+std::vector<std::pair<TrialSetting, Figures>> offer(const TuneRequest& request,
+                                                    const TrialOptions& given, Duration longest,
+                                                    bool keeps_figures) {
   TrialOptions options = given;
   options.is_rough = !keeps_figures;
   const Space space = space_to_offer(request, longest);
@@ -76,24 +77,25 @@ std::vector<std::pair<Step, Figures>> offer(const TuneRequest& request, const Tr
   for (std::size_t l = 0; l < space.lines.size(); ++l) {
     for (std::size_t i = 0; i < space.lines[l].size(); ++i) {
       if (figures[l][i].always_suspects) continue;
-      Line line = space.lines[l];
+      SettingRange line = space.lines[l];
       if (line.dial) line.values = {space.lines[l].values[i]};
       all.push_back({std::move(line), figures[l][i]});
     }
   }
   // A user who names a few values wants to see each of them.
-  const bool is_asked = all.size() <= kShown && std::ranges::all_of(space.lines, &Line::given);
-  std::vector<Line> lines;
+  const bool is_asked =
+      all.size() <= kShown && std::ranges::all_of(space.lines, &SettingRange::given);
+  std::vector<SettingRange> lines;
   for (Offered& one : is_asked ? all : all = best_of(all)) lines.push_back(std::move(one.line));
   // The best of many look better than they are, so other worlds give their figures.
-  const auto afresh = keeps_figures ? try_out(space.sites, lines, 1, options)
-                                    : std::vector<std::vector<Figures>>();
-  std::vector<std::pair<Step, Figures>> out;
+  const auto afresh =
+      keeps_figures ? try_out(space.sites, lines, 1, options) : std::vector<std::vector<Figures>>();
+  std::vector<std::pair<TrialSetting, Figures>> out;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const Figures& own = keeps_figures ? afresh[i].front() : all[i].figures;
     if (!out.empty() && !is_asked && !is_quieter(own, out.back().second)) continue;
-    const auto site = std::make_shared<const Site>(space.sites[lines[i].site]);
-    out.emplace_back(step_of(request, site, lines[i], lines[i].setting(0)), own);
+    const auto site = std::make_shared<const ClusterSetup>(space.sites[lines[i].setup]);
+    out.emplace_back(trial_setting(request, site, lines[i], lines[i].setting(0)), own);
   }
   return out;
 }

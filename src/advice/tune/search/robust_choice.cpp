@@ -18,12 +18,12 @@ namespace flatline::study {
 namespace {
 
 // One for each condition.
-std::vector<sweep::World> worlds_at(const TuneRequest& request, const Site& site,
+std::vector<sweep::World> worlds_at(const TuneRequest& request, const ClusterSetup& setup,
                                     const std::vector<scenario::JudgedSetting>& settings,
                                     const TrialOptions& options) {
   std::vector<sweep::World> worlds;
-  for (const Met& met : site.worlds) {
-    sweep::World world{{}, met.world.scenario, {}, {}};
+  for (const WeightedWorld& weighted : setup.worlds) {
+    sweep::World world{{}, weighted.world.scenario, {}, {}};
     world.scenario.down_to =
         is_estimated(request) ? std::optional(depth_for(options.down_to)) : std::nullopt;
     for (const scenario::JudgedSetting& judged : settings) world.cells.push_back({0, judged});
@@ -67,7 +67,7 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
                                 own.monthly.mean.value_or(0)});
   };
   add(chosen);
-  for (std::size_t l = 0; l < found.lines.size(); ++l) {
+  for (std::size_t l = 0; l < found.ranges.size(); ++l) {
     for (std::size_t i = 0; i < found.figures[l].size(); ++i) {
       const Figures& own = found.at({l, i});
       if (&own != &found.at(chosen) && narrower.is_coarse({l, i}) && !own.always_suspects &&
@@ -79,8 +79,8 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
     std::vector<scenario::JudgedSetting> settings;
     settings.reserve(some.size());
     for (const std::size_t s : some)
-      settings.push_back(found.lines[places[s].line].setting(places[s].value));
-    return worlds_at(request, narrower.site_of(places[some.front()].line), settings, options);
+      settings.push_back(found.ranges[places[s].line].setting(places[s].value));
+    return worlds_at(request, narrower.setup_of(places[some.front()].line), settings, options);
   };
   contest.best_of = [&](const Contest::Numbers& some) {
     if (holds(some, std::size_t{0})) return Contest::Numbers{0};
@@ -108,7 +108,7 @@ report::Robustness robustness_for(const TuneRequest& request, const TrialOptions
   const Judging judging = judging_for(request.base(), question_of(request));
   const Effort effort = effort_of(request);
   const std::vector<sweep::World> worlds =
-      worlds_at(request, *chosen.step.site, {chosen.step.line->judged}, options);
+      worlds_at(request, *chosen.setting.setup, {chosen.setting.range->judged}, options);
   if (!searched.concluded) out.groups = group_rates(worlds, judging, figures.rate_state, effort);
   if (!searched.concluded && figures.monthly.mean && figures.detection_p99.mean &&
       worlds.size() == 1)

@@ -28,22 +28,22 @@ Duration reach_of_search(const TuneRequest& request, const Question& question) {
   return longest + longest / 4;
 }
 
-// Leaves each line a few values that people would type, and those that the scenario has.
+// Leaves each range a few values that people would type, and those that the scenario has.
 Space coarsen(Space space, const Question& question, const TrialOptions& options) {
   constexpr std::size_t kCoarseValues = 30;
-  for (Line& line : space.lines) {
-    if (!line.dial || line.given) continue;
-    const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
-    std::vector<detect::Value> values = rounded_values(line, kCoarseValues);
+  for (SettingRange& range : space.lines) {
+    if (!range.dial || range.given) continue;
+    const detect::ParameterInfo& dial = range.judged.info->parameters[*range.dial];
+    std::vector<detect::Value> values = rounded_values(range, kCoarseValues);
     const detect::Value last = values.back();
     if (const auto time = time_asked(question, last); time && !detect::check_value(dial, *time))
       values.push_back(*time);
-    line.values = line.listed;
-    for (std::size_t i = 0; i < line.values.size(); ++i) {
-      const bool is_swept = options.grid && options.grid->has(space.sites[line.site], line, i);
-      if (is_swept || line.values[i] < last) values.push_back(line.values[i]);
+    range.values = range.listed;
+    for (std::size_t i = 0; i < range.values.size(); ++i) {
+      const bool is_swept = options.grid && options.grid->has(space.sites[range.setup], range, i);
+      if (is_swept || range.values[i] < last) values.push_back(range.values[i]);
     }
-    line.values = line.allowed(ascending(std::move(values)));
+    range.values = range.allowed(ascending(std::move(values)));
   }
   return space;
 }
@@ -55,8 +55,8 @@ detect::ParameterInfo interval_parameter() {
 }
 
 Place last_of(const Narrower& narrower) {
-  const std::vector<Line>& lines = narrower.found().lines;
-  return {lines.size() - 1, lines.back().size() - 1};
+  const std::vector<SettingRange>& ranges = narrower.found().ranges;
+  return {ranges.size() - 1, ranges.back().size() - 1};
 }
 
 // The names of the groups that even the last setting never trusts.
@@ -123,9 +123,9 @@ class ScenarioSearch {
 
   // The count has faults that repeat a few times, and the estimate leaves them out.
   [[nodiscard]] bool is_refuted_by(SweptGrid& count, const Space& space, Place place) const {
-    const Line& line = space.lines[place.line];
-    const Figures counted = count.figures(space.sites[line.site], line, place.value);
-    const Figures estimated = options_.grid->figures(space.sites[line.site], line, place.value);
+    const SettingRange& range = space.lines[place.line];
+    const Figures counted = count.figures(space.sites[range.setup], range, place.value);
+    const Figures estimated = options_.grid->figures(space.sites[range.setup], range, place.value);
     return counted.monthly.lo > estimated.monthly.hi && !estimated.tripped_by.empty();
   }
 
@@ -136,9 +136,9 @@ class ScenarioSearch {
   // Whether the setting meets the targets only because a heartbeat that comes exactly at the
   // deadline is in time. That needs a link whose delay never varies.
   [[nodiscard]] bool rests_on_tie(const Shown& one) const {
-    const scenario::Scenario& scenario = one.step.site->scenario();
+    const scenario::Scenario& scenario = one.setting.setup->scenario();
     const auto& delay = scenario.world.default_link.delay;
-    const auto& dial = one.step.candidate.dial;
+    const auto& dial = one.setting.candidate.dial;
     const Duration* wait = dial ? std::get_if<Duration>(&*dial) : nullptr;
     if (!one.figures.is_swept || question_.standing(one.figures) != Standing::met ||
         wait == nullptr || wait->ns % scenario.push.interval.ns != 0 ||
@@ -147,8 +147,8 @@ class ScenarioSearch {
       return false;
     TrialOptions off_grid = options_;
     off_grid.grid = nullptr;
-    const auto [site, line] = one.step.placed();
-    const Figures late = try_out({site}, {line}, 0, off_grid)[0][0];
+    const auto [setup, range] = one.setting.setup_and_range();
+    const Figures late = try_out({setup}, {range}, 0, off_grid)[0][0];
     return question_.standing(late, true) == Standing::missed;
   }
 
@@ -163,15 +163,15 @@ class ScenarioSearch {
     open.search_between = true;
     Space space = coarsen(space_of(open, longest_, longest_), question_, options_);
     if (is_met) {
-      Line line = space.lines[chosen.line];
-      std::erase_if(line.values, [&](const detect::Value& value) {
-        return line.listed.size() < 2 || value > line.listed[chosen.value] ||
-               (chosen.value > 0 && value < line.listed[chosen.value - 1]);
+      SettingRange range = space.lines[chosen.line];
+      std::erase_if(range.values, [&](const detect::Value& value) {
+        return range.listed.size() < 2 || value > range.listed[chosen.value] ||
+               (chosen.value > 0 && value < range.listed[chosen.value - 1]);
       });
-      space.lines = {std::move(line)};
+      space.lines = {std::move(range)};
     }
     // A user who lists one value asks about that value.
-    std::erase_if(space.lines, [](const Line& line) { return line.listed.size() < 2; });
+    std::erase_if(space.lines, [](const SettingRange& range) { return range.listed.size() < 2; });
     if (space.lines.empty()) return std::nullopt;
     Narrower between(request_, question_, options_, std::move(space));
     between.narrow(kLooksBetween);
@@ -180,7 +180,8 @@ class ScenarioSearch {
     const Figures& found = between.found().at(*best);
     if (found.is_swept || (is_met && question_.rank(found) > kNotablyFaster * question_.rank(own)))
       return std::nullopt;
-    return shown(between, *best, std::make_shared<const Site>(between.site_of(best->line)));
+    return shown(between, *best,
+                 std::make_shared<const ClusterSetup>(between.setup_of(best->line)));
   }
 
   // Looks only until a setting meets the targets at this interval, or none can.
@@ -223,7 +224,7 @@ class ScenarioSearch {
   [[nodiscard]] Selection cheapest() const {
     Narrower longest = at_longest_interval();
     const bool has_passed = longest.best().has_value();
-    const Duration interval = longest.site_of(0).interval();
+    const Duration interval = longest.setup_of(0).interval();
     Selection out = selection_of(std::move(longest));
     for (const std::int64_t percent : {97, 92, 80}) {
       if (!has_passed || question_.standing(out.all[out.chosen].figures) == Standing::met) break;
@@ -249,16 +250,16 @@ class ScenarioSearch {
     if (best && request_.base().headroom && !request_.targets.empty() && !request_.seen &&
         is_estimated(request_))
       found.headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
-    const Place place = request_.in_detail ? narrower.add_stops(*chosen) : *chosen;
+    const Place place = request_.in_detail ? narrower.add_slider_values(*chosen) : *chosen;
     Selection out = around(narrower, place);
     if (found.headroom) out.robustness = std::make_shared<const report::Robustness>(found);
     return out;
   }
 
   [[nodiscard]] Shown shown(const Narrower& narrower, Place place,
-                            std::shared_ptr<const Site> site) const {
-    const Line& line = narrower.found().lines[place.line];
-    return {step_of(request_, std::move(site), line, line.setting(place.value)),
+                            std::shared_ptr<const ClusterSetup> setup) const {
+    const SettingRange& range = narrower.found().ranges[place.line];
+    return {trial_setting(request_, std::move(setup), range, range.setting(place.value)),
             narrower.found().at(place)};
   }
 
@@ -266,45 +267,46 @@ class ScenarioSearch {
   [[nodiscard]] Selection around(const Narrower& narrower, Place chosen) const {
     constexpr double kBeside = 2, kOnPage = 7;
     const Found& found = narrower.found();
-    const Line& line = found.lines[chosen.line];
-    if (line.size() == 1) return among_other_lines(narrower, chosen);
-    const auto site = std::make_shared<const Site>(narrower.site_of(chosen.line));
+    const SettingRange& range = found.ranges[chosen.line];
+    if (range.size() == 1) return among_other_ranges(narrower, chosen);
+    const auto setup = std::make_shared<const ClusterSetup>(narrower.setup_of(chosen.line));
     const bool is_quiet = question_.standing(found.at(chosen), true) == Standing::met;
     Selection out;
-    out.is_listed = line.given;
-    for (std::size_t i = 0; i < line.size(); ++i) {
+    out.is_listed = range.given;
+    for (std::size_t i = 0; i < range.size(); ++i) {
       const double ratio =
           detection_p99_s(found.figures[chosen.line][i]) / detection_p99_s(found.at(chosen));
       const double apart = std::max(ratio, 1 / ratio);
-      if (is_quiet && !line.given && apart > kOnPage) continue;
+      if (is_quiet && !range.given && apart > kOnPage) continue;
       if (i == chosen.value) out.chosen = out.all.size();
-      out.all.push_back(shown(narrower, {chosen.line, i}, site));
+      out.all.push_back(shown(narrower, {chosen.line, i}, setup));
       out.all.back().is_beside =
-          line.given || (apart <= kBeside && narrower.is_coarse({chosen.line, i}));
+          range.given || (apart <= kBeside && narrower.is_coarse({chosen.line, i}));
     }
     return out;
   }
 
-  // A setting without neighbours on its line stands among the single settings of its detector, such
-  // as those of an axis `fall`.
-  [[nodiscard]] Selection among_other_lines(const Narrower& narrower, Place chosen) const {
+  // A setting without neighbours in its range stands among the single settings of its detector,
+  // such as those of an axis `fall`.
+  [[nodiscard]] Selection among_other_ranges(const Narrower& narrower, Place chosen) const {
     constexpr std::size_t kEachSide = 12;
     const Found& found = narrower.found();
-    std::vector<std::size_t> lines;
-    for (std::size_t l = 0; l < found.lines.size(); ++l) {
+    std::vector<std::size_t> ranges;
+    for (std::size_t l = 0; l < found.ranges.size(); ++l) {
       if (found.figures[l].size() == 1 &&
-          found.lines[l].detector == found.lines[chosen.line].detector)
-        lines.push_back(l);
+          found.ranges[l].detector == found.ranges[chosen.line].detector)
+        ranges.push_back(l);
     }
-    std::ranges::stable_sort(lines, {}, [&](std::size_t l) {
+    std::ranges::stable_sort(ranges, {}, [&](std::size_t l) {
       return detection_p99_s(found.at({l, 0}));
     });
-    const auto at = static_cast<std::size_t>(std::ranges::find(lines, chosen.line) - lines.begin());
+    const auto at =
+        static_cast<std::size_t>(std::ranges::find(ranges, chosen.line) - ranges.begin());
     Selection out;
     out.chosen = std::min(at, kEachSide);
-    for (std::size_t i = at - out.chosen; i < std::min(lines.size(), at + kEachSide + 1); ++i)
-      out.all.push_back(
-          shown(narrower, {lines[i], 0}, std::make_shared<const Site>(narrower.site_of(lines[i]))));
+    for (std::size_t i = at - out.chosen; i < std::min(ranges.size(), at + kEachSide + 1); ++i)
+      out.all.push_back(shown(narrower, {ranges[i], 0},
+                              std::make_shared<const ClusterSetup>(narrower.setup_of(ranges[i]))));
     return out;
   }
 
@@ -314,7 +316,7 @@ class ScenarioSearch {
   Duration longest_;
 };
 
-// Where no setting meets all targets, the most patient one that is quick enough is named.
+// Where no setting meets all targets, the longest wait that is quick enough is named.
 void take_quick_end(const Question& question, Selection& selection) {
   const auto is_quick = [&](const Figures& one) {
     return !one.always_suspects && question.standing(one, false) == Standing::met;
@@ -326,7 +328,7 @@ void take_quick_end(const Question& question, Selection& selection) {
     if (!is_quick(selection.all[i].figures)) continue;
     selection.chosen = i;
     // The allowance on the time limit serves only a value that is proved.
-    const std::optional<detect::Value>& dial = selection.all[i].step.candidate.dial;
+    const std::optional<detect::Value>& dial = selection.all[i].setting.candidate.dial;
     if (dial && dial == time_asked(question, *dial)) return;
   }
 }

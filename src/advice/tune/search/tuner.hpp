@@ -6,21 +6,21 @@
 #include <vector>
 
 #include "report/choice/robustness.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 #include "tune/trials/trial.hpp"
 
 namespace flatline::study {
 
 /// A setting of an answer, and what it does.
 struct Shown {
-  Step step;
+  TrialSetting setting;
   Figures figures;
   bool is_beside = true;  ///< Otherwise only the page's slider has it.
 };
 
 /// What a search has found.
 struct Selection {
-  std::vector<Shown> all;             ///< From quick to patient.
+  std::vector<Shown> all;             ///< They go from short to long waits.
   std::size_t chosen = 0;             ///< An index into `all`.
   bool is_listed = false;             ///< `all` are the values that an axis lists.
   std::optional<Standing> concluded;  ///< The verdict of a sweep, if its conclusion has chosen.

@@ -26,7 +26,7 @@ void take_larger(qos::Estimate& worst, const qos::Estimate& other) {
   larger(worst.mean, other.mean);
 }
 
-void take_larger(Sight& worst, const Sight& other) {
+void take_larger(MainFigures& worst, const MainFigures& other) {
   take_larger(worst.detection_mean, other.detection_mean);
   take_larger(worst.detection_p99, other.detection_p99);
   take_larger(worst.monthly, other.monthly);

@@ -28,22 +28,22 @@ enum class Method : std::uint8_t {
   short_count          ///< The run that times the crashes, for lack of anything better.
 };
 
-/// How soon, and how often wrongly, a node is held for dead.
-struct Sight {
+/// Tells how soon a crash is detected, and how often a healthy node is suspected.
+struct MainFigures {
   qos::Estimate detection_mean, detection_p99;  ///< Seconds.
   qos::Estimate monthly;                        ///< False alarms per node.
 };
 
 /// What one setting did, in the worst of its worlds.
-struct Figures : Sight {
+struct Figures : MainFigures {
   Duration interval{};               ///< Of the heartbeats.
   std::vector<qos::Estimate> asked;  ///< One for each target.
   bool always_suspects = false;      ///< It suspects at more than one heartbeat in ten.
   /// It suspects healthy nodes most of the time, or never trusts some. So it misses every target.
   bool distrusts = false, never_trusts = false;
   std::array<std::int64_t, qos::kCauses> by_cause{};  ///< In proportion to the false alarms.
-  std::optional<Sight> majority;       ///< If most of several monitors have to agree.
-  std::string time_state, rate_state;  ///< Of the times and of `monthly`.
+  std::optional<MainFigures> majority;  ///< If most of several monitors have to agree.
+  std::string time_state, rate_state;   ///< Of the times and of `monthly`.
 
   Method method = Method::short_count;
   bool is_swept = false;        ///< These are the figures that a sweep of the scenario has.

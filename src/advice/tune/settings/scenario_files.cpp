@@ -10,7 +10,8 @@ namespace flatline::study {
 namespace {
 
 // The world with the chosen setting alone; the others are the values of an axis.
-scenario::Scenario alone(const TuneRequest& request, const Line& line, const sweep::World& world) {
+scenario::Scenario alone(const TuneRequest& request, const SettingRange& line,
+                         const sweep::World& world) {
   scenario::Scenario out = world.scenario;
   out.targets = request.targets;
   scenario::DetectorEntry entry;
@@ -48,10 +49,10 @@ std::string text_of_file(const TuneRequest& request, std::size_t host, const std
 
 }  // namespace
 
-std::vector<SideFile> scenario_files(const TuneRequest& request, const Site& site,
-                                     const Line& line) {
+std::vector<SideFile> scenario_files(const TuneRequest& request, const ClusterSetup& site,
+                                     const SettingRange& line) {
   std::vector<sweep::World> worlds;
-  for (const Met& met : site.worlds) worlds.push_back(met.world);
+  for (const WeightedWorld& met : site.worlds) worlds.push_back(met.world);
   const bool has_hosts = request.plans.size() > 1 && request.plans.size() == worlds.size();
   std::vector<SideFile> out, drawn_from;
   for (std::size_t w = 0; w < (has_hosts ? worlds.size() : 1); ++w) {

@@ -121,13 +121,13 @@ bool GridAxes::allows(const std::vector<std::string>& world_values,
   return value_or_fail(scenario::Condition::parse(where_, axes), kFailed).holds(taken);
 }
 
-void set_interval(Site& site, Duration interval) {
-  for (Met& met : site.worlds) {
-    scenario::Scenario& scenario = met.world.scenario;
+void set_interval(ClusterSetup& setup, Duration interval) {
+  for (WeightedWorld& weighted : setup.worlds) {
+    scenario::Scenario& scenario = weighted.world.scenario;
     const Duration longer = interval - std::exchange(scenario.push.interval, interval);
     if (auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch))
       pull->interval = interval;
-    for (sweep::Cell& cell : met.world.cells) {
+    for (sweep::Cell& cell : weighted.world.cells) {
       if (!is_counter(scenario, cell.detector)) continue;
       for (std::size_t i = 0; i < cell.judged.setting.size(); ++i) {
         if (cell.judged.info->parameters[i].name == "interval")
@@ -135,13 +135,13 @@ void set_interval(Site& site, Duration interval) {
       }
     }
   }
-  const std::string axis = site.axes->name_of_interval();
-  choose_value(site, axis.empty() ? "interval" : axis, format_duration(interval));
+  const std::string axis = setup.axes->name_of_interval();
+  choose_value(setup, axis.empty() ? "interval" : axis, format_duration(interval));
 }
 
-void choose_value(Site& site, const std::string& name, const std::string& value) {
-  const auto known = std::ranges::find(site.chosen, name, &Chosen::value_type::first);
-  (known == site.chosen.end() ? site.chosen.emplace_back() : *known) = {name, value};
+void choose_value(ClusterSetup& setup, const std::string& name, const std::string& value) {
+  const auto known = std::ranges::find(setup.chosen, name, &Chosen::value_type::first);
+  (known == setup.chosen.end() ? setup.chosen.emplace_back() : *known) = {name, value};
 }
 
 }  // namespace flatline::study

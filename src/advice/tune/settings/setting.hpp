@@ -7,7 +7,7 @@
 
 #include "flatline/tune/tune.hpp"
 #include "sweep/axes.hpp"
-#include "tune/settings/site.hpp"
+#include "tune/settings/cluster_setup.hpp"
 
 namespace flatline::study {
 
@@ -51,15 +51,15 @@ class GridAxes {
   std::string where_;
 };
 
-/// Sets the heartbeat interval in all worlds of the site, and in their counters of failed checks.
-void set_interval(Site& site, Duration interval);
+/// Sets the heartbeat interval in all worlds of the setup, and in their counters of failed checks.
+void set_interval(ClusterSetup& setup, Duration interval);
 
-/// Scenario files with the line's setting: one file, or one for each host in order. `flatline run`
+/// Scenario files with the range's setting: one file, or one for each host in order. `flatline run`
 /// gives the same figures from them, as exactly as their duration allows.
-std::vector<SideFile> scenario_files(const TuneRequest& request, const Site& site,
-                                     const Line& line);
+std::vector<SideFile> scenario_files(const TuneRequest& request, const ClusterSetup& setup,
+                                     const SettingRange& range);
 
-/// Sets a value of Site::chosen, or adds it.
-void choose_value(Site& site, const std::string& name, const std::string& value);
+/// Sets a value of ClusterSetup::chosen, or adds it.
+void choose_value(ClusterSetup& setup, const std::string& name, const std::string& value);
 
 }  // namespace flatline::study

@@ -57,9 +57,9 @@ std::vector<JudgedSetting> known_detectors(Duration interval) {
 }
 
 // Line::where for one detector at a site.
-auto where_at(const Site& site, std::size_t detector) {
+auto where_at(const ClusterSetup& site, std::size_t detector) {
   std::vector<std::vector<std::string>> worlds;
-  for (const Met& met : site.worlds) worlds.push_back(met.world.values);
+  for (const WeightedWorld& met : site.worlds) worlds.push_back(met.world.values);
   return [axes = site.axes, scenario = std::make_shared<const scenario::Scenario>(site.scenario()),
           worlds, detector](const JudgedSetting& judged) {
     const std::vector<DetectorKey> keys = detector_keys(*scenario, detector, judged);
@@ -69,7 +69,7 @@ auto where_at(const Site& site, std::size_t detector) {
 }
 
 // Whether an axis says which values of the dial there are: one may be all.
-bool is_dial_listed(const Site& site, const Line& line) {
+bool is_dial_listed(const ClusterSetup& site, const SettingRange& line) {
   return std::ranges::any_of(
       detector_keys(site.scenario(), line.detector, line.judged),
       [&](const DetectorKey& key) { return key.is_dial && site.axes->lists(key.place); });
@@ -77,23 +77,24 @@ bool is_dial_listed(const Site& site, const Line& line) {
 
 // Whether the counter keeps its `fall`. The scenario then lists what to compare, or it closes a
 // connection at the first late answer.
-bool keeps_fall(const Site& site, const std::vector<Line>& lines) {
+bool keeps_fall(const ClusterSetup& site, const std::vector<SettingRange>& lines) {
   const auto& pull = std::get<protocol::PullSettings>(site.scenario().watch);
   return (pull.asks.connected && pull.fall == 1 && pull.rise == 1) ||
          site.axes->lists("/watch/pull/timeout") ||
-         std::ranges::any_of(lines, [&](const Line& line) { return is_dial_listed(site, line); });
+         std::ranges::any_of(lines,
+                             [&](const SettingRange& line) { return is_dial_listed(site, line); });
 }
 
 // The settings that a sweep chooses from, put together to lines.
-std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std::size_t number,
-                              bool is_counter_idle) {
+std::vector<SettingRange> given_lines(const TuneRequest& request, const ClusterSetup& site,
+                                      std::size_t number, bool is_counter_idle) {
   const bool has_where = !request.base().sweep.where.empty();
   std::map<std::string, std::set<std::size_t>> worlds_with;
   for (std::size_t w = 0; has_where && w < site.worlds.size(); ++w) {
     for (const sweep::Cell& cell : site.worlds[w].world.cells)
       worlds_with[setting_key({}, cell.detector, cell.judged)].insert(w);
   }
-  std::vector<Line> lines;
+  std::vector<SettingRange> lines;
   std::map<std::string, std::size_t> line_of;
   for (const sweep::Cell& cell : site.worlds.front().world.cells) {
     if ((is_counter_idle && is_counter(site.scenario(), cell.detector)) ||
@@ -107,7 +108,7 @@ std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std:
     if (is_new) lines.push_back({number, cell.detector, cell.judged, dial, {}, false, false});
     if (value) lines[at->second].values.push_back(*value);
   }
-  for (Line& line : lines) {
+  for (SettingRange& line : lines) {
     line.listed = line.values = ascending(line.values);
     if (!line.dial) continue;
     line.given = is_counter(site.scenario(), line.detector)
@@ -119,10 +120,10 @@ std::vector<Line> given_lines(const TuneRequest& request, const Site& site, std:
 }
 
 // A setting has to hold under every condition, so "where" must allow it under each.
-void drop_partial_sites(const sweep::Plan& plan, std::vector<Site>& sites) {
+void drop_partial_sites(const sweep::Plan& plan, std::vector<ClusterSetup>& sites) {
   std::set<std::vector<std::string>> conditions;
-  for (const Site& site : sites) {
-    for (const Met& met : site.worlds) {
+  for (const ClusterSetup& site : sites) {
+    for (const WeightedWorld& met : site.worlds) {
       std::vector<std::string> values;
       for (std::size_t a = 0; a < plan.settings.size(); ++a) {
         if (!plan.settings[a]) values.push_back(met.world.values[a]);
@@ -130,11 +131,12 @@ void drop_partial_sites(const sweep::Plan& plan, std::vector<Site>& sites) {
       conditions.insert(std::move(values));
     }
   }
-  std::erase_if(sites, [&](const Site& site) { return site.worlds.size() < conditions.size(); });
+  std::erase_if(sites,
+                [&](const ClusterSetup& site) { return site.worlds.size() < conditions.size(); });
 }
 
 // Each line once more for other windows of its estimator.
-void add_windows(std::vector<Line>& lines) {
+void add_windows(std::vector<SettingRange>& lines) {
   const std::size_t own = lines.size();
   for (std::size_t l = 0; l < own; ++l) {
     const detect::DetectorInfo& info = *lines[l].judged.info;
@@ -145,7 +147,7 @@ void add_windows(std::vector<Line>& lines) {
       if (detect::check_value(*parameter, window) ||
           lines[l].judged.setting[at] == detect::Value(window))
         continue;
-      Line line = lines[l];
+      SettingRange line = lines[l];
       line.judged.setting[at] = window;
       if (line.dial) line.listed = line.values = line.allowed(line.values);
       if (line.size() > 0) lines.push_back(std::move(line));
@@ -153,12 +155,12 @@ void add_windows(std::vector<Line>& lines) {
   }
 }
 
-void add_detectors(std::vector<Line>& lines, const Site& site, std::size_t number) {
+void add_detectors(std::vector<SettingRange>& lines, const ClusterSetup& site, std::size_t number) {
   const std::size_t own = lines.size();
   for (JudgedSetting& judged : known_detectors(site.interval())) {
     const bool is_there =
         std::any_of(lines.begin(), lines.begin() + static_cast<std::ptrdiff_t>(own),
-                    [&](const Line& l) { return l.judged.info == judged.info; });
+                    [&](const SettingRange& l) { return l.judged.info == judged.info; });
     if (is_there) continue;
     const auto dial = dial_of(*judged.info);
     std::vector<detect::Value> values{*judged.setting[*dial]};
@@ -167,18 +169,18 @@ void add_detectors(std::vector<Line>& lines, const Site& site, std::size_t numbe
   }
 }
 
-Site at_interval(Site site, Duration interval) {
+ClusterSetup at_interval(ClusterSetup site, Duration interval) {
   set_interval(site, interval);
   return site;
 }
 
 // The same sites at other intervals, the longest first: to find the cheapest one, in small steps.
-void add_intervals(std::vector<Site>& sites, bool is_cheap, Duration longest) {
-  const std::vector<Site> own = sites;
+void add_intervals(std::vector<ClusterSetup>& sites, bool is_cheap, Duration longest) {
+  const std::vector<ClusterSetup> own = sites;
   sites.clear();
   detect::ParameterInfo interval;
   interval.type = detect::ParameterType::duration;
-  const auto around = [&](const Site& site) {
+  const auto around = [&](const ClusterSetup& site) {
     const Duration most = is_cheap ? longest : std::min(longest, site.interval() * 5);
     const Duration least = is_cheap ? longest / 4 : site.interval() / 5;
     return values_between(interval, std::max(microseconds(1), std::min(least, most)), most,
@@ -186,7 +188,8 @@ void add_intervals(std::vector<Site>& sites, bool is_cheap, Duration longest) {
   };
   const std::vector<detect::Value> values = around(own.front());
   for (auto value = values.rbegin(); value != values.rend(); ++value) {
-    for (const Site& site : own) sites.push_back(at_interval(site, std::get<Duration>(*value)));
+    for (const ClusterSetup& site : own)
+      sites.push_back(at_interval(site, std::get<Duration>(*value)));
   }
 }
 
@@ -221,12 +224,12 @@ std::vector<sweep::World> worlds_of(const sweep::Plan& plan, const GridAxes& axe
 }
 
 // Puts the lines on the sites, with the values that are worth a try.
-Space with_lines(const TuneRequest& request, std::vector<Site> sites, Duration longest) {
+Space with_lines(const TuneRequest& request, std::vector<ClusterSetup> sites, Duration longest) {
   drop_partial_sites(request.plans.front(), sites);
   Space space{std::move(sites), {}};
   const bool is_counter_idle = sweep::is_counter_idle(request.plans.front());
   for (std::size_t s = 0; s < space.sites.size(); ++s) {
-    std::vector<Line> lines = given_lines(request, space.sites[s], s, is_counter_idle);
+    std::vector<SettingRange> lines = given_lines(request, space.sites[s], s, is_counter_idle);
     if (request.search_detector) add_detectors(lines, space.sites[s], s);
     if (request.search_window) add_windows(lines);
     space.lines.insert(space.lines.end(), lines.begin(), lines.end());
@@ -239,25 +242,25 @@ Space with_lines(const TuneRequest& request, std::vector<Site> sites, Duration l
   const std::size_t count = std::clamp(kAllValues / space.lines.size(), kFewestValues, kMostValues);
   std::size_t site = space.sites.size();
   std::optional<OrdinaryLink> link;
-  for (Line& line : space.lines) {
+  for (SettingRange& line : space.lines) {
     if (!line.dial) continue;
     if (line.given) {
-      line.each_costs = !is_one_line(line.judged, *line.dial, line.values);
+      line.each_costs = !costs_as_one_value(line.judged, *line.dial, line.values);
       continue;
     }
-    if (line.site != site) link.emplace(space.sites[line.site].scenario());
-    site = line.site;
+    if (line.setup != site) link.emplace(space.sites[line.setup].scenario());
+    site = line.setup;
     line.values = ascending(link->useful_values(line.judged, *line.dial,
                                                 longest + space.sites[site].interval() * 2, count));
     if (line.where) {
       line.values.insert(line.values.end(), line.listed.begin(), line.listed.end());
       line.values = line.allowed(ascending(line.values));
     }
-    line.each_costs = !is_one_line(line.judged, *line.dial, line.values);
+    line.each_costs = !costs_as_one_value(line.judged, *line.dial, line.values);
     if (line.each_costs) line.values = thinned(line.values, kTriedByItself);
   }
-  for (Site& one : space.sites) {
-    for (Met& met : one.worlds) met.world.cells.clear();
+  for (ClusterSetup& one : space.sites) {
+    for (WeightedWorld& met : one.worlds) met.world.cells.clear();
   }
   return space;
 }
@@ -270,15 +273,16 @@ std::vector<detect::Value> ascending(std::vector<detect::Value> values) {
   return values;
 }
 
-bool sweeps_interval(const TuneRequest& request, const std::vector<Site>& sites) {
+bool sweeps_interval(const TuneRequest& request, const std::vector<ClusterSetup>& sites) {
   // "where" has chosen the other values for this interval.
   if (!request.base().sweep.where.empty() && !sites.front().axes->name_of_interval().empty())
     return true;
-  return std::any_of(sites.begin(), sites.end(),
-                     [&](const Site& site) { return site.interval() != sites.front().interval(); });
+  return std::any_of(sites.begin(), sites.end(), [&](const ClusterSetup& site) {
+    return site.interval() != sites.front().interval();
+  });
 }
 
-std::vector<detect::Value> slider_stops(const Line& line, const detect::Value& value) {
+std::vector<detect::Value> slider_stops(const SettingRange& line, const detect::Value& value) {
   constexpr std::size_t kStops = 150, kCostlyStops = 24;
   constexpr double kSliderReach = 2.5;
   const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
@@ -287,7 +291,7 @@ std::vector<detect::Value> slider_stops(const Line& line, const detect::Value& v
       even_values(dial, far.front(), far.back(), line.each_costs ? kCostlyStops : kStops));
 }
 
-std::vector<detect::Value> rounded_values(const Line& line, std::size_t most) {
+std::vector<detect::Value> rounded_values(const SettingRange& line, std::size_t most) {
   std::vector<detect::Value> out = thinned(line.values, most);
   for (detect::Value& value : out) {
     const detect::Value round = rounder(line.judged.info->parameters[*line.dial], value).back();
@@ -304,8 +308,8 @@ Chosen chosen_in(const sweep::Plan& plan, const std::vector<std::string>& values
   return chosen;
 }
 
-std::vector<Site> sites_of(const TuneRequest& request) {
-  std::vector<Site> sites;
+std::vector<ClusterSetup> sites_of(const TuneRequest& request) {
+  std::vector<ClusterSetup> sites;
   std::map<Chosen, std::size_t> place;
   const auto evidence = request.evidence();
   const auto axes = std::make_shared<const GridAxes>(request.plans.front());
@@ -325,21 +329,23 @@ std::vector<Site> sites_of(const TuneRequest& request) {
       sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});
     }
   }
-  const auto is_unsafe = [](const Site& site) { return sweep::has_two_holders(site.scenario()); };
+  const auto is_unsafe = [](const ClusterSetup& site) {
+    return sweep::has_two_holders(site.scenario());
+  };
   if (!std::ranges::all_of(sites, is_unsafe)) std::erase_if(sites, is_unsafe);
   return sites;
 }
 
 Space space_of(const TuneRequest& request, Duration longest, Duration longest_interval) {
-  std::vector<Site> sites = sites_of(request);
+  std::vector<ClusterSetup> sites = sites_of(request);
   if (request.search_interval && !sweeps_interval(request, sites))
     add_intervals(sites, request.prefer == Preference::cheap, longest_interval);
   return with_lines(request, std::move(sites), longest);
 }
 
 Space space_at(const TuneRequest& request, Duration longest, Duration interval) {
-  std::vector<Site> sites = sites_of(request);
-  for (Site& site : sites) site = at_interval(std::move(site), interval);
+  std::vector<ClusterSetup> sites = sites_of(request);
+  for (ClusterSetup& site : sites) site = at_interval(std::move(site), interval);
   return with_lines(request, std::move(sites), longest);
 }
 

@@ -4,13 +4,13 @@
 #include <vector>
 
 #include "flatline/tune/tune.hpp"
-#include "tune/settings/site.hpp"
+#include "tune/settings/cluster_setup.hpp"
 
 namespace flatline::study {
 
 struct Space {
-  std::vector<Site> sites;
-  std::vector<Line> lines;
+  std::vector<ClusterSetup> sites;
+  std::vector<SettingRange> lines;
 };
 
 /// One setting of a line.
@@ -24,20 +24,20 @@ std::vector<detect::Value> ascending(std::vector<detect::Value> values);
 
 /// The values of a page's slider around one value of the line's dial, from what is too fast to what
 /// is slower than anyone would take.
-std::vector<detect::Value> slider_stops(const Line& line, const detect::Value& value);
+std::vector<detect::Value> slider_stops(const SettingRange& line, const detect::Value& value);
 
 /// At most so many of the line's values, rounded up if "where" allows that. Ascending.
-std::vector<detect::Value> rounded_values(const Line& line, std::size_t most);
+std::vector<detect::Value> rounded_values(const SettingRange& line, std::size_t most);
 
 /// Those of the values of a plan's world axes that an operator sets.
 Chosen chosen_in(const sweep::Plan& plan, const std::vector<std::string>& values);
 
 /// Whether the scenario itself says which intervals there are to choose from.
-bool sweeps_interval(const TuneRequest& request, const std::vector<Site>& sites);
+bool sweeps_interval(const TuneRequest& request, const std::vector<ClusterSetup>& sites);
 
 /// Worlds with equal settings are one site: they differ in what no operator sets, or in the host.
 /// Their cells are those of the scenario's sweep.
-std::vector<Site> sites_of(const TuneRequest& request);
+std::vector<ClusterSetup> sites_of(const TuneRequest& request);
 
 /// `longest`: the longest silence worth waiting for; `longest_interval`: where --search interval
 /// begins.

@@ -1,5 +1,6 @@
-// The false alarms of a product: those of the assumed pauses that outlast the setting, which are an
-// integral over its tolerance, and those of the network, which are simulated.
+// Computes a product's false alarms in two parts. Those of the assumed pauses are an integral over
+// the setting's tolerance, which is the chance of a false alarm by the length of a pause. Those of
+// the network are simulated without the pauses, which remove_stops() takes out of a scenario.
 
 #include <algorithm>
 #include <cmath>
@@ -17,7 +18,7 @@
 namespace flatline::study {
 namespace {
 
-// A tolerance gives the rate of assumed stops to within about this share.
+// A tolerance gives the rate of assumed pauses to within about this share.
 constexpr double kCurveError = 0.1;
 
 }  // namespace
@@ -34,27 +35,27 @@ bool SettingEvaluator::bounds_network(Id quicker, Id id) {
          kNoise * heartbeats(quicker) <= heartbeats(id);
 }
 
-// The false alarms of everything but stops. An estimate takes far longer than the detection times,
+// The false alarms of everything but pauses. An estimate takes far longer than the detection times,
 // so it is made only when its rate is read.
 const Figures& SettingEvaluator::network(Id id) {
   std::optional<Figures>& known = entries_[id].network;
   if (known) return *known;
   const auto own = std::ranges::find(order_, id);
-  // The nearest step may be the chosen one, whose bound has had the most work.
+  // The nearest setting may be the chosen one, whose bound has had the most work.
   for (auto quicker = own; own != order_.end() && quicker != order_.begin();) {
     if (bounds_network(*--quicker, id)) return known.emplace(*entries_[*quicker].network);
   }
-  const auto [site, line] = without_stops(id);
-  return known.emplace(try_out({site}, {line}, 0, options_for_network(id))[0][0]);
+  const auto [setup, range] = without_pauses(id);
+  return known.emplace(try_out({setup}, {range}, 0, options_for_network(id))[0][0]);
 }
 
-std::pair<Site, Line> SettingEvaluator::without_stops(Id id) const {
-  std::pair<Site, Line> out = step(id).placed();
-  for (Met& met : out.first.worlds) remove_stops(met.world.scenario);
+std::pair<ClusterSetup, SettingRange> SettingEvaluator::without_pauses(Id id) const {
+  std::pair<ClusterSetup, SettingRange> out = setting(id).setup_and_range();
+  for (WeightedWorld& weighted : out.first.worlds) remove_stops(weighted.world.scenario);
   return out;
 }
 
-// The network may only use the part of a limit that the stops leave.
+// The network may only use the part of a limit that the pauses leave.
 TrialOptions SettingEvaluator::options_for_network(Id id) {
   TrialOptions out = options_;
   out.needs_times = false;
@@ -65,7 +66,7 @@ TrialOptions SettingEvaluator::options_for_network(Id id) {
 }
 
 // The estimate cannot force lost messages in some teams, so its bound falls only with more work.
-// That is worth its time only for a step that may be chosen.
+// That is worth its time only for a setting that may be chosen.
 void SettingEvaluator::estimate_network_longer(Id id) {
   const Id own = over_network(id);
   if (!needs_network(id) || !scenario(own).team) return;
@@ -77,8 +78,8 @@ void SettingEvaluator::estimate_network_longer(Id id) {
   const double mean = first.mean.value_or(0), room = options.left * options.monthly - mean;
   if (first.hi < mean + kMoreWork * room &&
       !std::exchange(entries_[own].is_estimated_longer, true)) {
-    const auto [site, line] = without_stops(own);
-    entries_[own].network = try_out({site}, {line}, 0, options)[0][0];
+    const auto [setup, range] = without_pauses(own);
+    entries_[own].network = try_out({setup}, {range}, 0, options)[0][0];
   }
   entries_[id].assumed.reset();
   entries_[id].assumed_on_machines.reset();
@@ -94,18 +95,18 @@ bool SettingEvaluator::has_only_counted_bound(Id id, std::size_t target) {
          (found.method != Method::estimate || rare::only_counts_loss(scenario(id)));
 }
 
-// Whether anything but stops can make a false alarm that no record has counted.
+// Whether anything but pauses can make a false alarm that no record has counted.
 bool SettingEvaluator::needs_network(Id id) {
   if (basis_ == Basis::recording && request_.record->replays(tried(id))) return false;
-  if (step(id).site->worlds.size() > 1 && request_.plans.size() == 1) return true;
+  if (setting(id).setup->worlds.size() > 1 && request_.plans.size() == 1) return true;
   scenario::Scenario rest = scenario(id);
   remove_stops(rest);
   return may_alarm_by_itself(rest) || tolerance(id).survives_s() == 0.0;
 }
 
 qos::Estimate SettingEvaluator::assumed_rate(Id id, const std::string& state,
-                                             const scenario::Scenario& stops) {
-  const double stopped = tolerance(id, Interruption::stop, state).monthly(stops);
+                                             const scenario::Scenario& with_pauses) {
+  const double from_pauses = tolerance(id, Interruption::stop, state).monthly(with_pauses);
   qos::Estimate rest{0, 0, 0};
   if (needs_network(id)) {
     id = over_network(id);
@@ -116,8 +117,9 @@ qos::Estimate SettingEvaluator::assumed_rate(Id id, const std::string& state,
         rest = times(network(id).asked[t], monthly_per(target, request_.nodes()));
     }
   }
-  return {stopped + rest.mean.value_or(0), stopped * (1 - kCurveError) + rest.lo.value_or(0),
-          rest.hi ? std::optional(stopped * (1 + kCurveError) + *rest.hi) : std::nullopt};
+  return {from_pauses + rest.mean.value_or(0),
+          from_pauses * (1 - kCurveError) + rest.lo.value_or(0),
+          rest.hi ? std::optional(from_pauses * (1 + kCurveError) + *rest.hi) : std::nullopt};
 }
 
 double SettingEvaluator::rate_of_steady_loss(Id id) {
@@ -146,18 +148,19 @@ const SettingEvaluator::ByMachines& SettingEvaluator::assumed_on_machines(
   for (const systems::Machines kind : systems::kAllMachines) {
     const auto document =
         value_or_fail(scenario::Document::parse(system.on(kind).scenario(), ""), kInvalid);
-    auto stops = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
-    sample_in_proportion(stops);
-    out.at(static_cast<std::size_t>(kind)) = assumed_rate(id, "", stops).mean.value_or(0);
+    auto with_pauses =
+        value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
+    sample_in_proportion(with_pauses);
+    out.at(static_cast<std::size_t>(kind)) = assumed_rate(id, "", with_pauses).mean.value_or(0);
   }
   return known.emplace(out);
 }
 
 std::optional<SettingEvaluator::ByMachines> SettingEvaluator::on_machines(Id id) {
-  const std::optional<systems::System>& system = step(id).candidate.system;
-  if (!system || !system->machines() || !has_stops_apart_) return std::nullopt;
+  const std::optional<systems::System>& system = setting(id).candidate.system;
+  if (!system || !system->machines() || !counts_pauses_apart_) return std::nullopt;
   const ByMachines& out = assumed_on_machines(id, *system);
-  // Stops that the user has changed in the scenario are those of none of the three kinds.
+  // Pauses that the user has changed in the scenario are those of none of the three kinds.
   const double own = out.at(static_cast<std::size_t>(*system->machines()));
   if (own != assumed_rate(id).mean) return std::nullopt;
   return out;
@@ -168,15 +171,15 @@ std::array<std::int64_t, qos::kCauses> SettingEvaluator::assumed_causes(Id id) {
   const double all = assumed_rate(id).mean.value_or(0);
   if (all <= 0) return out;
   Tolerance of_watched = tolerance(id);
-  const double stops = of_watched.monthly(scenario(id));
+  const double from_pauses = of_watched.monthly(scenario(id));
   of_watched.roles.resize(std::min<std::size_t>(1, of_watched.roles.size()));
   const double own = of_watched.monthly(scenario(id));
-  for (std::size_t c = 0; all > stops && c < qos::kCauses; ++c)
+  for (std::size_t c = 0; all > from_pauses && c < qos::kCauses; ++c)
     out.at(c) = std::llround(static_cast<double>(network(over_network(id)).by_cause.at(c)) *
-                             (1 - stops / all));
+                             (1 - from_pauses / all));
   out[static_cast<std::size_t>(qos::Cause::sender_stall)] += std::llround(kCauseParts * own / all);
   out[static_cast<std::size_t>(qos::Cause::monitor_stall)] +=
-      std::llround(kCauseParts * (stops - own) / all);
+      std::llround(kCauseParts * (from_pauses - own) / all);
   return out;
 }
 

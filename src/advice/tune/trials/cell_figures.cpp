@@ -39,8 +39,8 @@ class CellRows {
     const report::Row& timed = or_usual(options.state);
     const report::Row& rated = or_usual(options.state_of_rates());
     Figures out;
-    static_cast<Sight&>(out) = sight(timed);
-    out.monthly = sight(rated).monthly;
+    static_cast<MainFigures&>(out) = main_figures(timed);
+    out.monthly = main_figures(rated).monthly;
     out.time_state = timed.state;
     out.rate_state = rated.state;
     const LotJudge judge(rows_, judging);
@@ -58,7 +58,7 @@ class CellRows {
       out.by_cause[c] = std::llround(kCauseParts * shares[c]);
     const report::Row* majority = find("majority");
     if (options.state.empty() && majority != nullptr && majority != &rated)
-      out.majority = sight(*majority);
+      out.majority = main_figures(*majority);
     out.counted_because = rated.counted_because;
     out.method = rated.estimated.empty()       ? Method::count
                  : out.counted_because.empty() ? Method::estimate
@@ -76,7 +76,7 @@ class CellRows {
     return row != nullptr ? *row : rows_.front();
   }
 
-  static Sight sight(const report::Row& row) {
+  static MainFigures main_figures(const report::Row& row) {
     return {row.measured(Measure::detection_mean), row.measured(Measure::detection_p99),
             row.measured(Measure::alarms_of_node)};
   }

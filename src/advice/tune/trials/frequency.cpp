@@ -12,7 +12,7 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {
@@ -82,13 +82,13 @@ Frequency frequency_of(const TuneRequest& request, const TrialOptions& given) {
   Frequency out;
   double last_times = 0, last_monthly = 0;
   for (int look = 0; look < kLooks; ++look) {
-    const auto [site, line] = step_now(scaled).placed();
+    const auto [setup, range] = todays_setting(scaled).setup_and_range();
     if (request.on_look) request.on_look("simulating your current setting");
-    const Figures now = try_out({site}, {line}, kNumber, options).front().front();
+    const Figures now = try_out({setup}, {range}, kNumber, options).front().front();
     const double monthly = now.monthly.mean.value_or(0);
     if (monthly == 0) break;
     if (look == 0 && !request.seen->lengths.empty())
-      select_by_lengths(*request.seen, site.scenario(), now, out);
+      select_by_lengths(*request.seen, setup.scenario(), now, out);
     scaled.more_often = out.more_often;
     if (look == 0) out.counted_over_simulated = counted / monthly;
     // The count is a measurement, like the simulation: 20 may as well have been 12 or 31.

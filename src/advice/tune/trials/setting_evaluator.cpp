@@ -67,14 +67,14 @@ SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& q
       options_(options),
       bar_(bar),
       basis_(basis_of(request, bar)) {
-  has_stops_apart_ = basis_ == Basis::recording || (request.system && !request.evidence());
+  counts_pauses_apart_ = basis_ == Basis::recording || (request.system && !request.evidence());
   options_.is_final = true;
   // Without a limit to compare with, rough rates are enough.
   if (!judges_alarms()) {
     options_.monthly = 0;
     options_.is_rough |= options_.is_of_product;
   }
-  if (has_stops_apart_) options_.silences = nullptr;
+  if (counts_pauses_apart_) options_.silences = nullptr;
   if (request.seen) {
     const scenario::Target& count = request.seen->count;
     node_months_ = static_cast<double>(whole_events(*request.seen)) /
@@ -84,54 +84,55 @@ SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& q
   }
 }
 
-SettingEvaluator::Id SettingEvaluator::add(Step step, std::optional<Figures> figures) {
-  const auto known =
-      std::ranges::find_if(entries_, [&](const Entry& one) { return one.step.is_same(step); });
+SettingEvaluator::Id SettingEvaluator::add(TrialSetting setting, std::optional<Figures> figures) {
+  const auto known = std::ranges::find_if(
+      entries_, [&](const Entry& one) { return one.setting.is_same(setting); });
   const auto id = static_cast<Id>(known - entries_.begin());
-  if (step.candidate.is_now) today_ = id;
+  if (setting.candidate.is_now) today_ = id;
   if (known == entries_.end()) {
-    entries_.push_back({std::move(step), std::move(figures)});
+    entries_.push_back({std::move(setting), std::move(figures)});
     return id;
   }
-  known->step.candidate.is_now |= step.candidate.is_now;
-  if (known->step.candidate.as_typed.empty())
-    known->step.candidate.as_typed = step.candidate.as_typed;
+  known->setting.candidate.is_now |= setting.candidate.is_now;
+  if (known->setting.candidate.as_typed.empty())
+    known->setting.candidate.as_typed = setting.candidate.as_typed;
   if (figures) known->figures = std::move(figures);
   return id;
 }
 
 void SettingEvaluator::simulate(const std::vector<Id>& ids) {
   std::vector<Id> wanted;
-  std::vector<Site> sites;
-  std::vector<Line> lines;
+  std::vector<ClusterSetup> setups;
+  std::vector<SettingRange> ranges;
   for (const Id id : ids) {
     if (entries_[id].figures || std::ranges::count(wanted, id) > 0) continue;
     if (const auto& times = replayed(id)) {
       entries_[id].figures =
           with_reporting_delay(figures_of(*times, scenario(id), request_.targets),
-                               step(id).candidate.system, request_.targets);
+                               setting(id).candidate.system, request_.targets);
       continue;
     }
-    auto [site, line] = step(id).placed();
-    const bool shares_site =
-        !wanted.empty() && step(id).line && step(id).site == step(wanted.back()).site;
-    if (!shares_site) sites.push_back(std::move(site));
-    line.site = sites.size() - 1;
-    lines.push_back(std::move(line));
+    auto [setup, range] = setting(id).setup_and_range();
+    const bool shares_setup =
+        !wanted.empty() && setting(id).range && setting(id).setup == setting(wanted.back()).setup;
+    if (!shares_setup) setups.push_back(std::move(setup));
+    range.setup = setups.size() - 1;
+    ranges.push_back(std::move(range));
     wanted.push_back(id);
   }
   if (wanted.empty()) return;
-  for (Site& site : sites) {
-    for (Met& met : site.worlds) {
-      if (has_stops_apart_) remove_stops(met.world.scenario);
+  for (ClusterSetup& setup : setups) {
+    for (WeightedWorld& weighted : setup.worlds) {
+      if (counts_pauses_apart_) remove_stops(weighted.world.scenario);
     }
   }
   // Where the record or network() gives the rate, the simulation only has to time the crashes.
-  auto all = has_stops_apart_ || basis_ == Basis::alarms ? time_crashes(sites, lines, options_)
-                                                         : try_out(sites, lines, 0, options_);
+  auto all = counts_pauses_apart_ || basis_ == Basis::alarms
+                 ? time_crashes(setups, ranges, options_)
+                 : try_out(setups, ranges, 0, options_);
   for (std::size_t i = 0; i < wanted.size(); ++i)
     entries_[wanted[i]].figures =
-        with_reporting_delay(all[i].front(), step(wanted[i]).candidate.system, request_.targets);
+        with_reporting_delay(all[i].front(), setting(wanted[i]).candidate.system, request_.targets);
 }
 
 const Figures& SettingEvaluator::figures(Id id) {
@@ -148,29 +149,29 @@ void SettingEvaluator::settle(Id id) {
 }
 
 void SettingEvaluator::time_longer(Id id) {
-  if (!has_stops_apart_ || !scenario(id).team || entries_[id].is_timed_longer) return;
+  if (!counts_pauses_apart_ || !scenario(id).team || entries_[id].is_timed_longer) return;
   entries_[id].is_timed_longer = true;
   TrialOptions options = options_;
   options.is_patient = true;
-  const auto [site, line] = without_stops(id);
-  entries_[id].figures = with_reporting_delay(time_crashes({site}, {line}, options)[0][0],
-                                              step(id).candidate.system, request_.targets);
+  const auto [setup, range] = without_pauses(id);
+  entries_[id].figures = with_reporting_delay(time_crashes({setup}, {range}, options)[0][0],
+                                              setting(id).candidate.system, request_.targets);
 }
 
 const scenario::Scenario& SettingEvaluator::scenario(Id id) {
   Entry& entry = entries_[id];
-  if (!entry.scenario) entry.scenario = entry.step.scenario();
+  if (!entry.scenario) entry.scenario = entry.setting.scenario();
   return *entry.scenario;
 }
 
 // The setting that applies to network faults: the peer may give up before the wait is over.
 SettingEvaluator::Id SettingEvaluator::over_network(Id id) {
-  const std::optional<systems::System>& system = step(id).candidate.system;
+  const std::optional<systems::System>& system = setting(id).candidate.system;
   const auto shorter = system ? system->over_network() : std::nullopt;
   if (!shorter) return id;
   std::vector<std::string> turned;
-  for (const NamedValue& value : step(id).candidate.values) turned.push_back(value.name);
-  return add(step_of(*shorter, step(id).site, turned, *shorter));
+  for (const NamedValue& value : setting(id).candidate.values) turned.push_back(value.name);
+  return add(trial_setting(*shorter, setting(id).setup, turned, *shorter));
 }
 
 const Tolerance& SettingEvaluator::tolerance(Id id, Interruption interruption,
@@ -198,7 +199,7 @@ void SettingEvaluator::find_tolerances(const std::vector<Id>& ids) {
 const Tried& SettingEvaluator::tried(Id id) {
   std::optional<Tried>& known = entries_[id].tried;
   if (known) return *known;
-  const std::optional<systems::System>& system = step(id).candidate.system;
+  const std::optional<systems::System>& system = setting(id).candidate.system;
   Tried out{scenario(id), {}, {}, system ? system->back_after() : Duration{}};
   if (basis_ == Basis::recording) {
     out.tolerance = tolerance(id);
@@ -246,7 +247,7 @@ Count SettingEvaluator::recorded_count(Id id) {
 // longer wait helps least.
 double SettingEvaluator::share_of_today(Id id) {
   const auto ratio = [](double here, double today) { return today > 0 ? here / today : 1; };
-  if (!has_stops_apart_)
+  if (!counts_pauses_apart_)
     return ratio(figures(id).monthly.mean.value_or(0), count(today_).expected / *node_months_);
   const auto here = on_machines(id), today = on_machines(today_);
   if (!here || !today) return ratio(*assumed_rate(id).mean, *assumed_rate(today_).mean);
@@ -283,9 +284,9 @@ const std::optional<UnexplainedCount>& SettingEvaluator::unexplained() {
   UnexplainedCount out{options_.troubles.counted_over_simulated, kMonth / counted,
                        figures(today_).detection_mean.mean.value_or(0) + interval_s / 2};
   // A scenario's faults were scaled to the count, and may delay the detection of a crash.
-  if (const auto survived = has_stops_apart_ ? std::nullopt : tolerance(today_).survives_s())
+  if (const auto survived = counts_pauses_apart_ ? std::nullopt : tolerance(today_).survives_s())
     out.silence_s = std::min(out.silence_s, *survived + 2 * interval_s);
-  if (has_stops_apart_) {
+  if (counts_pauses_apart_) {
     const auto machines = on_machines(today_);
     out.times_assumed = counted / (machines ? machines->back() : *assumed_rate(today_).mean);
   }
@@ -314,7 +315,7 @@ Count SettingEvaluator::scaled_count(Id id) {
   const double by_lengths = has_lengths() ? share_by_lengths(id) : 0;
   // Faults that the user has not seen yet still come at their assumed rate.
   const double share =
-      has_lengths() && has_stops_apart_
+      has_lengths() && counts_pauses_apart_
           ? std::max(by_lengths, std::min(1.0, *assumed_rate(id).mean * *node_months_ / out.most))
           : std::max(by_lengths, share_of_today(id));
   if (has_lengths() && by_lengths == 0) {
@@ -348,8 +349,8 @@ qos::Estimate SettingEvaluator::monthly(Id id) {
   if (basis_ == Basis::scenario) return figures(id).monthly;
   if (basis_ == Basis::assumed) {
     qos::Estimate worst = assumed_rate(id);
-    // That was the first world. The other conditions of the scenario may have other stops.
-    const std::vector<Met>& worlds = step(id).site->worlds;
+    // That was the first world. The other conditions of the scenario may have other pauses.
+    const std::vector<WeightedWorld>& worlds = setting(id).setup->worlds;
     for (std::size_t w = 1; w < worlds.size(); ++w) {
       const qos::Estimate here = assumed_rate(id, "", worlds[w].world.scenario);
       if (here.mean > worst.mean) worst = here;

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "recordings/replayed_crashes.hpp"
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 #include "tune/trials/trial.hpp"
 
 namespace flatline::study {
@@ -24,9 +24,9 @@ class SettingEvaluator {
                    const TrialOptions& options, Bar bar);
 
   /// A setting that was added before keeps its id. `figures`: results that a search already has.
-  /// A log of alarms or a count belongs to the step with `is_now`, or else to the first step.
-  /// REQUIRES: that step is added before such a rate is read.
-  Id add(Step step, std::optional<Figures> figures = {});
+  /// A log of alarms or a count belongs to the setting with `is_now`, or else to the first one.
+  /// REQUIRES: that setting is added before such a rate is read.
+  Id add(TrialSetting setting, std::optional<Figures> figures = {});
 
   /// Says that these differ only in how long they wait, and that each waits longer than the last.
   void set_order(std::vector<Id> ids) { order_ = std::move(ids); }
@@ -40,7 +40,7 @@ class SettingEvaluator {
   [[nodiscard]] bool is_counted_in_record() const {
     return basis_ == Basis::recording || basis_ == Basis::alarms;
   }
-  [[nodiscard]] const Step& step(Id id) const { return entries_[id].step; }
+  [[nodiscard]] const TrialSetting& setting(Id id) const { return entries_[id].setting; }
   [[nodiscard]] std::optional<double> node_months() const { return node_months_; }
   /// Whether a record without any false alarm would prove all limits.
   [[nodiscard]] bool can_prove() const;
@@ -103,7 +103,7 @@ class SettingEvaluator {
   using ByMachines = std::array<double, systems::kAllMachines.size()>;
 
   struct Entry {
-    Step step;
+    TrialSetting setting;
     std::optional<Figures> figures = {};
     std::optional<Figures> network = {};
     bool is_estimated_longer = false, is_timed_longer = false;
@@ -120,14 +120,14 @@ class SettingEvaluator {
   const std::optional<ReplayedCrashes::Times>& replayed(Id id);
   Id over_network(Id id);
   bool needs_network(Id id);
-  [[nodiscard]] std::pair<Site, Line> without_stops(Id id) const;
+  [[nodiscard]] std::pair<ClusterSetup, SettingRange> without_pauses(Id id) const;
   TrialOptions options_for_network(Id id);
   void estimate_network_longer(Id id);
   void time_longer(Id id);
   bool has_only_counted_bound(Id id, std::size_t target);
   bool bounds_network(Id quicker, Id id);
   const Figures& network(Id id);
-  qos::Estimate assumed_rate(Id id, const std::string& state, const scenario::Scenario& stops);
+  qos::Estimate assumed_rate(Id id, const std::string& state, const scenario::Scenario& pauses);
   const qos::Estimate& assumed_rate(Id id);
   double unseen_rate(Id id);
   const ByMachines& assumed_on_machines(Id id, const systems::System& system);
@@ -149,7 +149,7 @@ class SettingEvaluator {
   TrialOptions options_;
   Bar bar_;
   Basis basis_ = Basis::scenario;
-  bool has_stops_apart_ = false;  // tolerances count the stops, and trials simulate the rest
+  bool counts_pauses_apart_ = false;  // Tolerances count the pauses, and trials all else.
   std::optional<double> node_months_;
   Id today_ = 0;
   bool is_count_examined_ = false;

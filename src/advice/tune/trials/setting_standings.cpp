@@ -35,7 +35,8 @@ Defect SettingEvaluator::defect(Id id) {
   }
   if (rate.mean > hourly) return Defect::hourly;
   if (rate.mean > kMonth / kDay && !judges_alarms()) return Defect::daily;
-  return has_stops_apart_ && tolerance(id).survives_s() == 0.0 ? Defect::no_pause : Defect::none;
+  return counts_pauses_apart_ && tolerance(id).survives_s() == 0.0 ? Defect::no_pause
+                                                                   : Defect::none;
 }
 
 double SettingEvaluator::time_lost(Id id) {
@@ -110,7 +111,7 @@ bool SettingEvaluator::is_quick(Id id) {
   return true;
 }
 
-// A search asks this of many steps, so it spares the simulation where a record or a calm link
+// A search asks this of many settings, so it spares the simulation where a record or a calm link
 // rules the case out.
 bool SettingEvaluator::never_trusts(Id id) {
   return basis_ != Basis::recording && needs_network(id) && figures(id).never_trusts;
@@ -154,7 +155,7 @@ bool SettingEvaluator::is_quiet(Id id) {
       // Use the upper bound of the count, because the count may have been low by chance.
       const Count today = count(today_);
       // The user's lengths scale only those faults of a scenario that last about as long.
-      const bool is_apart = !has_stops_apart_ && has_lengths();
+      const bool is_apart = !counts_pauses_apart_ && has_lengths();
       const double share = is_apart ? share_by_lengths(id) : count(id).expected / today.most;
       holds = share * today.bounds.hi <= allowed(target) &&
               (!is_apart || question_.standing_of_target(figures(id), t) == Standing::met);
@@ -174,7 +175,7 @@ bool SettingEvaluator::seems_quiet(Id id) {
 }
 
 Candidate SettingEvaluator::candidate(Id id, int rank) {
-  Candidate out = step(id).candidate;
+  Candidate out = setting(id).candidate;
   out.rank = rank;
 
   const Figures& found = figures(id);
@@ -186,12 +187,12 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
   out.always_suspects = found.always_suspects || has_no_time(found);
   if (rank < Candidate::kOnPageOnly) out.lost = lost_heartbeats(id);
   // The slider of a scenario has too many positions to simulate a tolerance for each.
-  if (has_stops_apart_ || rank < Candidate::kOnPageOnly)
+  if (counts_pauses_apart_ || rank < Candidate::kOnPageOnly)
     out.survives_s = tolerance(id).survives_s();
   if (out.survives_s) out.survives_outage_s = survived_outage_s(scenario(id));
 
   out.monthly = monthly(id);
-  if (!has_stops_apart_) out.by_cause = found.by_cause;
+  if (!counts_pauses_apart_) out.by_cause = found.by_cause;
   if (basis_ == Basis::assumed) {
     out.on_machines = on_machines(id);
     out.unseen = unseen_rate(id);

@@ -64,8 +64,8 @@ SweptGrid::SweptGrid(const sweep::Plan& plan, TrialOptions options, bool may_be_
   }
 }
 
-bool SweptGrid::has(const Site& site, const Line& line, std::size_t i) const {
-  return cells_.contains(setting_key(site.chosen, line.detector, line.setting(i)));
+bool SweptGrid::has(const ClusterSetup& setup, const SettingRange& range, std::size_t i) const {
+  return cells_.contains(setting_key(setup.chosen, range.detector, range.setting(i)));
 }
 
 void SweptGrid::measure(const std::vector<sweep::WantedRate>& wanted) {
@@ -74,20 +74,21 @@ void SweptGrid::measure(const std::vector<sweep::WantedRate>& wanted) {
   figures_ = figures_in(table_, options_);
 }
 
-Figures SweptGrid::figures(const Site& site, const Line& line, std::size_t i,
+Figures SweptGrid::figures(const ClusterSetup& setup, const SettingRange& range, std::size_t i,
                            const std::vector<sweep::WantedRate>& wanted) {
   may_be_rough_ ? measure(wanted) : measure();
-  const auto& cells = cells_.at(setting_key(site.chosen, line.detector, line.setting(i)));
+  const auto& cells = cells_.at(setting_key(setup.chosen, range.detector, range.setting(i)));
   Figures out = figures_[cells.front()];
   for (std::size_t c = 1; c < cells.size(); ++c) take_worst(out, figures_[cells[c]]);
-  out.interval = site.interval();
+  out.interval = setup.interval();
   out.is_swept = true;
   return out;
 }
 
-std::map<std::string, Figures> SweptGrid::by_condition(const Site& site, const Line& line) const {
+std::map<std::string, Figures> SweptGrid::by_condition(const ClusterSetup& setup,
+                                                       const SettingRange& range) const {
   std::map<std::string, Figures> out;
-  const auto cells = cells_.find(setting_key(site.chosen, line.detector, line.judged));
+  const auto cells = cells_.find(setting_key(setup.chosen, range.detector, range.judged));
   if (cells == cells_.end() || figures_.empty()) return out;
   for (const std::size_t cell : cells->second) {
     std::string name;
@@ -103,11 +104,11 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
                                                      const Question& question, const Space& space) {
   std::map<std::size_t, Place> place_of_cell;
   for (std::size_t l = 0; l < space.lines.size(); ++l) {
-    const Line& line = space.lines[l];
-    if (line.dial && !line.given) return std::nullopt;
-    for (std::size_t i = 0; i < line.size(); ++i) {
-      const auto own =
-          cells_.find(setting_key(space.sites[line.site].chosen, line.detector, line.setting(i)));
+    const SettingRange& range = space.lines[l];
+    if (range.dial && !range.given) return std::nullopt;
+    for (std::size_t i = 0; i < range.size(); ++i) {
+      const auto own = cells_.find(
+          setting_key(space.sites[range.setup].chosen, range.detector, range.setting(i)));
       if (own == cells_.end()) return std::nullopt;
       for (const std::size_t cell : own->second) place_of_cell[cell] = {l, i};
     }

@@ -31,15 +31,15 @@ class SweptGrid {
   /// REQUIRES: the plan outlives this.
   SweptGrid(const sweep::Plan& plan, TrialOptions options, bool may_be_rough);
 
-  /// Whether setting `i` of the line is on the grid.
-  [[nodiscard]] bool has(const Site& site, const Line& line, std::size_t i) const;
+  /// Whether setting `i` of the range is on the grid.
+  [[nodiscard]] bool has(const ClusterSetup& setup, const SettingRange& range, std::size_t i) const;
   /// Under the worst of the conditions. REQUIRES: has(). Throws Failure.
   /// If the grid is not measured yet and may be rough, only the `wanted` rates get work.
-  Figures figures(const Site& site, const Line& line, std::size_t i,
+  Figures figures(const ClusterSetup& setup, const SettingRange& range, std::size_t i,
                   const std::vector<sweep::WantedRate>& wanted = {});
   /// Under each condition, with its "KEY=VALUE". REQUIRES: figures() has been called.
-  [[nodiscard]] std::map<std::string, Figures> by_condition(const Site& site,
-                                                            const Line& line) const;
+  [[nodiscard]] std::map<std::string, Figures> by_condition(const ClusterSetup& setup,
+                                                            const SettingRange& range) const;
 
   struct Decision {
     std::optional<Place> place;               ///< Empty if the sweep finds no setting usable.

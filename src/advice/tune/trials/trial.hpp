@@ -10,8 +10,8 @@
 
 #include "flatline/sweep/execute.hpp"
 #include "tune/request/question.hpp"
+#include "tune/settings/cluster_setup.hpp"
 #include "tune/settings/figures.hpp"
-#include "tune/settings/site.hpp"
 
 namespace flatline::study {
 
@@ -64,13 +64,13 @@ TrialOptions options_for(const TuneRequest& request, const Question& question);
 
 /// Tries all settings of the lines. Trials with another `number` meet other worlds. Gives figures
 /// by line and setting; throws Failure.
-std::vector<std::vector<Figures>> try_out(const std::vector<Site>& sites,
-                                          const std::vector<Line>& lines, std::uint64_t number,
-                                          const TrialOptions& options);
+std::vector<std::vector<Figures>> try_out(const std::vector<ClusterSetup>& sites,
+                                          const std::vector<SettingRange>& lines,
+                                          std::uint64_t number, const TrialOptions& options);
 
 /// try_out() with short runs, which give only the detection times.
-std::vector<std::vector<Figures>> time_crashes(const std::vector<Site>& sites,
-                                               const std::vector<Line>& lines,
+std::vector<std::vector<Figures>> time_crashes(const std::vector<ClusterSetup>& sites,
+                                               const std::vector<SettingRange>& lines,
                                                const TrialOptions& options);
 
 }  // namespace flatline::study

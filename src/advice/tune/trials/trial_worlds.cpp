@@ -126,11 +126,11 @@ void set_ordinary_run(Scenario& scenario, bool keeps_length, double share) {
   }
 }
 
-sweep::World trial_world(const Met& met, const std::vector<sweep::Cell>& cells, const TrialRun& run,
-                         const TrialOptions& options) {
+sweep::World trial_world(const WeightedWorld& weighted, const std::vector<sweep::Cell>& cells,
+                         const TrialRun& run, const TrialOptions& options) {
   constexpr std::uint64_t kOtherSeed = 0x9e3779b97f4a7c15ULL;
   constexpr std::int64_t kApart = 1'000'000;
-  const Scenario& given = met.world.scenario;
+  const Scenario& given = weighted.world.scenario;
   const bool is_short = run.purpose == Purpose::timing || run.purpose == Purpose::estimate;
   // News takes longer among all members than in a sample. Only a product has a run for times alone.
   const bool samples_team = options.is_of_product ? run.purpose != Purpose::timing : !is_short;
@@ -142,7 +142,7 @@ sweep::World trial_world(const Met& met, const std::vector<sweep::Cell>& cells, 
   if (run.purpose == Purpose::count_of_links) scenario.world.faults = {};
   world.times_detection = is_short && options.needs_times;
   if (is_short) {
-    set_ordinary_run(scenario, !options.is_of_product && !scenario.evidence, met.share);
+    set_ordinary_run(scenario, !options.is_of_product && !scenario.evidence, weighted.share);
   } else {
     // The crashes that a product has only for timing are no part of its life.
     std::erase_if(scenario.world.faults.random_crashes,
@@ -156,9 +156,9 @@ sweep::World trial_world(const Met& met, const std::vector<sweep::Cell>& cells, 
     if (scenario.evidence)
       wanted = std::max(wanted, std::min(kMostRecords * scenario.evidence->record.seconds(),
                                          kCheapPart * affordable));
-    set_length(scenario, std::min(wanted, affordable), met.share);
+    set_length(scenario, std::min(wanted, affordable), weighted.share);
   }
-  // All trials of a record meet the same faults, because its own uncertainty hides their luck.
+  // All trials of a record get the same faults, because its own uncertainty hides their luck.
   if (!scenario.evidence) scenario.seed += run.number * kOtherSeed;
   for (sweep::Cell& cell : world.cells) {
     // A detector that the search has added has no entry, and its rows need no label of their own.
@@ -183,15 +183,15 @@ double ns_of_node_second(const Scenario& scenario, std::size_t judges) {
          scenario.push.interval.seconds() / static_cast<double>(watched_at_once(scenario));
 }
 
-Method method_for(const std::vector<Site>& sites, const TrialOptions& options) {
+Method method_for(const std::vector<ClusterSetup>& setups, const TrialOptions& options) {
   rare::Reach reach = rare::Reach::all;
   bool is_refused = false;
   double count_ns = 0;
-  for (const Site& site : sites) {
-    for (const Met& met : site.worlds) {
+  for (const ClusterSetup& setup : setups) {
+    for (const WeightedWorld& weighted : setup.worlds) {
       // Only the counts of several hosts add up.
-      if (met.share < 1) return Method::count;
-      const Scenario few = with_few_nodes(met.world.scenario, options.is_of_product);
+      if (weighted.share < 1) return Method::count;
+      const Scenario few = with_few_nodes(weighted.world.scenario, options.is_of_product);
       reach = std::max(reach, rare::reach_in(few));
       is_refused = is_refused || reach != rare::Reach::all || few.evidence;
       count_ns += seconds_to_count(few, Purpose::count, options) * ns_of_node_second(few, 1);
@@ -201,16 +201,16 @@ Method method_for(const std::vector<Site>& sites, const TrialOptions& options) {
   return reach == rare::Reach::all ? Method::estimate : Method::estimate_and_count;
 }
 
-std::vector<std::vector<sweep::World>> trial_worlds(const Site& site,
+std::vector<std::vector<sweep::World>> trial_worlds(const ClusterSetup& setup,
                                                     const std::vector<sweep::Cell>& cells,
                                                     const TrialRun& run,
                                                     const TrialOptions& options) {
   std::vector<std::vector<sweep::World>> out;
-  for (const Met& met : site.worlds) {
-    out.resize(std::max(out.size(), met.condition + 1));
-    std::vector<sweep::World>& hosts = out[met.condition];
-    hosts.push_back(trial_world(met, cells, run, options));
-    // Each host gets its own faults. All sites get the same ones.
+  for (const WeightedWorld& weighted : setup.worlds) {
+    out.resize(std::max(out.size(), weighted.condition + 1));
+    std::vector<sweep::World>& hosts = out[weighted.condition];
+    hosts.push_back(trial_world(weighted, cells, run, options));
+    // Each host gets its own faults. All setups get the same ones.
     hosts.back().scenario.seed += std::uint64_t{hosts.size() - 1} << 32;
   }
   return out;
@@ -233,12 +233,12 @@ bool may_alarm_by_itself(const Scenario& scenario) {
          std::ranges::any_of(list_of(model.faults), may_alarm);
 }
 
-std::string tripping_one_offs(const Site& site, const scenario::JudgedSetting& judged,
+std::string tripping_one_offs(const ClusterSetup& setup, const scenario::JudgedSetting& judged,
                               const std::string& state) {
   std::vector<std::string> names;
-  for (const Met& met : site.worlds) {
-    const scenario::Scenario& scenario = met.world.scenario;
-    const auto tripped = rare::tripped_in_trials(scenario, {judged}, met.world.warm_up);
+  for (const WeightedWorld& weighted : setup.worlds) {
+    const scenario::Scenario& scenario = weighted.world.scenario;
+    const auto tripped = rare::tripped_in_trials(scenario, {judged}, weighted.world.warm_up);
     for (const sim::JudgedRow& row :
          sim::rows_of({judged}, sim::has_several_monitors(scenario.push))) {
       for (const std::string& name : tripped[row.tallied]) {

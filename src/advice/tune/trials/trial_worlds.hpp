@@ -13,8 +13,8 @@ namespace flatline::study {
 /// `judges` settings are judged one by one.
 double ns_of_node_second(const scenario::Scenario& scenario, std::size_t judges);
 
-/// The method that serves all these sites.
-Method method_for(const std::vector<Site>& sites, const TrialOptions& options);
+/// Chooses one method for the rates of false alarms that works in all these setups.
+Method method_for(const std::vector<ClusterSetup>& setups, const TrialOptions& options);
 
 /// What a world is simulated for.
 enum class Purpose : std::uint8_t {
@@ -24,20 +24,21 @@ enum class Purpose : std::uint8_t {
   count_of_links  ///< The same without the faults that the estimate forces.
 };
 
+/// Describes one round of simulation.
 struct TrialRun {
   Purpose purpose = Purpose::timing;
-  std::uint64_t number = 0;  ///< Runs with another number meet other faults.
-  /// For a count: how many share the work, and how many settings are judged one by one.
+  std::uint64_t number = 0;  ///< Runs with another number get other faults.
+  /// A count shares its work among `conditions`, and simulates `judges` settings one by one.
   std::size_t conditions = 1, judges = 1;
 };
 
-/// The worlds of a site with these cells, by condition and host.
-std::vector<std::vector<sweep::World>> trial_worlds(const Site& site,
+/// Builds the worlds of a setup, by condition and host. Each cell is a setting to simulate there.
+std::vector<std::vector<sweep::World>> trial_worlds(const ClusterSetup& setup,
                                                     const std::vector<sweep::Cell>& cells,
                                                     const TrialRun& run,
                                                     const TrialOptions& options);
 
-/// The scenario's own warm-up, or else the one that the world's cells need.
+/// Returns the scenario's own warm-up, or else the one that the world's cells need.
 Duration warm_up_for_cells(const sweep::World& world);
 
 /// Whether the network or a fault can make a false alarm. Crashes cannot.
@@ -45,7 +46,7 @@ bool may_alarm_by_itself(const scenario::Scenario& scenario);
 
 /// The one-off faults that a count leaves out, and that make a false alarm in this state: "stall at
 /// 10m". Empty if there is none.
-std::string tripping_one_offs(const Site& site, const scenario::JudgedSetting& judged,
+std::string tripping_one_offs(const ClusterSetup& setup, const scenario::JudgedSetting& judged,
                               const std::string& state);
 
 }  // namespace flatline::study

@@ -71,16 +71,16 @@ TuneRequest as_simulated(TuneRequest request) {
 }
 
 std::vector<Variant> in_worse_times(const TuneRequest& request, const Question& question,
-                                    const TrialOptions& options, const Step& step) {
+                                    const TrialOptions& options, const TrialSetting& setting) {
   const TuneRequest simulated = as_simulated(request);
   std::vector<Variant> out;
   for (const WorseTime& worse : kWorseTimes) {
-    auto [site, line] = step.placed();
+    auto [setup, range] = setting.setup_and_range();
     bool applies = false;
-    for (Met& met : site.worlds) {
-      Scenario changed = met.world.scenario;
+    for (WeightedWorld& weighted : setup.worlds) {
+      Scenario changed = weighted.world.scenario;
       if (!worse.apply(changed)) continue;
-      met.world.scenario = std::move(changed);
+      weighted.world.scenario = std::move(changed);
       applies = true;
     }
     if (!applies) continue;
@@ -93,8 +93,8 @@ std::vector<Variant> in_worse_times(const TuneRequest& request, const Question& 
     if (own.silences != nullptr) own.silences = &silences;
     SettingEvaluator evaluator(simulated, question, own, Bar::proof);
     const SettingEvaluator::Id id =
-        evaluator.add({step.candidate, std::make_shared<const Site>(std::move(site)),
-                       std::move(line), worse.what});
+        evaluator.add({setting.candidate, std::make_shared<const ClusterSetup>(std::move(setup)),
+                       std::move(range), worse.what});
     out.push_back({worse.what, evaluator.figures(id).detection_p99, evaluator.monthly(id)});
   }
   return out;

@@ -10,9 +10,9 @@ namespace flatline::study {
 /// The request as the simulated world alone answers it, without the user's record or count.
 TuneRequest as_simulated(TuneRequest request);
 
-/// The figures of the step in each worse world, by the method that gives them in the world as it
+/// The figures of the setting in each worse world, by the method that gives them in the world as it
 /// is. Throws Failure.
 std::vector<Variant> in_worse_times(const TuneRequest& request, const Question& question,
-                                    const TrialOptions& options, const Step& step);
+                                    const TrialOptions& options, const TrialSetting& setting);
 
 }  // namespace flatline::study

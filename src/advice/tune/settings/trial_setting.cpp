@@ -1,6 +1,6 @@
-// Builds a Step, which is one setting that can be simulated, from a product, a scenario or --now.
+// Builds a setting that can be simulated from a product, a scenario or --now.
 
-#include "tune/settings/steps.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -87,11 +87,12 @@ void take_pull(const scenario::Scenario& read, sweep::World& world) {
 // Sets the key of the protocol that `name` addresses to the value of a --now. If there is no such
 // key, it returns the existing ones.
 std::optional<std::vector<std::string>> set_in_protocol(const std::string& text,
-                                                        const std::string& name, Site& site) {
+                                                        const std::string& name,
+                                                        ClusterSetup& setup) {
   const auto [typed, value] = key_value(text, "--now");
   const std::string source = "--now " + text;
-  for (Met& met : site.worlds) {
-    scenario::Scenario& scenario = met.world.scenario;
+  for (WeightedWorld& weighted : setup.worlds) {
+    scenario::Scenario& scenario = weighted.world.scenario;
     const bool is_connected = scenario.push.asks && scenario.push.asks->connected;
     // Links and faults may name files, and say nothing of the protocol's settings.
     const auto document = value_or_fail(
@@ -110,30 +111,30 @@ std::optional<std::vector<std::string>> set_in_protocol(const std::string& text,
       scenario.watch = read.watch;
       scenario.team = read.team;
     } else {
-      take_pull(read, met.world);
+      take_pull(read, weighted.world);
     }
-    const std::string axis = site.axes->name_at(places.value().front());
-    // The counter's `fall` is its dial, so it is no part of the site without an axis.
+    const std::string axis = setup.axes->name_at(places.value().front());
+    // The counter's `fall` is its dial, so it is no part of the setup without an axis.
     if (!axis.empty() || name != "/watch/pull/fall")
-      choose_value(site, axis.empty() ? typed : axis, value);
+      choose_value(setup, axis.empty() ? typed : axis, value);
   }
   return std::nullopt;
 }
 
 // Sets what one --now names: a parameter of a detector, the interval, or a key of the protocol.
-// The first cell of the site is today's detector.
-void apply_now_option(const std::string& text, Site& site) {
+// The first cell of the setup is today's detector.
+void apply_now_option(const std::string& text, ClusterSetup& setup) {
   const auto [name, value] = key_value(text, "--now");
-  std::vector<sweep::Cell>& cells = site.worlds.front().world.cells;
+  std::vector<sweep::Cell>& cells = setup.worlds.front().world.cells;
   std::vector<std::string> names;
   for (sweep::Cell& cell : cells) {
     const auto& parameters = cell.judged.info->parameters;
     for (std::size_t i = 0; i < parameters.size(); ++i) {
       names.push_back(parameters[i].name);
       if (parameters[i].name != name) continue;
-      if (!is_counter(site.scenario(), cell.detector)) {
+      if (!is_counter(setup.scenario(), cell.detector)) {
         cell.judged.setting[i] = value_or_fail(detect::parse_value(parameters[i], value), kUsage);
-      } else if (name == "interval" || set_in_protocol(text, "/watch/pull/" + name, site)) {
+      } else if (name == "interval" || set_in_protocol(text, "/watch/pull/" + name, setup)) {
         continue;
       }
       if (&cell != &cells.front()) std::swap(cell, cells.front());
@@ -141,12 +142,12 @@ void apply_now_option(const std::string& text, Site& site) {
     }
   }
   const auto interval = parse_duration(value);
-  if (site.scenario().team) {
-    const auto keys = set_in_protocol(text, name, site);
+  if (setup.scenario().team) {
+    const auto keys = set_in_protocol(text, name, setup);
     if (!keys) return;
     names.insert(names.end(), keys->begin(), keys->end());
   } else if (name == "interval" && interval.ok() && interval.value().ns > 0) {
-    return set_interval(site, interval.value());
+    return set_interval(setup, interval.value());
   }
   const std::string nearest = nearest_name(name, names);
   fail(kUsage,
@@ -169,20 +170,20 @@ std::string set_time(Duration time) {
   return is_whole ? waiting_time(time.seconds()) : report::exact_time(time.seconds(), kAllDigits);
 }
 
-bool Step::is_same(const Step& other) const {
-  return key == other.key && (line || (candidate.setting == other.candidate.setting &&
-                                       candidate.values == other.candidate.values));
+bool TrialSetting::is_same(const TrialSetting& other) const {
+  return key == other.key && (range || (candidate.setting == other.candidate.setting &&
+                                        candidate.values == other.candidate.values));
 }
 
-std::pair<Site, Line> Step::placed() const {
-  if (line) return {*site, *line};
+std::pair<ClusterSetup, SettingRange> TrialSetting::setup_and_range() const {
+  if (range) return {*setup, *range};
   const systems::System& system = *candidate.system;
   const auto document =
       value_or_fail(scenario::Document::parse(system.scenario(), system.name()), kInvalid);
   auto own = value_or_fail(scenario::read_scenario(document, "", read_options()), kInvalid);
   sample_in_proportion(own);
-  std::pair<Site, Line> out{*site, {}};
-  for (Met& met : out.first.worlds) watch_as(system, own, met.world.scenario);
+  std::pair<ClusterSetup, SettingRange> out{*setup, {}};
+  for (WeightedWorld& weighted : out.first.worlds) watch_as(system, own, weighted.world.scenario);
   out.second.judged = own.detectors.front();
   // The scenario of a record has heartbeats, also where the product pings.
   if (own.push.asks && !own.push.asks->connects_anew() && !out.first.scenario().push.asks)
@@ -195,8 +196,8 @@ std::pair<Site, Line> Step::placed() const {
   return out;
 }
 
-scenario::Scenario Step::scenario() const {
-  const auto [at, own] = placed();
+scenario::Scenario TrialSetting::scenario() const {
+  const auto [at, own] = setup_and_range();
   scenario::Scenario out = at.scenario();
   out.sweep = {};
   if (out.team) return out;
@@ -208,30 +209,30 @@ std::vector<detect::Value> dial_values_in(const TuneRequest& request) {
   if (!request.dial_values.empty() || request.base().sweep.axes.size() != 1)
     return request.dial_values;
   const systems::Dial& dial = request.system->dial();
-  const std::vector<Site> sites = sites_of(request);
+  const std::vector<ClusterSetup> setups = sites_of(request);
   std::vector<detect::Value> out;
-  for (const Site& site : sites) {
-    for (const sweep::Cell& cell : site.worlds.front().world.cells) {
-      for (const DetectorKey& key : detector_keys(site.scenario(), cell.detector, cell.judged)) {
-        if (key.name == dial.parameter && site.axes->lists(key.place)) out.push_back(key.value);
+  for (const ClusterSetup& setup : setups) {
+    for (const sweep::Cell& cell : setup.worlds.front().world.cells) {
+      for (const DetectorKey& key : detector_keys(setup.scenario(), cell.detector, cell.judged)) {
+        if (key.name == dial.parameter && setup.axes->lists(key.place)) out.push_back(key.value);
       }
     }
   }
   return out;
 }
 
-std::shared_ptr<const Site> site_of_product(const TuneRequest& request) {
-  std::vector<Site> sites = sites_of(request);
+std::shared_ptr<const ClusterSetup> setup_of_product(const TuneRequest& request) {
+  std::vector<ClusterSetup> setups = sites_of(request);
   // What else is chosen of a product would be missing in what its user pastes.
   if (request.search_interval || request.search_detector || request.search_window ||
-      request.search_between || sites.size() > 1 ||
-      sites.front().worlds.front().world.cells.size() >
+      request.search_between || setups.size() > 1 ||
+      setups.front().worlds.front().world.cells.size() >
           std::max<std::size_t>(1, dial_values_in(request).size()))
     fail(kUsage, fmt::format("for {} tune searches {} only; expected one run for each value of its "
                              "other settings, with --set",
                              request.system->name(), fmt::join(request.system->turned(), " and ")));
-  for (Met& met : sites.front().worlds) met.world.cells.clear();
-  return std::make_shared<const Site>(std::move(sites.front()));
+  for (WeightedWorld& weighted : setups.front().worlds) weighted.world.cells.clear();
+  return std::make_shared<const ClusterSetup>(std::move(setups.front()));
 }
 
 std::string value_in(const systems::System& system, const std::string& setting) {
@@ -256,14 +257,14 @@ NamedValue named_value(const systems::System& system, const std::string& setting
           readable == text + " ms" ? readable : fmt::format("{} ({})", text, readable)};
 }
 
-Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
-             const std::vector<std::string>& turned, const systems::System& today) {
+TrialSetting trial_setting(const systems::System& system, std::shared_ptr<const ClusterSetup> setup,
+                           const std::vector<std::string>& turned, const systems::System& today) {
   Candidate out;
   out.system = system;
   out.detector = system.dial().judge->name;
   out.dial = system.dial_value();
   for (const std::string& name : turned) out.values.push_back(named_value(system, name));
-  // If a count is turned in place of the dial, no step is called a default. Nor is one if the
+  // If a count is turned in place of the dial, no setting is called a default. Nor is one if the
   // product is off by default.
   bool is_default =
       system.dial().off.empty() && std::ranges::count(system.turned(), system.dial().name) > 0;
@@ -284,34 +285,34 @@ Step step_of(const systems::System& system, std::shared_ptr<const Site> site,
   for (const systems::System::Default& one : system.dial_defaults()) {
     if (is_default && one.value == *out.dial) out.default_of = one.whose;
   }
-  return {std::move(out), std::move(site)};
+  return {std::move(out), std::move(setup)};
 }
 
-Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const Line& line,
-             const scenario::JudgedSetting& judged) {
+TrialSetting trial_setting(const TuneRequest& request, std::shared_ptr<const ClusterSetup> setup,
+                           const SettingRange& range, const scenario::JudgedSetting& judged) {
   const detect::DetectorInfo& info = *judged.info;
-  const std::vector<scenario::DetectorEntry>& all = site->scenario().detectors;
-  const std::string& label = line.detector < all.size() ? all[line.detector].label : info.name;
+  const std::vector<scenario::DetectorEntry>& all = setup->scenario().detectors;
+  const std::string& label = range.detector < all.size() ? all[range.detector].label : info.name;
   Candidate out;
   out.detector = info.name;
-  out.setting = {{"interval", format_duration(site->interval())}, {"detector", info.name}};
+  out.setting = {{"interval", format_duration(setup->interval())}, {"detector", info.name}};
   if (std::ranges::count_if(all, [&](const auto& one) { return one.info->name == info.name; }) > 1)
     out.setting.emplace_back("label", label);
-  if (request.search_detector || all.size() > 1 || (!line.dial && site->chosen.empty()))
+  if (request.search_detector || all.size() > 1 || (!range.dial && setup->chosen.empty()))
     out.values.push_back(plain_value("", label));
-  const bool is_of_protocol = is_counter(site->scenario(), line.detector);
-  for (const auto& [name, value] : site->chosen) {
+  const bool is_of_protocol = is_counter(setup->scenario(), range.detector);
+  for (const auto& [name, value] : setup->chosen) {
     const auto time = parse_duration(value);
     // The dial comes last.
-    if (!is_of_protocol || name != site->axes->name_at("/watch/pull/fall"))
+    if (!is_of_protocol || name != setup->axes->name_at("/watch/pull/fall"))
       out.values.push_back(
           plain_value(name, time.ok() ? set_time(time.value()) : scenario::brief(value)));
     if (name != "interval" && name != "detector") out.setting.emplace_back(name, value);
   }
   const auto* window =
       request.search_window ? detect::samples_parameter(info, judged.setting) : nullptr;
-  for (const DetectorKey& key : detector_keys(site->scenario(), line.detector, judged)) {
-    const bool is_varied = (!is_of_protocol && !site->axes->name_at(key.place).empty()) ||
+  for (const DetectorKey& key : detector_keys(setup->scenario(), range.detector, judged)) {
+    const bool is_varied = (!is_of_protocol && !setup->axes->name_at(key.place).empty()) ||
                            (window != nullptr && key.name == window->name);
     if (key.is_dial || is_varied || !key.is_default)
       out.setting.emplace_back(key.name, cell_of_value(key.value));
@@ -322,11 +323,11 @@ Step step_of(const TuneRequest& request, std::shared_ptr<const Site> site, const
     }
   }
   if (out.dial)
-    out.values.push_back(plain_value(info.parameters[*line.dial].name, value_text(*out.dial)));
-  Line own{0, line.detector, judged, out.dial ? line.dial : std::nullopt, {}};
+    out.values.push_back(plain_value(info.parameters[*range.dial].name, value_text(*out.dial)));
+  SettingRange own{0, range.detector, judged, out.dial ? range.dial : std::nullopt, {}};
   if (out.dial) own.values = {*out.dial};
-  std::string key = setting_key(site->chosen, line.detector, judged);
-  return {std::move(out), std::move(site), std::move(own), std::move(key)};
+  std::string key = setting_key(setup->chosen, range.detector, judged);
+  return {std::move(out), std::move(setup), std::move(own), std::move(key)};
 }
 
 std::vector<std::string> now_of(const TuneRequest& request) {
@@ -349,21 +350,22 @@ systems::System with_now(const systems::System& system, const std::vector<std::s
   return std::move(out).value();
 }
 
-Step step_now(const TuneRequest& request) {
+TrialSetting todays_setting(const TuneRequest& request) {
   if (request.system) {
     const systems::System now = with_now(*request.system, now_of(request));
-    return step_of(now, site_of_product(request), now.turned(), now);
+    return trial_setting(now, setup_of_product(request), now.turned(), now);
   }
 
-  Site site = sites_of(request).front();
+  ClusterSetup setup = sites_of(request).front();
   for (const std::string& text : now_of(request)) {
     require_setting(text, "timeout");
-    apply_now_option(text, site);
+    apply_now_option(text, setup);
   }
-  const sweep::Cell first = site.worlds.front().world.cells.front();
-  const Line line{0, first.detector, first.judged, dial_of(*first.judged.info), {}};
-  for (Met& met : site.worlds) met.world.cells.clear();
-  Step out = step_of(request, std::make_shared<const Site>(std::move(site)), line, line.judged);
+  const sweep::Cell first = setup.worlds.front().world.cells.front();
+  const SettingRange range{0, first.detector, first.judged, dial_of(*first.judged.info), {}};
+  for (WeightedWorld& weighted : setup.worlds) weighted.world.cells.clear();
+  TrialSetting out = trial_setting(request, std::make_shared<const ClusterSetup>(std::move(setup)),
+                                   range, range.judged);
   out.candidate.is_now = true;
   return out;
 }

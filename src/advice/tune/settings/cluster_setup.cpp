@@ -1,16 +1,16 @@
-// The single settings of a line.
+// Gives the single settings of a range, and tells what they cost to simulate.
 
-#include "tune/settings/site.hpp"
+#include "tune/settings/cluster_setup.hpp"
 
 namespace flatline::study {
 
-scenario::JudgedSetting Line::setting(std::size_t i) const {
+scenario::JudgedSetting SettingRange::setting(std::size_t i) const {
   scenario::JudgedSetting out = judged;
   if (dial) out.setting[*dial] = values[i];
   return out;
 }
 
-std::vector<detect::Value> Line::allowed(std::vector<detect::Value> wanted) const {
+std::vector<detect::Value> SettingRange::allowed(std::vector<detect::Value> wanted) const {
   if (!where) return wanted;
   scenario::JudgedSetting one = judged;
   std::erase_if(wanted, [&](const detect::Value& value) {
@@ -20,9 +20,9 @@ std::vector<detect::Value> Line::allowed(std::vector<detect::Value> wanted) cons
   return wanted;
 }
 
-bool is_one_line(const scenario::JudgedSetting& judged, std::size_t dial,
-                 const std::vector<detect::Value>& values) {
-  // Who looks now and then, or waits for several heartbeats, is judged by itself.
+bool costs_as_one_value(const scenario::JudgedSetting& judged, std::size_t dial,
+                        const std::vector<detect::Value>& values) {
+  // A detector that checks now and then, or waits for several heartbeats, is judged value by value.
   if (judged.check_every || judged.guard || judged.trust_after > 1) return false;
   std::vector<detect::Setting> ends(2, judged.setting);
   ends[0][dial] = values.front();

@@ -1,4 +1,4 @@
-// Measures the settings of lines. A short run first gives the detection times. Rates are then
+// Measures the settings of ranges. A short run first gives the detection times. Rates are then
 // counted in one long run, or estimated from short waits to long ones until they are too rare to
 // matter.
 
@@ -44,16 +44,16 @@ std::vector<sweep::WantedRate> wanted_rates(const TrialOptions& options, bool is
   return out;
 }
 
-class MeasuredLines {
+class MeasuredRanges {
  public:
-  MeasuredLines(const std::vector<Site>& sites, const std::vector<Line>& lines,
-                std::uint64_t number, const TrialOptions& options)
-      : sites_(sites), lines_(lines), number_(number), options_(options), open_(lines.size()) {
-    for (std::size_t l = 0; l < lines.size(); ++l) {
-      found_.emplace_back(lines[l].size());
-      for (std::size_t i = 0; i < lines[l].size(); ++i) {
-        if (options.grid && options.grid->has(sites[lines[l].site], lines[l], i)) {
-          found_[l][i] = options.grid->figures(sites[lines[l].site], lines[l], i,
+  MeasuredRanges(const std::vector<ClusterSetup>& setups, const std::vector<SettingRange>& ranges,
+                 std::uint64_t number, const TrialOptions& options)
+      : setups_(setups), ranges_(ranges), number_(number), options_(options), open_(ranges.size()) {
+    for (std::size_t l = 0; l < ranges.size(); ++l) {
+      found_.emplace_back(ranges[l].size());
+      for (std::size_t i = 0; i < ranges[l].size(); ++i) {
+        if (options.grid && options.grid->has(setups[ranges[l].setup], ranges[l], i)) {
+          found_[l][i] = options.grid->figures(setups[ranges[l].setup], ranges[l], i,
                                                wanted_rates(options, false));
         } else {
           open_[l].push_back(i);
@@ -68,52 +68,52 @@ class MeasuredLines {
   }
 
   std::vector<std::vector<Figures>> figures() {
-    method_ = method_for(sites_, options_);
-    const ByLine all = open_;
+    method_ = method_for(setups_, options_);
+    const ByRange all = open_;
     if (method_ == Method::count ||
         std::ranges::any_of(open_, [](const auto& values) { return values.size() > 1; })) {
       measure(open_, Purpose::timing, found_);
-      for (std::size_t l = 0; l < lines_.size(); ++l)
+      for (std::size_t l = 0; l < ranges_.size(); ++l)
         std::erase_if(open_[l], [&](std::size_t i) { return is_count_enough(found_[l][i]); });
     }
     if (method_ != Method::estimate) {
       counted_ = found_;
       measure(open_, method_ == Method::count ? Purpose::count : Purpose::count_of_links, counted_);
     }
-    const ByLine unknown = open_;
+    const ByRange unknown = open_;
     if (method_ != Method::count) estimate_in_stages();
     if (method_ != Method::estimate) take_counts(unknown);
-    for (std::size_t l = 0; l < lines_.size(); ++l) {
+    for (std::size_t l = 0; l < ranges_.size(); ++l) {
       for (const std::size_t i : all[l])
-        hold_against_evidence(found_[l][i], sites_.front().scenario(), options_);
+        hold_against_evidence(found_[l][i], setups_.front().scenario(), options_);
     }
     return std::move(found_);
   }
 
  private:
-  using ByLine = std::vector<std::vector<std::size_t>>;  // places of values
+  using ByRange = std::vector<std::vector<std::size_t>>;  // places of values
   using AllFigures = std::vector<std::vector<Figures>>;
 
   static constexpr std::uint64_t kAnotherLook = 1 << 16;  // beyond the numbers of all trials
 
-  static bool is_empty(const ByLine& values) {
+  static bool is_empty(const ByRange& values) {
     return std::ranges::all_of(values, [](const auto& own) { return own.empty(); });
   }
 
-  // An estimate takes longer the longer a setting waits. So a line is estimated in stages, and only
-  // until its false alarms are too rare to have a figure.
+  // An estimate takes longer the longer a setting waits. So a range is estimated in stages, and
+  // only until its false alarms are too rare to have a figure.
   void estimate_in_stages() {
-    for (ByLine stage = next_stage(); !is_empty(stage); stage = next_stage()) {
+    for (ByRange stage = next_stage(); !is_empty(stage); stage = next_stage()) {
       measure(stage, Purpose::estimate, found_);
       if (options_.is_final && !options_.is_of_product) pool_undecided(stage);
-      for (std::size_t l = 0; l < lines_.size(); ++l) {
+      for (std::size_t l = 0; l < ranges_.size(); ++l) {
         if (!stage[l].empty()) bound_slower_ones(l, stage[l].back());
       }
     }
   }
 
-  void take_counts(const ByLine& values) {
-    for (std::size_t l = 0; l < lines_.size(); ++l) {
+  void take_counts(const ByRange& values) {
+    for (std::size_t l = 0; l < ranges_.size(); ++l) {
       for (const std::size_t i : values[l])
         take_count(found_[l][i], counted_[l][i], method_, *options_.targets);
     }
@@ -139,7 +139,7 @@ class MeasuredLines {
 
   // The count of such faults depends on the length of the run.
   [[nodiscard]] bool has_set_times() const {
-    return rare::last_set_time(sites_.front().scenario()).ns > 0;
+    return rare::last_set_time(setups_.front().scenario()).ns > 0;
   }
 
   [[nodiscard]] bool keeps_limits(const Figures& one, bool only_of_rates) const {
@@ -151,27 +151,27 @@ class MeasuredLines {
     return true;
   }
 
-  // Whether a setting of the grid on another line meets all targets, and is faster.
+  // Whether a setting of the grid in another range meets all targets, and is faster.
   [[nodiscard]] bool is_beaten(std::size_t l, std::size_t i) const {
     const auto beats = [&](const Figures& one) {
       return one.is_swept && !one.always_suspects && one.detection_p99.mean &&
              keeps_limits(one, false) && one.detection_p99.mean < found_[l][i].detection_p99.mean &&
              one.detection_mean.mean < found_[l][i].detection_mean.mean;
     };
-    for (std::size_t other = 0; other < lines_.size() && needs_only_verdict(options_); ++other) {
-      if (other != l && lines_[other].site == lines_[l].site &&
+    for (std::size_t other = 0; other < ranges_.size() && needs_only_verdict(options_); ++other) {
+      if (other != l && ranges_[other].setup == ranges_[l].setup &&
           std::ranges::any_of(found_[other], beats))
         return true;
     }
     return false;
   }
 
-  ByLine next_stage() {
+  ByRange next_stage() {
     constexpr double kFirstIntervals = 24, kLonger = 3;
-    ByLine stage(lines_.size());
-    for (std::size_t l = 0; l < lines_.size(); ++l) {
+    ByRange stage(ranges_.size());
+    for (std::size_t l = 0; l < ranges_.size(); ++l) {
       std::vector<std::size_t>& open = open_[l];
-      // A line that is still too noisy where it falls behind cannot win. Its counts will do.
+      // A range that is still too noisy where it falls behind cannot win. Its counts will do.
       if (const std::size_t i = open.empty() ? 0 : open.front();
           i > 0 && is_beaten(l, i - 1) && is_too_noisy(found_[l][i - 1], 1))
         open.clear();
@@ -179,8 +179,9 @@ class MeasuredLines {
       const auto detection_s = [&](std::size_t i) {
         return found_[l][i].detection_mean.mean.value_or(1e300);
       };
-      const double reach = std::max(kFirstIntervals * sites_[lines_[l].site].interval().seconds(),
-                                    kLonger * detection_s(open.front()));
+      const double reach =
+          std::max(kFirstIntervals * setups_[ranges_[l].setup].interval().seconds(),
+                   kLonger * detection_s(open.front()));
       const auto end =
           std::ranges::find_if(open, [&](std::size_t i) { return detection_s(i) > reach; });
       stage[l].assign(open.begin(), end);
@@ -190,10 +191,10 @@ class MeasuredLines {
   }
 
   // Pools further estimates for the settings whose interval holds the limit.
-  void pool_undecided(ByLine stage) {
+  void pool_undecided(ByRange stage) {
     constexpr int kFurtherLooks = 4;
     for (int look = 0; look < kFurtherLooks; ++look) {
-      for (std::size_t l = 0; l < lines_.size(); ++l) {
+      for (std::size_t l = 0; l < ranges_.size(); ++l) {
         std::erase_if(stage[l], [&](std::size_t i) {
           const qos::Estimate& rate = found_[l][i].monthly;
           return !is_worth_pooling(found_[l][i]) || rate.lo > options_.monthly ||
@@ -204,14 +205,14 @@ class MeasuredLines {
       number_ += kAnotherLook;
       AllFigures again = found_;
       measure(stage, Purpose::estimate, again);
-      for (std::size_t l = 0; l < lines_.size(); ++l) {
+      for (std::size_t l = 0; l < ranges_.size(); ++l) {
         for (const std::size_t i : stage[l])
           pool(found_[l][i], std::move(again[l][i]), *options_.targets);
       }
     }
   }
 
-  // Whether a far faster value of the line keeps the limits, so that nobody would take `last`.
+  // Whether a far faster value of the range keeps the limits, so that nobody would take `last`.
   [[nodiscard]] bool is_far_too_slow(std::size_t l, std::size_t last) const {
     constexpr double kFarFaster = 8;
     const auto suffices = [&](const Figures& one) {
@@ -239,39 +240,39 @@ class MeasuredLines {
 
   // Where the figures of a cell belong.
   struct Origin {
-    std::size_t line = 0, value = 0;
+    std::size_t range = 0, value = 0;
     double of_cluster = 1;  // the watched nodes over those that are simulated
     bool is_first = true;   // of the conditions
   };
 
-  void measure(const ByLine& wanted, Purpose purpose, AllFigures& out) const {
+  void measure(const ByRange& wanted, Purpose purpose, AllFigures& out) const {
     TrialRun run{purpose, number_, 0};
-    std::vector<std::vector<Origin>> of_site(sites_.size());
-    for (std::size_t l = 0; l < lines_.size(); ++l) {
-      for (const std::size_t i : wanted[l]) of_site[lines_[l].site].push_back({l, i});
+    std::vector<std::vector<Origin>> of_setup(setups_.size());
+    for (std::size_t l = 0; l < ranges_.size(); ++l) {
+      for (const std::size_t i : wanted[l]) of_setup[ranges_[l].setup].push_back({l, i});
     }
-    for (std::size_t s = 0; s < sites_.size(); ++s)
-      run.conditions += of_site[s].empty() ? 0 : sites_[s].worlds.back().condition + 1;
+    for (std::size_t s = 0; s < setups_.size(); ++s)
+      run.conditions += of_setup[s].empty() ? 0 : setups_[s].worlds.back().condition + 1;
     std::vector<std::vector<sweep::World>> groups;
     std::vector<Origin> origins;
-    for (std::size_t s = 0; s < sites_.size(); ++s) {
-      if (of_site[s].empty()) continue;
+    for (std::size_t s = 0; s < setups_.size(); ++s) {
+      if (of_setup[s].empty()) continue;
       std::vector<sweep::Cell> cells;
       run.judges = 0;
-      for (const Origin& one : of_site[s]) {
-        const Line& line = lines_[one.line];
-        cells.push_back({line.detector, line.setting(one.value)});
-        run.judges += line.each_costs || one.value == wanted[one.line].front() ? 1U : 0U;
+      for (const Origin& one : of_setup[s]) {
+        const SettingRange& range = ranges_[one.range];
+        cells.push_back({range.detector, range.setting(one.value)});
+        run.judges += range.each_costs || one.value == wanted[one.range].front() ? 1U : 0U;
       }
       std::size_t condition = 0;
-      for (std::vector<sweep::World>& hosts : trial_worlds(sites_[s], cells, run, options_)) {
-        const scenario::Scenario& whole = sites_[s].worlds[condition].world.scenario;
+      for (std::vector<sweep::World>& hosts : trial_worlds(setups_[s], cells, run, options_)) {
+        const scenario::Scenario& whole = setups_[s].worlds[condition].world.scenario;
         // The hosts of a record are simulated one by one, and their rates add up.
         const double of_cluster =
             (whole.evidence ? options_.nodes : static_cast<double>(watched_in_all(whole))) /
             static_cast<double>(watched_at_once(hosts.front().scenario));
-        for (const Origin& one : of_site[s])
-          origins.push_back({one.line, one.value, of_cluster, condition == 0});
+        for (const Origin& one : of_setup[s])
+          origins.push_back({one.range, one.value, of_cluster, condition == 0});
         groups.push_back(std::move(hosts));
         ++condition;
       }
@@ -282,7 +283,7 @@ class MeasuredLines {
     for (std::size_t c = 0; c < all.size(); ++c) {
       if (purpose == Purpose::timing) all[c].method = Method::short_count;
       all[c].is_repeatable =
-          all[c].method != Method::short_count && !sites_.front().scenario().evidence;
+          all[c].method != Method::short_count && !setups_.front().scenario().evidence;
       take(origins[c], std::move(all[c]), out);
     }
   }
@@ -303,20 +304,20 @@ class MeasuredLines {
   }
 
   void take(const Origin& origin, Figures here, AllFigures& out) const {
-    here.interval = sites_[lines_[origin.line].site].interval();
+    here.interval = setups_[ranges_[origin.range].setup].interval();
     for (std::size_t t = 0; t < here.asked.size(); ++t) {
       if ((*options_.targets)[t].of_cluster())
         here.asked[t] = qos::times(here.asked[t], origin.of_cluster);
     }
-    Figures& known = out[origin.line][origin.value];
+    Figures& known = out[origin.range][origin.value];
     origin.is_first ? void(known = std::move(here)) : take_worst(known, here);
   }
 
-  const std::vector<Site>& sites_;
-  const std::vector<Line>& lines_;
+  const std::vector<ClusterSetup>& setups_;
+  const std::vector<SettingRange>& ranges_;
   std::uint64_t number_;
   const TrialOptions& options_;
-  ByLine open_;  // the values that have no rates yet
+  ByRange open_;  // the values that have no rates yet
   Method method_ = Method::estimate;
   AllFigures found_, counted_;
 };
@@ -347,16 +348,16 @@ TrialOptions options_for(const TuneRequest& request, const Question& question) {
   return options;
 }
 
-std::vector<std::vector<Figures>> try_out(const std::vector<Site>& sites,
-                                          const std::vector<Line>& lines, std::uint64_t number,
-                                          const TrialOptions& options) {
-  return MeasuredLines(sites, lines, number, options).figures();
+std::vector<std::vector<Figures>> try_out(const std::vector<ClusterSetup>& setups,
+                                          const std::vector<SettingRange>& ranges,
+                                          std::uint64_t number, const TrialOptions& options) {
+  return MeasuredRanges(setups, ranges, number, options).figures();
 }
 
-std::vector<std::vector<Figures>> time_crashes(const std::vector<Site>& sites,
-                                               const std::vector<Line>& lines,
+std::vector<std::vector<Figures>> time_crashes(const std::vector<ClusterSetup>& setups,
+                                               const std::vector<SettingRange>& ranges,
                                                const TrialOptions& options) {
-  return MeasuredLines(sites, lines, 0, options).times();
+  return MeasuredRanges(setups, ranges, 0, options).times();
 }
 
 }  // namespace flatline::study
