@@ -1,27 +1,19 @@
-// The phrases that the answers of `tune` and `check` share.
+// Names a setting and words its figures, for the answers of `tune` and `check`.
 
 #include "flatline/tune/advice_words.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
-#include "flatline/study/chain.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/product.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "results/consequence.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/shown_figures.hpp"
-#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {
@@ -117,87 +109,6 @@ std::string facts_of(const Advice& advice, const Candidate& candidate) {
   return fmt::format("{} and survives a pause of {}{}", detects,
                      survives_text(candidate.survives_s),
                      outage ? ", or an outage of its store of " + survives_text(outage) : "");
-}
-
-std::string shipped_text(const systems::System& system) {
-  const std::vector<detect::Value> values = system.shipped()->values;
-  // A product that writes a time as a bare number of milliseconds has its range written so too.
-  const NamedValue own = named_value(system, system.dial().name);
-  const bool is_bare =
-      own.full != own.brief && parse_number(own.brief).value() > 2 * size_of(system.dial_value());
-  const auto text = [&](const detect::Value& value) {
-    const auto* time = std::get_if<Duration>(&value);
-    return is_bare ? system.written(value) : time != nullptr ? set_time(*time) : said(value);
-  };
-  return values.size() == 1 ? text(values.front())
-                            : text(values.front()) + " to " + text(values.back());
-}
-
-std::string own_figures(const systems::System& system) {
-  constexpr std::size_t kLongestCommand = layout::kUsualWidth - 2;
-  const OwnRecord own = own_record(system);
-  std::string command =
-      fmt::format("{} | flatline tune - --system {}",
-                  own.command.substr(0, own.command.rfind(" > ")), for_shell(system.argument()));
-  if (own.command.empty() || command.size() > kLongestCommand)
-    command = fmt::format("flatline tune {} --system {}", own.file, for_shell(system.argument()));
-  if (command.size() > kLongestCommand)
-    command = "flatline tune LOG --system " + for_shell(system.argument());
-  if (own.file.ends_with(".csv"))
-    return "For your own figures, log time and sender of each heartbeat:  " + command;
-  return "For your own figures:  " + command;
-}
-
-void explain_product(const Advice& advice, report::ChartPage& page) {
-  const systems::System& system = *advice.system();
-  const auto add = [&](const char* heading, std::vector<std::string> paragraphs) {
-    std::erase(paragraphs, "");
-    if (!paragraphs.empty()) page.sections.push_back({heading, std::move(paragraphs), false});
-  };
-  std::vector<std::string> cure = cure_of(system);
-  for (std::string& sentence : cure) sentence.erase(0, sentence.find_first_not_of(' '));
-  add("Causes and costs of false alarms", cure);
-  if (const auto shipped = system.shipped())
-    add("What makers ship",
-        {fmt::format("{}: {}. {}", system.dial().name, shipped_text(system), shipped->note),
-         fmt::format("Sources: {}.", fmt::join(shipped->sources, ". "))});
-  if (!advice.keeps()) add("Rollout", {system.rollout()});
-  const OwnRecord own = own_record(system);
-  if (!advice.record && !own.command.empty())
-    add("Your own figures", {fmt::format("Run {}, and then flatline tune {} --system {}.",
-                                         own.command, own.file, for_shell(system.argument()))});
-  add("Not simulated", {fmt::format("{}", fmt::join(system.not_simulated(), " "))});
-  add("Sources", {fmt::format("{}.", fmt::join(system.sources(), ". "))});
-  if (!advice.is_explained && !advice.is_on_page) return;
-  const std::size_t tables = page.tables.size();
-  add_chain(system, chain_of(system), page);
-  if (page.tables.size() > tables) page.tables.back().is_aside = true;
-}
-
-bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
-                const std::vector<std::string>& remarks) {
-  // One line is left for the hint at --why, and one for the prompt.
-  constexpr std::ptrdiff_t kLines = 22, kMostRemarks = 3;
-  std::ptrdiff_t remarked = 0;
-  for (const std::string& remark : remarks)
-    remarked += std::ranges::count(report::wrapped(remark, 0), '\n');
-  std::vector<std::string> all = page.summary;
-  all.insert(all.end(), page.closing.begin(), page.closing.end());
-  const auto fits = [&] {
-    return std::ranges::count(report::plain_text(page), '\n') + std::min(remarked, kMostRemarks) <=
-           kLines;
-  };
-  report::TextSection moved{"More on this answer", {}, false};
-  for (const std::string& sentence : spare) {
-    if (fits()) break;
-    if (std::erase(page.summary, sentence) + std::erase(page.closing, sentence) > 0)
-      moved.paragraphs.push_back(sentence);
-  }
-  std::ranges::stable_sort(moved.paragraphs, {}, [&](const std::string& one) {
-    return std::ranges::find(all, one) - all.begin();
-  });
-  if (!moved.paragraphs.empty()) page.sections.insert(page.sections.begin(), std::move(moved));
-  return fits();
 }
 
 }  // namespace flatline::study
