@@ -130,6 +130,7 @@ class ConclusionWriter {
     const GridDetector& detector = grid_.detectors[point.detector];
     std::string every;
     std::vector<std::string> knobs;
+    bool is_timeout_first = false;
     for (const std::size_t p : detector.named) {
       const GridValue& value = grid_.value_of(point, p);
       if (value.said.empty()) continue;
@@ -138,13 +139,14 @@ class ConclusionWriter {
         every = (facts_about(grid_).pull ? "Ping every " : "Send every ") +
                 exact_value(grid_, p, value);
       } else {
+        if (knobs.empty()) is_timeout_first = knob == "timeout";
         knobs.push_back(knob == "timeout" || knob == "wait"
                             ? "a " + knob + " of " + exact_value(grid_, p, value)
                             : knob_name(grid_, p, value));
       }
     }
     const std::string with = joined(knobs, " and ");
-    if (detector.name == "fixed_timeout" && with.starts_with("a timeout"))
+    if (detector.name == "fixed_timeout" && is_timeout_first)
       return every.empty() ? "Use " + with : every + ", with " + with;
     return (every.empty() ? "Use " : every + ", and use ") + detector_said(detector) +
            (with.empty() ? "" : " with " + with);
