@@ -9,6 +9,7 @@ import os
 import re
 import shlex
 import subprocess
+from dataclasses import dataclass, replace
 
 from advice_cases import Case, Drawing, kind_of
 from program import WIDE, ProgramTest, main
@@ -17,6 +18,8 @@ from tiers import slow
 USUAL_SEEDS = (1002, 1008, 1013)
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
 LONGEST_PROPOSAL_S = 30
+ALLOWANCE = 1.01
+REFUSED = 3
 COMMAND = r"flatline ((?:tune|sweep|run|report) (?:\S+\.json|out\d+).*)"
 OPTION = r"--(?:until-decided|(?:set|axis|down-to|duration|replications|search) (?:'[^']*'|\"[^\"]*\"|\S*[^\s.,;:)]))"
 
@@ -31,8 +34,36 @@ def comparable(key, value):
 
 def setting_in(detector, pairs, keys):
     """The values of `keys`, however their axes are spelled. A later pair wins."""
-    values = {re.split(r"[./]", name)[-1].removesuffix("_s"): value for name, value in pairs if value != ""}
+    values = {re.split(r"[./]", name)[-1].removesuffix("_s"): value for name, value in pairs if value not in ("", None)}
     return {"detector": detector, **{key: comparable(key, values[key]) for key in sorted(keys) if key in values}}
+
+
+def setting_of_row(row, case):
+    return setting_in(row["kind"], reversed(row.items()), case.keys)
+
+
+def verdict_of(row):
+    """The verdict of a row without one-off faults, as `tune` gives it."""
+    return row.get("targets_recurring") or row["targets"]
+
+
+def with_allowance(case):
+    """The case in which `sweep` allows as much time as `tune` does."""
+    options = list(case.options)
+    at = options.index("--within") + 1
+    measure, colon, limit = options[at].rpartition(":")
+    options[at] = f"{measure}{colon}{ALLOWANCE * float(comparable('within', limit)):.9g}s"
+    return replace(case, options=options)
+
+
+@dataclass
+class Swept:
+    text: str
+    choice: dict  # from conclusion.json
+    setting: dict  # of the choice
+
+    def answer(self):
+        return self.setting, self.choice["targets"]
 
 
 class FollowAdvice(ProgramTest):
@@ -53,14 +84,13 @@ class FollowAdvice(ProgramTest):
         return f"out{self.folders}"
 
     def sweep(self, file, case, *options):
-        """The text, the choice in conclusion.json, and its setting."""
         out = self.new_folder()
         text = self.answer("sweep", file, *case.options, *options, "--summary", "--out", out).out
         choice = json.loads((self.folder / out / "conclusion.json").read_text())["choice"]
         self.assertIsNotNone(choice, "sweep names no setting")
         with open(self.folder / out / "cells.csv", newline="") as cells:
             row = next(row for row in csv.DictReader(cells) if int(row["cell"]) == choice["cell"])
-        return text, choice, setting_in(row["kind"], reversed(row.items()), case.keys)
+        return Swept(text, choice, setting_of_row(row, case))
 
     def follow_proposals(self, text, command):
         """Runs each command that the text names, and `command` with each option that it names."""
@@ -76,25 +106,43 @@ class FollowAdvice(ProgramTest):
             except subprocess.TimeoutExpired:  # A far longer run may be good advice, and a refusal comes at once.
                 self.cut_short.append(shlex.join(words))
 
-    def check_tune(self, file, case, text, choice, setting):
+    def can_estimate(self, file):
+        done = self.flatline("run", file, "--down-to", "1/day", "--jobs", "1", "--out", self.new_folder())
+        self.assertIn(done.code, (0, 10, REFUSED), f"exit code {done.code} from run --down-to: {done.err[-300:]}")
+        return done.code != REFUSED
+
+    def check_tune(self, file, case, swept):
+        """`tune` answers as a sweep with the same allowance and the same method does."""
         tuned = json.loads(self.answer("tune", file, *case.options, "--format", "json").out)
+        own = setting_in(tuned["setting"]["detector"], tuned["setting"].items(), case.keys), tuned["verdict"]
         if any(target["by_allowance"] for target in tuned["targets"]):
-            return
-        if (choice["targets"] == "undecided" or "may be quieter" in text) and "down_to" not in case.scenario:
-            # tune goes on where the count proves nothing: with the estimate, or else with a longer count.
-            if self.flatline("run", file, "--down-to", "1/day", "--jobs", "1", "--out", self.new_folder()).code == 0:
-                _, choice, setting = self.sweep(file, case, "--down-to", "1/year")
-            elif tuned["verdict"] != "undecided":
-                return
-        own = setting_in(tuned["setting"]["detector"], tuned["setting"].items(), case.keys)
-        self.assertTrue((own, tuned["verdict"]) == (setting, choice["targets"]),
-                        f"tune: {own} {tuned['verdict']}, sweep: {setting} {choice['targets']}")
+            case = with_allowance(case)
+            swept = self.sweep(file, case)
+        # Where the count proves nothing, tune goes on with the estimate, or else with a longer count.
+        is_open = swept.choice["targets"] == "undecided" or "may be quieter" in swept.text
+        counts_longer = is_open and "down_to" not in case.scenario
+        if counts_longer and self.can_estimate(file):
+            swept, counts_longer = self.sweep(file, case, "--down-to", "1/year"), False
+        if counts_longer and tuned["verdict"] != "undecided":
+            self.check_longer_count(file, case, *own, swept)
+        else:
+            self.assertEqual(own, swept.answer(), f"tune: {own}, sweep: {swept.answer()}")
+
+    def check_longer_count(self, file, case, setting, verdict, swept):
+        """A longer count may decide what the sweep leaves open, but may not reverse what the sweep has proved."""
+        rows = json.loads(self.answer("sweep", file, *case.options, "--format", "json", "--out", self.new_folder()).out)
+        verdicts = [verdict_of(row) for row in rows if setting_of_row(row, case) == setting]
+        self.assertTrue(any(verdicts), f"sweep does not judge {setting}, which tune names")
+        if verdict == "met":
+            self.assertNotIn("missed", verdicts, f"tune meets the targets with {setting}, but sweep misses them")
+        else:
+            self.assertNotEqual(swept.choice["targets"], "met", f"tune: {verdict}, sweep: {swept.answer()}")
 
     def check_run(self, file, case, choice):
         """`met` and `missed` each need a whole 95 % interval, so chance all but never gives both."""
         assignments = [word for one in choice["set"] for word in ("--set", one)]
         rows = json.loads(self.answer("run", file, *case.options, *assignments, "--format", "json").out)
-        verdicts = [row.get("targets_recurring") or row["targets"] for row in rows if row["label"] == choice["label"]]
+        verdicts = [verdict_of(row) for row in rows if row["label"] == choice["label"]]
         self.assertTrue(any(verdicts), f"run judges no row {choice['label']}")
         if choice["targets"] == "met":
             self.assertNotIn("missed", verdicts, f"run misses with {choice['set']}")
@@ -118,13 +166,11 @@ class FollowAdvice(ProgramTest):
                        [Drawing(seed, is_respelled).case() for is_respelled in (False, True)])
         file = self.write(f"s{seed}.json", {**case.scenario, "seed": seed})
         other_file = self.write(f"other {seed}.json", {**other.scenario, "seed": seed})
-        text, choice, setting = self.sweep(file, case)
-        other_text, other_choice, other_setting = self.sweep(other_file, other)
-        self.assertTrue((setting, choice["targets"]) == (other_setting, other_choice["targets"]),
-                        f"{setting} {choice['targets']}, but respelled {other_setting} {other_choice['targets']}")
-        self.check_tune(other_file, other, other_text, other_choice, other_setting)
-        self.follow_proposals(text, ["sweep", file, *case.options])
-        self.check_run(file, case, choice)
+        swept, respelled = self.sweep(file, case), self.sweep(other_file, other)
+        self.assertEqual(swept.answer(), respelled.answer(), f"{swept.answer()}, but respelled {respelled.answer()}")
+        self.check_tune(other_file, other, respelled)
+        self.follow_proposals(swept.text, ["sweep", file, *case.options])
+        self.check_run(file, case, swept.choice)
 
     @slow
     def test_the_advice_can_be_followed(self):
