@@ -127,7 +127,8 @@ class SettingEvaluator {
   bool has_only_counted_bound(Id id, std::size_t target);
   bool bounds_network(Id quicker, Id id);
   const Figures& network(Id id);
-  qos::Estimate assumed_rate(Id id, const std::string& state, const scenario::Scenario& pauses);
+  qos::Estimate assumed_rate(Id id, const std::string& state,
+                             const scenario::Scenario& with_pauses);
   const qos::Estimate& assumed_rate(Id id);
   double unseen_rate(Id id);
   const ByMachines& assumed_on_machines(Id id, const systems::System& system);
