@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -137,9 +138,11 @@ class Timeline {
   /// The next interval, or nothing.
   std::optional<Interval> next();
 
-  [[nodiscard]] bool empty() const { return sources_.empty(); }
+  [[nodiscard]] bool empty() const { return sources_.empty() && !late_; }
 
  private:
+  friend struct LateFaults;
+  std::function<std::optional<Interval>()> late_;  // takes the place of the sources
   std::vector<IntervalSource> sources_;
   std::vector<std::optional<Interval>> heads_;
   SimInstant until_ = SimInstant::never();
@@ -211,6 +214,7 @@ class RouteShift;
 class Backlog;
 class Clock;
 class Steering;
+struct LateFaults;
 struct Process;
 
 /// Every law of every fault, compiled, and whom each strikes.
@@ -257,6 +261,7 @@ class Truth {
   [[nodiscard]] SimInstant last_stall() const;
 
  private:
+  friend struct LateFaults;
   [[nodiscard]] IntervalSource source_of(const Process& process, const std::string& stream) const;
   // A stall or partition at set times; `entry` is its place in the model.
   [[nodiscard]] IntervalSource source_of(const void* entry, const std::string& stream,
@@ -271,6 +276,7 @@ class Truth {
   SimInstant end_ = SimInstant::never();
   std::shared_ptr<const FaultLaws> laws_;
   Steering* steering_ = nullptr;
+  const LateFaults* late_ = nullptr;
 };
 
 }  // namespace flatline::world

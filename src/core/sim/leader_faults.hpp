@@ -1,8 +1,9 @@
 // Finds the members that the faults on "leader" strike in one replication.
 //
 // Links and timelines look ahead, so they must know their faults from the start. But a fault does
-// not change what happens before it. So the run is simulated up to each such fault in turn, and
-// then has only ordinary faults.
+// not change what happens before it. So a first run guesses the victims as it goes, and a second
+// one with these victims confirms them up to the first wrong guess. Both repeat until all are
+// known.
 #pragma once
 
 #include <atomic>
@@ -25,7 +26,7 @@ std::unique_ptr<const AimedWorld> aim_at_leaders(const PreparedWorld& world,
                                                  std::uint32_t replication,
                                                  const std::atomic<bool>* stop);
 
-/// How many runs of the whole duration aim_at_leaders() is worth.
+/// How many runs of the whole duration aim_at_leaders() is usually worth.
 double runs_to_aim(const scenario::Scenario& scenario);
 
 /// The time of the first fault on the leader, if some replication has had no leader by then.

@@ -9,6 +9,7 @@ Timeline::Timeline(std::vector<IntervalSource> sources, SimInstant until)
 }
 
 std::optional<Interval> Timeline::next() {
+  if (late_) return late_();
   std::optional<Interval> merged;
   for (;;) {
     std::size_t first = heads_.size();

@@ -6,6 +6,7 @@
 #include "flatline/world/extra_delay.hpp"
 #include "flatline/world/steering.hpp"
 #include "flatline/world/timeline.hpp"
+#include "world/late_faults.hpp"
 #include "world/laws.hpp"
 #include "world/process.hpp"
 #include "world/roster.hpp"
@@ -237,10 +238,14 @@ std::vector<IntervalSource> Truth::stall_sources(NodeId node, bool shared_only) 
 }
 
 Timeline Truth::crashes(NodeId node) const {
+  if (late_ != nullptr && late_->has_crashes)
+    return late_->joined([node](const Truth& one) { return one.crashes(node); });
   return Timeline(crash_sources(node, false));
 }
 
 Timeline Truth::stalls(NodeId node) const {
+  if (late_ != nullptr && late_->has_stalls)
+    return late_->joined([node](const Truth& one) { return one.stalls(node); });
   std::vector<IntervalSource> sources = stall_sources(node, false);
   append(sources, crash_sources(node, true));
   return Timeline(std::move(sources), last_stall());
@@ -251,6 +256,8 @@ Timeline Truth::host_stalls(NodeId node) const {
 }
 
 Timeline Truth::partitions(NodeId from, NodeId to) const {
+  if (late_ != nullptr && late_->has_partitions)
+    return late_->joined([from, to](const Truth& one) { return one.partitions(from, to); });
   std::vector<IntervalSource> sources;
   for (std::size_t i = 0; i < laws_->scheduled_partitions.size(); ++i) {
     if (!laws_->scheduled_partitions[i].lies_between(from, to)) continue;

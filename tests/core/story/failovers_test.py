@@ -2,6 +2,7 @@
 """Faults that name the leader, how answers judge a failover, and the rules that real programs follow after a cut."""
 
 import json
+import os
 
 from program import ProgramTest, digest, flowing, main
 from tiers import slow
@@ -51,6 +52,18 @@ class NamedLeader(Failovers):
                     if is_before and "leader" in change["event"]:
                         leading, last = leading ^ {change["node"]}, change["node"]
                 self.assertIn(one["node"], leading or {last}, (seed, one))
+
+    @slow
+    def test_many_faults_of_the_leader_take_as_long_each_as_few(self):
+        def cpu_s(fault, times):
+            (kind, keys), = fault.items()
+            repeated = {kind: {**keys, "at": "30s", "every": "1m", "times": times}}
+            before = os.times().children_user
+            self.rows(team(RAFT, repeated, duration=f"{times + 1}m", link={"transport": "tcp", "loss": 0.01}))
+            return os.times().children_user - before
+        # A run from the start for each fault would take 100 times as long. The limit leaves room for a busy machine.
+        for fault in CUT, {"crash": {"node": "leader", "recover_after": "20s"}}:
+            self.assertLess(cpu_s(fault, 300), 30 * cpu_s(fault, 30) + 1)
 
     def test_the_story_has_the_majority_and_the_return(self):
         rows = self.first_chapter(team(RAFT, CUT))

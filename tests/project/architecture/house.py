@@ -98,7 +98,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp",
           "tune/output/reasons.hpp",
           "tune/output/spare_sentences.hpp", "tune/request/set_values.hpp", "world/connection.hpp",
-          "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp",
+          "world/late_faults.hpp", "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp",
           "sim/check_exchange.hpp", "sweep/counted_checks.hpp", "scenario/axis_places.hpp",
           "study/starter_watch.hpp", "report/text/fitted_rows.hpp", "report/choice/contenders.hpp",
           "explain/alarm.hpp", "report/html/shown_alarm.hpp", "sim/retrace.hpp", "study/listed_alarm.hpp",

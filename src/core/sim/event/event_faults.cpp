@@ -37,9 +37,12 @@ void EventEngine::next_gray(std::uint32_t place) {
 }
 
 void EventEngine::handle_fault(std::uint32_t place, Fault fault) {
+  // See world::LateFaults.
+  const auto is_mark = [](const world::Interval& one) { return one.start == one.end; };
   switch (fault) {
     case Fault::crash:
-      if (!nodes_[place].up) return next_crash(place);
+      if (!nodes_[place].up || is_mark(nodes_[place].background->crash_now))
+        return next_crash(place);
       // The crashes of a steered run are not as frequent or as long as the scenario's.
       crash(place, stage_->truth.steering() == nullptr);
       schedule_fault(place, Fault::recover, nodes_[place].background->crash_now.end);
@@ -49,6 +52,7 @@ void EventEngine::handle_fault(std::uint32_t place, Fault fault) {
       next_crash(place);
       break;
     case Fault::stall:
+      if (is_mark(nodes_[place].background->stall_now)) return next_stall(place);
       stall(place);
       break;
     case Fault::wake:
