@@ -295,7 +295,8 @@ void add_extremes(Setup& setup) {
   std::vector<Setup> extremes;
   for (const std::string& end : setup.system.ends(setup.unknown[0].name)) {
     const Result<System> system = setup.system.with(setup.unknown[0].name, end);
-    if (const auto count = parse_count(end); !system.ok() || !count.ok() || count.value() > kNarrow)
+    if (const auto count = parse_count(end);
+        !system.ok() || (count.ok() ? count.value() > kNarrow : is_digit(end.front())))
       return;
     Setup& one = extremes.emplace_back(setup);
     one.system = system.value();

@@ -9,6 +9,7 @@
 
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
+#include "product_study/store_outage.hpp"
 #include "tune/request/logged_cluster.hpp"
 
 namespace flatline::study {
@@ -141,7 +142,7 @@ class Judge {
     // Steps after the verdict are not in the scenario.
     std::int64_t later = 0;
     for (const systems::Stage& stage : system.chain()) later += stage.most.ns;
-    auto& known = advices_[{own, theirs, system.remarks(), later}];
+    auto& known = advices_[{own, theirs, system.remarks(), later, outlasts_store(system)}];
     if (known) return known;
     const Overrides besides{besides_, {}, request_.seed, {}};
     TuneRequest asked;
@@ -249,7 +250,7 @@ class Judge {
   const CheckRequest& request_;
   const std::vector<std::string>& besides_;
   const RecordSource& records_;
-  std::map<std::tuple<std::string, std::string, std::vector<std::string>, std::int64_t>,
+  std::map<std::tuple<std::string, std::string, std::vector<std::string>, std::int64_t, bool>,
            std::shared_ptr<const Advice>>
       advices_;
 };

@@ -30,7 +30,7 @@ struct Survives {
 Survives survives_of(const systems::System& system) {
   const Tolerance stops = tolerance_of(system, Interruption::stop);
   const auto outage_s =
-      survived_outage_s(load_text(system.scenario(), system.name(), {}, {}).scenario);
+      survived_outage_s(load_text(system.scenario(), system.name(), {}, {}).scenario, system);
   return {stops.survives_s(), outage_s,
           survival_of(
               with_store_outage(stops, outage_s),

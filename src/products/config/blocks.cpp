@@ -184,7 +184,8 @@ void add_implied(const Text& text, const Way& way, std::size_t scope, Block& blo
     if (word.ends_with('=') ? std::ranges::any_of(inside, is_key)
         : word.ends_with(':')
             ? std::adjacent_find(inside.begin(), inside.end(), has_ipv6) != inside.end()
-            : text.mentions(word, scope))
+        : word.starts_with('^') ? text.mentions(word.substr(1))
+                                : text.mentions(word, scope))
       block.traits.push_back({kImplied, setting, block.file, block.line});
   }
 }

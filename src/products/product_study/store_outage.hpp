@@ -5,13 +5,23 @@
 #include <optional>
 
 #include "flatline/study/tolerance.hpp"
+#include "flatline/systems/system.hpp"
 
 namespace flatline::study {
 
-/// Nothing unless the scenario has a lease. At worst, an outage begins just when a renewal is due.
-inline std::optional<double> survived_outage_s(const scenario::Scenario& scenario) {
+/// Whether the holder asks the other members when its store is away, as Patroni can.
+inline bool outlasts_store(const systems::System& system) {
+  return std::ranges::any_of(system.parameters(), [](const systems::Parameter& one) {
+    return one.name == "failsafe_mode" && one.value == "true";
+  });
+}
+
+/// Nothing unless the scenario has a lease that an outage ends. At worst, an outage begins just
+/// when a renewal is due.
+inline std::optional<double> survived_outage_s(const scenario::Scenario& scenario,
+                                               const std::optional<systems::System>& system) {
   const auto* lease = std::get_if<protocol::LeaseSettings>(&scenario.watch);
-  if (lease == nullptr) return std::nullopt;
+  if (lease == nullptr || (system && outlasts_store(*system))) return std::nullopt;
   const Duration period = lease->pace();
   Duration tried = period * ((lease->holding().ns - 1) / period.ns);  // until the last retry
   // client-go counts its deadline from that renewal, and the others from the one before. Patroni,

@@ -115,6 +115,7 @@ std::vector<std::string> System::ends(std::string_view parameter) const {
   const auto place = product_->place_of(parameter);
   if (!place) return {};
   const Fact& fact = product_->facts[*place];
+  if (fact.words.size() == 2) return fact.words;
   const Settings now(*product_, release_, values_);
   std::optional<double> least, most;
   for (const Bound& bound : fact.bounds) {

@@ -25,14 +25,13 @@ std::vector<std::pair<std::string, Spot>> members_of(const Spot& spot) {
 }
 
 LayerFact read_layer_fact(Reader& reader, const std::string& name, const Spot& spot) {
-  reader.object(spot, {"mentions", "trait", "is", "paths", "among_settings", "unit", "default",
-                       "beside", "is_guess", "route", "marks", "signs", "needs_mark"});
+  reader.object(spot, {"mentions", "trait", "is", "paths", "unit", "default", "beside", "is_guess",
+                       "route", "marks", "signs", "needs_mark"});
   LayerFact fact{name,
                  reader.texts(spot, "mentions"),
                  reader.text(spot, "trait"),
                  reader.texts(spot, "is"),
                  reader.texts(spot, "paths"),
-                 reader.flag(spot, "among_settings"),
                  reader.text(spot, "unit"),
                  0,
                  reader.flag(spot, "beside"),

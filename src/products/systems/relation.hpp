@@ -21,7 +21,6 @@ struct LayerFact {
   std::string trait;       ///< 1 if the block has this trait with one of the values in `is`.
   std::vector<std::string> is;
   config::Paths paths;             ///< The value at one of these paths.
-  bool is_among_settings = false;  ///< Also look for `name` among the product's settings.
   std::string unit;                ///< The unit of a bare number: "s", "ms" or "flag".
   double usual = 0;
   bool is_beside = false;  ///< The fact may stand in any file next to the product's files.

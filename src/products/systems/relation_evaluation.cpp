@@ -22,10 +22,9 @@ std::string seconds_text(double ns) {
   return (ns < kTen ? format_number(ns / kSecond, 2) : fmt::format("{:.0f}", ns / kSecond)) + " s";
 }
 
-config::Way way_to(const Layer& layer, const LayerFact& fact) {
+config::Way way_to(const LayerFact& fact) {
   config::Way way;
-  if (fact.is_among_settings) way = layer.way;
-  if (!fact.is_among_settings) way.under = {"nowhere"};
+  way.under = {"nowhere"};
   for (const std::string& path : fact.paths) way.names.emplace_back(fact.name, "/" + path);
   return way;
 }
@@ -34,7 +33,7 @@ config::Way way_to(const Layer& layer, const LayerFact& fact) {
 std::optional<config::Given> given_in(const Layer& layer, const LayerFact& fact) {
   const SharedTexts& texts = fact.is_beside ? layer.beside : layer.own;
   if (!texts) return std::nullopt;
-  const config::Way way = way_to(layer, fact);
+  const config::Way way = way_to(fact);
   std::optional<config::Given> out;
   for (const config::Block& block : config::find_settings(*texts, way, {{fact.name}}).blocks) {
     const config::Given* const given = block.find(fact.name);
@@ -77,7 +76,7 @@ const LayerFact& RelationContext::fact_of(const Term& term) const {
 RelationContext::FactValue RelationContext::read_on_routes(const Layer& layer,
                                                            const LayerFact& fact) {
   constexpr double kNever = 1e18;
-  const config::Way way = way_to(layer, fact);
+  const config::Way way = way_to(fact);
   config::RoutedValues found;
   if (layer.beside) found = config::values_on_routes(*layer.beside, way, {fact.name}, fact.routes);
   if (found.all.empty() && layer.files_with) {

@@ -88,7 +88,9 @@ JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& sil
   const auto survived =
       silence.is_cut
           ? tolerance(id, Interruption::cut).survives_s()
-          : with_store_outage(tolerance(id), survived_outage_s(scenario(id))).survives_s();
+          : with_store_outage(tolerance(id),
+                              survived_outage_s(scenario(id), setting(id).candidate.system))
+                .survives_s();
   const bool holds = !survived || *survived >= silence.length.seconds();
   return {{survived, {}, {}}, holds ? Standing::met : Standing::missed};
 }
@@ -189,7 +191,8 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
   // The slider of a scenario has too many positions to simulate a tolerance for each.
   if (counts_pauses_apart_ || rank < Candidate::kOnPageOnly)
     out.survives_s = tolerance(id).survives_s();
-  if (out.survives_s) out.survives_outage_s = survived_outage_s(scenario(id));
+  if (out.survives_s)
+    out.survives_outage_s = survived_outage_s(scenario(id), setting(id).candidate.system);
 
   out.monthly = monthly(id);
   if (!counts_pauses_apart_) out.by_cause = found.by_cause;
