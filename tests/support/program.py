@@ -63,6 +63,7 @@ class ProgramTest(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
         self.environment = {k: v for k, v in os.environ.items() if k not in ("NO_COLOR", "FLATLINE_DATA", "COLUMNS")}
+        self.environment["TERM"] = "xterm"
         self.environment["PATH"] = f"{SOURCE}/tests/support/no_converter:{os.environ['PATH']}"
 
     def write(self, name, content):

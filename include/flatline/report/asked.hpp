@@ -32,6 +32,7 @@ struct Limit {
   std::string state;  ///< Empty: the state that results::judged_state() picks.
   /// A rate in the unit that was typed: "once in 1000 hours in the cluster". May be empty.
   std::string said = {};
+  bool is_per_hour = false;  ///< The rate was asked for one hour.
 
   [[nodiscard]] bool is_rate() const {
     return measure == Measure::alarms_of_node || measure == Measure::alarms_of_cluster;

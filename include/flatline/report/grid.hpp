@@ -115,6 +115,7 @@ struct Grid {
   std::string time_state = {};  ///< The state that the detection times refer to.
   /// Each Row::counted_because once. The first is empty.
   std::vector<std::string> reasons_to_count = {};
+  bool is_per_hour = false;  ///< Sentences and tables give rates per hour, as they were asked.
 
   [[nodiscard]] std::uint32_t id_of(const GridPoint& point, std::size_t parameter) const {
     return value_ids[point.index * values.size() + parameter];

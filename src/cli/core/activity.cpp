@@ -128,7 +128,7 @@ class Activity {
   }
 
   std::string command_;
-  bool is_terminal_ = is_terminal(Stream::err);
+  bool is_terminal_ = takes_escape_codes();
   std::mutex mutex_;  // guards what follows, and both streams
   std::condition_variable woken_;
   Clock::time_point begun_ = Clock::now(), written_ = begun_, noted_ = begun_;

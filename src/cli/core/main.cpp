@@ -26,7 +26,7 @@ Colour colour_mode = Colour::automatic;  // --color; set once, before anything i
 bool use_colour() {
   if (colour_mode != Colour::automatic) return colour_mode == Colour::always;
   const char* no_colour = std::getenv("NO_COLOR");
-  return (no_colour == nullptr || *no_colour == '\0') && is_terminal(Stream::err);
+  return (no_colour == nullptr || *no_colour == '\0') && takes_escape_codes();
 }
 
 // --color belongs to every command: it is taken out before the command sees its arguments.

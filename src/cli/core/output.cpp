@@ -132,7 +132,7 @@ void print_cells(report::GridInput input, const study::Judging& judging, const s
 }
 
 StatusLine::StatusLine(bool quiet)
-    : quiet_(quiet), terminal_(is_terminal(Stream::err)), last_(Clock::now()) {}
+    : quiet_(quiet), terminal_(takes_escape_codes()), last_(Clock::now()) {}
 
 bool StatusLine::is_due() const {
   return !quiet_ && Clock::now() - last_ >= (terminal_ ? kRewriteEvery : kLineEvery);
@@ -205,7 +205,7 @@ void ProgressMeter::operator()(const sweep::Progress& progress) {
   if (done_at_begin_ < 0 && progress.resumed && !quiet_)
     print_remark("resuming: " + worlds + " are done");
   if (progress.done < of_phase_ / 2) enter(kShareOfStep, what_);  // A further simulation has begun.
-  if (progress.worlds > 1 && !is_step_) what_ = worlds;
+  if (progress.worlds > 1 && !is_step_) what_ = worlds + " done";
   advance(progress.done);
 }
 

@@ -52,10 +52,9 @@ Told number_told() {
 }  // namespace
 
 void add_shard_option(po::options_description& options) {
-  options.add_options()(
-      "shard", takes("I/N"),
-      "do the I-th of N parts of the work, from 1; auto/N: the scheduler sets I "
-      "(docs/guide/CLUSTER.md)");
+  options.add_options()("shard", takes("I/N"),
+                        "do the I-th of N parts of the work, from 1; auto/N: the scheduler sets I "
+                        "(docs/guide/distributed.md)");
 }
 
 std::optional<results::Shard> shard_of(const po::variables_map& values) {

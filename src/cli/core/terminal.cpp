@@ -78,6 +78,11 @@ bool is_terminal(Stream stream) {
   return isatty(descriptor_of(stream)) == 1;
 }
 
+bool takes_escape_codes() {
+  const char* const kind = std::getenv("TERM");
+  return is_terminal(Stream::err) && (kind == nullptr || std::string_view(kind) != "dumb");
+}
+
 std::size_t terminal_width(Stream stream) {
   return known_width(stream).value_or(layout::kUsualWidth);
 }

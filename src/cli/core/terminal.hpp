@@ -13,6 +13,9 @@ enum class Stream : std::uint8_t { out, err };
 
 bool is_terminal(Stream stream);
 
+/// Whether stderr is a terminal that has colours and can clear a line. One with TERM=dumb cannot.
+bool takes_escape_codes();
+
 /// The columns that text may take: COLUMNS, else the size of the terminal, else 80.
 std::size_t terminal_width(Stream stream = Stream::out);
 

@@ -50,9 +50,12 @@ std::string choice_sentence(const std::string& letter, const study::Compared& si
   const bool differs = shown != c.grid.points.end() && cell != c.choice.best->cell;
   const report::GridPoint& best = differs ? *shown : *c.choice.best;
   return letter +
-         (differs ? "'s page marks " : is_proved(c.choice) ? " chooses " : " proves no setting. Its nearest is ") +
-         name_in_sentence(c.grid, best) + ". " + report::capitalised(time_heading(c.grid, " ")) + ": " +
-         time_cell(c, best) + ". False alarms of " + rate_unit(c.grid) + ": " + rate_cell(best) + ".";
+         (differs               ? "'s page marks "
+          : is_proved(c.choice) ? " chooses "
+                                : " proves no setting. Its nearest is ") +
+         name_in_sentence(c.grid, best) + ". " + report::capitalised(time_heading(c.grid, " ")) +
+         ": " + time_cell(c, best) + ". False alarms of " + rate_unit(c.grid) + ": " +
+         rate_cell(c.grid, best) + ".";
 }
 
 int compare_command(const Command& command, const Arguments& arguments) {

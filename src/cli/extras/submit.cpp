@@ -221,6 +221,10 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   what.cpus = count_from_one(values, "cpus");
   if (values.contains("at-once")) what.at_once = count_from_one(values, "at-once");
   what.shards = values.contains("shards") ? count_from_one(values, "shards") : 0;
+  constexpr std::int64_t kMostOfJob = 100'000;
+  if (option_or(values, "to") == "kubernetes" && what.shards > kMostOfJob)
+    fail(kUsage, "--shards " + std::to_string(what.shards) +
+                     ": Kubernetes refuses such a Job; expected at most 100000");
   const std::optional<Duration> time = time_of(values);
   const std::vector<LoadedPlugin> plugins = load_plugins(values);
   LoadedScenario loaded = study::add_on::load(scenario, overrides, option_or(values, "out"));
@@ -259,7 +263,7 @@ std::string manifest_of(Work& work, const po::variables_map& values) {
   if (bytes > kMost)
     fail(kUsage, "the scenario and the files that it reads have " + std::to_string(bytes) +
                      " bytes; a ConfigMap takes " + std::to_string(kMost) +
-                     "; docs/guide/CLUSTER.md says how to put them on the volume");
+                     "; docs/guide/distributed.md says how to put them on the volume");
   study::Submission& what = work.what;
   what.name += "-" + work.sha256.substr(0, 8);
   what.program = "flatline";

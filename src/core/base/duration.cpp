@@ -223,6 +223,25 @@ std::optional<Problem> with_spread(std::string_view text) {
   return std::nullopt;
 }
 
+// "10ms-30ms" and "10 to 30 ms" are ranges, which flatline writes with two dots.
+std::optional<Problem> with_dash(std::string_view text) {
+  for (const std::string_view sign : {"-", "\u2013", "\u2014", "~", " to "}) {
+    const std::size_t at = text.find(sign);
+    if (at == std::string_view::npos || at != text.rfind(sign)) continue;
+    std::string first = plain_blanks(text.substr(0, at));
+    const std::string second = plain_blanks(text.substr(at + sign.size()));
+    if (parse_number(first)) first += second.substr(typed_number(second).length);
+    const Result<Duration> from = parse_duration(first), to = parse_duration(second);
+    if (!from || !to) continue;
+    return bad_duration(text,
+                        "is not one time; where a time may vary, write \"" +
+                            format_duration(std::min(from.value(), to.value())) + ".." +
+                            format_duration(std::max(from.value(), to.value())) + "\"",
+                        "");
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<Duration> unit_named(std::string_view name) {
@@ -250,6 +269,7 @@ Result<Duration> parse_duration(std::string_view text) {
   }
   if (auto period = period_of(rest)) return *std::move(period);
   if (auto problem = with_spread(text)) return *std::move(problem);
+  if (auto problem = with_dash(text)) return *std::move(problem);
   std::int64_t previous = 0;
   __int128 total = 0;
   while (!rest.empty()) {

@@ -35,6 +35,7 @@
 #include "report/text/next_step.hpp"
 #include "scenario/fault_facts.hpp"
 #include "scenario/lost_majority.hpp"
+#include "scenario/target_period.hpp"
 #include "story/story.hpp"
 #include "study/add_ons.hpp"
 #include "study/listed_alarm.hpp"
@@ -144,7 +145,8 @@ report::Asked asked_by(const Judging& given) {
   report::Asked out;
   for (const scenario::Target& target : given.targets)
     out.limits.push_back({report::measure_named(target.measure), target.most, target.state,
-                          target.is_rate() ? limit_text(target) : ""});
+                          target.is_rate() ? limit_text(target) : "",
+                          target.is_rate() && scenario::period_of(target).typed == "hour"});
   out.judge = [judging](std::span<const report::Row> rows) {
     const TargetJudged worst = LotJudge(rows, *judging).worst({0, rows.size()});
     return report::Fit{

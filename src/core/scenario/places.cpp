@@ -144,6 +144,7 @@ class PlaceFinder {
     const std::vector<std::string> of_detectors = std::exchange(found_, {});
     find_in_world();
     found_.insert(found_.begin(), of_detectors.begin(), of_detectors.end());
+    if (found_.empty()) find_absent();
     if (found_.empty()) {
       if (auto problem = missing_fault()) return *std::move(problem);
       Problem problem =
@@ -328,6 +329,16 @@ class PlaceFinder {
     }
   }
 
+  // Keys that the file lacks and that have no default. They are not suggested, as there are many.
+  void find_absent() {
+    const std::vector<std::string> suggested = known_;
+    takes_absent_ = true;
+    walk(root_, "scenario", "");
+    const Node none{Kind::object, 0, {}, {}, nullptr};
+    if (found_.empty()) walk(none, "tcp", "/link/tcp");
+    known_ = suggested;
+  }
+
   [[nodiscard]] bool has_own_connections() const {
     const Member* watch = protocol_of(root_);
     const Node* connection = watch != nullptr ? watch->value.find("connection") : nullptr;
@@ -393,7 +404,8 @@ class PlaceFinder {
       const bool is_link = shape == "link";
       // "jitter" is that of sending.
       const bool has_name = key.name == "watch" || (!is_container(key) && key.name != "jitter");
-      if (has_name && (value != nullptr || (!key.preset.empty() && !is_link))) {
+      const bool is_absent = takes_absent_ && key.takes != Takes::node && key.takes != Takes::nodes;
+      if (has_name && (value != nullptr || is_absent || (!key.preset.empty() && !is_link))) {
         offer(std::string(key.name), place);
       }
       if (value != nullptr) descend(*value, key, place);
@@ -423,6 +435,7 @@ class PlaceFinder {
   std::vector<std::string> labels_;
   std::vector<std::string> found_;
   std::vector<std::string> known_;
+  bool takes_absent_ = false;
 };
 
 }  // namespace

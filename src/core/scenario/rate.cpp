@@ -80,7 +80,8 @@ std::optional<double> count_of(Words words) {
   for (const NumberWord& known : kNumberWords) {
     if (known.name == text) return known.value;
   }
-  const auto number = parse_typed_number(text);
+  // "1 % per hour" are 0.01 false alarms of a node in an hour.
+  const auto number = text.ends_with('%') ? parse_share(text) : parse_typed_number(text);
   return number.ok() && number.value() >= 0 ? std::optional(number.value()) : std::nullopt;
 }
 

@@ -9,6 +9,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/scenario/node.hpp"
+#include "scenario/not_json.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -209,6 +210,11 @@ class TreeBuilder {
       while (first > cursor_.begin && is_word(first[-1])) --first;
       while (last < cursor_.end && is_word(*last) && last - first < 40) ++last;
     }
+    // The tokeniser stops at the first byte of a character.
+    const auto is_rest = [](char byte) {
+      return (static_cast<unsigned char>(byte) & 0xC0) == 0x80;
+    };
+    while (last < cursor_.end && is_rest(*last) && last - first < 44) ++last;
     const std::string word(first, last);
     const char* before = first;
     while (before > cursor_.begin && std::isspace(static_cast<unsigned char>(before[-1])) != 0) {
@@ -216,7 +222,10 @@ class TreeBuilder {
     }
     const char previous = before > cursor_.begin ? before[-1] : '\0';
     const int line = line_of_last();
-    if (is_not_a_number(word)) {
+    if (const std::string name = name_of_character(word); !name.empty()) {
+      add(line, "unexpected " + name,
+          "plain blanks and straight quotes (\"), which a word processor may have replaced");
+    } else if (is_not_a_number(word)) {
       add(line, word + " is not allowed", "a finite number");
     } else if (parse_duration(word)) {
       add(line, word + " stands without quotes", "\"" + word + "\"");
@@ -308,7 +317,10 @@ Result<Node> parse_node(std::string_view text, const std::string& file) {
   const bool read =
       nlohmann::json::sax_parse(walk, walk, &builder, nlohmann::json::input_format_t::json,
                                 /*strict=*/true, /*ignore_comments=*/true);
-  if (!builder.problems().empty()) return builder.problems();
+  if (!builder.problems().empty()) {
+    if (!is_yaml(text, file)) return builder.problems();
+    return whole_file(file, 1, "this is YAML", "JSON, in which // begins a comment");
+  }
   FLATLINE_CHECK(read && builder.complete(), "a document that is refused has a problem");
   return builder.take();
 }

@@ -190,8 +190,9 @@ inline constexpr auto kGrayFailure = shape<world::GrayFailure>(
 
 inline constexpr auto kClockStep = shape<ByHand>(
     {"clock_step", "A step of the clock: `clock_step`",
-     "Wall clocks are set forward or back. Detectors with `\"clock\": \"wall\"` read the wall "
-     "clock; timers and all other detectors use the monotonic clock, which does not jump.",
+     "Wall clocks are set forward or back. Detectors with `\"clock\": \"wall\"` read their "
+     "monitor's wall clock, so a sender's step has no effect; timers and all other detectors use "
+     "the monotonic clock, which does not jump.",
      R"("clock_step": {"nodes": "monitor", "at": "1d", "back": "1s"})"},
     kStruckRows, kTimingRows,
     row("forward", Takes::duration, "How far the clock is set forward.", key::one_of(kWays),

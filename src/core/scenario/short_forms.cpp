@@ -27,7 +27,9 @@ class MemberNamer {
       if (key->takes != Takes::list && key->takes != Takes::places) continue;
       for (Member& entry : member.value.members) {
         if (entry.value.kind == Kind::object) name_in(entry.value, key->shape);
-        if (entry.value.kind != Kind::object && key->takes == Takes::places) name(entry.value);
+        if (entry.value.kind == Kind::object || key->takes != Takes::places) continue;
+        if (groups_.members.size() > 1) list_all(entry.value);
+        name(entry.value);
       }
     }
   }

@@ -102,7 +102,6 @@ class ChapterWriter {
   // Returns the end of that time.
   SimInstant add_leaders(std::size_t s, const Incident& incident, SimInstant until) {
     const SimInstant start = incident.start;
-    is_partition_ = incident.kind == FaultKind::partition;
     const Setting& setting = retelling_.settings[s];
     for (const bool several : {false, true}) {
       for (const auto& [begin, end] : leader_gaps(setting, several, start, retelling_.to))
@@ -195,13 +194,12 @@ class ChapterWriter {
   void add_alarms_of(std::size_t s, State state, const Outcome& outcome,
                      std::optional<SimInstant> start) {
     const scenario::Scenario& scenario = retelling_.scenario_of(retelling_.settings[s]);
-    const std::string name = state != State::suspected
-                                 ? std::string(!has_leaders(scenario) ? "wrongly "
-                                               : is_partition_        ? "live leader "
-                                                                      : "leader wrongly ") +
-                                       format_state(s, state)
-                             : disconnects(scenario) ? "needless disconnects"
-                                                     : "false suspicions";
+    const std::string name =
+        state != State::suspected
+            ? std::string(has_leaders(scenario) ? "live leader " : "wrongly ") +
+                  format_state(s, state)
+        : disconnects(scenario) ? "needless disconnects"
+                                : "false suspicions";
     set(name, s, count_text(outcome.alarms));
     // A sum over many faults has no times.
     if (outcome.first_alarm == SimInstant::never() || has_leaders(scenario)) return;
@@ -244,7 +242,6 @@ class ChapterWriter {
   const Retelling& retelling_;
   report::Chapter chapter_;
   std::vector<std::string> keys_;  // of the rows
-  bool is_partition_ = false;      // It is not wrong to replace a leader that is cut off.
 };
 
 const Outcomes& outcomes_of(const Retelling& retelling, const Incident& incident) {

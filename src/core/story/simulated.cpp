@@ -222,9 +222,10 @@ Pieces link_pieces(const scenario::Scenario& scenario) {
   const world::Model& model = scenario.world;
   const world::LinkRule link = first_link(scenario);
   const world::Loss loss = link.loss.value_or(world::Loss{});
-  Pieces out{model.links.empty() ? "Links use "
-                                 : "Links like that from " + format_nodes(scenario, link.from) +
-                                       " to " + format_nodes(scenario, link.to) + " use ",
+  Pieces out{model.links.empty()
+                 ? "Links use "
+                 : "The links differ. Those from " + format_nodes(scenario, link.from) + " to " +
+                       format_nodes(scenario, link.to) + " use ",
              link.transport == world::Transport::tcp ? "TCP" : "UDP", ", lose ",
              format_percent(loss.bursts ? loss.bursts->loss_good : loss.probability)};
   if (const auto& bursts = loss.bursts) {

@@ -100,7 +100,12 @@ bool is_empty_file(const std::string& path) {
 }
 
 std::string readable_path(const std::string& given, const std::string& what) {
-  return readable_path(given, what, SIZE_MAX);
+  // A pipe may carry a long log. A device that gives this much, such as /dev/zero, never ends.
+  constexpr std::size_t kMostOfDevice = std::size_t{64} << 20;
+  std::error_code error;
+  const bool is_device =
+      std::filesystem::is_character_file(given == "-" ? kStdinPath : given, error);
+  return readable_path(given, what, is_device ? kMostOfDevice : SIZE_MAX);
 }
 
 // A file that cannot be had is no invalid trace: it has its own exit code.

@@ -149,7 +149,7 @@ std::optional<report::ShownAlarm> nearest_alarm(const std::string& folder, const
                                               : ", which is not the choice's main cause";
   const report::Facts facts = grid.situation ? *grid.situation : report::Facts{};
   if (facts.has_tcp) caption += ". TCP sends lost messages again, so they arrive late";
-  caption += ". For each event, run this in the results folder: flatline explain alarm . ";
+  caption += ". To list its events, put the results folder into: flatline explain alarm FOLDER ";
   report::ShownAlarm out{alarm.chart(name), caption + std::to_string(number), facts.disconnects()};
   out.beats.heading = "One " + facts.alarm() + ", beat by beat";
   return out;

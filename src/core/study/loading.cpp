@@ -9,6 +9,7 @@
 #include "flatline/results/store.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/input_file.hpp"
 #include "scenario/axis_places.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
@@ -96,7 +97,12 @@ void require_different_axes(const std::vector<std::string>& axes) {
 
 ScenarioFile read_scenario_file(const std::string& given) {
   const std::string path = given == "-" ? kStdinPath : given;
-  std::string text = value_or_fail(results::read_file(path), kInputOutput);
+  constexpr std::size_t kMostBytes = std::size_t{64} << 20;
+  std::error_code error;
+  const bool may_be_endless = std::filesystem::is_other(path, error);
+  std::string text = value_or_fail(
+      results::read_file(may_be_endless ? readable_path(path, "a scenario", kMostBytes) : path),
+      kInputOutput);
   auto parsed = scenario::Document::parse(text, path);
   if (!parsed.ok() && !is_scenario(path) && add_on::is_recording(path))
     fail(kInvalid, path + ": this is a recording; flatline tune and flatline fit take it");

@@ -73,7 +73,8 @@ report::Facts facts_of(const sweep::Plan& plan) {
   out.has_roles = all.has_roles;
   out.two_holders = all.two_holders;
   out.is_connected = all.has_only_connections;
-  if (!all.has_udp && !all.has_roles) out.tcp_interval_s = plan.base.push.interval.seconds();
+  if (!all.has_roles) out.idle_interval_s = plan.base.push.interval.seconds();
+  out.idles_over_udp = all.has_udp;
   if (all.loses_or_cuts && !sweeps_transport) {
     out.has_tcp = all.has_tcp;
     out.has_udp = all.has_udp;

@@ -80,7 +80,8 @@ std::string described(const Side& side) {
   const bool is_named = side.title.empty() || side.title == side.name;
   const std::string title = is_named ? "" : " (" + side.title + ")";
   const double watched = side.settings.empty() ? 0 : side.settings.front().acted_on().watched_s;
-  return side.name + title + (std::isnan(watched) ? "" : ", " + long_time(watched) + " of a node") + ", seed " +
+  return side.name + title +
+         (std::isnan(watched) ? "" : ", " + long_time(watched) + " over all nodes") + ", seed " +
          std::to_string(side.seed);
 }
 

@@ -269,6 +269,11 @@ class PointReader {
       out_.remarks.push_back(folder.path +
                              ": some settings had no false alarm, so their curves end early. A "
                              "sweep with --down-to 1/year gives longer curves");
+    if (!is_replay && !folder.manifest.down_to && out_.points.size() > first + 1 &&
+        !std::filesystem::exists(folder.path + "/report.html"))
+      out_.remarks.push_back(folder.path +
+                             ": straight lines join the settings. flatline report measures the "
+                             "curves between them, if they share a simulation");
     if (!is_replay) add_scenario(folder, std::span(out_.points).subspan(first));
   }
 

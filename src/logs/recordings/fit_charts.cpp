@@ -169,9 +169,10 @@ report::PageTable families_table(const std::string& heading,
   table.heading = heading;
   table.note =
       "BIC: Schwarz's criterion: by how much a distribution is worse than the best one; less is "
-      "better. D: largest difference of the shares. Tail: the factor by which the quantiles of a "
+      "better. D: largest difference of the shares. Error of the tail: the factor by which the "
+      "quantiles of a "
       "distribution are wrong, up to the tenth slowest.";
-  table.columns = {"distribution", "BIC", "p", "D", "tail off by"};
+  table.columns = {"distribution", "BIC", "p", "D", "error of the tail"};
   for (const fit::LawFit& law : families) {
     table.rows.push_back(
         {std::string(random::name_of(law.law.family)),

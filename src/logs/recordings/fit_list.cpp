@@ -19,7 +19,7 @@ std::string delay_scenario(const FitRequest& request, const char* measured,
   const Duration interval = request.interval.ns > 0 ? request.interval : kUsualInterval;
   return fmt::format(R"({{
   "name": {},
-  "why": "Which settings suit the {} that were measured.",
+  "why": "Which settings suit the {} that were measured?",
   "duration": {},
 {}  "watch": {{"push": {{"from": "{}", "to": "{}", "interval": {}}}}},
 {}}}

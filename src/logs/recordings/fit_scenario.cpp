@@ -137,7 +137,7 @@ class Writer {
     add(std::string("  \"why\": \"Which settings ") +
         (fit_.delays.empty() ? "bear the pauses that were recorded"
                              : "suit the network that was recorded") +
-        ".\",");
+        "?\",");
     write_size();
     write_links();
     write_push();

@@ -68,7 +68,7 @@ class Fit(Recordings):
     def test_an_ordinary_ping_agrees_and_fails_no_assumption_that_matters(self):
         texts = [self.text("fit", self.write(f"p{seed}.log", ping(seed))) for seed in range(10)]
         self.assertLessEqual(sum("does not agree" in text for text in texts), 1)
-        self.assertEqual([text for text in texts if re.search("FAILS (no clock|the delay|successive)", text)], [])
+        self.assertEqual([text for text in texts if re.search("FALSE (no clock|the delay|successive)", text)], [])
 
     def test_the_scenario_has_round_values_and_a_line_for_pauses_that_works(self):
         self.succeed("fit", self.write("ping.log", ping(1)), "--out", "f")

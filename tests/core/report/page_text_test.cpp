@@ -34,7 +34,7 @@ ChartPage page() {
 TEST_CASE("a page as plain text has its sentences first, and no line wider than a terminal") {
   const std::string text = plain_text(page());
   CHECK(
-      text.starts_with("Take 3 s.\n\nok     delays follow a law: gamma\nFAILS  no clock was set: "
+      text.starts_with("Take 3 s.\n\nok     delays follow a law: gamma\nFALSE  no clock was set: "
                        "once\n\nSettings\n\n  Each on the same link.\n\n  setting   n  meaning\n"
                        "  timeout  12  a|b word0"));
   CHECK(text.find("page alone") == std::string::npos);
@@ -76,7 +76,7 @@ TEST_CASE("a table wraps its headings before its cells, and stacks its cells las
 
 TEST_CASE("a page as Markdown keeps each row in one line, whatever its cells hold") {
   const std::string text = markdown(page());
-  CHECK(text.find("- **FAILS** no clock was set: once\n") != std::string::npos);
+  CHECK(text.find("- **FALSE** no clock was set: once\n") != std::string::npos);
   CHECK(text.find("| setting | n | meaning |\n|---|---:|---|\n| timeout | 12 | a\\|b word0") !=
         std::string::npos);
   CHECK(text.find("word39 |\n| window | 7 | short |\n") != std::string::npos);

@@ -111,7 +111,7 @@ class AgainstReplay(ProgramTest):
     @slow
     def test_each_target_is_a_link(self):
         said, fit = self.fit("ping.txt", ping(1, 12) + ping(2, 240, lost=range(10, 150, 14)) + ping(3, 60))
-        self.assertNotRegex(said, "another route|FAILS successive")
+        self.assertNotRegex(said, "another route|FALSE successive")
         self.assertEqual((fit["heartbeats"], fit["interval_s"], fit["loss"]["lost"]), (440, 1, 10))
         self.assertEqual([(link["target"], link["loss"]["lost"]) for link in fit["links"]],
                          [("192.0.2.1", 0), ("192.0.2.2", 10), ("192.0.2.3", 0)])

@@ -54,17 +54,11 @@ std::string world_text(const TuneRequest& request, const Advice& advice) {
 std::string caution_on_transport(const TuneRequest& request) {
   const scenario::Scenario& scenario = request.base();
   const sweep::PlanSummary& worlds = sweep::summary_of(request.plans.front());
-  const auto& loss = scenario.world.default_link.loss;
   const auto is_partition = [](const auto& one) { return one.kind == world::FaultKind::partition; };
-  const bool has_loss = (loss && (loss->bursts || loss->probability > 0)) || sweeps_loss(request);
   const bool has_cuts = std::ranges::any_of(request.survives, &systems::Silence::is_cut) ||
                         std::ranges::any_of(list_of(scenario.world.faults), is_partition);
   if ((!worlds.loses_or_cuts && !has_cuts) || (worlds.has_tcp && worlds.has_udp)) return "";
   std::string out = report::transport_sentence(worlds.has_tcp, worlds.has_udp);
-  if (has_loss && only_answers(request) && !scenario.push.asks)
-    return out +
-           " Only answers are lost here; lost pings at least double the false alarms that losses "
-           "make.";
   if (worlds.has_tcp) {
     if (has_cuts)
       out +=

@@ -124,7 +124,7 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
     all.emplace_back(
         "The timeout may lie in a lucky gap between two retries of TCP. --headroom, with a target, "
         "also tries half and twice the round trip.");
-  if (has_tcp(model)) all.push_back(report::idle_sentence(figures.interval.seconds()));
+  all.push_back(report::idle_sentence(figures.interval.seconds(), !has_tcp(model)));
   if (searched.unlisted) all.push_back(remark_on_unlisted(*searched.unlisted, advice));
   std::erase(all, "");
   advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());

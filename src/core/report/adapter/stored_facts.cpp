@@ -96,7 +96,7 @@ Facts stored_facts(const std::string& scenario_text, const std::vector<Parameter
   for (const Json& way : member_of(scenario, "watch")) {
     if (text_of(way, "connection") == "each_check") out.is_connected = false;
     const double interval_s = seconds_of(way, "interval");
-    if (out.is_connected && interval_s > 0) out.tcp_interval_s = interval_s;
+    if (out.is_connected && interval_s > 0) out.idle_interval_s = interval_s;
   }
   if (!loses_or_cuts(scenario, parameters)) return out;
   out.has_tcp = transport != "udp";

@@ -224,7 +224,7 @@ class BeatPainter {
 std::string shade_name(std::string_view what) {
   if (const auto* kind = qos::fault_with_key(what == "gray" ? "gray_failure" : what))
     return kind->noun.one;
-  if (what == "partition_other_side") return "other side of the partition";
+  if (what == "partition_other_side") return "partition, remaining nodes";
   std::string name(what);
   std::replace(name.begin(), name.end(), '_', ' ');
   return name;

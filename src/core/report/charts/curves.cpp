@@ -315,7 +315,7 @@ ShownPanel with_fewer_points(ShownPanel panel) {
 std::string point_tip(const Grid& grid, const GridPoint& point) {
   const bool is_seen = point.rate.has_mean() || point.is_estimated;
   return setting_name(grid, point) + "\n" + time_words(grid, time_cell(point)) + "\na " +
-         alarm_word(grid) + " " + times_said(point.rate) + (is_seen ? "" : " (none seen)") +
+         alarm_word(grid) + " " + rate_phrase(grid, point.rate) + (is_seen ? "" : " (none seen)") +
          (is_seen && point.counted_because != 0 ? ", only counted" : "");
 }
 
@@ -326,7 +326,7 @@ std::string point_tip(const Grid& grid, const DialPoint& point) {
   return dial.name + " " + parameter_value(dial, format_number(point.value, 3)) +
          (other ? ", " + knob_name(grid, *other, grid.value_of(point.at, *other)) : "") + "\n" +
          percentile_name(grid) + ": " + time_cell(point.at) + "\n" + alarm_word(grid) +
-         "s: " + rate_cell(point.at);
+         "s: " + rate_cell(grid, point.at);
 }
 
 std::string dial_label(const Grid& grid, const GridPoint& point) {

@@ -103,10 +103,10 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
       if (point == nullptr) continue;
       row.front().text = exact_value(grid, dial, grid.value_of(*point, dial));
       row[l + 1] = {
-          marked_rate_cell(*point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
+          marked_rate_cell(grid, *point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
           time_cell(conclusion, *point),
           has_targets && is_met(*point) ? "met" : heat_of(*point, steps), point == panel.choice,
-          "a " + alarm_word(grid) + " " + times_said(point->rate)};
+          "a " + alarm_word(grid) + " " + rate_phrase(grid, point->rate)};
     }
   }
   return table;
@@ -224,7 +224,7 @@ GridTables limit_tables(const Curves& curves) {
              point == fastest   ? "best"
              : point == sure[l] ? "heat0"
                                 : "unsure",
-             false, "a " + alarm_word(grid) + " " + times_said(point->rate)});
+             false, "a " + alarm_word(grid) + " " + rate_phrase(grid, point->rate)});
       }
     }
   }

@@ -13,14 +13,13 @@ constexpr double kTightMargin = 2, kLargestDrawn = 10;
 
 std::string margin_label(const Margin& margin) {
   const std::string name = capitalised(margin.trouble) + ": ";
-  const std::string aspect = margin.aspect == Margin::Aspect::rate     ? "rate"
-                             : margin.aspect == Margin::Aspect::length ? "length"
-                                                                       : "level";
+  const std::string worse = margin.aspect == Margin::Aspect::rate     ? "more frequent"
+                            : margin.aspect == Margin::Aspect::length ? "longer"
+                                                                      : "higher";
   if (margin.end == Margin::End::beyond) return name + "more than " + times_as(margin);
   if (margin.end == Margin::End::found)
-    return name + (margin.factor > 1 ? "up to " + times_as(margin) : "no room in the " + aspect);
-  return name + (margin.factor > 1 ? "at least " + times_as(margin)
-                                   : "the margin of the " + aspect + " is unknown");
+    return name + (margin.factor > 1 ? "up to " + times_as(margin) : "must not be " + worse);
+  return name + (margin.factor > 1 ? "at least " + times_as(margin) : "not known if " + worse);
 }
 
 Svg draw_margins(const std::vector<Margin>& margins, const Chart& chart, double width) {

@@ -101,6 +101,7 @@ class GridReader {
     if (const Limit* limit = strictest_rate(asked, input.source.nodes)) {
       rate_state_ = limit->state;
       grid_.is_of_cluster = limit->measure == Measure::alarms_of_cluster;
+      grid_.is_per_hour = limit->is_per_hour;
     }
     const auto on_rate = std::ranges::count_if(asked.limits, &Limit::is_rate);
     if (on_rate == 0) rate_state_ = time_state_;

@@ -48,8 +48,10 @@ struct Facts {
   bool has_roles = false;
   /// Both are false if nothing is lost or cut, or if the transport varies with an axis.
   bool has_tcp = false, has_udp = false;
-  /// The interval that no axis has changed, if all heartbeats go over TCP. Else absent.
-  double tcp_interval_s = kAbsent;
+  /// The interval that no axis has changed, if a proxy or a NAT may close an idle flow. Else
+  /// absent.
+  double idle_interval_s = kAbsent;
+  bool idles_over_udp = false;
   std::optional<std::int64_t> sample_nodes;
   double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
   double down_to = kAbsent;       ///< Per second.

@@ -40,11 +40,13 @@ void add_basis(const Conclusion& c, std::vector<Remark>& out) {
 
 void add_idle_connection(const Conclusion& c, std::vector<Remark>& out) {
   const Grid& grid = c.grid;
-  double interval_s = facts_about(grid).tcp_interval_s;
-  if (!c.choice.best) return;
+  double interval_s = facts_about(grid).idle_interval_s;
+  // A recording does not tell its transport.
+  const bool is_recorded = c.input.source.replayed || facts_about(grid).rarest > 0;
+  if (!c.choice.best || (is_recorded && facts_about(grid).idles_over_udp)) return;
   if (grid.interval && !std::isnan(interval_s))
     interval_s = grid.value_of(*c.choice.best, *grid.interval).number;
-  std::string text = idle_sentence(interval_s);
+  std::string text = idle_sentence(interval_s, facts_about(grid).idles_over_udp);
   if (text.empty() && facts_about(grid).disconnects())
     text = "A proxy's idle timeout (often 60 s) is not simulated, and may cut a wait short.";
   if (!text.empty()) out.push_back({Priority::essential, std::move(text)});
@@ -267,8 +269,8 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
     out.push_back({Priority::page_only,
                    plural(always_suspecting, "setting") +
                        (always_suspecting == 1 ? " makes" : " make") + " a " + alarm_word(grid) +
-                       " at more than one heartbeat in ten, as a timeout below the interval does, "
-                       "or most of the time. Such a setting is never chosen."});
+                       " nearly all the time, as a timeout below the interval does. Such a setting "
+                       "is never chosen."});
   add_basis(c, out);
   return out;
 }

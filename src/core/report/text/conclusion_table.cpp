@@ -65,7 +65,7 @@ std::string name_of_untried(const Conclusion& c) {
 
 void add_setting_row(const Conclusion& c, const std::string& name, const GridPoint& point,
                      PageTable& table) {
-  std::vector<std::string> row{name, time_cell(c, point), marked_rate_cell(point)};
+  std::vector<std::string> row{name, time_cell(c, point), marked_rate_cell(c.grid, point)};
   if (is_rough(point)) table.note = rough_rate_note(c.grid);
   if (c.asked.survives) row.push_back(c.asked.survives(point.cell));
   if (!c.input.source.replayed) row.push_back(messages_cell(point));

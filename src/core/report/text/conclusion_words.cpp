@@ -172,8 +172,10 @@ class ConclusionWriter {
     if (fit.standing != Standing::missed || !std::isfinite(fit.excess)) return "";
     const double unit = limit.measure == Measure::alarms_of_cluster ? kOnceAWeek : kOnceAMonth;
     const double value = fit.excess * limit.most;
-    return "Asked: " + limit_words(grid_, limit) +
-           ". Measured: " + (limit.is_rate() ? times_said(value * unit) : readable_time(value)) +
+    return "Asked: " + limit_words(grid_, limit) + ". Measured: " +
+           (!limit.is_rate()    ? readable_time(value)
+            : grid_.is_per_hour ? rate_figure(grid_, {value * unit})
+                                : times_said(value * unit)) +
            ".";
   }
 
@@ -231,13 +233,16 @@ class ConclusionWriter {
                             : grid_.is_of_cluster ? "some healthy node of the cluster is " + fate
                             : point.is_of_pair    ? "one monitor calls a given healthy node dead "
                                                   : "a healthy node is " + fate;
-    const std::string claim = in_state(point, grid_.state) +
-                              (grid_.is_of_cluster && is_fleet(c_) ? format_fleet_rate(grid_, point)
-                                                                   : who + times_said(point.rate)) +
-                              ".";
+    const std::string claim =
+        in_state(point, grid_.state) +
+        (grid_.is_of_cluster && is_fleet(c_) ? format_fleet_rate(grid_, point)
+                                             : who + rate_phrase(grid_, point.rate)) +
+        ".";
     if (point.rate.has_mean() || point.is_estimated) return capitalised(claim);
     return (point.tripped == 0 ? "No" : "Apart from " + format_trips(grid_, point) + ", no") + " " +
-           alarm_word(grid_) + " was seen. That shows only that " + claim;
+           alarm_word(grid_) + " was seen. " +
+           (facts_about(grid_).rarest > 0 ? "The record is so short that it" : "That") +
+           " shows only that " + claim;
   }
 
   // Names the setting that the figures describe. Empty if the headline has named that setting.

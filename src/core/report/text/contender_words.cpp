@@ -48,7 +48,8 @@ std::string shortcoming_of(const Conclusion& c, const GridPoint& point) {
     return is_missed                      ? "is too slow"
            : std::isfinite(point.time.hi) ? "may be too slow"
                                           : "saw too few crashes to prove its detection time";
-  return is_missed ? "has too many " + alarm_word(c.grid) + "s" : "is not proved quiet enough";
+  return is_missed ? "has too many " + alarm_word(c.grid) + "s"
+                   : "may have too many " + alarm_word(c.grid) + "s";
 }
 
 // Whether chance or the steps of the grid may have decided between the two.
@@ -91,17 +92,19 @@ std::string reason_to_lose(const Conclusion& c, const Contender& rival, const st
   if (is_faster(best, other))
     parts.push_back("takes " + time_cell(c, other) + " against " + time_cell(c, best));
   if (is_quieter(best, other))
-    parts.push_back("has more " + alarm_word(c.grid) + "s (" + rate_cell(other) + " against " +
-                    rate_cell(best) + ")");
+    parts.push_back("has more " + alarm_word(c.grid) + "s (" + rate_cell(c.grid, other) +
+                    " against " + rate_cell(c.grid, best) + ")");
   if (is_cheaper(best, other))
     parts.push_back("needs " + messages_cell(other) + " messages a second against " +
                     messages_cell(best));
-  if (parts.empty()) return rival.ground == c.choice.ground ? "" : name + " is not proved as quiet";
+  if (parts.empty())
+    return rival.ground == c.choice.ground ? ""
+                                           : name + " may have more " + alarm_word(c.grid) + "s";
   const std::string figures = "its best setting " + joined(parts, " and ");
   if (is_on_measured_line(c, other))
     return "The best listed setting of " + name + " " + joined(parts, " and ");
   if (is_within_a_step(c, other))
-    return name + " may do as well between the values of its grid: " + figures;
+    return name + " may do as well with a value that you did not list: " + figures;
   return name + " loses: " + figures;
 }
 
@@ -174,7 +177,7 @@ bool repeats_protocol(const Conclusion& c, const GridPoint& point) {
                   protocol_of(c.grid, other) == protocol_of(c.grid, point) &&
                   (is_own(point) ? other.index == c.choice.best->index : is_own(other)) &&
                   time_cell(c, other) == time_cell(c, point) &&
-                  rate_cell(other) == rate_cell(point) &&
+                  rate_cell(c.grid, other) == rate_cell(c.grid, point) &&
                   messages_cell(other) == messages_cell(point);
          });
 }

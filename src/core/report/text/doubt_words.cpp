@@ -70,9 +70,7 @@ std::string format_margins(const Conclusion& c) {
             (found[1].trouble == first.trouble ? format_worse(found[1]) : with_verb(found[1]));
   const double widest = found.size() > 1 ? found[1].factor : first.factor;
   return text +
-         (sure < widest
-              ? ". The margins of the other faults are not known, and may be smaller" + unknown
-              : ".");
+         (sure < widest ? ". A smaller change of another fault may break it too" + unknown : ".");
 }
 
 Remark between_remark(const Conclusion& c, const Between& between) {

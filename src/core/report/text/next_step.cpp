@@ -61,7 +61,9 @@ std::string longer_record(const Conclusion& c, const GridPoint& best) {
   // A record without an event rules out ln 40 events in its length.
   const double needed_s = times * plain_log(40) / facts_about(c.grid).rarest;
   if (!(needed_s > 0))
-    return times > 0 ? out + " Record " + plain_number(std::ceil(times)) + " times as long." : out;
+    return times > 0
+               ? out + " It would have to be " + plain_number(std::ceil(times)) + " times as long."
+               : out;
   const double days = needed_s / hours(24).seconds();
   return out + " It would have to last " +
          (days >= 2 ? plain_number(days) + " days." : exact_time(needed_s, 2) + ".");
@@ -72,7 +74,7 @@ std::string both_ends(const Conclusion& c) {
   std::string text;
   if (choice.in_time)
     text += "Fast enough: " + name_in_sentence(c.grid, *choice.in_time) + " (" +
-            alarm_word(c.grid) + "s: " + rate_cell(*choice.in_time) + "). ";
+            alarm_word(c.grid) + "s: " + rate_cell(c.grid, *choice.in_time) + "). ";
   if (choice.quiet_enough)
     text += (choice.quiet_enough->is_surely_quiet ? "Quiet enough: " : "Perhaps quiet enough: ") +
             name_in_sentence(c.grid, *choice.quiet_enough) + " (" +
@@ -154,7 +156,7 @@ std::string undecided_rivals(const Conclusion& c) {
     const GridPoint& rival = *fastest_of(c.grid, some);
     out += (out.empty() ? "" : " ") + std::string(gain) +
            ", but undecided: " + name_in_sentence(c.grid, rival) + " (" + time_cell(c, rival) +
-           ", " + rate_cell(rival) + ").";
+           ", " + rate_cell(c.grid, rival) + ").";
   }
   return out;
 }

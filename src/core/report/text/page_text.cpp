@@ -126,7 +126,7 @@ void add_block(std::string& out, const std::string& part) {
 
 std::string_view word_of(Verdict verdict) {
   if (verdict == Verdict::neutral) return "-";
-  return verdict == Verdict::good ? "ok" : "FAILS";
+  return verdict == Verdict::good ? "ok" : "FALSE";
 }
 
 }  // namespace

@@ -73,6 +73,12 @@ std::string format_rate(double per_second, Rounding rounding, bool is_sentence) 
   return (is_sentence ? so_many_times(count) : count) + " " + std::string(unit.name);
 }
 
+// Two digits, so that a rate just below a limit such as 0.01 does not look equal to it.
+std::string hourly(double per_second, Rounding rounding) {
+  const double count = per_second / kOnceAnHour;
+  return plain_number(in_steps(count, std::pow(10, std::floor(std::log10(count)) - 1), rounding));
+}
+
 bool is_in_minutes(double seconds) {
   return seconds >= 2 * 60 && seconds < 2 * 3600;
 }
@@ -127,6 +133,25 @@ std::string count_said(const Estimate& rate) {
   if (rate.mean > 0) return format_rate(rate.mean, Rounding::nearest, false);
   if (!(rate.hi > 0) || std::isinf(rate.hi)) return "unknown";
   return "< " + format_rate(rate.hi, Rounding::up, false);
+}
+
+std::string rate_phrase(const Grid& grid, const Estimate& rate) {
+  const bool has_bound = rate.hi > 0 && std::isfinite(rate.hi);
+  if (!grid.is_per_hour || !(has_bound || rate.mean > 0)) return times_said(rate);
+  const std::string most = has_bound ? hourly(rate.hi, Rounding::up) : "";
+  if (!(rate.mean > 0)) return "less than " + so_many_times(most) + " an hour";
+  const std::string about = "about " + so_many_times(hourly(rate.mean, Rounding::nearest));
+  if (!has_bound) return about + " an hour";
+  return about + " an hour (" +
+         (rate.lo > 0 ? hourly(rate.lo, Rounding::down) + " to " : "at most ") + most + ")";
+}
+
+std::string rate_figure(const Grid& grid, const Estimate& rate) {
+  if (!grid.is_per_hour || !(rate.mean > 0 || (rate.hi > 0 && std::isfinite(rate.hi))))
+    return count_said(rate);
+  return (rate.mean > 0 ? hourly(rate.mean, Rounding::nearest)
+                        : "< " + hourly(rate.hi, Rounding::up)) +
+         " an hour";
 }
 
 std::string span_said(double seconds) {

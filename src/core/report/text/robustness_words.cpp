@@ -11,11 +11,11 @@
 namespace flatline::report {
 namespace {
 
-// "in each group and at half and twice the round trip"
+// "in each group and with half or twice the delay"
 std::string format_scope(const Headroom& headroom) {
   std::vector<std::string> parts;
   if (headroom.has_groups) parts.emplace_back("in each group");
-  if (headroom.has_round_trips) parts.emplace_back("at half and twice the round trip");
+  if (headroom.has_round_trips) parts.emplace_back("with half or twice the delay");
   return joined(parts, " and ");
 }
 
@@ -126,8 +126,8 @@ std::string tie_sentence(const Robustness& found) {
   if (!found.tie) return "";
   constexpr double kSteps = 20, kNearlyAll = 0.95;
   return std::string(found.tie->is_of_choice ? "The" : "The scenario's own") +
-         " timeout is a whole number of intervals, so it ends just when a heartbeat is due. " +
-         exact_time(found.tie->longer_s) + " more removes about " +
+         " timeout ends just when a heartbeat is due. Add " + exact_time(found.tie->longer_s) +
+         " to the timeout to avoid about " +
          readable_percent(std::min(kNearlyAll, std::round(kSteps * found.tie->spared) / kSteps)) +
          " of the false alarms.";
 }

@@ -15,8 +15,8 @@ inline bool is_rough(const GridPoint& point) {
          !(point.rate.hi <= kWidest * point.rate.mean);
 }
 
-inline std::string marked_rate_cell(const GridPoint& point) {
-  return (is_rough(point) ? "~" : "") + rate_cell(point);
+inline std::string marked_rate_cell(const Grid& grid, const GridPoint& point) {
+  return (is_rough(point) ? "~" : "") + rate_cell(grid, point);
 }
 
 inline std::string rough_rate_note(const Grid& grid) {

@@ -34,7 +34,7 @@ std::string compare_rates(const Grid& grid, const GridPoint& next, const GridPoi
   const bool is_less = is_quieter(next, best);
   const bool is_sure = is_less ? next.rate.hi < best.rate.lo : next.rate.lo > best.rate.hi;
   return std::string(is_sure ? "has " : "seems to have ") + (is_less ? "fewer " : "more ") +
-         alarm_word(grid) + "s (" + rate_cell(next) + ")";
+         alarm_word(grid) + "s (" + rate_cell(grid, next) + ")";
 }
 
 }  // namespace

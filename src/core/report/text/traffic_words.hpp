@@ -25,9 +25,13 @@ inline std::string transport_sentence(bool has_tcp, bool has_udp) {
   return has_udp ? "The links use UDP. For TCP, simulate with --set transport=tcp." : "";
 }
 
-/// A warning for heartbeats over TCP that are this far apart. Empty if none is needed.
-inline std::string idle_sentence(double interval_s) {
+/// A warning for heartbeats that are this far apart. Empty if none is needed.
+inline std::string idle_sentence(double interval_s, bool is_udp) {
   constexpr double kShortestOfProxies = 55;  // Heroku's router. nginx and AWS's ALB have 60 s.
+  constexpr double kShortestOfNats = 30;     // Linux's nf_conntrack_udp_timeout
+  if (is_udp && interval_s >= kShortestOfNats)
+    return "A quiet UDP flow is idle for " + round_time(interval_s) +
+           " between two heartbeats. Many NATs and firewalls forget it after 30 s.";
   if (!(interval_s >= kShortestOfProxies)) return "";
   return "A quiet connection is idle for " + round_time(interval_s) +
          " between two heartbeats. Many proxies close it after a minute, and NATs after a few.";
