@@ -13,7 +13,7 @@ namespace flatline::protocol {
 namespace {
 
 constexpr TimerId kTokenLost{0}, kSendAgain{1}, kHeld{2}, kMerge{3}, kJoin{4}, kConsensus{5},
-    kPing{6}, kProbeLost{7};
+    kLinkPing{6}, kProbeLost{7};
 constexpr Duration kJoinsEvery = milliseconds(50);
 constexpr Duration kMergesAfter = milliseconds(200);
 // So often the token goes round before a new ring counts, and before it is held for the first time.
@@ -82,7 +82,7 @@ class RingMember final : public NodeProgram {
                                            settings().ping_every());
       links_.emplace(settings().members.size(), self_, settings().token_timeout(),
                      next_ping_ - settings().ping_every(), life == 0);
-      context.set_timer(kPing, next_ping_);
+      context.set_timer(kLinkPing, next_ping_);
     }
     gather(context);
   }
@@ -90,7 +90,7 @@ class RingMember final : public NodeProgram {
   void on_timer(Context& context, TimerId timer, CatchUp) override {
     look(context);
     switch (timer.value) {
-      case kPing.value:
+      case kLinkPing.value:
         return ping(context);
       case kProbeLost.value:
         links_->end_probe(false, context.now());
@@ -178,7 +178,7 @@ class RingMember final : public NodeProgram {
     // After a pause, the pings go on from its end.
     next_ping_ =
         (now - next_ping_ < settings().ping_every() ? next_ping_ : now) + settings().ping_every();
-    context.set_timer(kPing, next_ping_);
+    context.set_timer(kLinkPing, next_ping_);
   }
   void send_to(Context& context, Set others, const TotemLetter& letter) {
     for (; others != 0; others &= others - 1) send(context, first_in(others), letter);
