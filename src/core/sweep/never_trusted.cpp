@@ -20,7 +20,7 @@ namespace {
 constexpr double kHardlyEver = 0.01;
 
 template <typename Batch>
-double sum_of(const std::vector<Batch>& batches, qos::Wide Batch::*member) {
+double total_over_batches(const std::vector<Batch>& batches, qos::Wide Batch::*member) {
   qos::Wide sum = 0;
   for (const Batch& batch : batches) sum += batch.*member;
   return static_cast<double>(sum);
@@ -29,15 +29,16 @@ double sum_of(const std::vector<Batch>& batches, qos::Wide Batch::*member) {
 // An upper bound on the time in which any node was without trust, or a team without one leader.
 double untrusted_ns(const scenario::Scenario& scenario, const qos::Tally& tally) {
   if (scenario.team && scenario.team->has_leader())
-    return sum_of(tally.of_nodes, &qos::CommonBatch::no_leader_ns) +
-           sum_of(tally.of_nodes, &qos::CommonBatch::two_lead_ns);
+    return total_over_batches(tally.of_nodes, &qos::CommonBatch::no_leader_ns) +
+           total_over_batches(tally.of_nodes, &qos::CommonBatch::two_lead_ns);
   double most = 0;
   for (std::size_t row = 0; row < tally.rows.size(); ++row) {
     const auto& batches = tally.rows[row].batches;
     // With several monitors, the rows of nodes have the suspicions of the pairs.
     const bool suspects = row >= tally.pair_rows || tally.pair_rows == tally.rows.size();
-    most = std::max(most, sum_of(batches, &qos::RowBatch::unknown_ns) +
-                              (suspects ? sum_of(batches, &qos::RowBatch::suspected_ns) : 0));
+    most = std::max(most,
+                    total_over_batches(batches, &qos::RowBatch::unknown_ns) +
+                        (suspects ? total_over_batches(batches, &qos::RowBatch::suspected_ns) : 0));
   }
   return most;
 }
@@ -68,8 +69,8 @@ bool is_never_trusted(const qos::Tally& tally, std::span<const sim::JudgedRow> o
                       std::size_t monitors) {
   const auto share = [&](const sim::JudgedRow& row, qos::Wide qos::RowBatch::*member) {
     const auto& common = row.tallied < tally.pair_rows ? tally.common : tally.of_nodes;
-    return sum_of(tally.rows[row.tallied].batches, member) /
-           std::max(1.0, sum_of(common, &qos::CommonBatch::both_up_ns));
+    return total_over_batches(tally.rows[row.tallied].batches, member) /
+           std::max(1.0, total_over_batches(common, &qos::CommonBatch::both_up_ns));
   };
   const auto found = std::ranges::find(own, state, &sim::JudgedRow::state);
   const sim::JudgedRow& row = found != own.end() ? *found : own.back();
