@@ -44,13 +44,12 @@ struct Way {
   /// The `inside` block, or else the block or the file, must mention one of `with` and none of
   /// `without`.
   Paths with, without;
-  std::string largest;          ///< A setting whose largest value in a block counts.
-  std::string largest_default;  ///< What counts for each of its names that a block lacks.
-  std::string not_behind;       ///< After this word, a setting's name means another setting.
-  Pairs not_simulated;          ///< Keys that change the verdict if they are above a number.
-  std::string resets;           ///< A key that replaces all settings before it.
-  Paths version;                ///< Endings of the image names that the release follows.
-  std::string nodes;            ///< Blocks that are one node each.
+  std::string largest;     ///< A setting whose largest value in a block counts.
+  std::string not_behind;  ///< After this word, a setting's name means another setting.
+  Pairs not_simulated;     ///< Keys that change the verdict if they are above a number.
+  std::string resets;      ///< A key that replaces all settings before it.
+  Paths version;           ///< Endings of the image names that the release follows.
+  std::string nodes;       ///< Blocks that are one node each.
   Syntax syntax = Syntax::any;
   Units units = Units::refused;
   Guessed guessed = Guessed::yes;
@@ -84,6 +83,7 @@ struct Way {
   Paths traits = {};    ///< Keys of a block that relations ask for.
   Disuse disuse = {};
   Pairs implies = {};  ///< "name=value" of a parameter, and a word by which a block implies it.
+  std::string largest_default = {};  ///< What counts for each name of `largest` that a block lacks.
 };
 
 /// A setting to look for.

@@ -66,10 +66,10 @@ struct PushSettings {
   /// A heartbeat says whether the service works that the node is there for; one that says no counts
   /// as none. Only then are gray failures found.
   bool reports_health = false;
-  /// Results have one state, `suspected`, which holds while any monitor suspects. Empty: false.
-  std::optional<bool> any_monitor = {};
   std::optional<Asking> asks = {};        ///< Then no node beats by itself; checks have the jitter.
   std::optional<Gossiping> gossips = {};  ///< The same; `from` and `to` are its members.
+  /// Results have one state, `suspected`, which holds while any monitor suspects. Empty: false.
+  std::optional<bool> any_monitor = {};
 
   /// Who watches from[sender].
   [[nodiscard]] std::vector<NodeId> monitors_of(std::size_t sender) const;
