@@ -9,6 +9,7 @@
 
 #include "check/inherited_defaults.hpp"
 #include "check/spellings.hpp"
+#include "config/shared_settings.hpp"
 #include "config/switches.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
@@ -335,6 +336,7 @@ class ProductDetector {
       if (InheritedDefaults::applies_to(form.way) && !are_named_)
         reading.texts = defaults_.with_nearest(reading.texts);
       reading.found = config::find_settings(*reading.texts, form.way, form.wanted, names_);
+      add_shared(match, form, reading.found);
       const SettingNames names(form.system, {form.way});
       for (const config::Text& text : *reading.texts) {
         if (form.way.syntax == config::Syntax::any && !(form.way.by_line && text.is_code()))
@@ -354,6 +356,18 @@ class ProductDetector {
       if (match.sets) add_silent_programs(one, match, matches, known->detected);
     }
     if (known->detected.readings.empty()) ranked_.erase(known);
+  }
+
+  void add_shared(const FileMatch& match, const ProductSearch::ConfigForm& form,
+                  config::Found& found) {
+    for (const config::Given& given :
+         config::shared_by_includes((*beside_)[match.file], *beside_, form.way, form.wanted)) {
+      for (config::Block& block : found.blocks) {
+        if (block.find(given.name) == nullptr) block.set(given);
+      }
+      is_used_[static_cast<std::size_t>(std::ranges::find(names_, given.file) - names_.begin())] =
+          true;
+    }
   }
 
   // A file that sets something for one program may run another one with the defaults.

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "config/hidden_settings.hpp"
+#include "config/shared_settings.hpp"
 #include "config/syntaxes.hpp"
 #include "config/word_kinds.hpp"
 #include "flatline/base/text.hpp"
@@ -131,6 +132,29 @@ void add_traits(const Text& text, const Way& way, std::size_t scope, Block& bloc
   }
 }
 
+bool is_global(const Way& way, const Hit& hit) {
+  return std::ranges::any_of(way.traits, [&](const std::string& key) {
+    return key.starts_with('^') && last_part(key) == hit.given.name;
+  });
+}
+
+// The settings that words at the top of a file imply for all blocks.
+std::vector<Given> implied_at_top(const Text& text, const Way& way) {
+  std::vector<Given> out;
+  for (const auto& [setting, key] : way.implies) {
+    if (!key.starts_with('^')) continue;
+    for (const Text::Match& match : text.find(key)) {
+      const Word& word = text.words()[match.word];
+      const std::size_t equals = setting.find('=');
+      Given& given = out.emplace_back(
+          Given{setting.substr(0, equals), setting.substr(equals + 1), text.file(), word.line});
+      given.is_variable = word.arm != 0 || !word.begins;
+      if (given.is_variable) given.why_unknown = "depends on a condition";
+    }
+  }
+  return out;
+}
+
 // The hits that the block inherits: those that stand in a block that encloses it, and those
 // that are also a trait of all blocks.
 std::vector<Hit> near_to(const Text& text, const Way& way, const std::vector<Hit>& hits,
@@ -139,12 +163,7 @@ std::vector<Hit> near_to(const Text& text, const Way& way, const std::vector<Hit
   const std::size_t first = text.scopes()[scope].first;
   for (const Hit& hit : hits) {
     const Scope& around = text.scopes()[hit.scope];
-    const auto is_global = [&](const std::string& key) {
-      return key.starts_with('^') && last_part(key) == hit.given.name;
-    };
-    if ((around.first <= first && first <= around.end) ||
-        std::ranges::any_of(way.traits, is_global))
-      out.push_back(hit);
+    if ((around.first <= first && first <= around.end) || is_global(way, hit)) out.push_back(hit);
   }
   return out;
 }
@@ -184,10 +203,37 @@ void add_implied(const Text& text, const Way& way, std::size_t scope, Block& blo
     if (word.ends_with('=') ? std::ranges::any_of(inside, is_key)
         : word.ends_with(':')
             ? std::adjacent_find(inside.begin(), inside.end(), has_ipv6) != inside.end()
-        : word.starts_with('^') ? text.mentions(word.substr(1))
-                                : text.mentions(word, scope))
+            : !word.starts_with('^') && text.mentions(word, scope))
       block.traits.push_back({kImplied, setting, block.file, block.line});
   }
+}
+
+std::vector<Given> shared_by_includes(const Text& own, const std::vector<Text>& files,
+                                      const Way& way, const std::vector<Wanted>& wanted) {
+  const auto key = std::ranges::find_if(
+      way.traits, [](const std::string& one) { return one.starts_with("^."); });
+  if (key == way.traits.end()) return {};
+  const std::string top = key->substr(0, key->rfind('.'));
+  std::size_t tops = own.blocks(top).empty() ? 0 : 1;
+  std::vector<Given> out;
+  for (const Text& text : files) {
+    if (text.file() == own.file() || text.blocks(top).empty()) continue;
+    // Another whole configuration is that of a peer.
+    if (!mentions_any(own, way.includes) && !mentions_any(text, way.includes) &&
+        !own_blocks(text, way).empty())
+      continue;
+    ++tops;
+    std::vector<Hit> hits = hits_in(text, way, wanted);
+    std::erase_if(hits, [&](const Hit& hit) { return !is_global(way, hit); });
+    for (const auto& found : {final_values(text, hits, 0), implied_at_top(text, way)})
+      out.insert(out.end(), found.begin(), found.end());
+  }
+  if (tops == 1) return out;
+  for (Given& given : out) {
+    given.is_variable = true;
+    given.why_unknown = "stands in a file that may belong to another configuration";
+  }
+  return out;
 }
 
 std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
@@ -209,6 +255,7 @@ std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, co
     mark_not_simulated(text, way, scope, block);
     add_traits(text, way, scope, block);
     add_implied(text, way, scope, block);
+    for (const Given& given : implied_at_top(text, way)) fill(block, given);
     out.push_back(std::move(block));
   }
   add_filled_in(text, way, out);

@@ -245,10 +245,10 @@ KeyValue word_value(const Text& text, std::size_t key, const Wanted& setting, co
   if (is_known("false") && (value == "off" || value == "no")) value = "false";
   for (const auto& [other, own] : same) value = value == other ? own : value;
   if (is_known(value)) return {given_at(text, word, setting.name, value), key};
-  if (!is_parsed && !(has_next && (word.assigns || word.is_quoted || word.name == "value" ||
-                                   word.text.starts_with('-'))))
-    return {};
   const bool is_filled = word.holds == Holds::reference || has_variable(written);
+  if (!is_parsed && !(has_next && (word.assigns || word.is_quoted || word.name == "value" ||
+                                   word.text.starts_with('-') || (word.begins && is_filled))))
+    return {};
   return {unknown_at(text, word, setting.name, written,
                      is_filled ? "" : "is " + written + ", which is not simulated"),
           key};

@@ -33,8 +33,34 @@ class OverridingKeys(ProgramTest):
     @slow
     def test_an_instance_inherits_the_number_of_adverts(self):
         everywhere = "vrrp_down_timer_adverts 10"
-        self.assertIn("within 10.7 s", self.checked(BROKEN, "keepalived.conf", keepalived(everywhere), "--within", "5s"))
+        told = self.checked(BROKEN, "keepalived.conf", keepalived(everywhere), "--within", "5s")
+        self.assertIn("within 10.7 s", told)
         self.checked(HELD, "keepalived.conf", keepalived(everywhere, "down_timer_adverts 3"), "--within", "5s")
+
+    @slow
+    def test_a_strict_mode_under_a_condition_is_unknown(self):
+        for everywhere, mode in (("", "strict_mode {{ s }}"), ("@other vrrp_strict", ""),
+                                 ("{% if strict %}\n  vrrp_strict\n  {% endif %}", "")):
+            self.checked(CANNOT_TELL, "keepalived.conf.j2", keepalived(everywhere, f"{mode}\n  down_timer_adverts 10"),
+                         "--within", "5s")
+
+    @slow
+    def test_global_keys_reach_included_files(self):
+        for everywhere, lines, target in (("vrrp_strict", "down_timer_adverts 10", "--survives=8s"),
+                                          ("vrrp_down_timer_adverts 10", "", "--within=5s")):
+            top, instance = keepalived(everywhere, lines).split("vrrp_instance")
+            for main_part, included in (top, "vrrp_instance" + instance), ("vrrp_instance" + instance, top):
+                self.checked(BROKEN, "keepalived.conf", main_part + "include more.conf\n",
+                             self.write("more.conf", included), target)
+
+    @slow
+    def test_routers_need_one_version(self):
+        for versions in (2, 3), (3, 2):
+            files = [self.write(f"{name}-keepalived.conf", keepalived(lines=f"version {version}"))
+                     for name, version in zip("ab", versions)]
+            done = self.flatline("check", *files, "--within", "20s")
+            self.assertEqual(done.code, BROKEN, done)
+            self.assertIn("drop each other's adverts", flowing(done.out))
 
     @slow
     def test_only_routers_of_version_2_need_one_interval(self):
