@@ -5,10 +5,10 @@
 #include "base/platform.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/holds.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "scenario/unread_clock_step.hpp"
 #include "scenario/axis_places.hpp"
 
 namespace flatline::cli {
@@ -38,25 +38,6 @@ bool has_cut_tail(const world::Model& model) {
          std::ranges::any_of(world::list_of(model.faults), of_fault) ||
          std::ranges::any_of(model.faults.random_crashes, of_crash) ||
          (model.reconnect && is_cut(model.reconnect->takes));
-}
-
-// Only a detector of a monitor reads a wall clock, so the step of any other clock changes nothing.
-std::string unread_clock_step(const scenario::Scenario& scenario) {
-  const bool is_read = std::ranges::any_of(
-      scenario.detectors, [](const auto& detector) { return detector.wall_clock; });
-  for (const world::ClockStep& step : scenario.world.faults.clock_steps) {
-    std::vector<NodeId> nodes = step.target.nodes;
-    for (const world::Place& place : step.target.places)
-      nodes.insert(nodes.end(), place.nodes.begin(), place.nodes.end());
-    const auto is_monitor = [&](NodeId node) { return holds(scenario.push.to, node); };
-    if (!is_read)
-      return R"(The clock_step has no effect, because no detector has "clock": "wall".)";
-    if (std::ranges::none_of(nodes, is_monitor))
-      return "The step of a sender's clock has no effect, because only a monitor's wall clock is "
-             "simulated. For a sender whose time stamps are behind, set the monitor's clock "
-             "forward.";
-  }
-  return "";
 }
 
 }  // namespace
@@ -98,7 +79,7 @@ void add_set_option(po::options_description& options) {
 void print_remarks(const LoadedScenario& loaded) {
   if (has_cut_tail(loaded.scenario.world))
     print_remark("a distribution has so heavy a tail that it is cut off at 36 years");
-  if (const std::string remark = unread_clock_step(loaded.scenario); !remark.empty())
+  if (const std::string remark = scenario::unread_clock_step(loaded.scenario); !remark.empty())
     print_remark(remark);
   if (!loaded.product) return;
   for (const std::string& remark : loaded.product->remarks()) print_remark(remark);

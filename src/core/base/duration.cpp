@@ -225,7 +225,7 @@ std::optional<Problem> with_spread(std::string_view text) {
 
 // "10ms-30ms" and "10 to 30 ms" are ranges, which flatline writes with two dots.
 std::optional<Problem> with_dash(std::string_view text) {
-  for (const std::string_view sign : {"-", "\u2013", "\u2014", "~", " to "}) {
+  for (const std::string_view sign : {"..", "-", "\u2013", "\u2014", "~", " to "}) {
     const std::size_t at = text.find(sign);
     if (at == std::string_view::npos || at != text.rfind(sign)) continue;
     std::string first = plain_blanks(text.substr(0, at));
@@ -233,10 +233,12 @@ std::optional<Problem> with_dash(std::string_view text) {
     if (parse_number(first)) first += second.substr(typed_number(second).length);
     const Result<Duration> from = parse_duration(first), to = parse_duration(second);
     if (!from || !to) continue;
+    const std::string range = format_duration(std::min(from.value(), to.value())) + ".." +
+                              format_duration(std::max(from.value(), to.value()));
     return bad_duration(text,
-                        "is not one time; where a time may vary, write \"" +
-                            format_duration(std::min(from.value(), to.value())) + ".." +
-                            format_duration(std::max(from.value(), to.value())) + "\"",
+                        "is not one time; an axis lists its times with commas, and only a delay or "
+                        "the length of a fault may vary, as \"" +
+                            range + "\"",
                         "");
   }
   return std::nullopt;

@@ -55,7 +55,11 @@ std::vector<Pointers> places_by_way(const Document& plain, const std::vector<Doc
       out[into->way] = places_in_protocol(ways[into->way], into->pointer);
     return out;
   }
+  // A key that one protocol has is not added to protocols of other kinds, which may refuse it.
+  const auto has_key = [&](const Document& way) { return holds(way.names(), name); };
+  const bool is_written = std::ranges::any_of(ways, has_key);
   const auto offer = [&](const Document& model) {
+    if (is_written && !has_key(model)) return;
     const Pointers places = places_in_protocol(model, name);
     const std::string kind = kind_of_way(model);
     for (std::size_t w = 0; !places.empty() && w < ways.size(); ++w) {

@@ -144,7 +144,8 @@ class PlaceFinder {
     const std::vector<std::string> of_detectors = std::exchange(found_, {});
     find_in_world();
     found_.insert(found_.begin(), of_detectors.begin(), of_detectors.end());
-    if (found_.empty()) find_absent();
+    // Ways take turns, and an axis belongs only to those that have its key.
+    if (found_.empty() && !sweeps_watch(root_)) find_absent();
     if (found_.empty()) {
       if (auto problem = missing_fault()) return *std::move(problem);
       Problem problem =
@@ -404,7 +405,8 @@ class PlaceFinder {
       const bool is_link = shape == "link";
       // "jitter" is that of sending.
       const bool has_name = key.name == "watch" || (!is_container(key) && key.name != "jitter");
-      const bool is_absent = takes_absent_ && key.takes != Takes::node && key.takes != Takes::nodes;
+      const bool names_nodes = key.takes == Takes::node || key.takes == Takes::nodes;
+      const bool is_absent = takes_absent_ && (!names_nodes || pointer.starts_with("/watch/"));
       if (has_name && (value != nullptr || is_absent || (!key.preset.empty() && !is_link))) {
         offer(std::string(key.name), place);
       }

@@ -214,7 +214,9 @@ double runs_to_aim(const scenario::Scenario& scenario) {
   double runs = 0;
   for (const Duration at : leader_fault_times(scenario))
     runs += at.seconds() / scenario.duration.seconds();
-  return std::min(runs, 2.0);
+  // The guesses leave out overloads, so they fail whenever one unseats the leader.
+  return strikes_leader(scenario.world.faults, world::FaultKind::overload) ? runs
+                                                                           : std::min(runs, 2.0);
 }
 
 std::optional<Duration> fault_before_any_leader(const scenario::Scenario& scenario,

@@ -82,7 +82,11 @@ std::string copied(const std::string& path, const std::string& what, std::size_t
 bool is_scenario(const std::string& path) {
   const std::string text = beginning_of_file(path, 1 << 16);
   const std::size_t begin = text.find_first_not_of(" \t\r\n");
-  if (begin == std::string::npos || (text[begin] != '{' && text[begin] != '/')) return false;
+  if (begin == std::string::npos) return false;
+  // The reader refuses a scenario in YAML, and says why.
+  if (text[begin] != '{' && text[begin] != '/')
+    return ("\n" + text).find("\nnodes:") != std::string::npos &&
+           ("\n" + text).find("\nwatch:") != std::string::npos;
   // Kubernetes has nodes too, and a job of Prometheus may be called so.
   if (text.find("\"apiVersion\"") != std::string::npos ||
       text.find("\"resultType\"") != std::string::npos)

@@ -74,7 +74,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
   out.two_holders = all.two_holders;
   out.is_connected = all.has_only_connections;
   if (!all.has_roles) out.idle_interval_s = plan.base.push.interval.seconds();
-  out.idles_over_udp = all.has_udp;
+  out.idles_over_udp = all.has_udp && !all.has_tcp;
   if (all.loses_or_cuts && !sweeps_transport) {
     out.has_tcp = all.has_tcp;
     out.has_udp = all.has_udp;

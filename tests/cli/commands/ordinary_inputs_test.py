@@ -21,12 +21,16 @@ class Refusals(ProgramTest):
     def test_yaml_is_named(self):
         for name, text in ("s.yaml", "name: a\n"), ("s.txt", "---\nname: a\n"), ("s", "# mine\nnodes:\n  a: 3\n"):
             self.refuse(3, ["validate", self.write(name, text)], "this is YAML", "JSON")
+        self.refuse(3, ["tune", self.write("s.yaml", "nodes: 3\nwatch:\n  swim: {}\n")], "this is YAML")
         self.succeed("validate", self.write("json.yaml", json.dumps(PUSH)))
 
     def test_a_range_is_shown_with_dots(self):
         for text in "10ms-30ms", "10-30ms", "10 ms \u2013 30 ms", "10 to 30 ms":
             done = self.flatline("validate", self.write("s.json", PUSH), "--set", "delay=" + text)
             self.assertIn('"10ms..30ms"', flowing(done.err), done)
+
+    def test_a_range_is_refused_where_one_time_stands(self):
+        self.refuse(3, ["validate", self.write("s.json", PUSH), "--set", "timeout=3s..5s"], "is not one time")
 
     def test_endless_input_is_refused(self):
         for command in "run", "inspect":
@@ -51,7 +55,9 @@ class Answers(ProgramTest):
     def test_a_key_that_the_file_lacks_has_its_short_name(self):
         crash = {**PUSH, "faults": [{"crash": {"node": "worker/0", "at": "1m"}}]}
         tcp = {**PUSH, "link": {"loss": 0.2, "transport": "tcp"}}
-        for scenario, name, pointer, value in ((QUORUM, "votes", "/watch/quorum/votes", "1"),
+        raft = {"nodes": 5, "watch": {"raft": {"members": "all"}}, "duration": "1m"}
+        for scenario, name, pointer, value in ((raft, "behind", "/watch/raft/behind", "node/1"),
+                                               (QUORUM, "votes", "/watch/quorum/votes", "1"),
                                                (crash, "recover_after", "/faults/0/crash/recover_after", "1m"),
                                                (tcp, "first_timeout", "/link/tcp/first_timeout", "1s")):
             short, long, unset = (self.succeed("validate", self.write("s.json", scenario), "--resolved", *more).out
@@ -69,6 +75,8 @@ class Answers(ProgramTest):
         self.assertIn("at most 0.6 times an hour", told)
         self.assertRegex(told, r"called dead about 0\.4\d? times an hour")
         self.assertRegex(told, r"2\.5 s.* 8\.\d an hour")
+        tuned = self.said("tune", PUSH, "--set", "duration=10d", "--within", "3.9s", "--at-most", "0.6/h")
+        self.assertRegex(tuned, r"times an hour.*your limit is 0\.6")
         self.assertRegex(self.said("sweep", PUSH, *ask, "15/day"), r"called dead about 1\d times a day")
 
     def test_rare_heartbeats_over_udp_are_warned_of_nats(self):
@@ -78,7 +86,8 @@ class Answers(ProgramTest):
             self.assertEqual("NATs" in told, is_warned, told)
 
     def test_a_step_of_a_clock_that_nobody_reads_is_named(self):
-        for node, clock, is_idle in ("worker/0", "wall", True), ("server", "monotonic", True), ("server", "wall", False):
+        for node, clock, is_idle in (("worker/0", "wall", True), ("server", "monotonic", True),
+                                     ("server", "wall", False)):
             scenario = {**PUSH, "duration": "10m", "detectors": [{"nfd_s": {"shift": "2s"}, "clock": clock}],
                         "faults": [{"clock_step": {"node": node, "at": "1m", "forward": "3m"}}]}
             for command in "timeline", "validate", "run":

@@ -166,7 +166,7 @@ class ByItself(ProgramTest):
         for timeout, is_named in (("6s", True), ("6.5s", False)):
             shown = self.sweep(timeout, "--summary", scenario={**GRID, "faults": [], "sweep": {
                 "interval": ["1s", "2s"], "timeout": [timeout]}}).out
-            self.assertEqual("is a whole number of intervals" in shown, is_named, shown)
+            self.assertEqual("ends just when a heartbeat is due" in shown, is_named, shown)
 
     def test_the_dry_run_includes_the_estimate(self):
         self.assertIn("includes an estimate down to 1/year", self.sweep("a", "--summary", "--dry-run").out)

@@ -175,7 +175,8 @@ class Headroom(Deciding):
 
     def test_a_timeout_that_ties_with_a_heartbeat(self):
         lossy = world(link={"delay": "20ms..40ms", "loss": 0.05}, faults=[], sweep=None, duration="10d")
-        self.assertRegex(self.ask(lossy).text, "250 ms more removes about 90 %")  # 1 - p / (1 / 2 + p / 2)
+        # The share is 1 - p / (1 / 2 + p / 2).
+        self.assertRegex(self.ask(lossy).text, "Add 250 ms to the timeout to avoid about 90 %")
 
     @exhaustive
     def test_the_choices_of_init_hold_in_nine_of_ten_worlds(self):

@@ -168,7 +168,7 @@ TEST_CASE("where no setting meets the targets the nearest is named, and what to 
         "alarm at most 0.5 times a month. Simulate 2 times as long to know (--set duration=20d).");
   Judging recorded = both;
   recorded.rarest_per_hour = 10 / 720.0;
-  CHECK(sentence(row(0, "suspected", 3, .1), recorded).find("Record 10 times as long") !=
+  CHECK(sentence(row(0, "suspected", 3, .1), recorded).find("have to be 10 times as long") !=
         std::string::npos);
   CHECK(sentence(row(0, "suspected", 3, .1), asking({std::string(kWithin) + " of dead"}))
             .find("needs detectors with dead_after") != std::string::npos);

@@ -134,8 +134,8 @@ class GivenTables(Concluding):
         self.table(*[(1, t, t, noisy if t < 5 else quiet) for t in (2, 3, 5, 6, 7)],
                    (1, "2", 4, noisy), (1, "4", 8, quiet), (1, "8", 16, quiet))
         text = self.summary("r", "--within", "20s", "--at-most", "1/month")
-        self.assertIn("phi_normal may do as well between the values of its grid: its best setting takes 8 s against "
-                      "5 s.", text)
+        self.assertIn("phi_normal may do as well with a value that you did not list: its best setting takes 8 s "
+                      "against 5 s.", text)
         self.assertIn("phi 4 8 s 6 a year 10 met", text)
         self.assertEqual(self.contenders(), [("fixed_timeout", 2, "fixed_timeout.timeout=5s", "met"),
                                              ("phi_normal", 6, "phi_normal.threshold=4", "met")])

@@ -38,7 +38,8 @@ class Levels(ProgramTest):
 
     def test_refusals(self):
         self.refuse(2, ["run", self.write("s.json", small()), "--levels", "l.csv"], "no detector has a level")
-        stepped = {**SCENARIO, "faults": [{"clock_step": {"nodes": "monitor", "at": "1m", "back": "1s"}}]}
+        stepped = {**SCENARIO, "detectors": [{**one, "clock": "wall"} for one in SCENARIO["detectors"]],
+                   "faults": [{"clock_step": {"nodes": "monitor", "at": "1m", "back": "1s"}}]}
         self.refuse(2, ["run", self.write("s.json", stepped), "--levels", "l.csv"], "a clock is wrong")
 
 

@@ -69,7 +69,7 @@ class Alarm(ProgramTest):
         rows = self.mistakes(small(), "--axis", "timeout=1.5s,2s,9s", "--axis", "interval=1s,10s")
         self.succeed("report", "r")
         page = (self.folder / "r/report.html").read_text()
-        number = re.search(r"timeout 2 s, every 1 s\. It is not the choice[^<]*explain alarm \. (\d+)", page)[1]
+        number = re.search(r"timeout 2 s, every 1 s\. It is not the choice[^<]*explain alarm FOLDER (\d+)", page)[1]
         self.assertIn(">timeout 1.5 s, every 1 s<", (self.folder / "r/timeline.svg").read_text())
         hint = self.succeed("explain", "alarm", "r", number, **WIDE).err.split()[-2:]
         self.assertEqual(self.mistakes(small(), *hint, out="run", command="run")[0]["start"],

@@ -102,7 +102,8 @@ void add_simulated_columns(const Advice& advice, const Candidates& rows, report:
   const RateWords rates(advice);
   const bool as_sweep = has_rates_of_sweep(advice);
   const auto cell = [&](const qos::Estimate& monthly) {
-    return report::count_said(for_report(monthly, sweep_factor(advice)));
+    return report::rate_figure(is_asked_per_hour(advice),
+                               for_report(monthly, sweep_factor(advice)));
   };
   if (as_sweep) table.group = rates.alarms() + rates.scope();
   add_column(rows, "simulated", table, [&](const Candidate& one) -> std::string {

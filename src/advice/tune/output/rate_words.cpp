@@ -94,7 +94,8 @@ std::string RateWords::unit() const {
 
 std::string RateWords::phrase(const qos::Estimate& monthly) const {
   if (!monthly.mean && !monthly.hi) return "not known";
-  if (sweep_factor_ > 0) return report::times_said(for_report(monthly, sweep_factor_)) + whose_;
+  if (sweep_factor_ > 0)
+    return report::rate_phrase(period_ == "an hour", for_report(monthly, sweep_factor_)) + whose_;
   if (is_assumed_ || !monthly.hi) return rough(monthly.mean.value_or(0)) + " " + unit();
   if (!(monthly.mean > 0) || *monthly.hi < rarest_)
     return fmt::format("at most {} {}", bound(*monthly.hi), unit());
@@ -110,7 +111,8 @@ std::string limit_clause(const Advice& advice) {
   if (typed.empty()) return "";
   const scenario::Target* limit = first_rate_limit(advice);
   const double per_second = limit->most * monthly_per(*limit, advice.nodes) * sweep_factor(advice);
-  return "; your limit is " + (has_rates_of_sweep(advice) ? report::limit_said(per_second) : typed);
+  const bool has_own_unit = has_rates_of_sweep(advice) && !is_asked_per_hour(advice);
+  return "; your limit is " + (has_own_unit ? report::limit_said(per_second) : typed);
 }
 
 }  // namespace flatline::study

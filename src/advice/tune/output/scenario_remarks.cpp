@@ -10,6 +10,7 @@
 #include "flatline/tune/advice_words.hpp"
 #include "report/choice/robustness.hpp"
 #include "report/text/traffic_words.hpp"
+#include "scenario/unread_clock_step.hpp"
 #include "tune/output/views.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/trials/swept_grid.hpp"
@@ -124,6 +125,7 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
     all.emplace_back(
         "The timeout may lie in a lucky gap between two retries of TCP. --headroom, with a target, "
         "also tries half and twice the round trip.");
+  all.push_back(scenario::unread_clock_step(request.base()));
   all.push_back(report::idle_sentence(figures.interval.seconds(), !has_tcp(model)));
   if (searched.unlisted) all.push_back(remark_on_unlisted(*searched.unlisted, advice));
   std::erase(all, "");

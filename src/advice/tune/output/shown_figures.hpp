@@ -5,6 +5,7 @@
 
 #include "flatline/report/rates.hpp"
 #include "flatline/tune/advice.hpp"
+#include "scenario/target_period.hpp"
 #include "tune/output/views.hpp"
 
 namespace flatline::study {
@@ -29,6 +30,11 @@ inline double sweep_factor(const Advice& advice) {
   const scenario::Target* limit = first_rate_limit(advice);
   const bool is_of_all = limit != nullptr && limit->of_cluster();
   return report::kOnceAMonth * (is_of_all ? static_cast<double>(advice.nodes) : 1);
+}
+
+inline bool is_asked_per_hour(const Advice& advice) {
+  const scenario::Target* limit = first_rate_limit(advice);
+  return limit != nullptr && scenario::period_of(*limit).typed == "hour";
 }
 
 }  // namespace flatline::study

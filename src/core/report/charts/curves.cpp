@@ -315,7 +315,8 @@ ShownPanel with_fewer_points(ShownPanel panel) {
 std::string point_tip(const Grid& grid, const GridPoint& point) {
   const bool is_seen = point.rate.has_mean() || point.is_estimated;
   return setting_name(grid, point) + "\n" + time_words(grid, time_cell(point)) + "\na " +
-         alarm_word(grid) + " " + rate_phrase(grid, point.rate) + (is_seen ? "" : " (none seen)") +
+         alarm_word(grid) + " " + rate_phrase(grid.is_per_hour, point.rate) +
+         (is_seen ? "" : " (none seen)") +
          (is_seen && point.counted_because != 0 ? ", only counted" : "");
 }
 

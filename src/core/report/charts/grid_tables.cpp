@@ -106,7 +106,7 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
           marked_rate_cell(grid, *point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
           time_cell(conclusion, *point),
           has_targets && is_met(*point) ? "met" : heat_of(*point, steps), point == panel.choice,
-          "a " + alarm_word(grid) + " " + rate_phrase(grid, point->rate)};
+          "a " + alarm_word(grid) + " " + rate_phrase(grid.is_per_hour, point->rate)};
     }
   }
   return table;
@@ -224,7 +224,7 @@ GridTables limit_tables(const Curves& curves) {
              point == fastest   ? "best"
              : point == sure[l] ? "heat0"
                                 : "unsure",
-             false, "a " + alarm_word(grid) + " " + rate_phrase(grid, point->rate)});
+             false, "a " + alarm_word(grid) + " " + rate_phrase(grid.is_per_hour, point->rate)});
       }
     }
   }

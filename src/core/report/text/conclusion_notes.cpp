@@ -203,7 +203,7 @@ std::string average_note(const Conclusion& c) {
   const UnlikeNodes& unlike = c.asked.unlike;
   if (const auto& best = c.choice.best; best && !robustness_of(c).groups.empty())
     return group_sentence(robustness_of(c), best->cluster_rate.mean / best->watched / kOnceAMonth,
-                          c.choice.ground == Ground::met);
+                          c.choice.ground == Ground::met, c.grid.is_per_hour);
   if (unlike.count == 0 || c.grid.is_of_cluster) return "";
   return "That rate is the average over " + plural(unlike.count, "node") +
          " whose links or faults differ. To see the worst, " +
@@ -257,7 +257,7 @@ std::vector<Remark> cautions_of(const Conclusion& c) {
                     [](const Limit& limit) { return limit.measure == Measure::alarms_of_cluster; });
     out.push_back({is_asked || best->watched > kMany ? Priority::important : Priority::page_only,
                    "In the whole cluster, this setting makes a " + alarm_word(grid) + " " +
-                       times_said(all) + "."});
+                       rate_phrase(grid.is_per_hour, all) + "."});
   }
   if (grid.gray_failures > 0) out.push_back({Priority::important, gray_caution(grid)});
   if (c.choice.best && c.choice.best->misses_crashes)

@@ -174,7 +174,7 @@ class ConclusionWriter {
     const double value = fit.excess * limit.most;
     return "Asked: " + limit_words(grid_, limit) + ". Measured: " +
            (!limit.is_rate()    ? readable_time(value)
-            : grid_.is_per_hour ? rate_figure(grid_, {value * unit})
+            : grid_.is_per_hour ? rate_figure(grid_.is_per_hour, {value * unit})
                                 : times_said(value * unit)) +
            ".";
   }
@@ -236,7 +236,7 @@ class ConclusionWriter {
     const std::string claim =
         in_state(point, grid_.state) +
         (grid_.is_of_cluster && is_fleet(c_) ? format_fleet_rate(grid_, point)
-                                             : who + rate_phrase(grid_, point.rate)) +
+                                             : who + rate_phrase(grid_.is_per_hour, point.rate)) +
         ".";
     if (point.rate.has_mean() || point.is_estimated) return capitalised(claim);
     return (point.tripped == 0 ? "No" : "Apart from " + format_trips(grid_, point) + ", no") + " " +

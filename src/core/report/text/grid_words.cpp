@@ -92,7 +92,7 @@ std::string rate_cell(const Grid& grid, const GridPoint& point) {
   if (point.never_trusts) return std::isnan(point.no_leader_share) ? "never trusted" : "no leader";
   if (point.always_suspects) return "all the time";
   if (!point.rate.has_mean() && point.rate.has_hi() && !point.is_estimated) return "none seen";
-  return rate_figure(grid, point.rate);
+  return rate_figure(grid.is_per_hour, point.rate);
 }
 
 std::string messages_cell(const GridPoint& point) {

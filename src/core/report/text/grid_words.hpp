@@ -19,8 +19,8 @@ std::string time_cell(const GridPoint& point);
 /// For a table: "6 a year", "none seen", "all the time".
 std::string rate_cell(const Grid& grid, const GridPoint& point);
 /// As times_said() and count_said(), but per hour if the limit was asked so.
-std::string rate_phrase(const Grid& grid, const Estimate& per_second);
-std::string rate_figure(const Grid& grid, const Estimate& per_second);
+std::string rate_phrase(bool is_per_hour, const Estimate& per_second);
+std::string rate_figure(bool is_per_hour, const Estimate& per_second);
 /// The number of settings for which the estimate cannot vouch.
 std::size_t only_counted(const Grid& grid);
 /// Whether the time and the rate of some setting are those of different states.

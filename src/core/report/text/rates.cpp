@@ -76,7 +76,13 @@ std::string format_rate(double per_second, Rounding rounding, bool is_sentence) 
 // Two digits, so that a rate just below a limit such as 0.01 does not look equal to it.
 std::string hourly(double per_second, Rounding rounding) {
   const double count = per_second / kOnceAnHour;
-  return plain_number(in_steps(count, std::pow(10, std::floor(std::log10(count)) - 1), rounding));
+  const double place = std::floor(std::log10(count)) - 1;
+  const double rounded = in_steps(count, std::pow(10, place), rounding);
+  if (place > -4) return plain_number(rounded);
+  // People read 0.000012 more easily than 1.2e-5.
+  const std::string digits = plain_number(std::round(rounded / std::pow(10, place)));
+  return "0." + std::string(static_cast<std::size_t>(-place) - digits.size(), '0') +
+         digits.substr(0, digits.find_last_not_of('0') + 1);
 }
 
 bool is_in_minutes(double seconds) {
@@ -135,9 +141,9 @@ std::string count_said(const Estimate& rate) {
   return "< " + format_rate(rate.hi, Rounding::up, false);
 }
 
-std::string rate_phrase(const Grid& grid, const Estimate& rate) {
+std::string rate_phrase(bool is_per_hour, const Estimate& rate) {
   const bool has_bound = rate.hi > 0 && std::isfinite(rate.hi);
-  if (!grid.is_per_hour || !(has_bound || rate.mean > 0)) return times_said(rate);
+  if (!is_per_hour || !(has_bound || rate.mean > 0)) return times_said(rate);
   const std::string most = has_bound ? hourly(rate.hi, Rounding::up) : "";
   if (!(rate.mean > 0)) return "less than " + so_many_times(most) + " an hour";
   const std::string about = "about " + so_many_times(hourly(rate.mean, Rounding::nearest));
@@ -146,8 +152,8 @@ std::string rate_phrase(const Grid& grid, const Estimate& rate) {
          (rate.lo > 0 ? hourly(rate.lo, Rounding::down) + " to " : "at most ") + most + ")";
 }
 
-std::string rate_figure(const Grid& grid, const Estimate& rate) {
-  if (!grid.is_per_hour || !(rate.mean > 0 || (rate.hi > 0 && std::isfinite(rate.hi))))
+std::string rate_figure(bool is_per_hour, const Estimate& rate) {
+  if (!is_per_hour || !(rate.mean > 0 || (rate.hi > 0 && std::isfinite(rate.hi))))
     return count_said(rate);
   return (rate.mean > 0 ? hourly(rate.mean, Rounding::nearest)
                         : "< " + hourly(rate.hi, Rounding::up)) +

@@ -7,6 +7,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
+#include "report/text/grid_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -75,7 +76,7 @@ std::string headroom_sentence(const Robustness& found, bool has_others) {
          (has_others ? ", and no setting shows that much" : "") + ". It " + holds + tail;
 }
 
-std::string group_sentence(const Robustness& found, double average, bool is_met) {
+std::string group_sentence(const Robustness& found, double average, bool is_met, bool is_per_hour) {
   if (found.groups.empty()) return "";
   const GroupRate& worst = found.groups.front();
   const std::string failing = is_met ? failing_group(found) : "";
@@ -94,7 +95,7 @@ std::string group_sentence(const Robustness& found, double average, bool is_met)
                : Estimate{kAbsent, kAbsent, most * kOnceAMonth};
   return (rate.has_mean() ? "For a node of the worst group, " + format_group(worst) + ", it is "
                           : "For a node of any group, it is ") +
-         times_said(rate) + (failing.empty() ? "." : ". " + failing);
+         rate_phrase(is_per_hour, rate) + (failing.empty() ? "." : ". " + failing);
 }
 
 std::string failing_group(const Robustness& found) {

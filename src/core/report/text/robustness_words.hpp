@@ -13,7 +13,7 @@ namespace flatline::report {
 std::string headroom_sentence(const Robustness& found, bool has_others);
 std::string unknown_headroom_sentence(const std::string& reason);
 /// `average`: the false alarms per node and month of all nodes. `is_met`: they meet the targets.
-std::string group_sentence(const Robustness& found, double average, bool is_met);
+std::string group_sentence(const Robustness& found, double average, bool is_met, bool is_per_hour);
 /// Its last sentence, for an average that meets them.
 std::string failing_group(const Robustness& found);
 std::string incident_sentence(const Robustness& found);
