@@ -20,8 +20,8 @@ struct LayerFact {
   config::Paths mentions;  ///< 1 if the product's files mention one of these.
   std::string trait;       ///< 1 if the block has this trait with one of the values in `is`.
   std::vector<std::string> is;
-  config::Paths paths;             ///< The value at one of these paths.
-  std::string unit;                ///< The unit of a bare number: "s", "ms" or "flag".
+  config::Paths paths;  ///< The value at one of these paths.
+  std::string unit;     ///< The unit of a bare number: "s", "ms" or "flag".
   double usual = 0;
   bool is_beside = false;  ///< The fact may stand in any file next to the product's files.
   bool is_guess = false;   ///< An absent fact may well be set in files that were not given.
