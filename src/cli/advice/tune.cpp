@@ -309,6 +309,8 @@ void take_traces(const po::variables_map& values,
       request.cluster ? std::optional(static_cast<std::int64_t>(*request.cluster)) : std::nullopt;
   request.record = std::make_shared<const study::Record>(observed, request.system,
                                                          study::SaidExtent{{}, {}, cluster});
+  // The record adds the doubts that depend on the product.
+  request.origin.doubts = request.record->doubts();
 }
 
 study::TuneRequest request_on_alarms(const po::variables_map& values, const TuneInput& input,

@@ -15,7 +15,7 @@ from tiers import slow
 
 
 # Keys that say what a scenario is, not what happens in it.
-SILENT = {"$schema", "name", "why", "expect", "targets", "headroom", "evidence.heartbeats"}
+SILENT = {"$schema", "name", "why", "expect", "targets", "headroom", "evidence.heartbeats", "evidence.recording"}
 
 BASE = {
     "name": "knobs",
@@ -262,6 +262,10 @@ CASES |= {
     "tcp.first_timeout": (tcp(), tcp(first_timeout="1s")),
     "tcp.longest_timeout": (tcp(), tcp(longest_timeout="200ms")),
     "tcp.retries": (tcp(), tcp(retries=0)),
+    "tcp.redial_after": (tcp(), tcp(redial_after="500ms")),
+    **{f"tcp.redial_{name}": (tcp(redial_after="500ms"), tcp(redial_after="500ms", **{f"redial_{name}": time}))
+       for name, time in (("least_age", "1m"), ("pause", "2s"), ("attempt", "300ms"))},
+    "push.any_monitor": tuple({**push(any_monitor=is_any), "nodes": {"w": 3, "m": 2}} for is_any in (False, True)),
     "push.on_monitor_wake": (guarded(None), guarded(None, wake="drain")),
     "detector.clock": tuple(walls([{"clock_step": {"nodes": "m", "at": "5m", "every": "1m", "back": "5s"}}], reads)
                             for reads in ("wall", "monotonic")),

@@ -95,6 +95,9 @@ def acting_cases():
                                    for product in ("plain", "client_go"))
     cases["totem.carrier"] = tuple(world({"totem": {"members": "n", "token": "1s", "carrier": carrier}}, faults=pauses)
                                    for carrier in ("udpu", "knet"))
+    cases["totem.link_pings"] = tuple(
+        world({"totem": {"members": "n", "token": "1s", "carrier": "knet", "link_pings": has_pings}},
+              link={"loss": 0.1}) for has_pings in (False, True))
     for key, values in SILO_KEYS.items():
         cases["quorum." + key] = (*(world({"quorum": {**SILOS, key: value}}) for value in values),
                                   world({"quorum": SILOS}))

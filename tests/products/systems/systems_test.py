@@ -90,7 +90,8 @@ VALUES = {
         "group.consumer.heartbeat.interval.ms": ("15000", "4999")},
     "keepalived": {
         "advert_int": ("2", "soon"), "down_timer_adverts": ("5", "101"), "priority": ("150", "256"),
-        "version": ("3", "4"), "vrrp_version": ("3", "4")},
+        "version": ("3", "4"), "vrrp_version": ("3", "4"), "strict_mode": ("on", "maybe"),
+        "vrrp_down_timer_adverts": ("5", "101")},
     "kube-vip": {"vip_leaseduration": ("30", "10"), "vip_renewdeadline": ("12", "15"), "vip_retryperiod": ("4", "9")},
     "kubernetes": {
         "hang": ("100s", "0s"),
@@ -112,7 +113,8 @@ VALUES = {
     "orleans": {
         "ProbeTimeout": ("10", "0"), "NumMissedProbesLimit": ("2", "0"), "NumProbedSilos": ("3", "1"),
         "NumVotesForDeathDeclaration": ("3", "11"), "DeathVoteExpirationTimeout": ("180", "0")},
-    "patroni": {"ttl": ("20", None), "loop_wait": ("5", None), "retry_timeout": ("6", None)},
+    "patroni": {"ttl": ("20", None), "loop_wait": ("5", None), "retry_timeout": ("6", None),
+                "failsafe_mode": ("true", "maybe")},
     "rabbitmq": {"net_ticktime": ("30", "0")},
     "rabbitmq-client": {"requested_heartbeat": ("45", "-1"), "heartbeat": ("30", "0"), "beats": ("1", "0")},
     "redis-cluster": {"cluster-node-timeout": ("5000", "0")},

@@ -168,10 +168,10 @@ def research(reader):
 
 
 def recording(reader):
-    most = {line[2:22].strip(): number(line.split("  ")[-1].strip())
-            for line in reader.text("flatline fit").splitlines() if line.startswith(("  late in", "  on the way"))}
-    yield (f"slowest parts: {most}; the host pauses and the network is quick",
-           most["late in sending"] > 0.5 and most["on the way"] < 0.003)
+    told = " ".join(reader.text("flatline fit").split())
+    delay, stall = (number(re.search(words + r" ([\d.]+ [mu]?s)", told)[1])
+                    for words in ("the slowest", r"sender stalled \d+ times, for up to"))
+    yield f"the host pauses for {stall} s, and the network takes {delay} s at most", stall > 0.5 and delay < 0.003
 
 
 def ci(reader):
