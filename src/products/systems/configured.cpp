@@ -115,9 +115,7 @@ std::vector<std::string> System::ends(std::string_view parameter) const {
   const auto place = product_->place_of(parameter);
   if (!place) return {};
   const Fact& fact = product_->facts[*place];
-  // A switch has no third value. Other words may lack one that is not simulated.
-  if (fact.words.size() == 2 && (fact.words[0] == "off" || fact.words[0] == "false"))
-    return fact.words;
+  if (fact.is_switch()) return fact.words;
   const Settings now(*product_, release_, values_);
   std::optional<double> least, most;
   for (const Bound& bound : fact.bounds) {

@@ -80,6 +80,11 @@ struct Fact {
   [[nodiscard]] Unit finest_unit() const {
     return has_fractions && unit == Unit::s ? Unit::time : unit;
   }
+
+  /// A switch has no third value. Other words may lack one that is not simulated.
+  [[nodiscard]] bool is_switch() const {
+    return words.size() == 2 && (words[0] == "off" || words[0] == "false");
+  }
 };
 
 struct Release {

@@ -76,7 +76,8 @@ std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& commen
                                 : unit                   ? format_number(amount / step_of(*unit))
                                        : format_amount(product_->facts[*place], amount);
       // The profile names the block of the other settings, so it never decides alone what is shown.
-      if (place == product_->profile) return {value, false, false};
+      if (place == product_->profile && !product_->facts[*place].is_switch())
+        return {value, false, false};
       has_news = has_news || is_wanted(snippet, *place);
       return {value, true, is_wanted(snippet, *place)};
     };

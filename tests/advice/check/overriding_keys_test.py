@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """Keys of a configuration that change what another key means."""
 
+import json
+
 from program import ProgramTest, flowing, main
 from tiers import slow
 
@@ -69,6 +71,10 @@ class OverridingKeys(ProgramTest):
                      for interval in (1, 2)]
             told = flowing(self.flatline("check", *files, "--within", "20s").out)
             self.assertEqual("ignore each other" in told, is_conflict, told)
+
+    def test_the_lines_to_paste_turn_no_switch_that_nobody_set(self):
+        for name, switch in ("keepalived", "strict_mode"), ("patroni", "failsafe_mode"):
+            self.assertNotIn(switch, json.loads(self.succeed("explain", name, "--format", "json").out)["snippet"])
 
     @slow
     def test_a_failsafe_primary_outlasts_its_store(self):
