@@ -139,7 +139,8 @@ NeverTrusted never_trusted_in(const World& world, const qos::Tally* count) {
     for (const sim::JudgedRow& row : rows) {
       const auto first = std::ranges::lower_bound(tried, row.setting, {}, &sim::JudgedRow::setting);
       const auto last = std::ranges::upper_bound(tried, row.setting, {}, &sim::JudgedRow::setting);
-      if (is_never_trusted(tally, {first, last}, row.state, one.scenario.push.most_monitors()))
+      const std::vector<sim::JudgedRow> own(first, last);
+      if (is_never_trusted(tally, own, row.state, one.scenario.push.most_monitors()))
         out[row.tallied].insert(out[row.tallied].end(), kind.begin(), kind.end());
     }
   }

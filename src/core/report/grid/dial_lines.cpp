@@ -60,7 +60,8 @@ bool DialLine::is_measured() const {
 
 std::vector<DialPoint> DialLine::listed() const {
   std::vector<DialPoint> out;
-  std::ranges::copy_if(points, std::back_inserter(out), &DialPoint::is_listed);
+  std::ranges::copy_if(points, std::back_inserter(out),
+                       [](const DialPoint& point) { return point.is_listed; });
   return out;
 }
 
