@@ -84,8 +84,9 @@ class Neighbours(AnswerTest):
         self.assertIn(warning, flowing(self.succeed("sweep", "s.json", "--summary", "--out", "r").out))
         self.assertIn(warning, flowing(self.succeed("report", "r", "--summary").out))
         self.assertIn(warning, self.tuned("s.json", "--within", "20m")["text"])
-        for change in ("transport=udp", "interval=30s"):
-            self.assertNotIn("proxies", self.succeed("sweep", "s.json", "--summary", "--set", change).out)
+        # UDP has a warning of its own, on NATs.
+        for change, word in ("transport=udp", "proxies"), ("interval=30s", "idle"):
+            self.assertNotIn(word, self.succeed("sweep", "s.json", "--summary", "--set", change).out)
 
     def test_an_unknown_name_leads_to_heartbeat_even_if_another_is_near(self):
         self.refuse(4, ["tune", "storm"], "storm-after-a-false-alarm", "flatline tune heartbeat")
