@@ -83,7 +83,7 @@ class OverridingKeys(ProgramTest):
         self.checked(HELD, "patroni.yml", PATRONI.format("{{ x }}"), "--within", "40s")
         told = self.checked(BROKEN, "patroni.yml", PATRONI.format("true"), "--survives", "25s")
         self.assertIn("survives a pause of 20 s; the target", told)
-        self.assertIn("--set failsafe_mode=true", told)
+        self.assertIn("flatline tune patroni --now failsafe_mode=true --survives 25s", told)
 
 
 if __name__ == "__main__":
