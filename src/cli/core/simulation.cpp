@@ -8,8 +8,8 @@
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/world/fault_list.hpp"
-#include "scenario/unread_clock_step.hpp"
 #include "scenario/axis_places.hpp"
+#include "scenario/unread_clock_step.hpp"
 
 namespace flatline::cli {
 

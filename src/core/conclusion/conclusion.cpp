@@ -146,7 +146,7 @@ report::Asked asked_by(const Judging& given) {
   for (const scenario::Target& target : given.targets)
     out.limits.push_back({report::measure_named(target.measure), target.most, target.state,
                           target.is_rate() ? limit_text(target) : "",
-                          target.is_rate() && scenario::period_of(target).typed == "hour"});
+                          target.is_rate() && scenario::period_of(target).is_hour});
   out.judge = [judging](std::span<const report::Row> rows) {
     const TargetJudged worst = LotJudge(rows, *judging).worst({0, rows.size()});
     return report::Fit{

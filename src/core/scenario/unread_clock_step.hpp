@@ -25,8 +25,8 @@ inline std::string unread_clock_step(const Scenario& scenario) {
       nodes.insert(nodes.end(), place.nodes.begin(), place.nodes.end());
     if (std::ranges::any_of(nodes, [&](NodeId node) { return holds(scenario.push.from, node); }))
       return "The clock_step has no effect on a sender's time stamps, because only a monitor's "
-             "wall "
-             "clock is simulated. For a sender that is behind, set the monitor's clock forward.";
+             "wall clock is simulated. For a sender that is behind, set the monitor's clock "
+             "forward.";
   }
   return "";
 }

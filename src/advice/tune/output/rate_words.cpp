@@ -37,6 +37,7 @@ RateWords::RateWords(const Advice& advice)
   if (unit != nullptr) {
     const scenario::TargetPeriod period = scenario::period_of(*unit);
     period_ = period.text;
+    is_per_hour_ = period.is_hour;
     times_ = period.factor / monthly_per(*unit, advice.nodes);
   }
   if (rate != nullptr) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
@@ -95,7 +96,7 @@ std::string RateWords::unit() const {
 std::string RateWords::phrase(const qos::Estimate& monthly) const {
   if (!monthly.mean && !monthly.hi) return "not known";
   if (sweep_factor_ > 0)
-    return report::rate_phrase(period_ == "an hour", for_report(monthly, sweep_factor_)) + whose_;
+    return report::rate_phrase(is_per_hour_, for_report(monthly, sweep_factor_)) + whose_;
   if (is_assumed_ || !monthly.hi) return rough(monthly.mean.value_or(0)) + " " + unit();
   if (!(monthly.mean > 0) || *monthly.hi < rarest_)
     return fmt::format("at most {} {}", bound(*monthly.hi), unit());

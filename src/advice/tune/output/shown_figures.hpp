@@ -34,7 +34,7 @@ inline double sweep_factor(const Advice& advice) {
 
 inline bool is_asked_per_hour(const Advice& advice) {
   const scenario::Target* limit = first_rate_limit(advice);
-  return limit != nullptr && scenario::period_of(*limit).typed == "hour";
+  return limit != nullptr && scenario::period_of(*limit).is_hour;
 }
 
 }  // namespace flatline::study
