@@ -50,7 +50,7 @@ void Coverage::add_in_order(std::int64_t ns) {
   if (in_order_ > 1 && ns != pending_) ++(ns > pending_ ? steps_on_ : steps_back_);
   if (in_order_ > 1) {
     const std::int64_t gap = std::min(std::abs(ns - pending_), kLongestGap);
-    Gaps& own = gaps_[std::bit_width(static_cast<std::uint64_t>(gap))];
+    Gaps& own = gaps_[static_cast<std::size_t>(std::bit_width(static_cast<std::uint64_t>(gap)))];
     own = {own.count + 1, std::min(own.sum + gap, kLongestGap), std::max(own.longest, gap)};
   }
   bool is_stray = false;
