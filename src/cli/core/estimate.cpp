@@ -59,16 +59,17 @@ Cost cost_of(const sweep::Plan& plan, std::size_t world, sweep::Engine engine) {
     const double time =
         least_seconds([&] { slice = sweep::run_slice(plan, world, share, engine); });
     const double more = std::max(0.0, time - time_before);
-    if (slice.time >= 1 ||
-        (beats_before > 0 && (more >= std::max(kEnough, time_before) || time > 2 * kEnough))) {
+    if (slice.time >= 1 || (beats_before > 0 && more >= std::max(kEnough, time_before))) {
       const double slope =
           slice.heartbeats > beats_before ? more / (slice.heartbeats - beats_before) : 0;
       const double set_up = std::max(0.0, time - slope * slice.heartbeats) / slice.pairs;
       return {set_up + least_seconds([&] { sweep::tabulate(plan, slice); }), slope};
     }
+    // Each slice pays for the set-up again, so slices grow faster while a long set-up hides the rest.
+    const bool is_all_set_up = time > 2 * kEnough && more < time / kGrowth;
     beats_before = slice.heartbeats;
     time_before = time;
-    share = std::min(1.0, slice.time * kGrowth);
+    share = std::min(1.0, slice.time * kGrowth * (is_all_set_up ? kGrowth : 1));
   }
 }
 

@@ -73,6 +73,15 @@ class LargeJobs(ProgramTest):
         self.assertTrue(re.search(r"The whole job takes about [\d.]+ (min|h) on one core", said), said)
         self.assertNotIn("guess", said)
 
+    @slow
+    def test_a_long_set_up_does_not_hide_the_cost_of_heartbeats(self):
+        # These 5 * 10^10 heartbeats take minutes. A forecast from the noise of the set-up says a second, or hours.
+        self.write("s.json", small(nodes={"worker": 2000, "monitor": 1}, duration="300d",
+                                   sweep={"timeout": [f"{3000 + 7 * step}ms" for step in range(1000)]}))
+        for _ in range(3):
+            said = self.succeed("sweep", "s.json", "--dry-run").out
+            self.assertRegex(said, r"about ([\d.]+ min|\d{2,3} s) on one core")
+
     def test_a_small_job_gets_no_remark(self):
         said, code = self.first_words(small())
         self.assertEqual(code, 0)
