@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "build_info.hpp"
 #include "flatline/base/text.hpp"
@@ -106,7 +107,9 @@ report::ChartPage page_about(const systems::System& system, const Noticed& notic
                       system.verdict() + " after " + report::readable_time(noticed.mean) +
                       " on average and " + most + ", with the settings below on a quiet network.",
                   survives_said(system, survives), assumptions(system, changes_of(system))};
-  for (std::string& sentence : cure_of(system)) page.summary.push_back(std::move(sentence));
+  const char* indent = "";  // The later sentences belong to the first.
+  for (const std::string& sentence : cure_of(system))
+    page.summary.push_back(std::exchange(indent, "  ") + sentence);
   for (const std::string& sentence :
        {system.caution(), shipped_sentence(system), system.fixed(), rollout_of(system)}) {
     if (!sentence.empty()) page.summary.push_back(sentence);

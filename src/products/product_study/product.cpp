@@ -218,12 +218,11 @@ std::vector<std::string> cure_of(const systems::System& system) {
   const systems::Cure& cure = system.cure();
   std::vector<std::string> out;
   if (!cure.cause.empty()) {
-    out = {"Check first: " + cure.cause + " " + cure.helps, "  How to see it: " + cure.sign};
+    out = {"Check first: " + cure.cause + " " + cure.helps, "How to see it: " + cure.sign};
   } else if (!system.advice().empty()) {
     out = {advice_of(system)};
   }
-  if (!cure.false_alarm.empty())
-    out.push_back((out.empty() ? "" : "  ") + ("After a false alarm: " + cure.false_alarm));
+  if (!cure.false_alarm.empty()) out.push_back("After a false alarm: " + cure.false_alarm);
   return out;
 }
 

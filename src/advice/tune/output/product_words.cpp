@@ -51,9 +51,7 @@ void explain_product(const Advice& advice, report::ChartPage& page) {
     std::erase(paragraphs, "");
     if (!paragraphs.empty()) page.sections.push_back({heading, std::move(paragraphs), false});
   };
-  std::vector<std::string> cure = cure_of(system);
-  for (std::string& sentence : cure) sentence.erase(0, sentence.find_first_not_of(' '));
-  add("Causes and costs of false alarms", cure);
+  add("Causes and costs of false alarms", cure_of(system));
   if (const auto shipped = system.shipped())
     add("What makers ship",
         {fmt::format("{}: {}. {}", system.dial().name, shipped_text(system), shipped->note),
