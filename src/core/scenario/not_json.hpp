@@ -15,6 +15,20 @@ inline std::string name_of_character(std::string_view character) {
   return character == "\u200b" || character == "\ufeff" ? "invisible character" : "";
 }
 
+/// Whether a line of JSON has a curly quote where the straight one that ends a text is missing.
+/// An editor that replaces quotes as they are typed leaves such lines.
+inline bool ends_text_with_curly_quote(std::string_view line) {
+  bool is_in_text = false, has_curly = false;
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    const std::string_view rest = line.substr(at);
+    if (!is_in_text && rest.starts_with("//")) break;
+    has_curly = has_curly || (is_in_text && rest.starts_with("\u201d"));
+    if (line[at] == '"') is_in_text = !is_in_text;
+    if (line[at] == '\\') ++at;
+  }
+  return is_in_text && has_curly;
+}
+
 /// REQUIRES: the text is no valid JSON.
 inline bool is_yaml(std::string_view text, std::string_view file) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");

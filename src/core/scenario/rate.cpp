@@ -81,7 +81,8 @@ std::optional<double> count_of(Words words) {
     if (known.name == text) return known.value;
   }
   // "1 % per hour" are 0.01 false alarms of a node in an hour.
-  const auto number = text.ends_with('%') ? parse_share(text) : parse_typed_number(text);
+  const bool is_share = text.ends_with('%') || text.ends_with("percent");
+  const auto number = is_share ? parse_share(text) : parse_typed_number(text);
   return number.ok() && number.value() >= 0 ? std::optional(number.value()) : std::nullopt;
 }
 

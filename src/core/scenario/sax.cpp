@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/scenario/node.hpp"
 #include "scenario/not_json.hpp"
 
@@ -121,6 +122,9 @@ class TreeBuilder {
       add(line_of_last(), "there is text after the end of the document", "nothing after it");
     } else if (error.id == kNumberOutOfRange) {
       add(line_of_last(), "the number " + last_token + " is too large", "a finite number");
+    } else if (ends_text_with_curly_quote(text_of_line(line_of_last()))) {
+      add(line_of_last(), "a text ends with the curly quote \u201d",
+          "a straight quote (\"), which a word processor may have replaced");
     } else if (cursor_.ended) {
       add_ended();
     } else if (says("UTF-8")) {
@@ -131,7 +135,7 @@ class TreeBuilder {
       add(line_of_last(), "a text has a bad escape",
           "\\\" \\\\ \\/ \\b \\f \\n \\r \\t or \\uXXXX");
     } else {
-      add_unexpected();
+      add_unexpected(!last_token.empty() && is_digit(last_token.back()));
     }
     return false;
   }
@@ -155,6 +159,12 @@ class TreeBuilder {
   [[nodiscard]] int line_of_last() const {
     const bool past = cursor_.at > cursor_.begin && cursor_.at[-1] == '\n' && !cursor_.ended;
     return past ? cursor_.line - 1 : cursor_.line;
+  }
+
+  [[nodiscard]] std::string_view text_of_line(int line) const {
+    std::string_view rest(cursor_.begin, cursor_.end);
+    for (; line > 1; --line) rest.remove_prefix(rest.find('\n') + 1);
+    return rest.substr(0, rest.find('\n'));
   }
 
   [[nodiscard]] std::string parent_path() const {
@@ -203,8 +213,9 @@ class TreeBuilder {
     add(cursor_.line, "the file ends inside " + open, "the rest of it");
   }
 
-  void add_unexpected() {
+  void add_unexpected(bool is_number) {
     const char* first = cursor_.at > cursor_.begin ? cursor_.at - 1 : cursor_.begin;
+    if (is_number && first > cursor_.begin && !is_word(*first)) --first;  // One more was read.
     const char* last = first + 1;
     if (is_word(*first)) {
       while (first > cursor_.begin && is_word(first[-1])) --first;

@@ -18,6 +18,16 @@ class Refusals(ProgramTest):
                            ('{"nodes": 3\u2026}', '"\u2026"')):
             self.refuse(3, ["validate", self.write("s.json", text)], name)
 
+    def test_a_curly_quote_at_the_end_of_a_text_is_named(self):
+        for line in '"name": "a\u201d', '"name": "a\u201d, "duration": "1h"', '"name\u201d: "a \\" b"':
+            self.refuse(3, ["validate", self.write("s.json", "{\n" + line + "\n}")], "s.json:2:", "curly quote")
+        for line in '"name": "\u201ca\u201d" "duration": "1h"', '"name" 3 // "a\u201d':
+            self.refuse(3, ["validate", self.write("s.json", "{\n" + line + "\n}")], "s.json:2:", "colon")
+
+    def test_a_number_without_its_colon_is_named(self):
+        for text in '{"nodes" 35 }', '{"nodes" 35}', '{"nodes" 35,\n"name": "a"}', '{"nodes" 35\n}':
+            self.refuse(3, ["validate", self.write("s.json", text)], "s.json:1:", 'unexpected "35"', "colon")
+
     def test_yaml_is_named(self):
         for name, text in ("s.yaml", "name: a\n"), ("s.txt", "---\nname: a\n"), ("s", "# mine\nnodes:\n  a: 3\n"):
             self.refuse(3, ["validate", self.write(name, text)], "this is YAML", "JSON")
@@ -73,6 +83,7 @@ class Answers(ProgramTest):
         ask = "--axis", "timeout=2.5s,3.5s", "--summary", "--no-margins", "--set", "duration=10d", "--at-most"
         told = self.said("sweep", PUSH, *ask, "60% per hour")
         self.assertIn("at most 0.6 times an hour", told)
+        self.assertIn("at most 0.6 times an hour", self.said("sweep", PUSH, *ask, "60 percent per hour"))
         self.assertRegex(told, r"called dead about 0\.4\d? times an hour")
         self.assertRegex(told, r"2\.5 s.* 8\.\d an hour")
         tuned = self.said("tune", PUSH, "--set", "duration=10d", "--within", "3.9s", "--at-most", "0.6/h")
