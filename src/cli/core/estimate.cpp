@@ -56,8 +56,11 @@ Cost cost_of(const sweep::Plan& plan, std::size_t world, sweep::Engine engine) {
   double time_before = 0;
   while (true) {
     sweep::Slice slice;
-    const double time =
-        least_seconds([&] { slice = sweep::run_slice(plan, world, share, engine); });
+    const auto run = [&] { slice = sweep::run_slice(plan, world, share, engine); };
+    double time = least_seconds(run);
+    // A busy machine can double the time of a long set-up, which would pass for that of heartbeats.
+    if (time_before > 2 * kEnough && time >= 2 * time_before && time < 3 * time_before)
+      time = std::min(time, least_seconds(run));
     const double more = std::max(0.0, time - time_before);
     if (slice.time >= 1 || (beats_before > 0 && more >= std::max(kEnough, time_before))) {
       const double slope =

@@ -75,12 +75,13 @@ class LargeJobs(ProgramTest):
 
     @slow
     def test_a_long_set_up_does_not_hide_the_cost_of_heartbeats(self):
-        # These 5 * 10^10 heartbeats take minutes. A forecast from the noise of the set-up says a second, or hours.
+        # These 5 * 10^10 heartbeats take about two minutes, and the test allows a factor of 10 for the machine.
+        # A forecast from the noise of the set-up says a second, or hours.
         self.write("s.json", small(nodes={"worker": 2000, "monitor": 1}, duration="300d",
                                    sweep={"timeout": [f"{3000 + 7 * step}ms" for step in range(1000)]}))
         for _ in range(3):
             said = self.succeed("sweep", "s.json", "--dry-run").out
-            self.assertRegex(said, r"about ([\d.]+ min|\d{2,3} s) on one core")
+            self.assertRegex(said, r"about (1?\d(\.\d+)? min|\d{2,3} s) on one core")
 
     def test_a_small_job_gets_no_remark(self):
         said, code = self.first_words(small())
