@@ -15,18 +15,16 @@ inline std::string name_of_character(std::string_view character) {
   return character == "\u200b" || character == "\ufeff" ? "invisible character" : "";
 }
 
-/// Whether a line of JSON has a curly quote where the straight one that ends a text is missing.
-/// An editor that replaces quotes as they are typed leaves such lines.
+/// Whether a text in this line of JSON begins with a straight quote and ends with a curly one. An
+/// editor that replaces quotes as they are typed leaves such texts.
 inline bool ends_text_with_curly_quote(std::string_view line) {
-  bool is_in_text = false, has_curly = false;
-  for (std::size_t at = 0; at < line.size(); ++at) {
-    const std::string_view rest = line.substr(at);
-    if (!is_in_text && rest.starts_with("//")) break;
-    has_curly = has_curly || (is_in_text && rest.starts_with("\u201d"));
-    if (line[at] == '"') is_in_text = !is_in_text;
-    if (line[at] == '\\') ++at;
-  }
-  return is_in_text && has_curly;
+  constexpr std::string_view kOpening = "\u201c", kClosing = "\u201d", kAfterText = ",:}]";
+  line = line.substr(0, line.find("//"));
+  const std::size_t curly = line.find(kClosing);
+  if (curly == std::string_view::npos || line.find('"') > curly || line.find(kOpening) < curly)
+    return false;
+  const std::size_t next = line.find_first_not_of(" \t\r", curly + kClosing.size());
+  return next == std::string_view::npos || kAfterText.find(line[next]) != std::string_view::npos;
 }
 
 /// REQUIRES: the text is no valid JSON.

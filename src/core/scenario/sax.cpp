@@ -242,7 +242,7 @@ class TreeBuilder {
       add(line, word + " stands without quotes", "\"" + word + "\"");
     } else if ((word == "}" || word == "]") && previous == ',') {
       add(line, "there is a comma before \"" + word + "\"", "no comma after the last entry");
-    } else if (word == "\"" ||
+    } else if (word == "\"" || (is_number && is_digit(previous)) ||
                (previous != '\0' && std::string("\"}]").find(previous) != std::string::npos)) {
       add(line, "unexpected " + in_quotes(word), "a comma, colon or bracket before it");
     } else {

@@ -19,14 +19,15 @@ class Refusals(ProgramTest):
             self.refuse(3, ["validate", self.write("s.json", text)], name)
 
     def test_a_curly_quote_at_the_end_of_a_text_is_named(self):
-        for line in '"name": "a\u201d', '"name": "a\u201d, "duration": "1h"', '"name\u201d: "a \\" b"':
-            self.refuse(3, ["validate", self.write("s.json", "{\n" + line + "\n}")], "s.json:2:", "curly quote")
-        for line in '"name": "\u201ca\u201d" "duration": "1h"', '"name" 3 // "a\u201d':
-            self.refuse(3, ["validate", self.write("s.json", "{\n" + line + "\n}")], "s.json:2:", "colon")
+        for line, said in (('"name": "a\u201d', "curly quote"), ('"name\u201d: "a"', "curly quote"),
+                           ('"name": "a\u201d, "duration": "1h\u201d,', "curly quote"),
+                           ('"name": "\u201ca\u201d", "duration": 1h"', "without quotes"),
+                           ('"name": "the \u201cbig\u201d,', "not closed"), ('"name" 3 // "a\u201d', "colon")):
+            self.refuse(3, ["validate", self.write("s.json", "{\n" + line + "\n}")], "s.json:2:", said)
 
-    def test_a_number_without_its_colon_is_named(self):
-        for text in '{"nodes" 35 }', '{"nodes" 35}', '{"nodes" 35,\n"name": "a"}', '{"nodes" 35\n}':
-            self.refuse(3, ["validate", self.write("s.json", text)], "s.json:1:", 'unexpected "35"', "colon")
+    def test_a_number_without_its_colon_or_comma_is_named(self):
+        for text in '{"nodes" 35 }', '{"nodes" 35}', '{"nodes" 35\n}', '{"sweep": {"threshold": [1 35, 40]}}':
+            self.refuse(3, ["validate", self.write("s.json", text)], "s.json:1:", 'unexpected "35"', "comma, colon")
 
     def test_yaml_is_named(self):
         for name, text in ("s.yaml", "name: a\n"), ("s.txt", "---\nname: a\n"), ("s", "# mine\nnodes:\n  a: 3\n"):
