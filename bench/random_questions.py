@@ -171,7 +171,7 @@ def ping_question(draws: Draws) -> Question:
 def product_question(draws: Draws) -> Question:
     product = draws.pick(*PRODUCTS)
     words = ["tune", product, *(["--set", "loss=0.01"] if draws.sometimes(0.4) else [])]
-    if product in ("websocket", "mqtt", "grpc") and draws.sometimes(0.5):
+    if product in ("websocket", "mqtt") and draws.sometimes(0.5):
         words += ["--set", "partition_every=1d", "--set", f"partition_length={draws.pick('5s..20s', '5m..6m')}"]
     words += targets_of(draws, draws.pick("30s", "100s")) if draws.sometimes(0.7) else []
     return Question("product", words, {})
