@@ -490,8 +490,12 @@ def _table_of(folder: Path, manifest: Row) -> list[Row]:
     if not _has_estimate(folder, manifest):
         return counted
     rows = read_rows(folder / "estimate.csv")
-    if len(rows) != len(counted) or any((row.get("cell"), row.get("state")) != (count["cell"], count["state"])
-                                        or "tripped_by" not in row for row, count in zip(rows, counted)):
+    digest = hashlib.sha256((folder / "estimate.csv").read_bytes().replace(b"\r\n", b"\n")).hexdigest()
+    needs_counts = "estimate_sha256" not in manifest and manifest.get("edition", 1) >= 13
+    shared = ["cell", "state", *(["mistakes", "heartbeats", "delivered_ratio"] if needs_counts else [])]
+    if manifest.get("estimate_sha256", digest) != digest or len(rows) != len(counted) or any(
+            "tripped_by" not in row or any(row.get(name) != count[name] for name in shared)
+            for row, count in zip(rows, counted)):
         warnings.warn(f"{folder}/estimate.csv was changed, so these rows are the counts of cells.csv")
         return counted
     has_trips = any(row.get("tripped_by") for row in rows + counted)

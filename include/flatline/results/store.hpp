@@ -92,6 +92,8 @@ struct Manifest {
   std::optional<std::vector<std::string>> set = {}, axes = {};
   /// "none" if false alarms are only to be counted, so that no estimate comes by itself.
   std::optional<std::string> down_to = {};
+  /// Of the estimate that came by itself. It ties estimate.csv to these tables.
+  std::optional<std::string> estimate_sha256 = {};
 
   [[nodiscard]] bool has_detection() const { return !detection_sha256.empty(); }
   bool operator==(const Manifest&) const = default;

@@ -19,6 +19,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
+#include "flatline/results/sha256.hpp"
 #include "report/input/facts.hpp"
 #include "report/text/summary_lead.hpp"
 #include "story/story.hpp"
@@ -98,6 +99,10 @@ study::FolderTable table_to_show(const std::string& folder, std::optional<sweep:
     if (results::origin_of(path) == results::Origin::own) std::filesystem::remove(path, error);
   } else if (const auto written = files.add({{report::kEstimateFile, table.estimate, true}})) {
     tell_of(written.value(), view.quiet);
+    // An earlier flatline must still be able to read the manifest of its own edition.
+    table.manifest.estimate_sha256 = results::sha256_hex(table.estimate);
+    if (table.manifest.edition == results::kEdition)
+      std::ignore = results::write_file(folder + "/manifest.json", to_json(table.manifest));
   } else if (::access(folder.c_str(), W_OK) == 0) {
     fail(kInputOutput, written.problems());
   }

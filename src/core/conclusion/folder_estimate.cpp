@@ -1,5 +1,5 @@
-// The cache begins with a line that has the digest of its inputs. Rows of CSV follow, for the
-// worlds that are done.
+// The cache begins with a line that has the digests of its plan and of its other inputs. Rows of
+// CSV follow, for the worlds that are done.
 #include "conclusion/folder_estimate.hpp"
 
 #include <algorithm>
@@ -93,10 +93,10 @@ std::vector<std::string> cached_lines(const std::string& folder, const sweep::Pl
 // Runs the plan with "down_to", from the sums that its count has kept.
 std::string estimate_csv(const FolderTable& count, const std::string& down_to,
                          const Effort& effort) {
-  auto counts = sweep::kept_counts(count.folder);
+  auto counts = sweep::kept_counts(count.folder, count.manifest.plan_sha256);
   const sweep::Plan plan = with_estimate(count.plan.value(), down_to, counts.empty()).value();
   const std::string key =
-      results::sha256_hex(count.manifest.digest + plan.sha256(FLATLINE_VERSION)) + "\n";
+      count.manifest.plan_sha256 + results::sha256_hex(count.manifest.digest + plan.sha256(FLATLINE_VERSION)) + "\n";
   std::vector<std::string> lines = cached_lines(count.folder, plan, key);
   std::vector<sweep::Portion> open = all_portions(plan);
   std::erase_if(open, [&](const sweep::Portion& one) { return !lines[one.world].empty(); });

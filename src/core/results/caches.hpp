@@ -1,6 +1,6 @@
 #pragma once
 // Hidden files of a results folder that only save time. Their digests stand in the list of
-// flatline's files, so a damaged one is not read.
+// flatline's files, so a damaged one is not read. Each begins with a digest of its plan.
 
 #include <filesystem>
 #include <string>
@@ -14,6 +14,13 @@ namespace flatline::results {
 /// Unlike other files with this prefix, these two outlive a change of the targets.
 inline constexpr const char* kEstimateCache = ".flatline-estimate";
 inline constexpr const char* kCountsCache = ".flatline-counts";
+
+/// For a new count. `rm FOLDER/*` leaves the hidden files of the last one.
+inline void remove_caches(const std::string& folder) {
+  std::error_code error;
+  for (const char* name : {kEstimateCache, kCountsCache})
+    std::filesystem::remove(folder + "/" + name, error);
+}
 
 /// Empty if the file is missing or damaged.
 inline std::string read_cache(const std::string& folder, const std::string& name) {

@@ -47,6 +47,7 @@ void for_each_key(AnyManifest& m, Visit visit) {
   visit("set", Kind::texts, m.set);
   visit("axes", Kind::texts, m.axes);
   visit("down_to", Kind::text, m.down_to);
+  visit("estimate_sha256", Kind::hash, m.estimate_sha256);
 }
 
 bool take(const json& value, Kind kind, std::string& member) {

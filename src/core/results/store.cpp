@@ -301,6 +301,7 @@ Result<std::monostate> ResultsFolder::note_plan(std::size_t shards) const {
   const std::string file = path_ + "/plan.json", text = plan_text(plan_sha256_, shards);
   std::error_code error;
   if (!fs::exists(file, error)) {
+    remove_caches(path_);
     Result<FileWriter> writer = FileWriter::create(file);
     if (!writer) return writer.problems();
     if (auto added = writer.value().add(text); !added) return added;

@@ -2,8 +2,10 @@
 
 #include "study/folder_table.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
+#include "flatline/results/sha256.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
@@ -51,6 +53,30 @@ void keep_tripped_counts(const Table& count, Table& table) {
   }
 }
 
+Table counted_rows(const std::string& folder) {
+  const std::string cells = value_or_fail(results::read_file(folder + "/cells.csv"), kInputOutput);
+  return value_or_fail(results::read_csv(cells), kInputOutput);
+}
+
+// Whether an estimate that names no plan was made for this count. Older manifests lack its digest,
+// but the estimate repeats the settings of the count, and since edition 13 also its counted figures.
+bool belongs_to(const FolderTable& count, const std::string& csv) {
+  constexpr std::uint64_t kFirstWithSameCounts = 13;
+  if (count.manifest.estimate_sha256)
+    return results::sha256_hex(csv) == count.manifest.estimate_sha256;
+  const Result<Table> read = results::read_csv(csv);
+  const Table counted = counted_rows(count.folder);
+  const auto measures = std::ranges::find(counted.columns, "detection_time_mean_s");
+  std::vector<std::string> shared(counted.columns.begin(), measures);
+  if (count.manifest.edition >= kFirstWithSameCounts)
+    shared.insert(shared.end(), {"mistakes", "heartbeats", "delivered_ratio"});
+  return read && std::ranges::all_of(shared, [&](const std::string& column) {
+           const auto own = read.value().index_of(column), other = counted.index_of(column);
+           const auto is_same = [&](const auto& a, const auto& b) { return a[*own] == b[*other]; };
+           return own && other && std::ranges::equal(read.value().rows, counted.rows, is_same);
+         });
+}
+
 }  // namespace
 
 FolderTable counted_table(const std::string& folder, std::optional<sweep::Plan> plan) {
@@ -76,9 +102,7 @@ bool add_estimate(FolderTable& count, const std::string& csv) {
   const Result<report::Rows> first = report::read_rows({table->columns, {table->rows.front()}});
   const std::string mark = first ? first.value().rows.front().estimated : "";
   const std::string down_to = mark.substr(mark.rfind(' ') + 1);
-  const std::string cells =
-      value_or_fail(results::read_file(count.folder + "/cells.csv"), kInputOutput);
-  const Table counted = value_or_fail(results::read_csv(cells), kInputOutput);
+  const Table counted = counted_rows(count.folder);
   if (!scenario::parse_down_to(down_to) || counted.rows.size() != table->rows.size()) return false;
   keep_tripped_counts(counted, *table);
   if (count.plan) count.plan = with_estimate(*std::move(count.plan), down_to);
@@ -99,9 +123,11 @@ FolderTable with_stored_estimate(FolderTable count) {
   const std::string path = count.folder + "/" + report::kEstimateFile;
   const std::string cache = results::read_cache(count.folder, results::kEstimateCache);
   const Result<std::string> file = results::read_file(path);
-  if ((file || !cache.empty()) && takes_estimate(count) &&
-      !add_estimate(count, cache.substr(cache.find('\n') + 1)) && file &&
-      results::origin_of(path) != results::Origin::changed)
+  if ((!file && cache.empty()) || !takes_estimate(count)) return count;
+  const std::string cached = cache.substr(cache.find('\n') + 1);
+  const bool is_own = cache.starts_with(count.manifest.plan_sha256) || belongs_to(count, cached);
+  if (!(is_own && add_estimate(count, cached)) && file &&
+      results::origin_of(path) != results::Origin::changed && belongs_to(count, file.value()))
     add_estimate(count, file.value());
   return count;
 }

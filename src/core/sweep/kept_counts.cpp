@@ -1,5 +1,5 @@
-// A world begins with a line that has its number, the lengths of its sum and of its crashes, and
-// its trips.
+// The worlds follow the digest of the plan. Each begins with a line that has its number, the
+// lengths of its sum and of its crashes, and its trips.
 
 #include "sweep/kept_counts.hpp"
 
@@ -36,7 +36,8 @@ std::string count_to_keep(const Plan& plan, std::size_t w, const Measured& measu
   return line.str() + "\n" + sum + crashes;
 }
 
-std::map<std::size_t, Measured> kept_counts(const std::string& folder) {
+std::map<std::size_t, Measured> kept_counts(const std::string& folder,
+                                            const std::string& plan_sha256) {
   const std::string bytes = results::read_cache(folder, results::kCountsCache);
   std::string_view rest = bytes;
   const auto take = [&](std::size_t length) {
@@ -44,6 +45,7 @@ std::map<std::size_t, Measured> kept_counts(const std::string& folder) {
     rest.remove_prefix(front.size());
     return front;
   };
+  if (take(plan_sha256.size()) != plan_sha256) return {};
   std::map<std::size_t, Measured> out;
   while (!rest.empty()) {
     std::istringstream line(std::string(take(rest.find('\n') + 1)));

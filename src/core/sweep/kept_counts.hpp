@@ -14,7 +14,8 @@ bool is_worth_keeping(const Plan& plan, std::size_t w);
 std::string count_to_keep(const Plan& plan, std::size_t w, const Measured& measured);
 /// Copies those bytes into a cache, before the parts are deleted.
 void keep_counts(const Plan& plan, const results::ResultsFolder& folder);
-/// By world.
-std::map<std::size_t, Measured> kept_counts(const std::string& folder);
+/// By world. Empty if the cache names another plan.
+std::map<std::size_t, Measured> kept_counts(const std::string& folder,
+                                            const std::string& plan_sha256);
 
 }  // namespace flatline::sweep

@@ -371,7 +371,7 @@ void keep_counts(const Plan& plan, const results::ResultsFolder& folder) {
     if (!part) continue;
     if (auto bytes = folder.read_part(*part)) unpack(std::move(bytes).value(), &counts);
   }
-  if (!counts.empty()) results::write_cache(folder.path(), results::kCountsCache, counts);
+  if (!counts.empty()) results::write_cache(folder.path(), results::kCountsCache, folder.plan_sha256() + counts);
 }
 
 void tabulate(const Plan& plan, const Slice& slice) {
