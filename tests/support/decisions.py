@@ -28,10 +28,10 @@ class Deciding(ProgramTest):
     numbers = itertools.count()
 
     def decide(self, scenario, *options, targets=TARGETS, command="sweep"):
-        """The summary with its `code`, `headline` and `choice`, the `rows`, and the `verdict` below them."""
+        """The `text` of --why, its `code`, `headline` and `choice`, the `rows`, and the `verdict` below them."""
         out = f"r{next(self.numbers)}"
         line = [command, self.write("s.json", scenario), "--out", out, *targets, *options]
-        summary, table = (self.flatline(*line, *view, **WIDE) for view in (["--summary"], ["--format", "json"]))
+        summary, table = (self.flatline(*line, *view, **WIDE) for view in (["--why"], ["--format", "json"]))
         self.assertIn(summary.code, (0, 10), summary)
         self.assertEqual(table.code, summary.code)
         choice = json.loads((self.folder / out / "conclusion.json").read_text())["choice"]

@@ -33,7 +33,8 @@ def worlds_met(program, starter, headroom, worlds=40):
             return done
 
         flatline("init", *starter)
-        flatline("sweep", "scenario.json", "--headroom", headroom, "--summary", "--no-margins", "--out", "r")
+        flatline("sweep", "scenario.json", "--prefer", "fast", "--headroom", headroom, "--summary", "--no-margins",
+                 "--out", "r")
         choice = json.loads(Path(folder, "r/conclusion.json").read_text())["choice"]
         met = 0
         for seed in range(worlds):

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "flatline/base/preference.hpp"
 #include "flatline/report/rows.hpp"
 
 namespace flatline::report {
@@ -55,12 +56,7 @@ struct UnlikeNodes {
   std::string option;
 };
 
-/// Of the settings that meet all targets, which one is taken.
-enum class Preference : std::uint8_t {
-  fast,   ///< A crash is noticed soonest.
-  quiet,  ///< Fewest false alarms.
-  cheap   ///< Fewest heartbeats.
-};
+using flatline::Preference;
 
 struct Asked {
   std::vector<Limit> limits;

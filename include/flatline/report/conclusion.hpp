@@ -84,7 +84,7 @@ struct Doubts {
   std::vector<Margin> margins;        ///< The tightest first.
   std::vector<std::string> examples;  ///< The troubles that are still those of `flatline init`.
   bool has_only_examples = false;
-  std::string tune_command;  ///< Searches between the values of the grid. May be empty.
+  std::string tune_command;  ///< Asks the recording behind a fitted scenario. May be empty.
 };
 
 struct Robustness;  // Internal.
@@ -108,8 +108,8 @@ struct Conclusion {
 /// Fails as read_grid() does. To write a page later, the tables of `input` must stay readable.
 Result<Conclusion> conclude(GridInput input, Asked asked);
 
-/// The conclusion and a small table, in lines of at most `width` columns. With 80 columns or more,
-/// the text has at most 20 lines, unless the rows of contenders and conditions need more.
+/// The answer, the room that it has, a small table, the cautions and a next step, in lines of at
+/// most `width` columns.
 std::string summary_text(const Conclusion& conclusion, std::size_t width);
 
 }  // namespace flatline::report

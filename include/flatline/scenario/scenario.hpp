@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "flatline/base/preference.hpp"
 #include "flatline/base/result.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/detect/registry.hpp"
@@ -70,6 +71,7 @@ struct Evidence {
   std::int64_t heartbeats = 0;  ///< 0: not said.
   double rarest_per_hour = 0;   ///< The rarest rate it can speak of, > 0.
   std::string recording = {};   ///< The path of its file; may be empty.
+  std::optional<Duration> longest_silence = {};  ///< Between two of its heartbeats.
 };
 /// What a record of this length has not seen happens less often, with 97.5 % certainty.
 double rarest_per_hour(double record_s);
@@ -107,6 +109,8 @@ struct Scenario {
   std::shared_ptr<const NodeSample> node_sample = {};
   /// The choice has to meet the targets with faults that are so much worse. Decides no row.
   std::optional<double> headroom = {};
+  /// Which of the settings that meet the targets is chosen. Decides no row.
+  std::optional<Preference> prefer = {};
 };
 
 /// How many nodes it is a mistake to suspect, at any moment.

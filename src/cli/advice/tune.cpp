@@ -40,16 +40,14 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
-constexpr const char* kPreferences = "fast|quiet|cheap";
 constexpr const char* kSearches = "interval|detector|window|between";
 
 void add_options(po::options_description& options) {
   add_targets(options);
   add_headroom_option(options);
   add_advice_options(options);
-  options.add_options()("prefer", takes(kPreferences),
-                        "which of the suitable settings to recommend: fast (detects crashes "
-                        "soonest), quiet (fewest false alarms) or cheap (longest interval)")(
+  add_prefer_option(options);
+  options.add_options()(
       "search", takes_many(kSearches),
       "what may change besides timeouts, thresholds and margins; between: also values that an "
       "axis does not list; separate several with commas")(
@@ -81,13 +79,6 @@ void add_options(po::options_description& options) {
   add_trace_options(options);
   add_alarm_options(options);
   add_delivery_options(options);
-}
-
-std::optional<study::Preference> preference_of(const po::variables_map& values) {
-  if (!values.contains("prefer")) return std::nullopt;
-  const std::string word = word_of(values, "prefer", kPreferences);
-  if (word == "fast") return study::Preference::fast;
-  return word == "quiet" ? study::Preference::quiet : study::Preference::cheap;
 }
 
 void read_search(const po::variables_map& values, study::TuneRequest& request) {
@@ -356,6 +347,7 @@ study::TuneRequest request_of(const po::variables_map& values, const Command& co
     fail(kUsage, *option + " tells of a log; expected flatline tune LOG... with it");
   } else {
     take_scenario(input.scenario, simulation.overrides, targets_of(values), request);
+    if (!request.prefer) request.prefer = request.base().prefer;
   }
   return request;
 }

@@ -19,10 +19,15 @@
 namespace flatline::cli {
 namespace {
 
+std::string comparison(const View& view, const results::ResultsFolder& folder) {
+  return "flatline compare " + path_for_shell(view.last_sweep) + " " + path_for_shell(folder.path());
+}
+
 // The rows of a finished folder, judged by the targets of the plan.
 int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, View view) {
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
-  const study::Judging judging = study::judging_of(plan.base, manifest.engine != study::kReplay);
+  study::Judging judging = study::judging_of(plan.base, manifest.engine != study::kReplay);
+  if (view.prefer) judging.prefer = view.prefer;
   const study::FolderTable table = table_to_show(folder.path(), plan, judging, view);
   const std::string wide = (plan.base.down_to || !table.estimate.empty()) && !view.quiet
                                ? remark_on_estimates(table.input.cells, view.prints_rows())
@@ -40,10 +45,9 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
                            ", the same command shows them");
   if (!view.summary) return finish_with(conclusion, view);
   const std::string page = offer_page(folder.path(), conclusion, view);
-  const std::string next = !view.comparison.empty() ? "\nWhat changed: " + view.comparison
-                           : view.prints_rows()     ? ""
-                                                    : "\nEvery row: add --all";
-  print_conclusion(conclusion, page + next, view);
+  const std::string compare =
+      view.last_sweep.empty() ? "" : "\nBefore and now: " + comparison(view, folder);
+  print_conclusion(conclusion, page + compare, view);
   if (!wide.empty()) print_remark(wide);
   return finish_with(conclusion, view);
 }
@@ -116,11 +120,11 @@ int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, cons
                (manifest.engine == study::kReplay ? "" : " engine") + ", digest " +
                manifest.digest.substr(0, 12) + "); for the report: flatline report " +
                path_for_shell(folder.path()) +
-               (view.comparison.empty() ? "" : "; what changed: " + view.comparison));
+               (view.last_sweep.empty() ? "" : "; what changed: " + comparison(view, folder)));
   return code;
 }
 
-std::string comparison_for(const std::string& folder, const sweep::Plan& plan) {
+std::string last_sweep_before(const std::string& folder, const sweep::Plan& plan) {
   std::pair<std::filesystem::file_time_type, std::string> last{std::filesystem::file_time_type::min(), ""};
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(study::kResults, error)) {
@@ -129,8 +133,7 @@ std::string comparison_for(const std::string& folder, const sweep::Plan& plan) {
         other.value().swept == true && entry.path() != folder)
       last = std::max(last, {entry.last_write_time(error), entry.path().string()});
   }
-  if (last.second.empty()) return "";
-  return "flatline compare " + path_for_shell(last.second) + " " + path_for_shell(folder);
+  return last.second;
 }
 
 }  // namespace flatline::cli

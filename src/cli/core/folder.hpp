@@ -36,8 +36,7 @@ void remark_on_defaults(const std::string& folder);
 /// The plan of a finished folder. Says which of its files were changed or cannot be used.
 std::optional<sweep::Plan> plan_with_doubts(const std::string& folder, bool quiet);
 
-/// The command that compares a new folder in results/ with the latest other sweep of the same name.
-/// Empty if there is none.
-std::string comparison_for(const std::string& folder, const sweep::Plan& plan);
+/// The latest other folder in results/ with a sweep of the same name. Empty if there is none.
+std::string last_sweep_before(const std::string& folder, const sweep::Plan& plan);
 
 }  // namespace flatline::cli

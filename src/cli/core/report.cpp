@@ -72,7 +72,9 @@ void print_path(const std::string& path) {
 int report_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_targets(options);
+  add_prefer_option(options);
   add_headroom_option(options);
+  add_why_option(options);
   add_margins_option(options);
   add_jobs_option(options);
   options.add_options()(
@@ -85,13 +87,13 @@ int report_command(const Command& command, const Arguments& arguments) {
   const std::vector<scenario::Target> targets = targets_of(values);
   const std::string folder = folder_of(values, command);
   const bool quiet = values.contains("quiet");
-  View view{"table",     quiet, values.contains("summary") || (is_terminal(Stream::out) && !quiet),
-            jobs_of(values), {}, !values.contains("no-margins")};
+  View view{"table",     quiet, first_given(values, {"summary", "why"}) || (is_terminal(Stream::out) && !quiet),
+            jobs_of(values), preference_of(values), !values.contains("no-margins")};
+  view.tells_why = values.contains("why");
   study::Judging judging = study::judging_in(folder, targets);
   take_headroom(option_or(values, "headroom"), judging.headroom);
+  if (view.prefer) judging.prefer = view.prefer;
   const std::optional<sweep::Plan> plan = plan_with_doubts(folder, quiet);
-  if (plan && values.contains("headroom"))
-    view.origin.emplace(study::origin_of(folder, *plan)).headroom = option_or(values, "headroom");
   const report::Conclusion conclusion =
       whole_conclusion(table_to_show(folder, plan, judging, view), judging, view);
   if (interrupted()) fail(kInterrupted, "interrupted; the same command makes the page");

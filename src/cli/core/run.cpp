@@ -122,6 +122,13 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   return request;
 }
 
+// What came through a pipe cannot be read again.
+bool is_piped(const std::string& path) {
+  std::error_code error;
+  return path == "-" || path.starts_with("/dev/") || path.starts_with("/proc/") ||
+         std::filesystem::is_fifo(path, error);
+}
+
 study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
   return {name_of(engine_of(request.simulation, plan)),
           request.command_line,
@@ -129,7 +136,7 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
           digests_of(plan.base, request.simulation.plugins),
           {},
           request.product,
-          request.view.origin ? request.scenario : "",
+          is_piped(request.scenario) ? "" : request.scenario,
           request.simulation.overrides.set,
           request.simulation.overrides.axes,
           request.only_counts};
@@ -156,13 +163,6 @@ int report_shard(const RunRequest& request, const std::string& path, const std::
                " shows the others; when all are done, flatline merge " + folder +
                " makes the tables");
   return kOk;
-}
-
-// What came through a pipe cannot be read again.
-bool is_piped(const std::string& path) {
-  std::error_code error;
-  return path == "-" || path.starts_with("/dev/") || path.starts_with("/proc/") ||
-         std::filesystem::is_fifo(path, error);
 }
 
 // The command line that goes on with the run. After a pipe it names the folder's own scenario.
@@ -204,6 +204,7 @@ sweep::Plan with_replications(const LoadedScenario& loaded, std::uint32_t replic
       scenario::read_scenario(more.document, loaded.folder, loaded.options), kInvalid);
   more.scenario.targets = loaded.scenario.targets;
   more.scenario.headroom = loaded.scenario.headroom;
+  more.scenario.prefer = loaded.scenario.prefer;
   return study::plan_of(more, false);
 }
 
@@ -312,7 +313,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
       results::note_begun(
           folder.path(), {plan.worlds.size(), command_to_go_on(request, folder.path()),
                           FLATLINE_VERSION, name_of(engine), results::kEdition, plan.with_detection,
-                          request.product, request.view.origin ? request.scenario : "",
+                          request.product, is_piped(request.scenario) ? "" : request.scenario,
                           request.simulation.overrides.set, request.simulation.overrides.axes, request.only_counts}),
       kInputOutput);
   keep_programs(folder, request.programs);
@@ -355,9 +356,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   if (loaded.product)
     request.product = study::add_on::is_product_name(request.scenario) ? loaded.product->name()
                                                                        : request.scenario;
-  if (!is_piped(request.scenario))
-    request.view.origin = {request.scenario, request.simulation.overrides, request.plugins,
-                           loaded.product != nullptr, request.headroom};
+  if (request.view.prefer) loaded.scenario.prefer = request.view.prefer;
   take_headroom(request.headroom, loaded.scenario.headroom);
   require_programs(loaded.scenario, request.simulation.overrides);
   if (request.until_decided && loaded.scenario.down_to) {
@@ -435,7 +434,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     print_notes(request, loaded);
     return code;
   }
-  if (request.out.empty() && request.axes) request.view.comparison = comparison_for(folder.path(), plan);
+  if (request.out.empty() && request.axes) request.view.last_sweep = last_sweep_before(folder.path(), plan);
   const bool is_new = !request.shard && is_untouched(folder.path());
   try {
     return simulate_into(folder, request, loaded, plan, size);
@@ -472,7 +471,7 @@ const Command commands::run{
 const Command commands::sweep{
     "sweep", "simulate every combination of a scenario's axes, and draw the curves",
     "sweep SCENARIO|SYSTEM [options]",
-    "  flatline sweep scenario.json --within 10s --at-most 1/month\n"
+    "  flatline sweep scenario.json --within 10s --at-most 1/month --prefer quiet\n"
     "  flatline sweep timeout-multiples-lan --down-to 1/year\n"
     "  flatline sweep scenario.json --axis timeout=1s:10s:500ms --axis interval=500ms,1s,2s\n"
     "  flatline sweep scenario.json --program 'mine=python3 mine.py' --axis mine.setting=1,2,4\n"

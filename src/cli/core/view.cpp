@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <iostream>
+#include <utility>
 
 #include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
@@ -15,13 +16,14 @@
 #include "cli/core/terminal.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/findings.hpp"
+#include "conclusion/further_crashes.hpp"
+#include "conclusion/two_sweeps.hpp"
 #include "conclusion/whole_curves.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
 #include "flatline/results/sha256.hpp"
 #include "report/input/facts.hpp"
-#include "report/text/summary_lead.hpp"
 #include "story/story.hpp"
 #include "study/listed_alarm.hpp"
 
@@ -29,25 +31,46 @@ namespace flatline::cli {
 
 namespace po = boost::program_options;
 
+constexpr const char* kPreferenceWords = "fast|quiet|cheap";
+
+void add_prefer_option(po::options_description& options) {
+  options.add_options()("prefer", takes(kPreferenceWords),
+                        "which of the suitable settings to recommend: fast (detects crashes "
+                        "soonest), quiet (fewest false alarms) or cheap (fewest messages)");
+}
+
+std::optional<Preference> preference_of(const po::variables_map& values) {
+  if (!values.contains("prefer")) return std::nullopt;
+  const std::string word = word_of(values, "prefer", kPreferenceWords);
+  return word == "fast"    ? Preference::fast
+         : word == "quiet" ? Preference::quiet
+                           : Preference::cheap;
+}
+
+void add_why_option(po::options_description& options) {
+  options.add_options()("why",
+                        "print the conclusion, and below it the figures and remarks of the page");
+}
+
 void add_view_options(po::options_description& options) {
+  add_prefer_option(options);
   options.add_options()("summary",
                         "print the conclusion on one screen, and write report.html into the "
                         "results folder (default on a terminal)")(
       "all", "print every row, and write no page (default in a pipe, and with --format)");
+  add_why_option(options);
   add_format(options);
 }
 
 View view_of(const po::variables_map& values) {
-  if (values.contains("summary") && values.contains("all"))
-    fail(kUsage, "--summary and --all contradict each other; expected one of them");
+  const std::optional<std::string> summary = first_given(values, {"summary", "why"});
+  if (summary && values.contains("all"))
+    fail(kUsage, *summary + " and --all contradict each other; expected one of them");
   const bool is_for_reader =
       !values.contains("all") && values["format"].defaulted() && is_terminal(Stream::out);
-  View view{format_of(values),
-            values.contains("quiet"),
-            values.contains("summary") || is_for_reader,
-            jobs_of(values),
-            {},
-            !values.contains("no-margins")};
+  View view{format_of(values), values.contains("quiet"), summary || is_for_reader,
+            jobs_of(values),   preference_of(values),    !values.contains("no-margins")};
+  view.tells_why = values.contains("why");
   view.chooses = view.summary || values.contains("estimate");
   return view;
 }
@@ -76,7 +99,7 @@ void take_headroom(const std::string& given, std::optional<double>& headroom) {
 
 study::FolderTable table_to_show(const std::string& folder, std::optional<sweep::Plan> plan,
                                  const study::Judging& judging, const View& view) {
-  constexpr double kShareOfWait = 0.7;
+  constexpr double kShareOfWait = 0.7, kShareOfCrashes = 0.5;
   ProgressMeter own(view.quiet);
   ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
   const auto announce = [&](const std::string& down_to) {
@@ -90,6 +113,13 @@ study::FolderTable table_to_show(const std::string& folder, std::optional<sweep:
   study::FolderTable table = with_needed_estimate(
       study::counted_table(folder, std::move(plan)), judging, view.chooses,
       {view.jobs, &interrupted(), [&](double done) { meter.advance(done); }}, announce);
+  meter.finish();
+  bool has_begun = false;
+  add_further_crashes(table, judging, {view.jobs, &interrupted(), [&](double done) {
+                                         if (!std::exchange(has_begun, true))
+                                           meter.enter(kShareOfCrashes, "timing more crashes");
+                                         meter.advance(done);
+                                       }});
   meter.finish();
   // Scripts take estimate.csv where it exists, so it must not outlive the estimate.
   const results::OwnFiles files(folder, "estimate");
@@ -117,20 +147,20 @@ report::Conclusion whole_conclusion(const study::FolderTable& table, const study
   ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
   study::Effort effort{view.jobs, &interrupted(), [&](double done) { meter.advance(done); },
                        view.has_margins};
-  if (view.origin && plan && !table.estimate.empty())
-    view.origin->overrides.down_to = plan->base.down_to;
   std::optional<study::KeptFindings> kept;
   if (plan) effort.findings = &kept.emplace(folder, *plan, judging).findings();
   meter.enter(0.3, "looking for headroom");
   report::Conclusion conclusion = study::conclude(table, judging, &effort);
   meter.finish();
   if (!plan || interrupted()) return conclusion;
+  if (!view.last_sweep.empty())
+    view.earlier = study::earlier_sweep(view.last_sweep, conclusion, {view.jobs, &interrupted()});
   view.story = story::story_for_page(folder, *plan, conclusion, view.jobs, &interrupted());
   if (!view.prints_rows() && view.story.is_of_run)
     print_as("table", report::story_text(view.story, terminal_width(Stream::out)) + "\n");
   if (!view.prints_rows() && is_terminal(Stream::out)) {
     view.width_of_choice = terminal_width(Stream::out);
-    const std::string lead = report::summary_lead(conclusion, *view.width_of_choice);
+    const std::string lead = report::screen_lead(conclusion, *view.width_of_choice, view.earlier);
     view.printed = lead.size();
     print_as("table", lead);
     std::cout.flush();
@@ -138,8 +168,7 @@ report::Conclusion whole_conclusion(const study::FolderTable& table, const study
   meter.enter(view.has_margins ? 0.6 : 1, "measuring the curves");
   add_curves(conclusion, table, judging, effort);
   meter.enter(1, "trying worse faults");
-  study::add_doubts(view.origin ? *view.origin : study::origin_of(folder, *plan), conclusion, *plan,
-                    judging, effort);
+  study::add_doubts(conclusion, *plan, judging, effort);
   meter.finish();
   if (!interrupted()) kept->keep();
   return conclusion;
@@ -147,12 +176,17 @@ report::Conclusion whole_conclusion(const study::FolderTable& table, const study
 
 void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,
                       const View& view) {
+  const std::size_t width =
+      view.width_of_choice.value_or(terminal_width(view.prints_rows() ? Stream::err : Stream::out));
+  const std::string text = report::screen_text(conclusion, width, view.earlier) +
+                           (view.tells_why ? "\n" + report::details_text(conclusion, width)
+                            : view.quiet   ? ""
+                                           : "--why tells the rest.\n");
   if (!view.prints_rows()) {
-    const std::size_t width = view.width_of_choice.value_or(terminal_width(Stream::out));
-    print_as("table", report::summary_text(conclusion, width).substr(view.printed));
+    print_as("table", text.substr(view.printed));
     if (!last_lines.empty()) print_text(last_lines);
   } else if (!view.quiet) {
-    print_remark(report::summary_text(conclusion, terminal_width(Stream::err)) + last_lines);
+    print_remark(text + last_lines);
   }
 }
 

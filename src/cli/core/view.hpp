@@ -7,6 +7,7 @@
 
 #include "conclusion/folder_estimate.hpp"
 #include "report/story/story_view.hpp"
+#include "report/text/conclusion_words.hpp"
 
 namespace flatline::cli {
 
@@ -16,26 +17,33 @@ struct View {
   std::string format;  ///< Of the rows.
   bool quiet = false;
   bool summary = false;
-  unsigned jobs = 1;  ///< Threads for the margins of the conclusion.
-  std::optional<study::ScenarioOrigin> origin =
-      {};  ///< For proposed commands. Empty: the results folder.
+  unsigned jobs = 1;                      ///< Threads for the margins of the conclusion.
+  std::optional<Preference> prefer = {};  ///< Empty: as the scenario says.
   bool has_margins = true;
   ProgressMeter* meter = nullptr;                   ///< Of the simulation that came before, if any.
   std::optional<std::size_t> width_of_choice = {};  ///< Set once the choice has been printed.
   std::size_t printed = 0;      ///< The bytes of the summary that the terminal has already.
   bool chooses = true;          ///< Rare false alarms are estimated, even if no target is open.
   bool may_estimate = false;    ///< For forecasts: an estimate may come by itself.
-  std::string comparison = {};  ///< The command that compares a new folder with the last one.
-  report::Story story = {};     ///< whole_conclusion() sets it, for the page.
+  bool tells_why = false;       ///< The details follow the conclusion.
+  std::string last_sweep = {};  ///< The folder of the same scenario before it was edited, if any.
+  std::optional<report::Earlier> earlier = {};  ///< whole_conclusion() takes it from `last_sweep`.
+  report::Story story = {};                     ///< whole_conclusion() sets it, for the page.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
 };
 
-/// Adds --summary, --all and --format.
+/// Adds --summary, --why, --all, --prefer and --format.
 void add_view_options(boost::program_options::options_description& options);
 /// Throws Failure(kUsage).
 View view_of(const boost::program_options::variables_map& values);
+
+void add_why_option(boost::program_options::options_description& options);
+
+void add_prefer_option(boost::program_options::options_description& options);
+/// Throws Failure(kUsage).
+std::optional<Preference> preference_of(const boost::program_options::variables_map& values);
 
 void add_margins_option(boost::program_options::options_description& options);
 
@@ -43,8 +51,8 @@ void add_headroom_option(boost::program_options::options_description& options);
 /// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
 void take_headroom(const std::string& given, std::optional<double>& headroom);
 
-/// The table of a folder, with the estimate that it needs. The terminal shows the progress of that.
-/// Throws Failure.
+/// The table of a folder, with the estimate and the crash experiments that it needs. The terminal
+/// shows their progress. Throws Failure.
 study::FolderTable table_to_show(const std::string& folder, std::optional<sweep::Plan> plan,
                                  const study::Judging& judging, const View& view);
 

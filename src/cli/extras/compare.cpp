@@ -11,11 +11,9 @@
 #include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/simulation.hpp"
-#include "conclusion/decision.hpp"
+#include "conclusion/two_sweeps.hpp"
 #include "flatline/base/text.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/text/conclusion_json.hpp"
-#include "report/text/grid_words.hpp"
+#include "flatline/study/results_folder.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::cli {
@@ -36,26 +34,21 @@ study::Compared compared(const std::string& name, const study::Overrides& overri
   return {name, std::move(plan)};
 }
 
-// Empty unless the side is the folder of a sweep that has a choice.
-std::string choice_sentence(const std::string& letter, const study::Compared& side, unsigned jobs) {
-  if (side.plan || !report::read_source(side.name)) return "";
-  const study::FolderTable table = study::table_of_folder(side.name);
-  if (table.manifest.engine == study::kReplay || table.manifest.swept == false) return "";
-  const report::Conclusion c = choice_in(table, {jobs, &interrupted()});
+// Two sweeps begin with their choices. Of the test of each pair, only its overview stays.
+void show_as_sweeps(const study::CompareRequest& request, unsigned jobs, study::Answer& answer) {
+  if (request.a.plan || request.b.plan) return;
+  auto page = study::compare_sweeps(request.a.name, request.b.name, {jobs, &interrupted()});
   if (interrupted()) fail(kInterrupted, "interrupted");
-  if (!c.choice.best || c.choice.settings < 2) return "";
-  // A report with other targets may have made the page.
-  const auto cell = static_cast<std::int64_t>(report::stored_choice(side.name).value_or(SIZE_MAX));
-  const auto shown = std::ranges::find(c.grid.points, cell, &report::GridPoint::cell);
-  const bool differs = shown != c.grid.points.end() && cell != c.choice.best->cell;
-  const report::GridPoint& best = differs ? *shown : *c.choice.best;
-  return letter +
-         (differs               ? "'s page marks "
-          : is_proved(c.choice) ? " chooses "
-                                : " proves no setting. Its nearest is ") +
-         name_in_sentence(c.grid, best) + ". " + report::capitalised(time_heading(c.grid, " ")) +
-         ": " + time_cell(c, best) + ". False alarms of " + rate_unit(c.grid) + ": " +
-         rate_cell(c.grid, best) + ".";
+  if (!page) return;
+  std::vector<std::string>& lines = answer.page.summary;
+  lines.resize(answer.targets_met ? 1 : 2);
+  lines.insert(lines.end() - 1, page->summary.begin(), page->summary.end());
+  lines.push_back("A is " + request.a.name + ", and B is " + request.b.name + ".");
+  for (const std::string& folder : {request.a.name, request.b.name}) {
+    if (const std::string remark = study::remark_on_edition(folder); !remark.empty())
+      lines.push_back(remark + ".");
+  }
+  answer.page.tables = std::move(page->tables);
 }
 
 int compare_command(const Command& command, const Arguments& arguments) {
@@ -100,12 +93,8 @@ int compare_command(const Command& command, const Arguments& arguments) {
   request.execute = execute_options(simulation, engine, meter);
   study::Answer answer = study::compare(request);
   meter.finish();
-  if (delivery.format == "table" || delivery.format == "markdown" || !delivery.out.empty() || !delivery.html.empty()) {
-    std::vector<std::string>& lines = answer.page.summary;
-    lines.insert(lines.begin() + (answer.targets_met ? 0 : 1),
-                 {choice_sentence("A", request.a, simulation.jobs), choice_sentence("B", request.b, simulation.jobs)});
-    std::erase(lines, "");
-  }
+  if (delivery.format == "table" || delivery.format == "markdown" || !delivery.out.empty() || !delivery.html.empty())
+    show_as_sweeps(request, simulation.jobs, answer);
   return deliver(answer, delivery);
 }
 

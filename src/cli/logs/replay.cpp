@@ -100,13 +100,13 @@ int replay_and_print(study::Replay& replay, const po::variables_map& values) {
   const report::Conclusion conclusion = study::conclude(
       lots, study::manifest_for(plan, {study::kReplay, ""}), plan.resolved, judging);
   if (view.summary)
-    print_conclusion(conclusion, "Curves: add --out FOLDER\nEvery row: add --all", view);
+    print_conclusion(conclusion, "Curves: add --out FOLDER", view);
   return finish_with(conclusion, view);
 }
 
 int print_arrivals(const po::variables_map& values, const Texts& paths) {
   if (const auto option = first_given(values, {"detector", "deadlines", "program", "query", "out",
-                                               "within", "at-most", "summary"}))
+                                               "within", "at-most", "summary", "why", "prefer"}))
     fail(kUsage, "--arrivals judges nothing; expected no " + *option);
   study::write_arrivals(traces_of(values, paths),
                         [](const std::string& text) { print_as("csv", text); });
@@ -143,6 +143,7 @@ int replay_command(const Command& command, const Arguments& arguments) {
   study::Judged judged = study::judged_of(request);
   if (queries) return query(judged, values, paths.front());
   judged.plan.base.targets = targets;
+  judged.plan.base.prefer = preference_of(values);
   judged.plan.with_detection = !values.contains(kNoDetection);
   study::Replay replay(std::move(judged), traces_of(values, paths));
   if (option_or(values, "out").empty()) return replay_and_print(replay, values);

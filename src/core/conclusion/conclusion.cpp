@@ -11,11 +11,12 @@
 #include "conclusion/deadline_ties.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/findings.hpp"
+#include "conclusion/further_crashes.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/lot_judge.hpp"
+#include "conclusion/next_step.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/whole_curves.hpp"
-#include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
@@ -29,10 +30,10 @@
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/contenders.hpp"
-#include "report/choice/grid_gap.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/input/facts.hpp"
+#include "report/text/conclusion_json.hpp"
 #include "report/text/conclusion_words.hpp"
-#include "report/text/next_step.hpp"
 #include "scenario/fault_facts.hpp"
 #include "scenario/lost_majority.hpp"
 #include "scenario/target_period.hpp"
@@ -41,7 +42,6 @@
 #include "study/listed_alarm.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/axes.hpp"
-#include "sweep/work_size.hpp"
 
 namespace flatline::study {
 namespace {
@@ -73,29 +73,6 @@ void restore_digits(const sweep::Plan& plan, std::size_t cell, report::Conclusio
   }
 }
 
-// Whether --down-to serves every world.
-bool may_estimate(const sweep::Plan& plan) {
-  constexpr std::size_t kMostWorlds = 200;
-  return std::ranges::all_of(evenly(plan.worlds.size(), kMostWorlds), [&](std::size_t w) {
-    return rare::obstacle_in(plan.world(w).scenario).empty();
-  });
-}
-
-// If the answer will propose an estimate or a search, finds out whether it can, and what it costs.
-void prepare_proposal(const sweep::Plan& plan, report::Conclusion& c) {
-  const report::Ground ground = c.choice.ground;
-  if (ground != report::Ground::open && ground != report::Ground::seems_quiet &&
-      !report::is_quietest_unknown(c) && !report::gap_beside_choice(c))
-    return;
-  const bool estimates = may_estimate(plan);
-  c.asked.can_estimate = c.asked.can_estimate && estimates;
-  report::Facts facts = *c.input.facts;
-  sweep::Plan priced = plan;
-  if (estimates && !plan.base.down_to) priced.base.down_to = "1/year";
-  facts.proposal_s = 1e-9 * (sweep::expected_ns(plan) + price_of(priced).estimate_ns);
-  c.grid.situation = c.input.facts = std::make_shared<const report::Facts>(std::move(facts));
-}
-
 // Chooses, and then adds what only the world of the choice can tell.
 report::Conclusion decide(report::GridInput input, report::Asked asked, const sweep::Plan* plan,
                           const results::Manifest& manifest, const Judging& judging,
@@ -112,6 +89,7 @@ report::Conclusion decide(report::GridInput input, report::Asked asked, const sw
   const auto cell = static_cast<std::size_t>(c.choice.best ? c.choice.best->cell : 0);
   if (plan == nullptr) {
     if (c.asked.survives) c.choice.set.reset();  // The columns lack the product's names.
+    add_next_step(c, nullptr, judging);
     return c;
   }
   const scenario::Scenario world = sweep::world_of_cell(*plan, cell).scenario;
@@ -126,15 +104,18 @@ report::Conclusion decide(report::GridInput input, report::Asked asked, const sw
     c.robustness = std::make_shared<const report::Robustness>(std::move(found));
   }
   if (!c.choice.best) return c;
-  prepare_proposal(*plan, c);
   c.choice.set = set_arguments_of(*plan, cell, manifest);
   restore_digits(*plan, cell, c);
   report::Robustness found = robustness_of(c);
   found.lost_majority = scenario::lost_majority(world);
-  for (const report::Contender& one : contenders_of(c))
-    found.sets[one.best.cell] =
-        set_arguments_of(*plan, static_cast<std::size_t>(one.best.cell), manifest);
+  const auto add_set = [&](const report::GridPoint& point) {
+    found.sets[point.cell] =
+        set_arguments_of(*plan, static_cast<std::size_t>(point.cell), manifest);
+  };
+  for (const report::Contender& one : contenders_of(c)) add_set(one.best);
+  for (const report::ShortRow& row : shortlist_of(c)) add_set(row.at);
   c.robustness = std::make_shared<const report::Robustness>(std::move(found));
+  if (effort != nullptr) add_next_step(c, plan, judging);
   return c;
 }
 
@@ -201,8 +182,9 @@ report::Conclusion conclude(const FolderTable& table, const Judging& judging,
                 judging, effort);
 }
 
-report::Conclusion choice_in(const FolderTable& table, Effort effort) {
+report::Conclusion choice_in(FolderTable table, Effort effort) {
   const Judging judging = judging_in(table.folder, {});
+  add_further_crashes(table, judging, effort);
   std::optional<KeptFindings> kept;
   if (table.plan) effort.findings = &kept.emplace(table.folder, *table.plan, judging).findings();
   effort.has_details = false;
@@ -210,12 +192,13 @@ report::Conclusion choice_in(const FolderTable& table, Effort effort) {
 }
 
 report::Conclusion conclude(const std::string& folder, const Judging& judging) {
-  const FolderTable table = table_of_folder(folder);
+  FolderTable table = table_of_folder(folder);
   Findings findings;
   const Effort effort{.findings = &findings};
+  add_further_crashes(table, judging, effort);
   report::Conclusion c = conclude(table, judging, &effort);
   add_curves(c, table, judging, effort);
-  if (table.plan) add_minor_remarks(c, *table.plan, effort);
+  if (table.plan) add_worse_line(c, *table.plan, effort);
   return c;
 }
 
@@ -225,7 +208,7 @@ report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& ce
   manifest.complete = true;
   report::Conclusion c =
       decide(input_of(plan, manifest, cells), asked_by(judging), &plan, manifest, judging, &effort);
-  if (effort.has_details) add_minor_remarks(c, plan, effort);
+  if (effort.has_details) add_worse_line(c, plan, effort);
   return c;
 }
 
@@ -239,10 +222,12 @@ report::Conclusion conclude(const report::TableLots& cells, const results::Manif
   report::Robustness found;
   if (c.choice.best) found.deadline_ties = count_ties_as_late(c, nullptr, judging, {});
   c.robustness = std::make_shared<const report::Robustness>(std::move(found));
+  add_next_step(c, nullptr, judging);
   return c;
 }
 
 std::optional<std::int64_t> preferred_in(const std::string& folder, const Judging& judging) {
+  if (const auto shown = report::stored_choice(folder)) return static_cast<std::int64_t>(*shown);
   const FolderTable table = table_of_folder(folder);
   const std::optional<sweep::Plan>& plan = table.plan;
   bool may_move = judging.headroom.has_value();

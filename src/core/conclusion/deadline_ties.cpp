@@ -17,6 +17,7 @@
 #include "rare/scripted.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/input/facts.hpp"
 #include "sweep/axes.hpp"
 #include "world/link_rules.hpp"
@@ -95,6 +96,7 @@ std::vector<const GridPoint*> named_points(const report::Conclusion& c, bool has
   std::vector<GridPoint> named = choice.trade_offs;
   named.insert(named.end(), choice.rivals.begin(), choice.rivals.end());
   for (const report::Contender& one : contenders_of(c)) named.push_back(one.best);
+  for (const report::ShortRow& row : shortlist_of(c)) named.push_back(row.at);
   for (const auto& one : {choice.faster, choice.cheaper, choice.second, choice.runner_up,
                           choice.in_time, choice.quiet_enough, choice.survivor}) {
     if (one) named.push_back(*one);

@@ -19,10 +19,10 @@ report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& ce
 report::Conclusion conclude(const FolderTable& table, const Judging& judging, const Effort* effort);
 
 /// The same by the folder's own targets, with only the simulations that the choice needs.
-report::Conclusion choice_in(const FolderTable& table, Effort effort = {});
+report::Conclusion choice_in(FolderTable table, Effort effort = {});
 
-/// Returns the cell (setting) that is chosen once headroom is required, or once a heartbeat exactly
-/// on its deadline counts as late. Empty if the folder's tables alone decide the choice.
+/// Returns the cell (setting) that the folder's page shows. Without a page, it is the one that
+/// headroom or late ties choose. Empty if the folder's tables alone decide the choice.
 std::optional<std::int64_t> preferred_in(const std::string& folder, const Judging& judging);
 
 /// Returns the summary below the table of results: how many settings meet the targets, and which.

@@ -1,26 +1,22 @@
-// Adds the caveats ("doubts") to a choice: which faults are still the examples of `init`, how much
-// worse each fault may get, and where the grid has a gap. Also forecasts the cost of that work.
+// Adds the caveats ("doubts") to a choice: which faults are still the examples of `init`, and how
+// much worse each fault may get. Also forecasts the cost of that work.
 #include "conclusion/doubts.hpp"
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
 #include <functional>
 #include <utility>
 
 #include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
+#include "conclusion/next_step.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/prober.hpp"
 #include "conclusion/worsening.hpp"
+#include "detect/program.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
-#include "report/text/next_step.hpp"
-#include "sim/external/programs.hpp"
-#include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/work_size.hpp"
 
@@ -29,7 +25,7 @@ namespace {
 
 // Each trial of a margin simulates every condition.
 constexpr std::size_t kMostConditions = 4;
-// The part of the budget for side questions that the margins get. The other remarks get the rest.
+// The part of the budget for side questions that the margins get. The faint line gets the rest.
 constexpr double kShareOfMargins = 0.8, kLeastForOthersNs = 2e9;
 
 // The worlds of the chosen setting, each with that setting as its only cell. Of many conditions
@@ -93,35 +89,12 @@ double planned_probe_ns(const sweep::Plan& plan, const sweep::World& world) {
   return static_cast<double>(conditions) * Prober({world}, judging, 1, {}).planned_ns();
 }
 
-// The user waits for the choice. Margins and fragility only add remarks, so they share half of the
-// estimate's work. After a small estimate they get what a few trials of each margin need.
+// The user waits for the choice. Margins and the faint line only add remarks, so they share half of
+// the estimate's work. After a small estimate they get what a few trials of each margin need.
 double side_budget_ns(const sweep::Plan& plan) {
   constexpr double kOfMarginNs = 8e8;
   const auto margins = static_cast<double>(worsenings_of(middle_setting(plan).scenario).size());
   return std::max(kOfMarginNs * margins, price_of(plan).estimate_ns / 2);
-}
-
-// A choice is fragile if it lacks the usual headroom. A tight margin, or a group that misses the
-// targets, proves that without a further simulation.
-void mark_if_fragile(report::Conclusion& c, const std::vector<sweep::World>& worlds,
-                     const Judging& judging, const Effort& effort) {
-  using report::Margin;
-  report::Robustness found = robustness_of(c);
-  if (found.headroom || c.choice.settings == 1) return;
-  const std::vector<Worsening> all = worsenings_of(worlds.front().scenario);
-  const auto is_tight = [&](const Margin& margin) {
-    const auto own = std::ranges::find(all, margin.trouble, &Worsening::name);
-    return margin.end == Margin::End::found && margin.factor < report::kUsualHeadroom &&
-           own != all.end() && own->recurs();
-  };
-  const auto is_known = [](const Margin& margin) { return margin.end != Margin::End::unknown; };
-  found.is_fragile =
-      std::ranges::any_of(c.doubts.margins, is_tight) ||
-      (!found.groups.empty() && found.groups.front().standing == report::Standing::missed) ||
-      (std::ranges::any_of(c.doubts.margins, is_known) &&
-       find_once(effort, &Findings::is_fragile,
-                 [&] { return is_fragile(worlds, judging, effort); }));
-  c.robustness = std::make_shared<const report::Robustness>(std::move(found));
 }
 
 }  // namespace
@@ -144,43 +117,13 @@ double planned_robustness_ns(const sweep::Plan& plan) {
   return probes > 0 ? static_cast<double>(probes) * planned_probe_ns(plan, world) : 0;
 }
 
-ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan) {
-  const auto manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
-  ScenarioOrigin own{folder + "/scenario.json"};
-  std::error_code error;
-  if (!manifest.input || !manifest.set || !manifest.axes || manifest.input == "-" ||
-      std::filesystem::is_other(*manifest.input, error))
-    return own;
-  try {
-    ScenarioOrigin named{*manifest.input, {*manifest.set, *manifest.axes, ""}};
-    LoadedScenario now = add_on::load(named.input, named.overrides);
-    const scenario::Scenario& then = plan.base;
-    named.is_product = now.product != nullptr;
-    if (std::exchange(now.scenario.seed, then.seed) != then.seed)
-      named.overrides.seed = std::to_string(then.seed);
-    if (std::exchange(now.scenario.down_to, then.down_to) != then.down_to)
-      named.overrides.down_to = then.down_to.value_or(std::string(scenario::kNoEstimate));
-    if (now.scenario.headroom != then.headroom)
-      named.headroom = then.headroom ? format_number(*then.headroom) : "none";
-    if (then.down_to) now.scenario.duration = then.duration;  // An estimate may shorten the run.
-    return resolved_without_texts(now.scenario) == resolved_without_texts(then) ? named : own;
-  } catch (const Failure&) {
-    return own;
-  }
-}
-
-void add_doubts(const ScenarioOrigin& origin, report::Conclusion& c, const sweep::Plan& plan,
-                const Judging& judging, const Effort& effort) {
+void add_doubts(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
+                const Effort& effort) {
   report::Doubts& doubts = c.doubts;
   const report::Source& source = c.input.source;
   if (source.replayed || !c.choice.best) return;
   const Judging asked = with_usual_limit(judging);
-  const std::optional<report::GridGap> gap = report::gap_beside_choice(c);
-  if (plan.base.evidence && report::is_beyond_record(c)) {
-    doubts.tune_command = tune_command(*plan.base.evidence, judging.targets);
-  } else if (gap && !sim::has_program(plan.base)) {
-    doubts.tune_command = tune_command(origin, plan, c, *gap, asked.targets);
-  }
+  if (plan.base.evidence) doubts.tune_command = tune_command(*plan.base.evidence, judging.targets);
   const std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
   if (worlds.empty()) return;
   add_examples(worlds, doubts);
@@ -196,8 +139,7 @@ void add_doubts(const ScenarioOrigin& origin, report::Conclusion& c, const sweep
         find_once(effort, &Findings::margins, [&] { return margins_of(c, worlds, asked, shared); });
   // The rest is the same with and without margins, so that cached findings fit both.
   left_ns = std::max(kLeastForOthersNs, (1 - kShareOfMargins) * whole_ns);
-  mark_if_fragile(c, worlds, asked, shared);
-  add_minor_remarks(c, plan, shared);
+  add_worse_line(c, plan, shared);
 }
 
 }  // namespace flatline::study

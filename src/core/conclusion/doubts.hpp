@@ -1,6 +1,5 @@
 #pragma once
-// Examines how far a recommended setting depends on the assumed fault rates, and on values that the
-// sweep did not try.
+// Examines how far a recommended setting depends on the assumed fault rates.
 
 #include <atomic>
 #include <functional>
@@ -31,18 +30,6 @@ struct Effort {
       nullptr;  ///< What the remarks have left. Each rerun draws on it. May be null.
 };
 
-/// How another command can load the scenario of some results.
-struct ScenarioOrigin {
-  std::string input;  ///< A file, a shipped scenario or a product.
-  Overrides overrides = {};
-  std::vector<std::string> plugins = {};
-  bool is_product = false;
-  std::string headroom = {};  ///< The value of --headroom, if the input needs one.
-};
-/// What the manifest names, if that still gives the scenario of the plan. Otherwise the folder's
-/// own scenario. Throws Failure.
-ScenarioOrigin origin_of(const std::string& folder, const sweep::Plan& plan);
-
 /// About how many nanoseconds of a core with 2 GHz the margins of a plan's choice will take. The
 /// choice is not known yet, so a setting from the middle of the plan stands in for it.
 double planned_margins_ns(const sweep::Plan& plan);
@@ -51,9 +38,9 @@ double planned_margins_ns(const sweep::Plan& plan);
 double planned_robustness_ns(const sweep::Plan& plan);
 
 /// Adds the doubts to a conclusion whose rows come from `plan`. Their simulations share one budget.
-/// The margins come first, and leave a fixed part for fragility and the minor remarks.
-void add_doubts(const ScenarioOrigin& origin, report::Conclusion& conclusion,
-                const sweep::Plan& plan, const Judging& judging, const Effort& effort);
+/// The margins come first, and leave a fixed part for the faint line of a worse world.
+void add_doubts(report::Conclusion& conclusion, const sweep::Plan& plan, const Judging& judging,
+                const Effort& effort);
 
 /// How much worse each fault may be before the choice misses its targets, tightest first.
 /// `worlds`: one for each condition, with the choice as its only cell. The effort must have a
@@ -61,16 +48,5 @@ void add_doubts(const ScenarioOrigin& origin, report::Conclusion& conclusion,
 std::vector<report::Margin> margins_of(const report::Conclusion& conclusion,
                                        std::vector<sweep::World> worlds, const Judging& judging,
                                        const Effort& effort);
-
-/// The `tune` command that searches a gap of the grid, with the same options and targets. `tune`
-/// searches only the dial of a detector or product, so the command lists the values of other keys.
-/// Empty if the scenario takes no value in the gap. REQUIRES: the conclusion has a choice.
-std::string tune_command(ScenarioOrigin origin, const sweep::Plan& plan,
-                         const report::Conclusion& conclusion, const report::GridGap& gap,
-                         const std::vector<scenario::Target>& targets);
-
-/// The `tune` command that asks these targets of the recording behind a fitted scenario.
-std::string tune_command(const scenario::Evidence& evidence,
-                         const std::vector<scenario::Target>& targets);
 
 }  // namespace flatline::study

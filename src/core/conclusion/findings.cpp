@@ -34,8 +34,8 @@ auto fields_of(Stress& all) {
   return std::tie(condition, group, round_trip);
 }
 auto fields_of(HeadroomChoice& all) {
-  auto& [headroom, setting, hardest, rivals] = all;
-  return std::tie(headroom, setting, hardest, rivals);
+  auto& [headroom, setting, hardest, rivals, picks, tried] = all;
+  return std::tie(headroom, setting, hardest, rivals, picks, tried);
 }
 auto fields_of(report::GroupRate& all) {
   auto& [names, monthly, standing, is_too_slow] = all;
@@ -45,21 +45,21 @@ auto fields_of(report::Incident& all) {
   auto& [faults, per_second, nodes, has_all_nodes] = all;
   return std::tie(faults, per_second, nodes, has_all_nodes);
 }
-auto fields_of(report::TimeoutTie& all) {
-  auto& [longer_s, spared, is_of_choice] = all;
-  return std::tie(longer_s, spared, is_of_choice);
-}
 auto fields_of(report::Margin& all) {
   auto& [fault, aspect, factor, end] = all;
   return std::tie(fault, aspect, factor, end);
 }
-auto fields_of(report::Between& all) {
-  auto& [setting, label, set, time_s] = all;
-  return std::tie(setting, label, set, time_s);
+auto fields_of(report::Unlisted& all) {
+  auto& [setting, label, set, axis, beside, time_s, rate, headroom] = all;
+  return std::tie(setting, label, set, axis, beside, time_s, rate, headroom);
+}
+auto fields_of(UnlistedValues& all) {
+  auto& [between, safer] = all;
+  return std::tie(between, safer);
 }
 auto fields_of(Findings& all) {
-  auto& [headroom, worse_rates, groups, incident, tie, margins, is_fragile, between] = all;
-  return std::tie(headroom, worse_rates, groups, incident, tie, margins, is_fragile, between);
+  auto& [headroom, worse_rates, groups, incident, margins, unlisted] = all;
+  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted);
 }
 template <typename First, typename Second>
 auto fields_of(std::pair<First, Second>& all) {
@@ -104,6 +104,8 @@ class Archive {
   bool reads_;
 };
 
+}  // namespace
+
 std::string input_digest(const std::string& folder, const sweep::Plan& plan, Judging judging) {
   std::stringstream text;
   // The findings name settings by their place among the rows, and somebody may have edited those.
@@ -114,6 +116,7 @@ std::string input_digest(const std::string& folder, const sweep::Plan& plan, Jud
        << plan.base.down_to.value_or("") << ' ';
   Archive archive(text, false);
   archive.pass(judging.headroom);
+  archive.pass(judging.prefer);
   for (scenario::Target& target : judging.targets) {
     archive.pass(target.measure);
     archive.pass(target.most);
@@ -121,8 +124,6 @@ std::string input_digest(const std::string& folder, const sweep::Plan& plan, Jud
   }
   return results::sha256_hex(text.str()) + "\n";
 }
-
-}  // namespace
 
 KeptFindings::KeptFindings(std::string folder, const sweep::Plan& plan, const Judging& judging)
     : plan_(plan), judging_(judging), folder_(std::move(folder)) {
@@ -136,8 +137,8 @@ KeptFindings::KeptFindings(std::string folder, const sweep::Plan& plan, const Ju
 }
 
 void KeptFindings::keep() {
-  if (!findings_.headroom && !findings_.margins && !findings_.between.value_or(std::nullopt))
-    return;
+  const UnlistedValues values = findings_.unlisted.value_or(UnlistedValues{});
+  if (!findings_.headroom && !findings_.margins && !values.between && !values.safer) return;
   if (input_digest_.empty()) input_digest_ = input_digest(folder_, plan_, judging_);
   std::stringstream text;
   text << input_digest_;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "conclusion/headroom.hpp"
+#include "conclusion/whole_curves.hpp"
 
 namespace flatline::study {
 
@@ -19,10 +20,8 @@ struct Findings {
   std::optional<std::vector<std::pair<std::int64_t, double>>> worse_rates;
   std::optional<std::vector<report::GroupRate>> groups;
   std::optional<std::optional<report::Incident>> incident;
-  std::optional<std::optional<report::TimeoutTie>> tie;
   std::optional<std::vector<report::Margin>> margins;
-  std::optional<bool> is_fragile;
-  std::optional<std::optional<report::Between>> between;
+  std::optional<UnlistedValues> unlisted;
 };
 
 /// Gives this part of the effort's findings. It calls `find` only if the part is not known yet.
@@ -33,11 +32,14 @@ Part find_once(const Effort& effort, std::optional<Part> Findings::*part, const 
   return known ? *known : known.emplace(find());
 }
 
+/// A line that names a folder's tables, its plan, and the targets of the question.
+std::string input_digest(const std::string& folder, const sweep::Plan& plan, Judging judging);
+
 /// The findings of a results folder, for one question.
 class KeptFindings {
  public:
-  /// Reads the stored findings if this version wrote them for the same tables, plan, targets and
-  /// headroom. REQUIRES: `plan` and `judging` outlive this object.
+  /// Reads the stored findings if this version wrote them for the same tables, plan, targets,
+  /// headroom and preference. REQUIRES: `plan` and `judging` outlive this object.
   KeptFindings(std::string folder, const sweep::Plan& plan, const Judging& judging);
 
   [[nodiscard]] Findings& findings() { return findings_; }

@@ -16,7 +16,7 @@
 #include "flatline/study/months.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "report/input/facts.hpp"
-#include "report/text/next_step.hpp"
+#include "report/text/grid_words.hpp"
 #include "results/caches.hpp"
 #include "results/one_off_columns.hpp"
 #include "scenario/node_sample.hpp"
@@ -32,19 +32,6 @@ namespace {
 constexpr double kLongestNs = 3e10;
 // The forecast tries only a few settings of each world. This is what each further row adds.
 constexpr double kOfRowNs = 2e6;
-
-// Of several conditions, the largest cluster decides.
-std::string depth_for(const sweep::Plan& plan, const Judging& judging) {
-  constexpr std::size_t kMostWorlds = 200;
-  double monthly = HUGE_VAL;
-  for (const std::size_t w : evenly(plan.worlds.size(), kMostWorlds)) {
-    const std::size_t nodes = watched_in_all(plan.world(w).scenario);
-    for (const scenario::Target& target : judging.targets) {
-      if (target.is_rate()) monthly = std::min(monthly, target.most * monthly_per(target, nodes));
-    }
-  }
-  return report::format_depth(monthly * report::kOnceAMonth);
-}
 
 // Whether an estimate could decide a verdict. A team also gets more crash experiments with it.
 bool has_open_target(const report::Grid& grid, bool has_teams) {
@@ -96,7 +83,8 @@ std::string estimate_csv(const FolderTable& count, const std::string& down_to,
   auto counts = sweep::kept_counts(count.folder, count.manifest.plan_sha256);
   const sweep::Plan plan = with_estimate(count.plan.value(), down_to, counts.empty()).value();
   const std::string key =
-      count.manifest.plan_sha256 + results::sha256_hex(count.manifest.digest + plan.sha256(FLATLINE_VERSION)) + "\n";
+      count.manifest.plan_sha256 +
+      results::sha256_hex(count.manifest.digest + plan.sha256(FLATLINE_VERSION)) + "\n";
   std::vector<std::string> lines = cached_lines(count.folder, plan, key);
   std::vector<sweep::Portion> open = all_portions(plan);
   std::erase_if(open, [&](const sweep::Portion& one) { return !lines[one.world].empty(); });
@@ -117,6 +105,19 @@ std::string estimate_csv(const FolderTable& count, const std::string& down_to,
 }
 
 }  // namespace
+
+// Of several conditions, the largest cluster decides.
+std::string depth_for(const sweep::Plan& plan, const Judging& judging) {
+  constexpr std::size_t kMostWorlds = 200;
+  double monthly = HUGE_VAL;
+  for (const std::size_t w : evenly(plan.worlds.size(), kMostWorlds)) {
+    const std::size_t nodes = watched_in_all(plan.world(w).scenario);
+    for (const scenario::Target& target : judging.targets) {
+      if (target.is_rate()) monthly = std::min(monthly, target.most * monthly_per(target, nodes));
+    }
+  }
+  return report::format_depth(monthly * report::kOnceAMonth);
+}
 
 // Ten false alarms give a rate within a factor of two.
 bool has_few_alarms(const report::Grid& grid, const results::Table& rows) {

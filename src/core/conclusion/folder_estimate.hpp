@@ -11,6 +11,9 @@
 
 namespace flatline::study {
 
+/// The "down_to" that these targets need.
+std::string depth_for(const sweep::Plan& plan, const Judging& judging);
+
 /// The plan with the "down_to" that these targets need. Empty if it has one already, cannot be
 /// estimated, or would take too long. That forecast counts work, so it holds on every machine.
 std::optional<sweep::Plan> plan_of_own_estimate(const sweep::Plan& plan, const Judging& judging);

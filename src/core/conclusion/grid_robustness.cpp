@@ -6,6 +6,7 @@
 #include <cmath>
 #include <map>
 #include <memory>
+#include <span>
 #include <utility>
 
 #include "conclusion/deadline_ties.hpp"
@@ -28,17 +29,6 @@ namespace flatline::study {
 namespace {
 
 using report::GridPoint;
-
-// Returns the setting's cell under each condition.
-std::vector<std::size_t> cells_of_setting(const report::Grid& grid, const GridPoint& setting) {
-  if (grid.conditions.size() == 1) return {static_cast<std::size_t>(setting.cell)};
-  std::vector<std::size_t> cells(grid.conditions.size());
-  for (const GridPoint& point : grid.points) {
-    if (is_same_setting(grid, point, setting))
-      cells[point.condition] = static_cast<std::size_t>(point.cell);
-  }
-  return cells;
-}
 
 // The choice and its neighbours along the dial, in the world that is hardest for the choice.
 std::vector<std::pair<std::int64_t, double>> worse_rates(const report::Conclusion& c,
@@ -76,6 +66,25 @@ std::vector<std::pair<std::int64_t, double>> worse_rates(const report::Conclusio
   return rates;
 }
 
+// REQUIRES: the conclusion and `meeting` outlive the result.
+Contest::Rule rule_for(const report::Conclusion& c, Preference prefer,
+                       const report::Candidates& meeting) {
+  report::Asked asked = c.asked;
+  asked.prefer = prefer;
+  return [&c, &meeting, asked](const Contest::Numbers& some) {
+    report::Candidates left;
+    left.reserve(some.size());
+    for (const std::size_t s : some) left.push_back(meeting[s]);
+    const report::Choice choice = choose(c.grid, asked, left);
+    Contest::Numbers best;
+    for (const std::size_t s : some) {
+      if (meeting[s]->cell == choice.best->cell) best.insert(best.begin(), s);
+      if (choice.faster && meeting[s]->cell == choice.faster->cell) best.push_back(s);
+    }
+    return best;
+  };
+}
+
 void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
                          const Effort& effort, report::Robustness& out) {
   const std::deque<GridPoint> settings = settings_of(c.grid);
@@ -105,18 +114,22 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
     }
     return worlds;
   };
-  contest.best_of = [&](const Contest::Numbers& some) {
-    report::Candidates left;
-    left.reserve(some.size());
-    for (const std::size_t s : some) left.push_back(meeting[s]);
-    const report::Choice choice = choose(c.grid, c.asked, left);
-    Contest::Numbers best;
-    for (const std::size_t s : some) {
-      if (meeting[s]->cell == choice.best->cell) best.insert(best.begin(), s);
-      if (choice.faster && meeting[s]->cell == choice.faster->cell) best.push_back(s);
-    }
-    return best;
-  };
+  // The rule that holds without --prefer comes first.
+  report::Asked plain = c.asked;
+  plain.prefer.reset();
+  std::vector<Preference> order(report::kPreferences.begin(), report::kPreferences.end());
+  std::stable_partition(order.begin(), order.end(),
+                        [&](auto one) { return one == preference_of(c.grid, plain); });
+  contest.best_of = rule_for(c, order.front(), meeting);
+  for (const Preference prefer : std::span(order).subspan(1)) {
+    contest.further_rules.push_back(rule_for(c, prefer, meeting));
+    if (prefer == c.asked.prefer) contest.chosen_rule = contest.further_rules.size();
+  }
+  // The answer also says whether today's setting may stay.
+  contest.further_rules.emplace_back([&](const Contest::Numbers& some) {
+    const auto now = std::ranges::find_if(some, [&](auto s) { return is_today(c, *meeting[s]); });
+    return now == some.end() ? contest.best_of(some) : Contest::Numbers{*now};
+  });
   const HeadroomChoice found = find_once(effort, &Findings::headroom, [&] {
     return choose_with_headroom(contest, *judging.headroom, with_usual_limit(judging), effort);
   });
@@ -124,60 +137,13 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
   if (!found.headroom.obstacle.empty()) return;
   for (const auto& [setting, headroom] : found.rivals)
     out.rivals[meeting[setting]->cell] = headroom;
+  for (const auto& [setting, holds] : found.tried) out.has_headroom[meeting[setting]->cell] = holds;
+  for (std::size_t rule = 0; rule < order.size(); ++rule)
+    out.picks[order[rule]] =
+        meeting[rule < found.picks.size() ? found.picks[rule] : found.setting]->cell;
   c.asked.preferred = meeting[found.setting]->cell;
   if (c.choice.best->cell != c.asked.preferred) out.without_headroom = c.choice.best;
   c.choice = choose(c.grid, c.asked, all);
-}
-
-// If the timeout is a multiple of the interval, a heartbeat is due just at the deadline. This tries
-// slightly longer timeouts, and reports one that removes over two thirds of the false alarms.
-std::optional<report::TimeoutTie> find_timeout_tie(sweep::World world, const std::string& state,
-                                                   const Effort& effort) {
-  const sweep::Cell own = world.cells.front();
-  const protocol::PushSettings& push = world.scenario.push;
-  if (own.judged.info->name != "fixed_timeout" || push.asks ||
-      !are_pairs_independent(world.scenario))
-    return std::nullopt;
-  const Duration timeout = std::get<Duration>(own.judged.setting.front().value());
-  if (timeout.ns % push.interval.ns != 0) return std::nullopt;
-  const std::vector<Duration> steps{push.interval / 20, push.interval / 4};
-  for (const Duration step : steps)
-    world.cells.emplace_back(own).judged.setting.front() = timeout + step;
-  prepare_rerun(world, {});
-  constexpr double kMostNs = 5e8, kNearlyAsGood = 0.9;
-  if (count_ns(world) > kMostNs) return std::nullopt;
-  const auto rows = rerun(world, {{state, rare::Precision::rough}}, effort);
-  std::optional<report::TimeoutTie> out;
-  const auto rate_of = [&](std::size_t cell) {
-    return row_in_state(rows->cells[cell], state).of(report::Measure::mistake_rate);
-  };
-  for (std::size_t i = 0; rows && i < steps.size(); ++i) {
-    const report::Estimate now = rate_of(0), then = rate_of(i + 1);
-    const double spared = 1 - std::fmax(then.mean, 0) / now.mean;
-    if (then.hi < now.lo && 3 * spared > 2 && (!out || out->spared < kNearlyAsGood * spared))
-      out = {steps[i].seconds(), spared};
-  }
-  return out;
-}
-
-// The reader cares about the choice, and else about a large gain for the setting that runs today.
-std::optional<report::TimeoutTie> timeout_tie_in(const report::Conclusion& c,
-                                                 const sweep::Plan& plan, Effort effort) {
-  constexpr double kMostNs = 1e9, kNearlyAll = 0.85;
-  effort.rerun_ns = kMostNs;
-  const auto find_in = [&](const GridPoint& point) {
-    const sweep::World world = sweep::world_of_cell(plan, static_cast<std::size_t>(point.cell));
-    return point.rate.has_mean() ? find_timeout_tie(world, c.grid.state, effort) : std::nullopt;
-  };
-  std::optional<report::TimeoutTie> tie = find_in(*c.choice.best);
-  const auto today =
-      std::ranges::find_if(c.grid.points, [&](const auto& point) { return is_today(c, point); });
-  if (tie || today == c.grid.points.end() || is_same_setting(c.grid, *today, *c.choice.best))
-    return tie;
-  tie = find_in(*today);
-  if (!tie || tie->spared < kNearlyAll) return std::nullopt;
-  tie->is_of_choice = false;
-  return tie;
 }
 
 void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
@@ -219,6 +185,16 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
 
 }  // namespace
 
+std::vector<std::size_t> cells_of_setting(const report::Grid& grid, const GridPoint& setting) {
+  if (grid.conditions.size() == 1) return {static_cast<std::size_t>(setting.cell)};
+  std::vector<std::size_t> cells(grid.conditions.size());
+  for (const GridPoint& point : grid.points) {
+    if (is_same_setting(grid, point, setting))
+      cells[point.condition] = static_cast<std::size_t>(point.cell);
+  }
+  return cells;
+}
+
 Judging with_usual_limit(Judging judging) {
   if (judging.targets.empty()) judging.targets = given_targets({}, {"1/month"});
   return judging;
@@ -256,7 +232,7 @@ bool can_be_rerun(const report::Conclusion& c, const sweep::Plan& plan) {
          std::ranges::all_of(c.grid.points, is_planned);
 }
 
-void add_minor_remarks(report::Conclusion& c, const sweep::Plan& plan, const Effort& effort) {
+void add_worse_line(report::Conclusion& c, const sweep::Plan& plan, const Effort& effort) {
   if (!c.choice.best || !can_be_rerun(c, plan)) return;
   const random::KeptLaws kept;
   report::Robustness out = robustness_of(c);
@@ -271,9 +247,6 @@ void add_minor_remarks(report::Conclusion& c, const sweep::Plan& plan, const Eff
     }
     std::ranges::stable_sort(out.worse_line, report::is_sooner);
   }
-  if (!c.asked.survives && !is_on_measured_line(c, *c.choice.best) &&
-      c.grid.detectors[c.choice.best->detector].kind != detect::kProgram)
-    out.tie = find_once(effort, &Findings::tie, [&] { return timeout_tie_in(c, plan, effort); });
   c.robustness = std::make_shared<const report::Robustness>(std::move(out));
 }
 

@@ -8,6 +8,10 @@
 
 namespace flatline::study {
 
+/// The cell of a setting under each condition.
+std::vector<std::size_t> cells_of_setting(const report::Grid& grid,
+                                          const report::GridPoint& setting);
+
 /// Adds the target of at most one false alarm a month if `judging` has no targets.
 Judging with_usual_limit(Judging judging);
 
@@ -19,9 +23,8 @@ void add_robustness(report::Conclusion& conclusion, const sweep::Plan* plan, con
 /// Whether today's simulation of the plan gives the rows of the conclusion.
 bool can_be_rerun(const report::Conclusion& conclusion, const sweep::Plan& plan);
 
-/// Adds the faint line of a worse world if the effort has findings, and a slightly longer timeout.
-void add_minor_remarks(report::Conclusion& conclusion, const sweep::Plan& plan,
-                       const Effort& effort);
+/// Adds the faint line of a worse world if the effort has findings.
+void add_worse_line(report::Conclusion& conclusion, const sweep::Plan& plan, const Effort& effort);
 
 /// How many heartbeats in a row the world's only cell can miss without a false alarm in `state`.
 /// The next heartbeat may be as late as jitter and 99 % of the delays make it. Empty unless nodes

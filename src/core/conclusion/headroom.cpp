@@ -71,6 +71,9 @@ class HeadroomSearch {
   // Later searches consider only these settings.
   void narrow_to(Numbers some) { all_ = std::move(some); }
 
+  // Later searches choose by this rule of the contest.
+  void follow(std::size_t rule) { rule_ = rule; }
+
   std::optional<std::size_t> best_at(double factor) {
     tried_.assign(contest_.settings.size(), {});
     return resume_at(factor);
@@ -79,7 +82,8 @@ class HeadroomSearch {
   // Only settings that might win are simulated, and none that was tried at this factor already.
   std::optional<std::size_t> resume_at(double factor) {
     for (Numbers left = holding(); !left.empty(); left = holding()) {
-      const Numbers best = contest_.best_of(left);
+      const Numbers best =
+          (rule_ == 0 ? contest_.best_of : contest_.further_rules[rule_ - 1])(left);
       const auto open = std::ranges::find_if(best, [&](auto s) { return !tried_[s].is_done; });
       if (open == best.end()) return best.front();
       try_around(*open, factor);
@@ -193,21 +197,23 @@ class HeadroomSearch {
   Numbers all_;
   std::vector<Tried> tried_;           // by setting, at the latest factor
   std::optional<Stress> last_failed_;  // is tried first, because a failure ends the work
+  std::size_t rule_ = 0;
   double done_ = 0;
 };
 
-void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& judging,
-                       report::Headroom& headroom) {
-  headroom.has_rate_limit = std::ranges::any_of(judging.targets, &scenario::Target::is_rate);
-  const bool judges_cluster = std::ranges::any_of(judging.targets, &scenario::Target::of_cluster);
-  for (const Stress& stress : stresses_in(worlds, judging)) {
-    headroom.has_groups = headroom.has_groups || (stress.group && !judges_cluster);
-    headroom.has_round_trips = headroom.has_round_trips || stress.round_trip != 1;
+// Continues the search of the first rule, which has found `first`, and takes the chosen rule's
+// pick.
+void add_picks(const Contest& contest, HeadroomSearch& search, std::size_t first, bool has_details,
+               HeadroomChoice& out) {
+  out.picks = {first};
+  while (out.picks.size() <= (has_details ? contest.further_rules.size() : contest.chosen_rule)) {
+    search.follow(out.picks.size());
+    out.picks.push_back(search.resume_at(out.headroom.has_faults ? out.headroom.asked : 1).value());
   }
-  for (const sweep::World& world : worlds) {
-    headroom.has_faults |= std::ranges::any_of(worsenings_of(world.scenario), &Worsening::recurs);
-    add_unchangeable(world.scenario, headroom.unchanged);
-    headroom.has_one_offs |= !rare::one_offs_in(world.scenario).empty();
+  search.follow(contest.chosen_rule);
+  for (const std::size_t s : search.all()) {
+    const HeadroomSearch::Tried& own = search.tried()[s];
+    if (own.is_done && own.is_known) out.tried.emplace_back(s, own.holds);
   }
 }
 
@@ -234,6 +240,21 @@ void add_rivals(const Contest& contest, HeadroomSearch& search, HeadroomChoice& 
 
 }  // namespace
 
+void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& judging,
+                       report::Headroom& headroom) {
+  headroom.has_rate_limit = std::ranges::any_of(judging.targets, &scenario::Target::is_rate);
+  const bool judges_cluster = std::ranges::any_of(judging.targets, &scenario::Target::of_cluster);
+  for (const Stress& stress : stresses_in(worlds, judging)) {
+    headroom.has_groups = headroom.has_groups || (stress.group && !judges_cluster);
+    headroom.has_round_trips = headroom.has_round_trips || stress.round_trip != 1;
+  }
+  for (const sweep::World& world : worlds) {
+    headroom.has_faults |= std::ranges::any_of(worsenings_of(world.scenario), &Worsening::recurs);
+    add_unchangeable(world.scenario, headroom.unchanged);
+    headroom.has_one_offs |= !rare::one_offs_in(world.scenario).empty();
+  }
+}
+
 bool apply_stress(sweep::World& world, const Stress& stress, double factor,
                   const Judging& judging) {
   scenario::Scenario& scenario = world.scenario;
@@ -253,6 +274,10 @@ HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const 
   describe_stresses(worlds, judging, out.headroom);
   double factor = asked;
   std::optional<std::size_t> found = search.best_at(out.headroom.has_faults ? asked : 1);
+  if (found) {
+    add_picks(contest, search, *found, effort.has_details, out);
+    found = out.picks[contest.chosen_rule];
+  }
   const std::vector<HeadroomSearch::Tried> as_asked = search.tried();
   if (std::ranges::none_of(as_asked, &HeadroomSearch::Tried::is_known)) {
     out.headroom.obstacle = "the worse world takes too long to simulate";

@@ -21,12 +21,17 @@ struct Contest {
     std::size_t contender = 0;  ///< The detector. Each detector gets its own best setting.
   };
   using Numbers = std::vector<std::size_t>;
+  using Rule = std::function<Numbers(const Numbers&)>;
 
   std::vector<Setting> settings;  ///< Not empty.
   /// A world for each condition, with these settings of one family as its cells.
   std::function<std::vector<sweep::World>(const Numbers&)> worlds_of;
   /// The best of these settings, and after it any other on which that choice depends.
-  std::function<Numbers(const Numbers&)> best_of;
+  Rule best_of;
+  /// Further rules, which also get their best setting. The settings of a batch share their luck, so
+  /// the order of the rules must not depend on `chosen_rule`.
+  std::vector<Rule> further_rules = {};
+  std::size_t chosen_rule = 0;  ///< 0 is `best_of`, and 1 the first further rule.
 };
 
 /// One of the worlds in which a setting has to meet the targets.
@@ -47,7 +52,14 @@ struct HeadroomChoice {
   Stress hardest = {};  ///< For that setting, at the factor that was asked for.
   /// The best setting of each other detector, or its quietest if none has the choice's headroom.
   std::vector<std::pair<std::size_t, report::RivalHeadroom>> rivals = {};
+  // Both are empty unless the choice has all the headroom that was asked for.
+  Contest::Numbers picks = {};                           ///< The best setting by each rule.
+  std::vector<std::pair<std::size_t, bool>> tried = {};  ///< Whether a setting has that headroom.
 };
+
+/// Says which worse worlds the headroom of a setting covers. `worlds` has one for each condition.
+void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& judging,
+                       report::Headroom& headroom);
 
 /// REQUIRES: `judging` has targets.
 HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const Judging& judging,

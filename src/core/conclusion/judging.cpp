@@ -91,6 +91,7 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   if (simulated) out.simulated = scenario.duration;
   if (simulated) out.scenario = std::make_shared<const scenario::Scenario>(scenario);
   if (simulated) out.headroom = scenario.headroom;
+  out.prefer = scenario.prefer;
   out.replications = scenario.replications;
   out.can_estimate =
       simulated && !sim::has_program(scenario) && rare::obstacle_in(scenario).empty();

@@ -1,18 +1,23 @@
-// The curves tell which round values may beat the choice. A rerun then judges these as a sweep
-// would, by all targets and under every condition.
+// Finds round values that the sweep does not list. The curves tell which may beat the choice. Where
+// they have none, longer waits are tried. A rerun judges each value as a sweep would, by all
+// targets and under every condition.
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <map>
 
 #include "conclusion/decision.hpp"
+#include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
 #include "conclusion/whole_curves.hpp"
+#include "detect/program.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
+#include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "rare/scripted.hpp"
@@ -23,6 +28,8 @@ namespace flatline::study {
 namespace {
 
 using report::DialPoint;
+using report::GridPoint;
+using report::Unlisted;
 
 // A value must also hold with this share of itself, so that it stands on no edge of a step.
 constexpr double kOffEdge = 0.97;
@@ -45,6 +52,30 @@ struct Prospect {
     return worst;
   }
 
+  // A rate falls about exponentially between two points. A point without a mean gives its bound.
+  [[nodiscard]] report::Estimate rate_at(double value) const {
+    report::Estimate worst;
+    for (const report::DialLine* line : lines) {
+      for (const auto end :
+           {&report::Estimate::mean, &report::Estimate::lo, &report::Estimate::hi}) {
+        const double own = interpolated(line->points, value, [&](const DialPoint& one) {
+          return one.at.rate.*end > 0 ? plain_log(one.at.rate.*end) : report::kAbsent;
+        });
+        if (!std::isnan(own)) worst.*end = std::fmax(worst.*end, plain_exp(own));
+      }
+    }
+    return worst;
+  }
+  // A step of the true curve may lie anywhere before the next point, so the rate is that of the
+  // last.
+  [[nodiscard]] GridPoint candidate_at(double value) const {
+    const std::vector<DialPoint>& all = lines.front()->points;
+    GridPoint out = setting();
+    out.time = {time_at(value)};
+    out.rate = rate_at(std::ranges::upper_bound(all, value, {}, &DialPoint::value)[-1].value);
+    return out;
+  }
+
   // Finds the values with two significant digits at which the next point of each line is quiet.
   void find_values(double most) {
     const std::vector<DialPoint>& all = lines.front()->points;
@@ -55,7 +86,7 @@ struct Prospect {
       const auto is_quiet = [&](const report::DialLine* line) {
         const auto next =
             std::ranges::lower_bound(line->points, kOffEdge * value, {}, &DialPoint::value);
-        return next != line->points.end() && seems_to_keep(next->at, most);
+        return next != line->points.end() && (std::isnan(most) || seems_to_keep(next->at, most));
       };
       const auto is_listed = [&](const DialPoint& one) {
         return one.is_listed && one.value == value;
@@ -98,6 +129,19 @@ sweep::World world_with(const LineDial& dial, const std::vector<double>& values)
   return world;
 }
 
+// The rows of each cell that surely meets the targets. Those of the other cells are empty.
+RowsOfCells proved_rows(sweep::World world, const Judging& judging, const Effort& effort) {
+  prepare_rerun(world, judging);
+  std::vector<sweep::WantedRate> wanted = wanted_for(judging, world.scenario);
+  for (sweep::WantedRate& one : wanted) one.precision = rare::Precision::side;
+  std::optional<RerunResult> found = rerun(world, wanted, effort, judging);
+  if (!found) return RowsOfCells(world.cells.size());
+  for (std::vector<report::Row>& rows : found->cells) {
+    if (LotJudge(rows, judging).worst({0, rows.size()}).standing != Standing::met) rows.clear();
+  }
+  return std::move(found->cells);
+}
+
 // The values that surely meet the targets under one condition, also with a little less.
 std::vector<double> proved_values(const LineDial& dial, std::vector<double> values,
                                   const Judging& judging, const Effort& effort) {
@@ -106,16 +150,9 @@ std::vector<double> proved_values(const LineDial& dial, std::vector<double> valu
   if (values.empty()) return {};
   std::vector<double> both, out;
   for (const double value : values) both.insert(both.end(), {value, kOffEdge * value});
-  sweep::World world = world_with(dial, both);
-  prepare_rerun(world, judging);
-  std::vector<sweep::WantedRate> wanted = wanted_for(judging, world.scenario);
-  for (sweep::WantedRate& one : wanted) one.precision = rare::Precision::side;
-  const std::optional<RerunResult> found = rerun(world, wanted, effort, judging);
-  const auto is_met = [&](const std::vector<report::Row>& rows) {
-    return LotJudge(rows, judging).worst({0, rows.size()}).standing == Standing::met;
-  };
-  for (std::size_t i = 0; found && i < values.size(); ++i) {
-    if (is_met(found->cells[2 * i]) && is_met(found->cells[2 * i + 1])) out.push_back(values[i]);
+  const RowsOfCells rows = proved_rows(world_with(dial, both), judging, effort);
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    if (!rows[2 * i].empty() && !rows[2 * i + 1].empty()) out.push_back(values[i]);
   }
   return out;
 }
@@ -127,87 +164,280 @@ bool outlasts_at(const report::DialLine& line, double value) {
   });
 }
 
-std::optional<double> first_proved(const report::Conclusion& c, const sweep::Plan& plan,
-                                   const Prospect& prospect, const Judging& judging,
-                                   const Effort& effort) {
-  constexpr std::size_t kNearest = 6;
-  const std::vector<std::size_t> spread = evenly(prospect.values.size(), judging.headroom ? 24 : 6);
-  std::vector<double> values;
-  for (std::size_t i = 0; i < prospect.values.size(); ++i) {
-    if (i < kNearest || holds(spread, i)) values.push_back(prospect.values[i]);
-  }
-  std::vector<LineDial> dials;
-  bool has_groups = false;
-  for (const report::DialLine* line : prospect.lines) {
-    const std::optional<LineDial> dial = LineDial::of(plan, c.grid, *line);
-    if (!dial) return std::nullopt;
-    const scenario::Scenario& scenario = dial->world().scenario;
-    has_groups = has_groups || !unlike_groups(scenario).empty();
-    if (c.choice.best && c.choice.best->outlasts && !rare::one_offs_in(scenario).empty())
-      std::erase_if(values, [&](double value) { return !outlasts_at(*line, value); });
-    values = proved_values(dials.emplace_back(*dial), values, judging, effort);
-    if (values.empty()) return std::nullopt;
-  }
-  const std::optional<report::Headroom>& headroom = robustness_of(c).headroom;
-  if (!headroom && !has_groups) return values.front();
-  const auto worlds_of = [&](const Contest::Numbers& some) {
-    std::vector<double> own(some.size());
-    std::transform(some.begin(), some.end(), own.begin(), [&](std::size_t s) { return values[s]; });
-    std::vector<sweep::World> worlds(dials.size());
-    std::transform(dials.begin(), dials.end(), worlds.begin(),
-                   [&](const LineDial& dial) { return world_with(dial, own); });
-    return worlds;
-  };
-  const Contest contest{std::vector<Contest::Setting>(values.size()), worlds_of, std::identity()};
-  const double factor = headroom ? headroom->factor.value_or(headroom->asked) : 1;
-  const auto best = best_with_headroom(contest, factor, judging, effort);
-  return best ? std::optional(values[*best]) : std::nullopt;
+std::string text_for(const sweep::ParameterColumn& column, double value) {
+  return column.is_time ? format_duration(Duration{std::llround(value * 1e9)})
+                        : format_number(value);
 }
 
-report::Between named(const report::Grid& grid, const sweep::Plan& plan, const Prospect& prospect,
-                      double value) {
-  const report::GridPoint& point = prospect.setting();
-  const std::size_t dial = prospect.lines.front()->dial.value();
-  const sweep::ParameterColumn column = parameters_of(plan)[dial];
-  const std::string text = format_number(value);
-  const std::string key =
-      (column.axis != nullptr ? column.axis->name_in_cell() : column.label + "." + column.name) +
-      "=";
-  std::vector<std::string> set =
-      set_arguments_of(plan, static_cast<std::size_t>(point.cell), {}).value();
-  auto own =
-      std::ranges::find_if(set, [&](const std::string& one) { return one.starts_with(key); });
-  if (own == set.end()) own = set.emplace(set.begin());
-  *own = key + (column.is_time ? format_duration(Duration{std::llround(value * 1e9)}) : text);
-  return {setting_name_at(grid, *prospect.lines.front(), value),
-          grid.detectors[point.detector].label, set, prospect.time_at(value)};
+// The values of an axis, and this one. Of a long list only its neighbours stay.
+std::string list_with(const report::Grid& grid, const sweep::ParameterColumn& column,
+                      std::size_t dial, double value) {
+  constexpr std::size_t kLongest = 50;
+  std::vector<double> values{value};
+  for (const report::GridValue& one : grid.values[dial]) {
+    if (!std::isnan(one.number)) values.push_back(one.number);
+  }
+  std::ranges::sort(values);
+  std::string all, near;
+  const auto own = std::ranges::find(values, value);
+  for (auto one = values.begin(); one != values.end(); ++one) {
+    all += "," + text_for(column, *one);
+    if (std::abs(one - own) <= 1) near += "," + text_for(column, *one);
+  }
+  return (all.size() > kLongest ? near : all).substr(1);
 }
+
+class ValueSearch {
+ public:
+  ValueSearch(const report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
+              const Effort& effort)
+      : c_(c),
+        plan_(plan),
+        judging_(judging),
+        budget_ns_(effort.rerun_ns),
+        effort_{.jobs = effort.jobs, .stop = effort.stop, .budget_ns = &budget_ns_} {}
+
+  // The best value on the curves. It must have `headroom`, and be clearly better than `rival`.
+  std::optional<Unlisted> on_curves(Preference prefer, std::optional<double> headroom,
+                                    const GridPoint* rival) {
+    constexpr double kFaster = 0.98;
+    constexpr int kMostTried = 4;
+    std::vector<Prospect> prospects = prospects_in(c_, quiet_limit(c_.grid, c_.asked));
+    keep_finalists(prospects, prefer, rival);
+    std::optional<Unlisted> out;
+    int tried = 0;
+    for (Prospect& one : prospects) {
+      std::erase_if(one.values, [&](double value) {
+        return out && one.time_at(value) >= kFaster * out->time_s;
+      });
+      if (one.values.empty() || ++tried > kMostTried) continue;
+      if (const std::optional<double> value = first_proved(one, headroom))
+        out = named(*one.lines.front(), *value, one.time_at(*value), one.rate_at(*value), headroom);
+    }
+    return out;
+  }
+
+  // A longer wait than that of the quietest setting in time. This needs no curve, so it also serves
+  // teams and counts, and reaches beyond the end of an axis.
+  std::optional<Unlisted> longer_wait(std::optional<double> headroom) {
+    constexpr double kClearlyLonger = 1.05;
+    const report::Grid& grid = c_.grid;
+    std::deque<GridPoint> settings = settings_of(grid);
+    std::erase_if(settings, [&](const GridPoint& one) {
+      return !one.is_fast_enough || !std::isfinite(one.time.mean) || one.is_ruled_out ||
+             !grid.detectors[one.detector].dial;
+    });
+    if (settings.empty()) return std::nullopt;
+    const GridPoint base = *std::ranges::min_element(settings, {}, [](const GridPoint& one) {
+      return std::tuple(one.always_suspects, measured_rate(one), -one.time.mean);
+    });
+    const std::size_t dial = grid.detectors[base.detector].dial.value();
+    const sweep::ParameterColumn column = parameters_of(plan_)[dial];
+    const std::vector<GridPoint> line = line_around(grid, base, 1, 1);
+    const GridPoint& other = line.back().index != base.index ? line.back() : line.front();
+    const auto time_of = [](const GridPoint& one) { return std::fmax(one.time.mean, one.time.hi); };
+    const double own = grid.value_of(base, dial).number;
+    const double slope =
+        (time_of(other) - time_of(base)) / (grid.value_of(other, dial).number - own);
+    if (column.axis == nullptr || !(slope > 0) || !(own > 0)) return std::nullopt;
+    const double in_time = own + (time_limit(grid, c_.asked) - time_of(base)) / slope;
+    double last = own;
+    for (const double times : {2, 4, 16}) {
+      const double most = std::fmin(in_time, times * own);
+      if (most < kClearlyLonger * last) break;
+      const double value = column.is_count ? std::floor(most) : rounded_down(most);
+      if (std::exchange(last, value) == value ||
+          std::ranges::count(grid.values[dial], value, &report::GridValue::number) > 0)
+        break;
+      const std::optional<double> time_s = proved_time(base, column, value, headroom);
+      if (!time_s) continue;
+      // Without a time limit, the rerun does not time a team.
+      return named({dial, "", {{base}}}, value,
+                   std::isnan(*time_s) ? base.time.mean + slope * (value - own) : *time_s,
+                   {.hi = base.rate.hi}, headroom);
+    }
+    return std::nullopt;
+  }
+
+ private:
+  static double rounded_down(double value) {
+    double near = value;
+    while (report::in_digits(near, 2) > value) near *= 0.996;
+    return report::in_digits(near, 2);
+  }
+
+  // Keeps the values in time that the preference would take instead of `rival` and of each other.
+  void keep_finalists(std::vector<Prospect>& prospects, Preference prefer,
+                      const GridPoint* rival) const {
+    constexpr double kWorthNaming = 0.9;
+    const double longest = std::fmin(time_limit(c_.grid, c_.asked), kLongestTime.seconds());
+    const auto is_better = [&](const GridPoint& one) {
+      if (prefer == Preference::quiet)
+        return rival->rate.mean > std::fmax(c_.grid.down_to, 0) &&
+               measured_rate(one) <= report::kMuchQuieter * rival->rate.mean;
+      if (prefer == Preference::cheap && (is_cheaper(one, *rival) || is_cheaper(*rival, one)))
+        return is_cheaper(one, *rival);
+      return !(one.time.mean >= kWorthNaming * rival->time.mean);
+    };
+    std::deque<GridPoint> all;
+    std::vector<std::pair<Prospect*, double>> places;
+    for (Prospect& prospect : prospects) {
+      for (const double value : std::exchange(prospect.values, {})) {
+        GridPoint one = prospect.candidate_at(value);
+        if (one.time.mean >= longest || (rival != nullptr && !is_better(one))) continue;
+        one.index = static_cast<std::uint32_t>(places.size());
+        all.push_back(one);
+        places.emplace_back(&prospect, value);
+      }
+    }
+    for (const GridPoint* one : finalists_of(c_.grid, prefer, report::candidates_in(all)))
+      places[one->index].first->values.push_back(places[one->index].second);
+  }
+
+  std::optional<double> first_proved(const Prospect& prospect, std::optional<double> headroom) {
+    constexpr std::size_t kNearest = 6;
+    const std::vector<std::size_t> spread = evenly(prospect.values.size(), headroom ? 24 : 6);
+    std::vector<double> values;
+    for (std::size_t i = 0; i < prospect.values.size(); ++i) {
+      if (i < kNearest || holds(spread, i)) values.push_back(prospect.values[i]);
+    }
+    std::vector<LineDial> dials;
+    bool has_groups = false;
+    for (const report::DialLine* line : prospect.lines) {
+      const std::optional<LineDial> dial = LineDial::of(plan_, c_.grid, *line);
+      if (!dial) return std::nullopt;
+      const scenario::Scenario& scenario = dial->world().scenario;
+      has_groups = has_groups || !unlike_groups(scenario).empty();
+      if (c_.choice.best && c_.choice.best->outlasts && !rare::one_offs_in(scenario).empty())
+        std::erase_if(values, [&](double value) { return !outlasts_at(*line, value); });
+      values = proved_values(dials.emplace_back(*dial), values, judging_, effort_);
+      if (values.empty()) return std::nullopt;
+    }
+    if (!headroom && !has_groups) return values.front();
+    const auto worlds_of = [&](const Contest::Numbers& some) {
+      std::vector<double> own(some.size());
+      std::transform(some.begin(), some.end(), own.begin(),
+                     [&](std::size_t s) { return values[s]; });
+      std::vector<sweep::World> worlds(dials.size());
+      std::transform(dials.begin(), dials.end(), worlds.begin(),
+                     [&](const LineDial& dial) { return world_with(dial, own); });
+      return worlds;
+    };
+    const Contest contest{std::vector<Contest::Setting>(values.size()), worlds_of, std::identity()};
+    const auto best = best_with_headroom(contest, headroom.value_or(1), judging_, effort_);
+    return best ? std::optional(values[*best]) : std::nullopt;
+  }
+
+  // The world of a setting with another value, under each condition. Empty if the scenario or its
+  // "where" refuses the value, or if a world would take too long.
+  [[nodiscard]] std::vector<sweep::World> worlds_at(const GridPoint& base,
+                                                    const sweep::ParameterColumn& column,
+                                                    double value) const {
+    const std::optional<sweep::Plan> other =
+        with_value(plan_, *column.axis, text_for(column, value));
+    const auto others_in = [&](const sweep::Plan& plan, std::size_t cell) {
+      std::map<std::string, std::string> out;
+      for (const auto& [axis, text] : assignments_of(plan, cell)) out[axis->axis.name] = text;
+      out[column.axis->axis.name].clear();
+      return out;
+    };
+    std::vector<sweep::World> worlds;
+    for (const std::size_t listed : cells_of_setting(c_.grid, base)) {
+      const sweep::World own = world_of_cell(plan_, listed);
+      const auto wanted = others_in(plan_, listed);
+      for (std::size_t cell = 0; other && cell < other->cells; ++cell) {
+        if (others_in(*other, cell) != wanted) continue;
+        sweep::World world = world_of_cell(*other, cell);
+        world.scenario.down_to = own.scenario.down_to;
+        if (world.cells.front().detector == own.cells.front().detector &&
+            !detect::is_program(*own.cells.front().judged.info) &&
+            (own.scenario.down_to || count_ns(world) < budget_ns_ / 2))
+          worlds.push_back(std::move(world));
+      }
+    }
+    return worlds.size() == c_.grid.conditions.size() ? worlds : std::vector<sweep::World>();
+  }
+
+  // The worst detection time of a value, if it surely meets the targets with `headroom`.
+  std::optional<double> proved_time(const GridPoint& base, const sweep::ParameterColumn& column,
+                                    double value, std::optional<double> headroom) {
+    const std::vector<sweep::World> worlds = worlds_at(base, column, value);
+    std::vector<sweep::World> all =
+        worlds_at(base, column, column.is_count ? value : kOffEdge * value);
+    if (worlds.empty() || all.empty()) return std::nullopt;
+    if (!column.is_count) all.insert(all.begin(), worlds.begin(), worlds.end());
+    double time_s = report::kAbsent;
+    for (const sweep::World& world : all) {
+      const std::vector<report::Row> rows = proved_rows(world, judging_, effort_).front();
+      if (rows.empty()) return std::nullopt;
+      time_s =
+          std::fmax(time_s, row_in_state(rows, c_.grid.time_state).of(c_.grid.time_measure).mean);
+    }
+    const Contest alone{{Contest::Setting{}}, [&](const auto&) { return worlds; }, std::identity()};
+    return best_with_headroom(alone, headroom.value_or(1), judging_, effort_)
+               ? std::optional(time_s)
+               : std::nullopt;
+  }
+
+  [[nodiscard]] Unlisted named(const report::DialLine& line, double value, double time_s,
+                               report::Estimate rate, std::optional<double> headroom) const {
+    const GridPoint& point = line.points.front().at;
+    const auto cell = static_cast<std::size_t>(point.cell);
+    const sweep::ParameterColumn column = parameters_of(plan_)[line.dial.value()];
+    const std::string name = column.label + "." + column.name;
+    const std::string key = (column.axis != nullptr ? column.axis->name_in_cell() : name) + "=";
+    std::vector<std::string> set = set_arguments_of(plan_, cell, {}).value();
+    auto own =
+        std::ranges::find_if(set, [&](const std::string& one) { return one.starts_with(key); });
+    if (own == set.end()) own = set.emplace(set.begin());
+    *own = key + text_for(column, value);
+    // The rerun has proved the limit, which the curve alone may leave open.
+    const double most = quiet_limit(c_.grid, c_.asked);
+    rate = rate.mean < rate.hi && !(rate.mean > most)
+               ? report::Estimate{rate.mean, rate.lo, std::fmin(rate.hi, most)}
+               : report::Estimate{.hi = std::fmin(rate.hi, most)};
+    report::Headroom promise{headroom.value_or(1), "", headroom};
+    describe_stresses({world_of_cell(plan_, cell)}, judging_, promise);
+    return {setting_name_at(c_.grid, line, value),
+            c_.grid.detectors[point.detector].label,
+            set,
+            (column.axis != nullptr ? column.axis->axis.name : name) + "=" +
+                list_with(c_.grid, column, *line.dial, value),
+            point.cell,
+            time_s,
+            rate,
+            promise.promised()};
+  }
+
+  const report::Conclusion& c_;
+  const sweep::Plan& plan_;
+  const Judging& judging_;
+  double budget_ns_;
+  Effort effort_;
+};
 
 }  // namespace
 
-std::optional<report::Between> value_between(const report::Conclusion& c, const sweep::Plan& plan,
-                                             const Judging& judging, const Effort& effort) {
-  constexpr double kWorthNaming = 0.9, kFaster = 0.98;
-  constexpr int kMostTried = 4;
-  // Without a limit on the rate, the quietest setting wins and not the fastest.
-  const double most = c.asked.limits.empty() ? report::kOnceAMonth : rate_limit(c.grid, c.asked);
-  if (std::isnan(most)) return std::nullopt;
-  double longest = std::fmin(time_limit(c.grid, c.asked), kLongestTime.seconds());
-  if (c.choice.best && is_proved(c.choice))
-    longest = std::fmin(longest, kWorthNaming * c.choice.best->time.mean);
-  double budget_ns = effort.rerun_ns;
-  const Effort shared{.jobs = effort.jobs, .stop = effort.stop, .budget_ns = &budget_ns};
-  std::optional<report::Between> out;
-  int tried = 0;
-  for (Prospect& prospect : prospects_in(c, most)) {
-    std::erase_if(prospect.values,
-                  [&](double value) { return prospect.time_at(value) >= longest; });
-    if (prospect.values.empty() || ++tried > kMostTried) continue;
-    if (const std::optional<double> value = first_proved(c, plan, prospect, judging, shared)) {
-      out = named(c.grid, plan, prospect, *value);
-      longest = kFaster * out->time_s;
-    }
-  }
+UnlistedValues unlisted_values(const report::Conclusion& c, const sweep::Plan& plan,
+                               const Judging& judging, const Effort& effort) {
+  const GridPoint* const choice = c.choice.best && is_proved(c.choice) ? &*c.choice.best : nullptr;
+  const std::optional<report::Headroom>& headroom = robustness_of(c).headroom;
+  const std::optional<double> has =
+      headroom ? std::optional(headroom->factor.value_or(headroom->asked)) : std::nullopt;
+  const bool limits_rate = !std::isnan(quiet_limit(c.grid, c.asked));
+  UnlistedValues out;
+  if (limits_rate || (choice != nullptr && c.asked.prefer != Preference::fast))
+    (limits_rate || c.asked.prefer ? out.between : out.safer) =
+        ValueSearch(c, plan, judging, effort)
+            .on_curves(preference_of(c.grid, c.asked), has, choice);
+  if (!limits_rate ||
+      (choice != nullptr ? !headroom || !headroom->is_short() : out.between.has_value()))
+    return out;
+  // A step must work at its first try, so these values keep away from the edge.
+  const std::optional<double> needed = choice != nullptr ? judging.headroom : std::nullopt;
+  ValueSearch search(c, plan, judging, effort);
+  if (headroom) out.safer = search.on_curves(Preference::quiet, needed, nullptr);
+  if (!out.safer) out.safer = search.longer_wait(needed);
   return out;
 }
 

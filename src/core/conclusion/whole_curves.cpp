@@ -14,6 +14,7 @@
 #include "conclusion/findings.hpp"
 #include "conclusion/folder_estimate.hpp"
 #include "conclusion/grid_robustness.hpp"
+#include "conclusion/next_step.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
 #include "detect/program.hpp"
@@ -301,10 +302,13 @@ void add_curves(report::Conclusion& c, const FolderTable& table, const Judging& 
   if (std::ranges::all_of(lines, is_listed) && price_of(plan).estimate_ns < kMostCurvesNs)
     measure_lines(plan, c.grid, lines, effort);
   // A product has names and units of its own, and `tune` knows which values it takes.
-  if (!c.asked.survives)
-    found->between = find_once(effort, &Findings::between, [&] {
-      return value_between(c, plan, with_usual_limit(judging), effort);
-    });
+  if (c.asked.survives) return;
+  const UnlistedValues values = find_once(effort, &Findings::unlisted, [&] {
+    return unlisted_values(c, plan, with_usual_limit(judging), effort);
+  });
+  found->between = values.between;
+  found->safer = values.safer;
+  if (found->unlisted()) add_next_step(c, &*table.plan, judging);
 }
 
 }  // namespace flatline::study

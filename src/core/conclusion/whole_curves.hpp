@@ -10,8 +10,8 @@
 
 namespace flatline::study {
 
-/// Adds Robustness::lines and Robustness::between. Lines that the folder has are not measured
-/// again.
+/// Adds Robustness::lines, the values that are not listed, and the step that follows from them.
+/// Lines that the folder has are not measured again.
 void add_curves(report::Conclusion& conclusion, const FolderTable& table, const Judging& judging,
                 const Effort& effort);
 
@@ -32,9 +32,13 @@ class LineDial {
   std::size_t parameter_ = 0;
 };
 
+/// As in report::Robustness.
+struct UnlistedValues {
+  std::optional<report::Unlisted> between, safer;
+};
+
 /// REQUIRES: the conclusion has its lines, and `judging` has targets.
-std::optional<report::Between> value_between(const report::Conclusion& conclusion,
-                                             const sweep::Plan& plan, const Judging& judging,
-                                             const Effort& effort);
+UnlistedValues unlisted_values(const report::Conclusion& conclusion, const sweep::Plan& plan,
+                               const Judging& judging, const Effort& effort);
 
 }  // namespace flatline::study

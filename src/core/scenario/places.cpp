@@ -309,7 +309,7 @@ class PlaceFinder {
     walk(root_, "scenario", "");
     // These have no default in resolved scenarios, so that earlier ones stay the same.
     for (const std::string key :
-         {"detection_times", "down_to", "headroom", "name", "sample_nodes"}) {
+         {"detection_times", "down_to", "headroom", "name", "prefer", "sample_nodes"}) {
       if (root_.find(key) == nullptr) offer(key, "/" + key);
     }
     const Member* watch = protocol_of(root_);

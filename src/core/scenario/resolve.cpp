@@ -225,7 +225,9 @@ std::string resolved_without_texts(Scenario scenario) {
   for (std::string* text : {&scenario.name, &scenario.why, &scenario.expect}) text->clear();
   scenario.targets.clear();
   scenario.headroom.reset();
+  scenario.prefer.reset();
   if (scenario.evidence) scenario.evidence->recording.clear();
+  if (scenario.evidence) scenario.evidence->longest_silence.reset();
   return resolved_json(scenario);
 }
 

@@ -31,6 +31,10 @@ inline constexpr auto kShape<scenario::Evidence> = shape<scenario::Evidence>(
           "The rarest rate that the record can show; absent: the rate that it rules out because it "
           "contains no such event, ln 40 / record.",
           key::optional, key::above(0)),
+    field("longest_silence", &scenario::Evidence::longest_silence,
+          "The longest time between two heartbeats of the record. Where the record can prove no "
+          "setting, a sweep without a time limit takes the shortest wait that outlasts it.",
+          key::above(0)),
     field("recording", &scenario::Evidence::recording,
           "The path of the recording. It is not read, but an answer that proposes `flatline tune` "
           "names it.",
@@ -184,7 +188,8 @@ inline constexpr auto kSweep = shape<ByHand>(
      "nodes) is a condition: settings are only compared with each other under the same conditions.",
      R"("sweep": {"3x.timeout": ["3s", "5s"], "interval": ["1s", "2s"], "where": "3x.timeout >= 2 * interval"})"},
     row("where", Takes::text,
-        "A condition on the axes; combinations that do not meet it are left out.",
+        "A condition on the axes; combinations that do not meet it are left out. A key without "
+        "an axis stands for its value.",
         key::if_absent("\"\"")));
 
 inline std::optional<Flaw> nameless(const Scenario& scenario) {
@@ -217,6 +222,13 @@ inline constexpr auto kScenario = shape<Scenario>(
           "faults and bursts of loss are so many times as frequent and as long. Absent: choose "
           "among all settings that meet them.",
           key::from(1.0, 10.0)),
+    field("prefer", &Scenario::prefer,
+          "Which of the settings that meet the targets is chosen. fast: the one that detects "
+          "crashes soonest; quiet: the one with the fewest false alarms; cheap: the one with the "
+          "fewest messages. Absent: fast, or quiet if only the time has a limit.",
+          key::words({{"fast", Preference::fast},
+                      {"quiet", Preference::quiet},
+                      {"cheap", Preference::cheap}})),
     field("seed", &Scenario::seed,
           "Start of every random stream: the same seed gives the same results."),
     field("duration", &Scenario::duration,

@@ -59,7 +59,8 @@ Table counted_rows(const std::string& folder) {
 }
 
 // Whether an estimate that names no plan was made for this count. Older manifests lack its digest,
-// but the estimate repeats the settings of the count, and since edition 13 also its counted figures.
+// but the estimate repeats the settings of the count, and since edition 13 also its counted
+// figures.
 bool belongs_to(const FolderTable& count, const std::string& csv) {
   constexpr std::uint64_t kFirstWithSameCounts = 13;
   if (count.manifest.estimate_sha256)

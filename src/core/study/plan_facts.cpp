@@ -83,6 +83,8 @@ report::Facts facts_of(const sweep::Plan& plan) {
     out.sample_nodes = plan.base.sample_nodes;
   out.fewest_nodes = static_cast<double>(*all.nodes.begin());
   if (plan.base.evidence) out.rarest = plan.base.evidence->rarest_per_hour / 3600;
+  if (plan.base.evidence && plan.base.evidence->longest_silence)
+    out.longest_silence_s = plan.base.evidence->longest_silence->seconds();
   if (plan.base.down_to)
     out.down_to = scenario::parse_down_to(*plan.base.down_to).value() * report::kOnceAMonth;
   return out;

@@ -20,8 +20,8 @@ constexpr std::string_view kStarterHead =
 )";
 
 constexpr std::string_view kStarterTail =
-    R"(  // The choice must meet them with faults 1.5 times as frequent and as long.
-  "headroom": 1.5,
+    R"(  // Of the settings that meet them, take the one with the fewest false alarms.
+  "prefer": "quiet",
 
   // The run measures detection times. Rare false alarms are estimated.
   "duration": <duration>, "down_to": "1/year"

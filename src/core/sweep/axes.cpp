@@ -118,8 +118,8 @@ std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells) {
   return settings;
 }
 
-bool accepts(const Plan& plan, const PlacedAxis& axis, const std::string& value) {
-  return plan.planner->accepts(axis.axis.name + "=" + value);
+std::optional<Plan> with_value(const Plan& plan, const PlacedAxis& axis, const std::string& value) {
+  return plan.planner->plan_with(axis.axis.name + "=" + value);
 }
 
 std::optional<protocol::PullSettings> only_pull(const Plan& plan) {

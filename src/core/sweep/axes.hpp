@@ -80,8 +80,8 @@ World world_of_cells(const Plan& plan, const std::vector<std::size_t>& cells);
 
 std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells);
 
-/// Whether the plan stays valid with this one value in place of those of the axis.
-bool accepts(const Plan& plan, const PlacedAxis& axis, const std::string& value);
+/// The plan with this one value in place of those of the axis. Empty if that is not valid.
+std::optional<Plan> with_value(const Plan& plan, const PlacedAxis& axis, const std::string& value);
 
 /// The settings of `pull` in the first world, if all worlds have the same way to watch.
 std::optional<protocol::PullSettings> only_pull(const Plan& plan);

@@ -232,13 +232,15 @@ std::vector<Assignment> Planner::assignments(const WorldOutline& outline, std::s
   return out;
 }
 
-bool Planner::accepts(const std::string& axis) const {
+std::optional<Plan> Planner::plan_with(const std::string& axis) const {
   const auto document = scenario::with_axis(with_sweep_, axis, "--axis");
-  if (!document) return false;
+  if (!document) return std::nullopt;
   scenario::ReadOptions options = options_;
   options.sweep = true;
   const auto base = scenario::read_scenario(document.value(), base_folder_, options);
-  return base && make_plan(document.value(), base.value(), base_folder_, options, true);
+  if (!base) return std::nullopt;
+  Result<Plan> plan = make_plan(document.value(), base.value(), base_folder_, options, true);
+  return plan ? std::optional(std::move(plan).value()) : std::nullopt;
 }
 
 void Planner::place_axes(bool all, Problems& problems) {

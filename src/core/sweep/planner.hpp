@@ -51,8 +51,8 @@ class Planner : public std::enable_shared_from_this<Planner> {
   [[nodiscard]] const std::string& moved_defaults() const { return moved_defaults_; }
   [[nodiscard]] std::vector<Assignment> assignments(const WorldOutline& outline,
                                                     std::size_t cell) const;
-  /// Whether the scenario can be planned with this axis, which is written as for --axis.
-  [[nodiscard]] bool accepts(const std::string& axis) const;
+  /// The plan of the scenario with this axis, which is written as for --axis. Empty if it has none.
+  [[nodiscard]] std::optional<Plan> plan_with(const std::string& axis) const;
   /// The values of a world as its rows show them.
   [[nodiscard]] std::vector<std::string> shown(std::vector<std::string> values) const;
 

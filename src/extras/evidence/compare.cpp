@@ -1,6 +1,7 @@
 #include "flatline/evidence/compare.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "build_info.hpp"
 #include "evidence/compare_alarms.hpp"
@@ -29,6 +30,10 @@ bool has_estimate(const Contrast& contrast) {
 Comparison with_estimates(Comparison comparison) {
   for (SettingPair& pair : comparison.pairs) {
     Contrast& judged = pair.judged;
+    // Loss shortens the mean, because the last heartbeat before a crash may be lost. That is no gain.
+    if (judged.is_faster() &&
+        judged.b->detection_p99.mean > judged.a->detection_p99.mean.value_or(HUGE_VAL) + *judged.later.hi / 2)
+      judged.later.hi = 0;
     if (!has_estimate(judged)) continue;
     Contrast estimated = judged;
     estimated.alarms = {ratio_of_estimates(*judged.a, *judged.b)};

@@ -36,7 +36,12 @@ report::Conclusion conclusion_among(const PaperPoints& all, const FigureRequest&
   report::Asked asked;
   asked.dial_of = dial_of_kind;
   if (request.asked_in) asked = request.asked_in(request.folders[folder]);
-  return value_or_fail(report::conclude(std::move(input), std::move(asked)), kInputOutput);
+  report::Conclusion c = value_or_fail(report::conclude(std::move(input), asked), kInputOutput);
+  // The page may have had other targets, or more crash experiments.
+  for (const report::GridPoint& point : settings_of(c.grid)) {
+    if (point.cell == asked.preferred) c.choice.best = point;
+  }
+  return c;
 }
 
 void rename_parts(report::Grid& grid, const FigureRequest& request) {

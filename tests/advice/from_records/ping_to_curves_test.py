@@ -84,7 +84,7 @@ class SweepOfAFit(Recordings):
     def test_it_draws_the_end_of_the_record_and_proposes_a_tune_that_runs(self):
         self.succeed("fit", self.write("my ping.log", ping(1)), "--out", "f")
         for targets in [], ["--within", "30s", "--at-most", "1/day"]:
-            done = self.flatline("sweep", "f/scenario.json", "--summary", "--out", "s", *targets)
+            done = self.flatline("sweep", "f/scenario.json", "--why", "--out", "s", *targets)
             self.assertIn("rests on the fitted model alone", flowing(done.out))
             self.assertNotIn("duration", done.out)
             command = shlex.split(re.search(r"flatline (tune .*)", done.out)[1])

@@ -132,11 +132,11 @@ class OneAnswer(ProgramTest):
     @slow
     def test_tune_has_the_words_of_sweep(self):
         self.succeed("init")
-        for command in (["sweep", "scenario.json", "--summary"], ["tune", "scenario.json"]):
+        for command in (["sweep", "scenario.json", "--why"], ["tune", "scenario.json"]):
             text = self.succeed(*command, "-q").out
-            self.assertRegex(text, r"^Send every 1 s, with a timeout of 9\.6 s\.\nIt detects .* within 9\.7 s")
+            self.assertRegex(text, r"(?s)^Send every 1 s, with a timeout of 9\.6 s\.\n.*It detects [^\n]* 9\.7 s")
             self.assertIn("about 1.4 times a year (1.1 to 1.8)", flowing(text))
-            self.assertRegex(text, r" 7\.1 s .* 7 a year")
+            self.assertRegex(text, r" 7\.1 s .* 7 ")
         self.assertRegex(text, r" 15\.1 s .* 1 in 2\.5 years")  # The screen of sweep has no room for this row.
         self.assertRegex((self.folder / "results/my-cluster/heat_map.svg").read_text(), r"1\sin\s2\.5\syears")
 
@@ -176,13 +176,13 @@ class OneAnswer(ProgramTest):
         self.assertTrue(4.52 <= float(between["setting"]["timeout"].removesuffix("s")) <= 4.75, between["setting"])
 
     @slow
-    def test_the_command_that_a_sweep_names_for_a_gap_between_counts_finds_a_better_one(self):
+    def test_a_sweep_names_a_gap_between_counts_in_which_tune_finds_a_better_one(self):
         """A check fails one time in ten, so 7 in a row come 0.23 times a month, and 6 ten times as often."""
         scenario = checks({"fall": [4, 10]}, {"loss": 0.0513}, fall=3)
         self.write("s.json", {**scenario, "faults": [], "duration": "10m", "down_to": "1/month"})
-        text = flowing(self.succeed("sweep", "s.json", *MONTHLY, "--seed", "5", "--summary").out)
+        text = flowing(self.succeed("sweep", "s.json", *MONTHLY, "--seed", "5", "--why").out)
         command = "tune s.json --seed 5 --at-most 1/month --axis fall=5,6,7,8,9,10"
-        self.assertIn("flatline " + command, text)
+        self.assertIn("The grid jumps from fall 4 to 10.", text)
         self.assertIn("give up after 7 failures in a row.", flowing(self.succeed(*command.split()).out))
 
     def test_the_figures_are_those_of_the_state_that_the_target_names(self):

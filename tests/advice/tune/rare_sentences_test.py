@@ -217,11 +217,11 @@ class Sweep(Asking):
         self.says("No failover happens with any setting", "sweep", "r.json", "--within", "9s")
 
     def test_a_limit_within_the_interval_stays_open(self):
-        self.says("The limit lies within the interval", "sweep", self.scenario(down_to="1/year"),
+        self.says("surely meets is --at-most 0.73/day", "sweep", self.scenario(down_to="1/year"),
                   "--set", "timeout=3.5s", "--at-most", "0.677/day")
 
     def test_a_limit_can_be_below_every_estimate(self):
-        self.says("No estimate reaches so low a rate", "sweep", self.scenario(down_to="0.001/year"),
+        self.says("surely meets is --at-most", "sweep", self.scenario(down_to="0.001/year"),
                   "--set", "timeout=60s", "--at-most", "1e-200/year")
 
     def test_a_folder_says_that_it_is_incomplete(self):

@@ -81,12 +81,12 @@ class Answers(ProgramTest):
 
     def test_a_rate_that_is_asked_per_hour_is_answered_per_hour(self):
         # Two heartbeats in a row are lost 3600 * 0.95 * 0.05^2 = 8.6 times an hour, and three 0.43 times.
-        ask = "--axis", "timeout=2.5s,3.5s", "--summary", "--no-margins", "--set", "duration=10d", "--at-most"
+        ask = "--axis", "timeout=2.5s,3.5s", "--why", "--no-margins", "--set", "duration=10d", "--at-most"
         told = self.said("sweep", PUSH, *ask, "60% per hour")
         self.assertIn("at most 0.6 times an hour", told)
         self.assertIn("at most 0.6 times an hour", self.said("sweep", PUSH, *ask, "60 percent per hour"))
         self.assertRegex(told, r"called dead about 0\.4\d? times an hour")
-        self.assertRegex(told, r"2\.5 s.* 8\.\d an hour")
+        self.assertRegex(told, r"an hour .* timeout 2\.5 s 2\.6 s 8\.\d ")
         tuned = self.said("tune", PUSH, "--set", "duration=10d", "--within", "3.9s", "--at-most", "0.6/h")
         self.assertRegex(tuned, r"times an hour.*your limit is 0\.6")
         self.assertRegex(self.said("sweep", PUSH, *ask, "15/day"), r"called dead about 1\d times a day")

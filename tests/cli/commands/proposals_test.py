@@ -3,44 +3,23 @@
 
 import csv
 import json
-import re
-import shlex
 
 from decisions import CUT, PAUSES, Deciding, world
-from program import WIDE, digest, main
+from program import digest, main
 from tiers import slow
-
-CRASHES = {"crash": {"nodes": "db", "mean_time_between": "20m", "down": "2m"}}
 
 
 class Proposals(Deciding):
-    def follow(self, text):
-        words = shlex.split(re.search(r"flatline (tune .*)", text)[1])
-        done = self.flatline(*words)
-        self.assertIn(done.code, (0, 10), done)
-        return words
-
     @slow
-    def test_the_command_has_the_real_name_of_the_axis_and_only_valid_values(self):
-        raft = {"raft": {"members": "db", "heartbeat_interval": "2s", "election_timeout": "20s"}}
-        team = world(nodes={"db": 3}, watch=raft, faults=[CRASHES], detectors=None, duration="4h",
-                     sweep={"/watch/raft/election_timeout": ["20s", "1m"]})
-        words = self.follow(self.decide(team, targets=("--at-most", "300/day")).text)
-        self.assertRegex(words[-1], "^/watch/raft/election_timeout=.+,20s$")
-
-    @slow
-    def test_the_command_does_not_depend_on_how_the_sweep_was_called(self):
-        targets = ["false_alarms <= 2 per node-day", "false_alarms <= 3 per node-day of suspected"]
-        answer = self.decide(world(targets=targets), "-qj", "1", "--set=loss=0", targets=())
-        self.assertEqual(self.follow(answer.text)[:4], ["tune", "s.json", "--set", "loss=0"])
-        (self.folder / "s.json").unlink()
-        self.follow(self.succeed("report", answer.folder.name, "--summary", **WIDE).out)
-
-    @slow
-    def test_a_file_that_begins_with_a_dash_can_be_pasted(self):
-        self.write("-x.json", world())
-        said = self.flatline("sweep", "--summary", "--at-most", "2/day", "--", "-x.json", **WIDE).out
-        self.assertEqual(self.follow(said)[1], "./-x.json")
+    def test_a_step_has_the_real_name_of_the_axis_and_reaches_beyond_its_end(self):
+        raft = {"raft": {"members": "db", "heartbeat_interval": "500ms", "election_timeout": "3s"}}
+        team = world(nodes={"db": 3}, watch=raft, detectors=None, duration="4h", down_to="1/month",
+                     sweep={"/watch/raft/election_timeout": ["3s", "4s"]})
+        answer = self.decide(team, "--no-margins", targets=("--within", "60s", "--at-most", "2/week"))
+        added = json.loads((answer.folder / "conclusion.json").read_text())["next"]["add"]
+        self.assertEqual(answer.code, 10)
+        self.assertRegex(" ".join(added), "^--axis /watch/raft/election_timeout=3s,4s,")
+        self.succeed("sweep", "s.json", "--within", "60s", "--at-most", "2/week", *added)
 
     def test_a_scenario_with_the_name_of_a_product_is_none(self):
         first = self.succeed("sweep", self.write("s.json", world(name="etcd")), "--out", "etcd", "--summary",

@@ -110,17 +110,16 @@ class ByItself(ProgramTest):
             for loss in (0.01, LOSS):
                 self.write("s.json", {**GRID, "name": name, "faults": [], "link": {"loss": loss}})
                 said = self.succeed("sweep", "s.json", "--summary", "--no-margins", *options, **WIDE).out
-            lines = self.succeed(*said.partition("What changed: flatline ")[2].split(), **WIDE).out.splitlines()
-            self.assertRegex(lines[0], "^A chooses timeout 4.5 s, every 1 s")
-            self.assertRegex(lines[1], "^B chooses timeout 6.5 s, every 1 s")
-            self.assertRegex(lines[2], "^B makes more false alarms in [67] of 8 settings")
-            self.assertEqual(sum("interval 2 s, timeout" in line and " A " in line and ":" not in line
-                                 for line in lines), 4, lines)
+            lines = self.succeed(*said.partition("Before and now: flatline ")[2].split(), **WIDE).out.splitlines()
+            self.assertRegex(lines[1], "^A's choice, timeout 4.5 s, every 1 s, no longer holds in B")
+            self.assertRegex(lines[2], "^B's choice, timeout 6.5 s, every 1 s, holds in both")
+            self.assertRegex(lines[4], "^B makes more false alarms in [67] of 8 settings")
+            self.assertEqual(sum("s, every 2 s" in line for line in lines), 4, lines)
 
     def test_a_faster_setting_at_the_limit_is_named(self):
-        limit = (1 - LOSS) * LOSS ** 4 * 30 * 86400
+        limit = 1.04 * (1 - LOSS) * LOSS ** 4 * 30 * 86400
         said = self.sweep("a", "--summary", "--at-most", f"{limit}/month", scenario={**GRID, "faults": []}).out
-        self.assertIn("Faster, but undecided: timeout 4.5 s, every 1 s", said)
+        self.assertRegex(said, "timeout 4.5 s, every 1 s .* undecided")
 
     def test_another_target_takes_the_cache_and_tune_names_the_same_setting(self):
         scenario = {**GRID, "faults": [], "duration": "10d", "sweep": {"timeout": ["2.5s", "4.5s", "6.5s"]}}
@@ -160,13 +159,7 @@ class ByItself(ProgramTest):
         for folder, options, scenario in (("a", ["--down-to", "none"], GRID), ("b", [], costly)):
             shown = self.sweep(folder, "--summary", *options, scenario=scenario).out
             self.assertEqual(shown.splitlines()[0], "The run is too short to choose a setting.")
-            self.assertIn("Add --down-to 1/year", shown)
-
-    def test_a_timeout_of_whole_intervals_is_named_if_it_lies_on_no_curve(self):
-        for timeout, is_named in (("6s", True), ("6.5s", False)):
-            shown = self.sweep(timeout, "--summary", scenario={**GRID, "faults": [], "sweep": {
-                "interval": ["1s", "2s"], "timeout": [timeout]}}).out
-            self.assertEqual("ends just when a heartbeat is due" in shown, is_named, shown)
+            self.assertIn("sweep again with --down-to 1/year", shown)
 
     def test_the_dry_run_includes_the_estimate(self):
         self.assertIn("includes an estimate down to 1/year", self.sweep("a", "--summary", "--dry-run").out)

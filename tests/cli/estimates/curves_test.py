@@ -30,7 +30,7 @@ def true_rate(timeout):
 class Curves(ProgramTest):
     def sweep(self, scenario, *options, out="a"):
         self.write("s.json", scenario)
-        return self.flatline("sweep", "s.json", "--summary", "--no-margins", "--out", out, *options, **WIDE)
+        return self.flatline("sweep", "s.json", "--why", "--no-margins", "--out", out, *options, **WIDE)
 
     def text(self, name):
         return (self.folder / name).read_text(encoding="utf-8")
@@ -55,7 +55,8 @@ class Curves(ProgramTest):
         self.assert_true_line(1.5, 5)
         setting, = self.between()["set"]
         self.assertRegex(setting, r"^timeout=4\.[345]s$")
-        self.assertIn(f"--set {setting}", said)
+        self.assertRegex(said, rf"timeout {setting[8:-1]} s .* not listed")
+        self.assertIn(f"--axis timeout=1.5s,3s,{setting[8:]},7s", said)
         self.assertNotIn("The grid jumps", said)
         self.succeed("run", "s.json", "--set", setting, "--seed", "2", "--at-most", "1/month")
 
@@ -81,7 +82,7 @@ class Curves(ProgramTest):
         self.write("s.json", {**STEPS, "faults": [pause], "sweep": {"timeout": ["3s", "4.6s"]}})
         asked = ["sweep", "s.json", "--at-most", "1/day", "--out", "a", "--quiet"]
         lines = self.on_terminal(*asked)[1]
-        self.assertIn("This choice is fragile", " ".join(lines))
+        self.assertIn("It holds only until pauses", " ".join(lines))
         self.assertEqual(lines, self.succeed(*asked, "--summary").out.splitlines())
 
     def test_a_report_adds_the_same_curves_to_a_pipe_and_figure_draws_them(self):
@@ -102,12 +103,6 @@ class Curves(ProgramTest):
         self.assertEqual([row["cell"] for row in self.points()], ["0", "1", "2"])
         lines = re.findall(r'<polyline[^>]* class="s0 ((?:curve|thin)[^"]*)"', self.text("a/latency_mistakes.svg"))
         self.assertEqual(lines, ["curve thin", "thin bound"])
-
-    def test_detectors_are_compared_by_their_lines_and_not_by_their_grids(self):
-        detectors = [*STEPS["detectors"], {"phi_exponential": {"threshold": 8, "window": 100}}]
-        said = self.sweep({**STEPS, "detectors": detectors}, "--axis", "threshold=1,2").out
-        self.assertIn("phi_exponential", said.splitlines()[0])
-        self.assertIn("The curve of fixed_timeout is as good", said)
 
     @slow
     def test_the_waits_of_pings_agree_with_ordinary_settings_within_a_factor_of_two(self):

@@ -19,7 +19,7 @@ OFF, SEEDS_OF_A_MISS = 1.5, 3
 
 # What no world says, and why.
 LEFT_OUT = {
-    "headroom",  # It decides no row.
+    "headroom", "prefer",  # They decide no row.
     "evidence", "stretches", "load", "packet_bytes", "sfd",  # The estimate refuses them.
     "gossip", "swim", "memberlist", "raft", "lease", "quorum", "controller", "vrrp", "totem",  # See random_teams.py.
     "any_monitor",  # It only renames a state.

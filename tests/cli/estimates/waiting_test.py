@@ -74,7 +74,7 @@ class Waiting(ProgramTest):
         for timeouts, is_long in (("8s,9s", False), ("8s,2h", True)):
             self.write("s.json", {**GRID, "link": {"loss": 0.01, "transport": "tcp"}})
             shown = self.succeed("sweep", "s.json", "--down-to", "none", "--axis", f"timeout={timeouts}", "--summary")
-            proposal = re.search(r"Add --down-to [^.]*", flowing(shown.out))[0]
+            proposal = re.search(r"To estimate .* --down-to", flowing(shown.out))[0]
             self.assertEqual("on one core" in proposal, is_long, proposal)
 
     @slow

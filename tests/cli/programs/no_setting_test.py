@@ -16,8 +16,9 @@ class NoSetting(WithPrograms):
     @slow
     def test_the_conclusion_names_it_and_does_not_count_it(self):
         text = flowing(self.sweep("--at-most", "30/h", "--summary").out)
-        for said in ("Never chosen: mine, which suspects healthy nodes all the time.", HINT, "2 of 3 settings meet"):
+        for said in ("Never chosen: mine, which suspects healthy nodes all the time.", HINT):
             self.assertIn(said, text)
+        self.assertIn("2 of 3 settings meet", self.sweep("--at-most", "30/h").err)
         self.assertRegex(flowing(self.sweep("--summary").out), "mine: setting 0 0 s all the time")
 
     def test_it_misses_a_limit_that_only_it_seems_to_keep(self):

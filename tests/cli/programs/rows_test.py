@@ -170,7 +170,8 @@ class Answers(WithPrograms):
         for view in ([], ["--summary"]):
             done = self.flatline("replay", "t.csv", *mine("timeout"), "--within", "4s", "--at-most", "1/h", *view)
             self.assertEqual(done.code, 10)
-            self.assertIn("try other settings", flowing(done.out + done.err))
+            self.assertIn("The nearest limit that", flowing(done.out + done.err))
+            self.assertNotIn("tune", done.out + done.err)
 
     def test_a_figure_has_the_usual_detectors_and_their_grids_beside_it(self):
         self.write("s.json", rough(faults=[]))

@@ -15,7 +15,8 @@ from tiers import slow
 
 
 # Keys that say what a scenario is, not what happens in it.
-SILENT = {"$schema", "name", "why", "expect", "targets", "headroom", "evidence.heartbeats", "evidence.recording"}
+SILENT = {"$schema", "name", "why", "expect", "targets", "headroom", "prefer", "evidence.heartbeats",
+          "evidence.recording", "evidence.longest_silence"}
 
 BASE = {
     "name": "knobs",

@@ -56,7 +56,7 @@ class OneVerdict(Deciding):
 
     def test_the_table_of_all_rows_names_the_choice(self):
         answer = self.decide(world(), targets=("--within", "40s"))
-        self.assertIn(f"The choice is {answer.choice['setting']}.", answer.verdict)
+        self.assertIn(answer.headline, answer.verdict)
 
     def test_a_missing_state_is_the_answer(self):
         answer = self.decide(world(), targets=("--at-most", "1/day of dead"))
@@ -69,7 +69,8 @@ class OneVerdict(Deciding):
         a, b = (self.decide(world(), targets=(*order, "--at-most", "2/day")) for order in (limits, limits[::-1]))
         self.assertEqual(a.choice, b.choice)
         for answer in (a, b):
-            self.assertIn("Fast enough: timeout 8 s", answer.text)
+            self.assertRegex(answer.text, r"timeout 8 s .* missed")
+            self.assertIn("--within p50:18s", answer.text)
 
     def test_the_proposed_estimate_decides_a_limit_of_the_cluster(self):
         fleet = world(nodes={"db": 600, "boss": 1}, sample_nodes=4, sweep={"timeout": ["2m"]})
@@ -112,7 +113,7 @@ class Facts(Deciding):
         answer = self.decide(world(faults=[PAUSES, gray], why="Which one?", expect="None.",
                                    sweep={"timeout": ["40s", "60s"]}))
         self.assertTrue(answer.headline.startswith("No setting detects gray failures."), answer.text)
-        self.assertIn("The question: Which one? Expected: None.", answer.text)
+        self.assertIn("The question: Which one?\nExpected: None.", answer.text)
 
 
 if __name__ == "__main__":

@@ -36,7 +36,7 @@ class Headroom(Deciding):
         self.assertEqual((asked.choice["set"], asked.choice["headroom"]), ([f"timeout={fastest}s"], 1.5))
         self.assertEqual((plain.choice["set"], plain.choice["headroom"]), (["timeout=14s"], None))
         self.assertEqual((asked.rows, asked.code), (plain.rows, plain.code))
-        self.assertIn(f"The choice is timeout {fastest} s", asked.verdict)
+        self.assertIn(f"Use a timeout of {fastest} s", asked.verdict)
         self.assertIn("curve faint", (asked.folder / "latency_mistakes.svg").read_text())
         for folder, more in ((asked.folder, ()), (plain.folder, ("--headroom", "1.5"))):
             self.assertIn(asked.headline, self.succeed("report", folder, "--summary", "--no-margins", *more).out)
@@ -55,10 +55,10 @@ class Headroom(Deciding):
             self.refuse(2, ["sweep", "s.json", "--headroom", value], "from 1 to 10")
 
     @slow
-    def test_only_a_fragile_choice_names_the_option(self):
+    def test_only_a_fragile_choice_is_said_to_hold_narrowly(self):
         for most, is_fragile in (("1/day", True), ("1/h", False)):
             found = self.decide(world(**GRID), targets=("--at-most", most))
-            self.assertEqual("--headroom 1.5" in found.text, is_fragile, found.text)
+            self.assertEqual("It holds only until" in found.text, is_fragile, found.text)
 
     @slow
     def test_the_worst_group_is_named_and_decides_the_headroom(self):
@@ -76,7 +76,7 @@ class Headroom(Deciding):
             return {"stall": {"nodes": nodes, "mean_time_between": every, "length": "1m"}}
         scenario = world(**{**TWO_GROUPS, "nodes": {"db": 1, "web": 60, "boss": 1}}, sweep=None,
                          faults=[pauses("db", "300d"), pauses("web", "10d")])
-        self.assertIn("For a node of any group, it is less than", self.ask(scenario).text)
+        self.assertIn("A node of any group has a false alarm less than", self.ask(scenario).text)
 
     def test_only_a_shared_fault_makes_incidents(self):
         cut = {"a": "db", "b": "boss", "mean_time_between": "5d", "length": {"exponential": {"mean": "60s"}}}
@@ -136,7 +136,7 @@ class Headroom(Deciding):
         found = self.ask(world(**GRID, faults=[PAUSES, CUT]), "--headroom", "1.5", "--axis", "pause_every=1h,2h",
                          within="65s")
         self.assertIn("if all recurring faults are 1.5 times", found.text)
-        self.assertRegex(found.text, r"under all conditions(.*\n)+  timeout \d+ s .*\n> timeout ")
+        self.assertRegex(found.text, r"worst of all conditions(.*\n)+> timeout .*\n  the choice with pause every")
 
     @slow
     def test_a_rival_needs_the_same_headroom_as_the_choice(self):
@@ -155,7 +155,8 @@ class Headroom(Deciding):
         self.assertTrue(monthly(60, 4) < DAILY < monthly(60, 5))
         found = self.ask(world(**GRID), "--headroom", "5", within="70s")
         self.assertEqual((found.choice["set"], found.choice["headroom"]), (["timeout=60s"], 4))
-        self.assertIn("no setting shows that much", found.text)
+        self.assertIn("No listed setting that meets your targets has more headroom", found.text)
+        self.assertNotIn("fastest", found.text)
 
     def test_faults_that_would_overlap_leave_less_headroom(self):
         steady = {"stall": {"nodes": "db", "at": "1m", "every": "20s", "length": "10s"}}
@@ -167,16 +168,11 @@ class Headroom(Deciding):
         self.assertIn("add --at-most", found.text)
 
     def test_the_table_names_a_setting_of_today_that_the_grid_lacks(self):
-        self.assertRegex(self.ask(world(**GRID)).text, r"\n  timeout 15 s, now +not tried\n")
+        self.assertRegex(self.ask(world(**GRID)).text, r"\n  timeout 15 s +not tried +now\n")
 
-    def test_the_table_has_today_and_the_neighbours(self):
+    def test_the_table_has_today_and_the_quietest(self):
         found = self.ask(world(**GRID, detectors=[timeout("60s")], faults=[PAUSES], headroom=1.5))
-        self.assertRegex(found.text, r"\n  timeout 18 s .*\n> timeout 22 s .*\n  timeout 27 s .*\n  timeout 60 s, now")
-
-    def test_a_timeout_that_ties_with_a_heartbeat(self):
-        lossy = world(link={"delay": "20ms..40ms", "loss": 0.05}, faults=[], sweep=None, duration="10d")
-        # The share is 1 - p / (1 / 2 + p / 2).
-        self.assertRegex(self.ask(lossy).text, "Add 250 ms to the timeout to avoid about 90 %")
+        self.assertRegex(found.text, r"\n> timeout 22 s .*\n  timeout 27 s .* quietest\n  timeout 60 s .* now, missed")
 
     @exhaustive
     def test_the_choices_of_init_hold_in_nine_of_ten_worlds(self):

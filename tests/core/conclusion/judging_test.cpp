@@ -145,8 +145,8 @@ TEST_CASE("of the settings that meet the targets the first to notice a crash is 
   CHECK(found.settings == 4);
   CHECK(found.meeting == 3);
   CHECK(found.sentence ==
-        "3 of 4 settings meet the targets. The choice is timeout 3 s. It detects 99 % of crashes "
-        "within about 10 s (at most 11 s).");
+        "3 of 4 settings meet the targets. Use a with a timeout of 3 s. That is the fastest listed "
+        "setting that meets your targets.");
 }
 
 TEST_CASE("where no setting meets the targets the nearest is named, and what to do") {
@@ -159,16 +159,17 @@ TEST_CASE("where no setting meets the targets the nearest is named, and what to 
   const std::string missed = row(0, "suspected", 2, 50) + row(1, "suspected", 33, .1);
   CHECK(sentence(missed, both) ==
         "No setting meets the targets. The nearest is timeout 2 s. Asked: 99 % of crashes within "
-        "30 s. Measured: 33 s. Fast enough: timeout 1 s (false alarms: 1.7 a day). Quiet enough: "
-        "timeout 2 s (33 s). Relax a target, or let flatline tune search further.");
+        "30 s, and a false alarm at most once a month.");
   // None was seen, and less than one a month is known: half of that takes twice as long.
   const std::string undecided = row(0, "suspected", 2, 50) + row(1, "suspected", 3, 0);
   CHECK(sentence(undecided, asking({"false_alarms <= 0.5 per node-month"})) ==
-        "No setting is proved to meet the targets. The nearest is timeout 2 s. Still open: a false "
-        "alarm at most 0.5 times a month. Simulate 2 times as long to know (--set duration=20d).");
+        "No setting is proved to meet the targets: the run is too short to choose. The "
+        "nearest is timeout 2 s. The run cannot tell its rate of false alarms. "
+        "Asked: a false alarm at most 0.5 times a month. "
+        "Simulate 2 times as long to know (--set duration=20d).");
   Judging recorded = both;
   recorded.rarest_per_hour = 10 / 720.0;
-  CHECK(sentence(row(0, "suspected", 3, .1), recorded).find("have to be 10 times as long") !=
+  CHECK(sentence(row(0, "suspected", 3, .1), recorded).find("The record is too short to promise the targets") !=
         std::string::npos);
   CHECK(sentence(row(0, "suspected", 3, .1), asking({std::string(kWithin) + " of dead"}))
             .find("needs detectors with dead_after") != std::string::npos);
@@ -177,7 +178,7 @@ TEST_CASE("where no setting meets the targets the nearest is named, and what to 
 TEST_CASE("a setting that suspects all the time is not the one to take") {
   const std::string useless = row(0, "suspected", 1, 1e5, .9);
   CHECK(outcome(useless + row(1, "suspected", 5, 3), asking({kWithin}))
-            .sentence.find("timeout 2 s") != std::string::npos);
+            .sentence.find("timeout of 2 s") != std::string::npos);
   CHECK(outcome(useless, asking({kWithin})).meeting == 0);
 }
 

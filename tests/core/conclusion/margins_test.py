@@ -73,16 +73,15 @@ class Margins(ProgramTest):
         self.write("s.json", small(duration="2d", sweep={"timeout": ["2.5s", "4.5s"]},
                                    targets=["false_alarms <= 100 per node-month"]))
         text, conclusion = self.conclude()
-        self.assertRegex(text, r"The choice holds until loss is \S+ times as high")
+        self.assertRegex(text, r"It holds until loss is \S+ times as high")
         self.assertNotIn("example", text)
         self.hold_against_runs(conclusion, "timeout=4.5s")
 
     def test_report_and_any_number_of_threads_say_the_same(self):
         self.write("s.json", small(duration="2d", sweep={"timeout": ["2.5s", "4.5s"]}))
         text, conclusion = self.conclude("--at-most", "3/day", "--set", "loss=0.03", "-j1")
-        self.assertIn("flatline tune s.json --set loss=0.03 --at-most 3/day", text)
         self.assertEqual(self.conclude("--at-most", "3/day", "--set", "loss=0.03", "-j3", out="other")[1], conclusion)
-        self.assertEqual(flowing(self.succeed("report", "r", "--summary").out) + " Every row: add --all", text)
+        self.assertEqual(flowing(self.succeed("report", "r", "--summary").out), text)
         self.assertIn('id="margins"', (self.folder / "r/report.html").read_text(encoding="utf-8"))
 
     def test_a_wide_interval_is_no_failure(self):
@@ -122,10 +121,10 @@ class Margins(ProgramTest):
     def test_the_margins_of_init(self):
         self.succeed("init", "s.json")
         # The grid's 5 s make 0.98 false alarms a month, so chance decides whether a run finds them below 1.
-        text, conclusion = self.conclude("--headroom", "none", "--axis", "timeout=3s,7s,9.6s")
-        self.assertIn("This rests on the example faults of flatline init. The choice holds until", text)
+        text, conclusion = self.conclude("--prefer", "fast", "--axis", "timeout=3s,7s,9.6s")
+        self.assertRegex(text, "It holds (only )?until .* This rests on the example faults of flatline init.")
         page, = self.folder.glob("**/report.html")
-        self.assertIn("The choice holds until", page.read_text(encoding="utf-8"))
+        self.assertRegex(page.read_text(encoding="utf-8"), "It holds (only )?until")
         timeout, interval = re.fullmatch(r"timeout (.*), every (.*)", conclusion["choice"]["setting"]).groups()
         self.assertEqual(len(conclusion["margins"]), 8)
         self.hold_against_runs(conclusion, f"timeout={timeout}", f"interval={interval}")

@@ -33,10 +33,10 @@ class OneOffs(Deciding):
                              [(name + " at 5m", 8)] * 3 + [(None, 0)])
             for text in (answer.text, answer.verdict):
                 self.assertIn(f"has false alarms during the {name} at 5 min", text)
-                self.assertRegex(text, "avoids them is timeout 60 s .* No timeout between 35 s and 60 s was")
+                self.assertRegex(text, "avoids them is timeout 60 s ")
         self.assertIn("60 s survives", (answer.folder / "latency_mistakes.svg").read_text().replace("\xa0", " "))
         self.assertIn("This setting outlasts the", self.decide(world(faults=[CUT]), "--axis", "timeout=1m,70s").text)
-        self.assertIn("that was tried avoids them", self.decide(world(faults=[CUT]), "--axis=timeout=9s,20s").text)
+        self.assertIn("No listed setting avoids them", self.decide(world(faults=[CUT]), "--axis=timeout=9s,20s").text)
 
     def test_members_that_act_on_each_other_are_never_said_to_outlast_a_fault(self):
         stall = {"stall": {"node": "db/0", "at": "5m", "length": "1s"}}

@@ -34,14 +34,14 @@ class Ties(Promises):
         found = self.ask(self.lossy("3s", "4s", "5s"), "--no-margins")
         self.assertEqual((found.choice["set"], found.code), (["timeout=4s"], 0))
         self.assertEqual([row["targets"] for row in found.rows], ["met"] * 3)
-        self.assertRegex(found.text, r"timeout 3 s .* 2\.\d a day .* missed > timeout 4 s .* [34](\.\d)? a year")
+        self.assertRegex(found.text, r"a year .* > timeout 4 s 4\.1 s [34] 8 fastest")
         for text in (found.text, found.verdict):
             self.assertIn("as in time in the full table, where timeout 3 s is enough", text)
 
     def test_the_exit_code_keeps_the_rule_of_the_table(self):
         found = self.ask(self.lossy("3s"))
         self.assertEqual((found.choice["targets"], found.rows[0]["targets"], found.code), ("missed", "met", 0))
-        self.assertIn("The exit code is 0, because it follows that table", found.text)
+        self.assertIn("The exit code is 0, because it counts a heartbeat exactly on its deadline", found.text)
 
     def test_a_timeout_of_one_interval_is_never_chosen(self):
         found = self.ask(self.lossy("1s", "1.5s", link={"delay": "1ms"}, down_to=None), targets=("--at-most", "9/day"))
@@ -86,7 +86,7 @@ class WorseFaults(Promises):
 
     def test_a_margin_without_a_limit_on_false_alarms_speaks_of_the_time(self):
         text = self.ask(world(sweep={"timeout": ["20s", "35s"]}), targets=("--within", "40s")).text
-        self.assertIn("No target limits false alarms. The detection time holds", text)
+        self.assertIn("No target limits false alarms. The time holds", text)
         self.assertNotIn("choice holds", text)
 
     @slow

@@ -30,7 +30,7 @@ class Proof(ProgramTest):
             done = self.flatline("run", "s.json", "--within", within, "--summary")
             self.assertEqual(done.code, 10, done)
             self.assertIn("not proved", done.out)
-        (longer,) = re.findall(r"\(--set (duration=\w+)\)", flowing(done.out))
+        (longer,) = re.findall(r"run again with --set (duration=\w+)", flowing(done.out))
         self.succeed("run", "s.json", "--within", "100s", "--set", longer)
 
     def test_a_trouble_that_is_too_rare_to_move_the_time_decides_nothing(self):

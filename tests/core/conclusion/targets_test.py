@@ -44,7 +44,7 @@ class Targets(ProgramTest):
         done = self.flatline("sweep", "s.json", "--out", "r", *SWEEP[:2], "--at-most", "2000/month")
         self.assertEqual(done.code, 10, done)
         self.assertIn("beyond the evidence", done.out)
-        self.assertIn("It would have to last 80 min", flowing(done.err))
+        self.assertIn("too short to prove your limit: that takes 80 min", flowing(done.err))
 
     def test_targets_of_the_scenario_decide_no_row(self):
         first = self.standings()
@@ -60,11 +60,11 @@ class Targets(ProgramTest):
 
     def test_a_sentence_names_the_setting_or_what_to_do(self):
         done = self.flatline("sweep", "s.json", "--out", "r", *SWEEP[:2], "--at-most", "1500/month")
-        self.assertIn("2 of 3 settings meet the targets. The choice is timeout 2.5 s", done.err)
+        self.assertIn("2 of 3 settings meet the targets. Use a timeout of 2.5 s", done.err)
         self.assertTrue(done.out.startswith("targets"), done)
         done = self.flatline("run", "s.json", "--out", "one", "--within", "100ms")
         self.assertEqual(done.code, 10)
-        self.assertIn("flatline tune", done.err)
+        self.assertIn("surely meets is --within 2.1s", flowing(done.err))
 
     def test_run_goes_on_until_it_is_decided(self):
         # 2 % loss make 0.0196 false alarms a second, 50,800 a month: an hour of two nodes knows them to a fifth.

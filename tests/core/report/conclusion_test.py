@@ -18,7 +18,7 @@ def words(text):
 
 
 class Concluding(ProgramTest):
-    def summary(self, folder, *targets, most_lines=20):
+    def summary(self, folder, *targets, most_lines=21):
         text = self.succeed("report", folder, "--summary", *targets).out
         page = (self.folder / folder / "report.html").read_text(encoding="utf-8")
         after_story = re.search('<h2 id="verdict-name">(.*)</h2>', page)
@@ -32,6 +32,9 @@ class Concluding(ProgramTest):
         headline = after_story or re.search("<h1>(.*)</h1>", page)
         self.assertTrue(words(text).startswith(words(headline[1]) + "."), text)
         return words(text)
+
+    def why(self, folder, *targets):
+        return words(self.succeed("report", folder, "--why", *targets).out)
 
 
 class GivenTables(Concluding):
@@ -67,11 +70,12 @@ class GivenTables(Concluding):
 
     def test_without_targets_it_takes_the_fastest_that_surely_errs_once_a_month_at_most(self):
         self.usual()
-        text = self.summary("r")
-        self.assertIn("Send every 250 ms, with a timeout of 5 s. It detects 99 % of crashes within 5 s. A healthy node "
-                      "is called dead about 6 times a year (4 to 9).", text)
-        self.assertIn("> timeout 5 s, every 250 ms 5 s 6 a year 40 ", text)
-        self.assertIn("Next best: timeout 7 s, every 1 s. It needs a quarter of the messages, but takes 7 s.", text)
+        text = self.why("r")
+        self.assertIn("Send every 250 ms, with a timeout of 5 s. That is the fastest listed setting that surely", text)
+        self.assertIn("It detects 99 % of crashes within 5 s. A healthy node is called dead about 6 times a year "
+                      "(4 to 9).", text)
+        self.assertIn("a year > timeout 5 s, every 250 ms 5 s 6 40 fastest timeout 7 s, every 1 s 7 s 7 10 cheapest",
+                      text)
 
     def test_each_target_gives_its_own_setting(self):
         self.usual()
@@ -102,15 +106,14 @@ class GivenTables(Concluding):
 
     def test_the_next_best_is_named_even_if_it_does_not_meet_the_targets(self):
         self.usual()
-        self.assertIn("Faster, but undecided: timeout 4 s, every 250 ms (4 s, 11 a year).",
+        self.assertIn("timeout 4 s, every 250 ms 4 s 11 40 undecided",
                       self.summary("r", "--within", "6s", "--at-most", "1/month"))
 
     def test_where_all_miss_it_names_both_ends(self):
         self.usual()
         text = self.summary("r", "--within", "3s", "--at-most", "1/month")
         self.assertIn("No setting meets the targets.", text)
-        self.assertIn("Fast enough: timeout 2 s, every 250 ms (false alarms: 1.3 a day). "
-                      "Quiet enough: timeout 5 s, every 250 ms (5 s).", text)
+        self.assertRegex(text, "timeout 2 s, every 250 ms 2 s 490 .* timeout 5 s, every 250 ms 5 s 6 .* --within 5s")
 
     def test_no_false_alarm_in_a_short_run_is_no_advice(self):
         self.table((1, 0.9189, 0.9, (None, None, 12800)), (1, 1.837, 1.8, (None, None, 12800)))
@@ -121,48 +124,40 @@ class GivenTables(Concluding):
     def test_a_fixed_timeout_wins_against_a_slightly_faster_detector_only(self):
         quiet = (0.5, 0.4, 0.7)
         self.table((1, 5, 5, quiet), (1, "8", 4.7, quiet))
-        self.assertRegex(self.summary("r"), r"^Use a timeout of 5 s\..* Next best: phi 8\..* fastest fixed timeout")
+        self.assertRegex(self.summary("r"), r"^Use a timeout of 5 s\. No listed .* is clearly faster\..* phi 8 4\.7 s")
         self.table((1, 5, 5, quiet), (1, "8", 4, quiet))
-        self.assertRegex(self.summary("r"), r"^Use phi_normal with threshold 8\..* Next best: timeout 5 s\.")
+        self.assertRegex(self.summary("r"), r"^Use phi_normal with threshold 8\..* timeout 5 s 5 s")
 
     def contenders(self):
         return [(one["label"], one["cell"], one["set"][-1], one["targets"])
                 for one in json.loads((self.folder / "r/conclusion.json").read_text())["contenders"]]
 
-    def test_each_detector_has_a_row_and_a_reason_why_it_loses(self):
+    def test_each_detector_has_a_row_with_its_verdict(self):
         quiet, noisy = (0.5, 0.4, 0.7), (40, 30, 50)
         self.table(*[(1, t, t, noisy if t < 5 else quiet) for t in (2, 3, 5, 6, 7)],
                    (1, "2", 4, noisy), (1, "4", 8, quiet), (1, "8", 16, quiet))
         text = self.summary("r", "--within", "20s", "--at-most", "1/month")
-        self.assertIn("phi_normal may do as well with a value that you did not list: its best setting takes 8 s "
-                      "against 5 s.", text)
-        self.assertIn("phi 4 8 s 6 a year 10 met", text)
+        self.assertIn("phi 4 8 s 6 10 met", text)
         self.assertEqual(self.contenders(), [("fixed_timeout", 2, "fixed_timeout.timeout=5s", "met"),
                                              ("phi_normal", 6, "phi_normal.threshold=4", "met")])
         chart = (self.folder / "r/contenders.svg").read_text()
         self.assertEqual(chart.count('class="ring"'), 1)
         self.assertIn(">phi 4</text>", chart)
         text = self.summary("r", "--within", "6s", "--at-most", "1/month")
-        self.assertIn("The nearest setting of phi_normal is too slow.", text)
+        self.assertIn("phi 4 8 s 6 10 missed", text)
         self.assertEqual(self.contenders()[1][1::2], (6, "missed"))
-
-    def test_a_choice_between_alike_detectors_is_too_close_to_call(self):
-        quiet = (0.5, 0.4, 0.7)
-        for time, is_close in ((4.7, True), (5.4, True), (6, False)):
-            self.table((1, 5, 5, quiet), (1, "8", time, quiet))
-            self.assertEqual("too close to call" in self.summary("r"), is_close)
 
     def test_a_rate_from_very_few_false_alarms_is_marked(self):
         self.table((1, 2, 2, (600, 70, 2200)), (1, 5, 5, (0.5, 0.4, 0.7)))
-        self.assertRegex(self.summary("r"), "2 s ~20 a day .* 5 s 6 a year .* A rate with ~ is rough")
+        self.assertRegex(self.summary("r"), "a year timeout 2 s 2 s ~7,300 .* 5 s 6 .* A rate with ~ is rough")
 
     def test_an_estimated_rate_is_a_rate_although_none_was_counted(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (1, 20, 20, (None, None, 0.05)), estimated="down to 1/year",
                    tripped_by="partition at 1h", mistakes_by_loss=0, share_by_loss=1)
-        text = self.summary("r")
+        text = self.why("r")
         self.assertIn("about 6 times a year", text)
-        self.assertIn("has false alarms during the partition at 1 h. The rates omit such one-off faults. No setting "
-                      "that was tried avoids them.", text)
+        self.assertIn("has false alarms during the partition at 1 h, which the rates omit. No listed setting "
+                      "avoids them.", text)
         self.assertNotIn("none seen", text)
         self.assertIn("lost messages", (self.folder / "r/causes.svg").read_text())
 
@@ -170,18 +165,19 @@ class GivenTables(Concluding):
         for column, said in (("stall at 10m with partition at 2h", "the stall at 10 min with the partition at 2 h"),
                              ("stall at 1m (3 times)", "the stall at 60 s (3 times)")):
             self.table((1, 5, 5, (0.5, 0.4, 0.7)), estimated="down to 1/year", tripped_by=column)
-            self.assertIn(f"has false alarms during {said}. The rates omit", self.summary("r"))
+            self.assertIn(f"has false alarms during {said}, which the rates omit", self.summary("r"))
 
     def test_the_winner_of_a_tie_is_not_called_the_fastest(self):
         quiet = (0.5, 0.4, 0.7)
         self.table((0.5, 5, 5, quiet), (1, 5.1, 5.1, quiet))
         for targets in ((), ("--at-most", "1/month"), ("--within", "9s")):
-            self.assertIn("this is within 3 % of the fastest, with fewer messages.", self.summary("r", *targets))
+            self.assertRegex(self.summary("r", *targets), "timeout of 5.1 s. " +
+                             ("That is the quietest" if "9s" in targets else "No listed .* is clearly faster"))
         self.table((0.5, 5, 5, quiet), (1, 6, 6, quiet))
-        self.assertIn("this is the fastest.", self.summary("r"))
+        self.assertIn("That is the fastest", self.summary("r"))
         self.table((0.5, 2.33, 2.33, (None, None, 900)), (1, 2.37, 2.37, (None, None, 900)))
         self.assertRegex(self.summary("r"), "^The run is too short to choose a setting. A fast setting without a "
-                         "false alarm: timeout 2.37 s.* within 3 %")
+                         "false alarm: timeout 2.37 s")
 
     def test_a_time_without_an_upper_bound_is_not_met(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), **{P99 + "_lo": 4.9, P99 + "_hi": None})
@@ -192,18 +188,18 @@ class GivenTables(Concluding):
         self.usual()
         for typed, said in (("1/1000h", "once in 1000 hours"), ("3/90d", "3 times in 90 days"),
                             ("5000/day per cluster", "5,000 times a day in the cluster"), ("2/year", "twice a year")):
-            self.assertIn(f"a false alarm at most {said}.", self.summary("r", "--at-most", typed))
+            self.assertIn(f"a false alarm at most {said}.", self.why("r", "--at-most", typed))
 
     def test_the_edge_of_the_grid_and_a_far_neighbour_are_named(self):
         quiet, noisy = (0.1, 0.06, 0.15), (40, 30, 50)
         self.table((1, 20, 20, quiet), (1, 30, 30, quiet))
-        self.assertIn("The grid ends at timeout 20 s. A shorter one", self.summary("r"))
+        self.assertIn("The grid ends at timeout 20 s. A shorter one", self.why("r"))
         self.table((1, 20, 20, (90, 80, 99)), (1, 30, 30, noisy))
-        self.assertIn("The grid ends at timeout 30 s. A longer one", self.summary("r"))
+        self.assertIn("The grid ends at timeout 30 s. A longer one", self.why("r"))
         self.table((1, 3.5, 3.5, noisy), (1, 20, 20, quiet))
-        self.assertIn("The grid jumps from timeout 3.5 s to 20 s.", self.summary("r"))
+        self.assertIn("The grid jumps from timeout 3.5 s to 20 s.", self.why("r"))
         self.table((1, 19, 19, noisy), (1, 20, 20, quiet))
-        self.assertNotIn("grid", self.summary("r"))
+        self.assertNotIn("grid", self.why("r"))
 
     def test_a_counted_row_is_not_called_estimated(self):
         self.table((1, 5, 5, (None, None, 20)), (1, 9, 9, (None, None, 20)),
@@ -214,12 +210,11 @@ class GivenTables(Concluding):
         self.assertNotIn("--down-to", text)
         self.assertNotRegex((self.folder / "r/report.html").read_text(encoding="utf-8"), r"are estimated|\(estimated")
 
-    def test_the_next_best_gains_something_if_any_setting_does(self):
+    def test_the_quietest_is_offered_if_it_has_under_a_third_of_the_alarms(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 5, 5, (0.5, 0.4, 0.7)), (0.5, 9, 9, (0.1, 0.06, 0.15)))
-        self.assertIn("Next best: timeout 9 s, every 500 ms. It has fewer false alarms (1.2 a year), but takes 9 s "
-                      "and needs twice the messages.", self.summary("r"))
-        self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 5, 5, (0.5, 0.4, 0.7)))
-        self.assertIn("It gains nothing, and needs twice the messages.", self.summary("r"))
+        self.assertIn("For more room, take timeout 9 s, every 500 ms: add --prefer quiet.", self.summary("r"))
+        self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 9, 9, (0.2, 0.15, 0.3)))
+        self.assertNotIn("more room", self.summary("r"))
 
     def test_a_bracket_has_the_unit_of_its_rate_and_adds_something(self):
         self.table((1, 5, 5, (360, 1, 2880)))
@@ -255,16 +250,16 @@ class Simulated(Concluding):
         rates = []
         for name, faults in (("b", [random, partition]), ("c", [random])):
             self.succeed("sweep", self.write("s.json", grid(name, faults=faults, **calm)), "--out", name)
-            rates.append(re.findall(r"timeout \d+ s [\d.]+ s (none seen|[\d.]+ a \w+)", self.summary(name)))
+            rates.append(re.findall(r"timeout \d+ s [\d.]+ s (none seen|~?[\d.,]+)", self.summary(name)))
         self.assertEqual(rates[0], rates[1])
-        self.assertRegex(rates[0][0], r"a (day|month)")
+        self.assertRegex(rates[0][0], r"\d")
 
     def test_a_scripted_fault_that_moves_the_detection_time_is_named(self):
         stall = {"stall": {"node": "monitor", "at": "10m", "length": "45s"}}
         for duration, is_named in (("20m", True), ("1d", False)):
             self.succeed("run", self.write("s.json", small(faults=[stall], duration=duration)), "--out", duration)
             text = self.summary(duration)
-            self.assertEqual("a crash at any moment, also during the stall at 10 min." in text, is_named, text)
+            self.assertEqual("times include crashes during the stall at 10 min." in text, is_named, text)
             self.assertEqual(float(re.search(r"crashes within (?:about )?([\d.]+) s", text)[1]) > 20, is_named, text)
 
     def test_it_says_so_if_only_a_scripted_fault_misses_the_targets(self):
@@ -281,9 +276,9 @@ class Simulated(Concluding):
             self.succeed("sweep", self.write("s.json", grid(name, faults=faults, **calm)), "--out", name)
         for within in ("p50:6s", "p50:9s"):
             for most in ("1/month", "10/day"):
-                without, text = (self.summary(name, "--within", within, "--at-most", most) for name in "ab")
-                self.assertIn("The rates omit such one-off faults", text)
-                for part in (r"^[^.]*", r"less than [^ ]* times a day", r"> timeout .*? (met|undecided|missed)"):
+                without, text = (self.why(name, "--within", within, "--at-most", most) for name in "ab")
+                self.assertIn("which the rates omit", text)
+                for part in (r"^[^.]*", r"less than [^ ]* times a day", r"> timeout .*?(est|undecided|missed)"):
                     self.assertEqual(re.search(part, without)[0], re.search(part, text)[0])
 
     def test_a_rate_over_unlike_nodes_comes_with_that_of_the_worst_group(self):
@@ -293,7 +288,7 @@ class Simulated(Concluding):
         for key, value in (("faults", stall), ("links", {"from": "far", "to": "monitor", "loss": "30%"})):
             self.succeed("run", self.write("s.json", grid("s", **{**world, key: [value]})), "--out", key)
             text = self.summary(key)
-            rate = re.search(r"the worst group, far, it is (about .*?) \(", text)[1]
+            rate = re.search(r"the worst group, far, has a false alarm (about .*?) \(", text)[1]
             self.succeed("run", "s.json", "--set", "/watch/push/from=far", "--out", key + "-far")
             self.assertIn(f"is called dead {rate}", self.summary(key + "-far"))
         self.succeed("run", self.write("s.json", grid("s", **world)), "--out", "r")
@@ -307,18 +302,9 @@ class Simulated(Concluding):
         text = self.summary("r", most_lines=20 + 2 * 8)  # A name takes two lines here.
         self.assertEqual(len(re.findall(r"loss [\d.]+ %, pause length", text)), 9)
         self.assertIn(">loss 10 %, pause length 2 s<", (self.folder / "r/conditions.svg").read_text())
-        self.assertIn("> all conditions: timeout", text)
-        self.assertIn("loss 0.1 %, pause length 200 ms:", text)
+        self.assertIn("worst of all conditions", text)
+        self.assertRegex(text, "> timeout 3 s.* loss 0.1 %, pause length 200 ms:")
         self.assertNotRegex(self.succeed("report", "r", "--summary").out, r"(?m)^  .*(every|timeout|length)$")
-
-    def test_a_flat_curve_of_phi_normal_is_explained_and_the_cure_works(self):
-        for least, is_flat in (("1ms", True), ("1s", False)):
-            self.succeed("sweep", self.write("s.json", grid(
-                "s", duration="2h", faults=[], link={"delay": "10ms..30ms", "loss": 0.02},
-                detectors=[{"fixed_timeout": {"timeout": "5s"}},
-                           {"phi_normal": {"threshold": 8, "min_deviation": least}}],
-                sweep={"threshold": [1, 2, 4, 8]})), "--out", least)
-            self.assertEqual("A larger min_deviation would help" in self.summary(least), is_flat)
 
     def test_the_rates_shown_are_those_of_the_stricter_target(self):
         self.write("s.json", grid("s", duration="1h", targets=["false_alarms <= 1 per node-month"]))

@@ -30,8 +30,8 @@ class Answering(ProgramTest):
         lines = self.done.out.splitlines()
         self.assertLessEqual(len(lines), 22, self.done.out)
         self.assertLessEqual(max(map(len, lines)), 80, self.done.out)
-        self.assertEqual(self.succeed("report", self.out, "--summary").out.splitlines(), lines[:-1])
-        return flowing(self.done.out)
+        self.assertEqual(self.succeed("report", self.out, "--summary").out.splitlines(), lines)
+        return flowing(self.succeed("report", self.out, "--why").out)
 
     def file(self, name):
         return (self.folder / self.out / name).read_text(encoding="utf-8")
@@ -97,7 +97,7 @@ class BesideDetectors(Answering):
         scenario = pulled({"fixed_timeout.timeout": ["200s", "300s"]}, detectors=TIMEOUT)
         text = self.answer(scenario, *QUIET)
         self.assertRegex(text, r"^Use a timeout of 200 s\.")
-        self.assertNotIn("pull", text)
+        self.assertNotIn("pull", self.done.out)
         self.assertIn("left out here", self.file("report.html"))
         # The exit code counts every row, so the answer has to say why it differs.
         text = self.answer(scenario, *QUIET, "--within", "150s")
@@ -110,7 +110,7 @@ class BesideDetectors(Answering):
 
     def test_fall_does_not_multiply_the_settings_of_a_detector(self):
         text = self.answer(pulled({"interval": ["10s", "25s"], "fall": [6, 8, 9]}, detectors=TIMEOUT), *QUIET)
-        self.assertRegex(text, r"^Ping every 25 s, with a timeout of 60 s\..* of 8 settings")
+        self.assertRegex(text, r"^Ping every 25 s, with a timeout of 60 s\..* 8 settings")
 
     def test_a_detector_with_the_label_pull_keeps_its_settings(self):
         scenario = grid("s", duration="10m", sweep={"fall": [2, 5]},
@@ -135,8 +135,8 @@ class Transport(Answering):
             with self.subTest(changes=changes):
                 text = self.answer(grid("s", duration="10m", **changes))
                 remarks = flowing(self.succeed("sweep", "s.json", "--out", self.out).err)
-                self.assertNotIn("The links use", text)
-                for place in (self.page_text(), remarks):
+                self.assertNotIn("The links use", self.done.out)
+                for place in (self.page_text(), remarks, text):
                     self.assertIn(said or "", place)
                     self.assertEqual("The links use" in place, said is not None)
 
@@ -159,7 +159,7 @@ class Fleet(Answering):
         daily = [float(row["false_alarms_per_cluster_week" + end]) / 7 for end in ("", "_lo", "_hi")]
         self.assertAlmostEqual(mean / daily[0], 1, delta=0.05)  # two digits
         self.assertTrue(least <= daily[1] and most >= daily[2], (said, daily))
-        self.assertIn("It sends 4,000 messages and 520 kB a second (27 MB/node/month).", text)
+        self.assertIn("together send 4,000 messages and 520 kB a second (27 MB/node/month).", text)
         self.assertIn("20 of 50,000 nodes were simulated.", text)
         self.assertIn("at most 20 were simulated", flowing(self.succeed("run", "s.json", "--out", self.out).err))
 

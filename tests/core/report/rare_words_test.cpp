@@ -16,8 +16,9 @@ namespace {
 void check_says(const Conclusion& conclusion, const std::string& wanted) {
   const ConclusionWords words = words_of(conclusion);
   std::string all = words.headline;
-  for (const auto* remarks : {&words.answer, &words.grounds, &words.doubts}) {
-    for (const Remark& remark : *remarks) all += " " + remark.text;
+  for (const Sentences* place :
+       {&words.answer, &words.room, &words.cautions, &words.figures, &words.details}) {
+    all += " " + place->text();
   }
   CAPTURE(all, wanted);
   CHECK(all.find(wanted) != std::string::npos);
@@ -63,21 +64,6 @@ TEST_CASE("a conclusion warns of the one-off faults of an older folder") {
   c.input.source.earlier = true;
   c.input.source.one_offs.emplace_back();
   CHECK(verdict_sentences(c).find("older folder still count one-off faults") != std::string::npos);
-}
-
-TEST_CASE("a conclusion says what is unknown about another detector") {
-  Conclusion c = with_time_limit();
-  Robustness found;
-  for (GridPoint& point : c.grid.points) {
-    if (point.detector == c.choice.best->detector) continue;
-    point.time.mean *= 3;
-    point.time.hi = NAN;
-    point.apart.standing = Standing::undecided;
-    found.rivals[point.cell] = RivalHeadroom::unknown;
-  }
-  check_says(c, "saw too few crashes to prove its detection time");
-  c.robustness = std::make_shared<Robustness>(found);
-  check_says(c, "is not chosen, because its headroom is not known");
 }
 
 TEST_CASE("a caption is folded after three sentences, and not within a command") {

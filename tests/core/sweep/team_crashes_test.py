@@ -34,10 +34,10 @@ class TeamCrashes(ProgramTest):
     def test_members_that_crash_together_count_once(self):
         self.assertEqual([self.are_own(crashes, ("node/0", "node/1")) for crashes in (200, 368)], [False, True])
 
-    def test_experiments_can_prove_a_limit_but_not_one_on_all_crashes(self):
+    def test_experiments_prove_a_limit_and_further_ones_that_on_all_crashes(self):
         crash = {"crash": {"nodes": "node", "mean_time_between": "1h", "down": "2m"}}
         few = {"watch": RAFT, "faults": [crash], "duration": "8h"}
-        for options, verdict in {"3m": "met", "max:3m": "undecided", "5s": "missed"}.items():
+        for options, verdict in {"3m": "met", "max:3m": "met", "5s": "missed"}.items():
             self.assertEqual(self.rows(few, "--within", options)[-1]["targets"], verdict, options)
 
     @slow

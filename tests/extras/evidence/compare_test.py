@@ -32,11 +32,10 @@ class Compare(ProgramTest):
         self.assertIn("B: timeout 1.5 s", text)
 
     def test_the_sentence_has_the_ratio_of_the_table_where_that_has_estimates(self):
-        for side, loss in ("a", 0.02), ("b", 0.12):
-            self.write("s.json", {key: value for key, value in small().items() if key != "down_to"})
-            self.succeed("sweep", "s.json", "--set", f"loss={loss}", "--axis", "timeout=2s,6.5s", "--out", side,
-                         "--summary")
-            self.assertTrue((self.folder / side / "estimate.csv").exists())
+        self.write("s.json", {key: value for key, value in small().items() if key != "down_to"})
+        self.succeed("sweep", "s.json", "--axis", "timeout=2s,6.5s", "--out", "a", "--summary")
+        self.assertTrue((self.folder / "a/estimate.csv").exists())
+        self.succeed("run", "s.json", "--set", "loss=0.12", "--out", "b")
         text = self.succeed("compare", "a", "b", **WIDE).out
         ratios = re.findall(r"B makes ([\d.,]+) times as many false alarms (\(.*?\))", flowing(text))
         self.assertTrue(ratios, text)

@@ -71,10 +71,11 @@ def cassandra(reader):
 
 
 def own_cluster(reader):
-    fragile = json.loads((reader.folder / "results/two-zones/conclusion.json").read_text())
-    us, eu = (group["false_alarms_per_node_month"] for group in fragile["groups"])
-    yield f"without headroom, the US has {us} a month and Europe {eu}", us > 1 > (us + 2 * eu) / 3
-    yield "the choice has the whole headroom", "It still meets the targets" in reader.text("sweep zones.json")
+    yield "the fastest setting fails the US", "Group us misses" in reader.text("--summary --prefer fast")
+    careful = json.loads((reader.folder / "results/two-zones/conclusion.json").read_text())
+    us, eu = (group["false_alarms_per_node_month"] for group in careful["groups"])
+    yield f"with headroom, the US has {us} a month and Europe {eu}", 1 > us > eu
+    yield "the choice has the whole headroom", careful["choice"]["headroom"] == 1.5
 
 
 def consul(reader):

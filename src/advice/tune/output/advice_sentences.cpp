@@ -103,9 +103,9 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
     say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
   if (is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one), Need::little);
   if (const auto& found = advice_.robustness) {
-    say(out_.lead,
-        report::group_sentence(*found, one.monthly.mean.value_or(0),
-                               advice_.standing == Standing::met, is_asked_per_hour(advice_)));
+    say(out_.lead, report::group_sentence(*found, one.monthly.mean.value_or(0), "false alarm",
+                                          is_asked_per_hour(advice_)));
+    if (advice_.standing == Standing::met) say(out_.lead, report::failing_group(*found));
     say(out_.lead, report::headroom_sentence(*found, advice_.candidates.size() > 1));
     say(out_.lead, report::incident_sentence(*found), Need::much);
   }

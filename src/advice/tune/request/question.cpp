@@ -174,9 +174,7 @@ std::size_t Question::best_of(const std::vector<Rival>& rivals) const {
     point.rate.mean = figures->monthly.mean.value_or(0) / kMonth;
     point.messages = 1 / figures->interval.seconds();
   }
-  report::Candidates all;
-  for (const report::GridPoint& point : grid.points) all.push_back(&point);
-  return report::preferred_of(grid, prefer, all)->index;
+  return report::pick(grid, prefer, report::candidates_in(grid.points))->index;
 }
 
 Judging judging_for(const scenario::Scenario& scenario, const Question& question) {

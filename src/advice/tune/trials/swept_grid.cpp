@@ -10,10 +10,11 @@
 #include <utility>
 
 #include "conclusion/decision.hpp"
+#include "conclusion/further_crashes.hpp"
 #include "flatline/study/dial.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/conclusion_words.hpp"
-#include "report/text/next_step.hpp"
 #include "report/text/one_off_words.hpp"
 #include "sweep/axes.hpp"
 #include "tune/request/prepared.hpp"
@@ -117,8 +118,10 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   measure();
   const Judging judging = judging_for(plan_.base, question);
   const auto batches = [&](const report::UseLot& use) { return use(table_); };
+  const bool has_new_times =
+      take_times(further_times(plan_, table_, judging, effort_of(request)), table_);
   const report::Conclusion conclusion = conclude(plan_, batches, judging, effort_of(request));
-  if (!conclusion.input.facts->late_rows.empty())
+  if (has_new_times || !conclusion.input.facts->late_rows.empty())
     figures_ = figures_in(table_, options_, conclusion.input.facts.get());
   const std::optional<report::GridPoint>& best = conclusion.choice.best;
   if (!best) return Decision{{}, Standing::missed, report::verdict_sentences(conclusion)};

@@ -9,6 +9,7 @@
 #include "flatline/base/evenly.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
@@ -117,31 +118,25 @@ bool is_time_bound(const GridPoint& point) {
   return std::isfinite(point.time.hi) && time_rounded_up(point.time.hi) == time_cell(point);
 }
 
-// For each line, the fastest setting that meets the limit; null if the line has none.
-Candidates fastest_of_each_line(const ShownPanel& panel, double most, bool surely) {
-  Candidates out;
-  for (const ShownLine& line : panel.lines) {
-    const GridPoint* best = nullptr;
+// What `--at-most` with this limit would pick from some lines; null if none of their settings keeps
+// the limit. A setting that lacks the headroom for the user's own limit lacks it for a lower one.
+const GridPoint* fastest_keeping(const Conclusion& c, std::span<const ShownLine> lines, double most,
+                                 bool surely = true) {
+  const bool needs_headroom = most <= kRoundingOfLimit * quiet_limit(c.grid, c.asked);
+  Candidates all;
+  for (const ShownLine& line : lines) {
     for (const GridPoint* point : line.points) {
-      const bool keeps = surely ? surely_keeps(*point, most) : seems_to_keep(*point, most);
-      if (keeps && !point->always_suspects && std::isfinite(point->time.mean) &&
-          (best == nullptr || point->time.mean < best->time.mean))
-        best = point;
+      if ((surely ? surely_keeps(*point, most) : seems_to_keep(*point, most)) &&
+          is_usable(*point) && std::isfinite(point->time.mean) &&
+          !(needs_headroom && robustness_of(c).lacks_headroom(point->cell)))
+        all.push_back(point);
     }
-    out.push_back(best);
   }
-  return out;
-}
-
-// The panel's fastest setting that surely meets the limit; null if there is none.
-const GridPoint* fastest_keeping(const Grid& grid, const ShownPanel& panel, double most) {
-  Candidates all = fastest_of_each_line(panel, most, true);
-  std::erase(all, nullptr);
-  return all.empty() || !panel.detector ? nullptr : fastest_of(grid, all);
+  return all.empty() ? nullptr : pick(c.grid, Preference::fast, all);
 }
 
 // The usual limits, down to the first that no setting surely meets, and the user's own limit.
-std::vector<double> limits_to_show(const Curves& curves) {
+std::vector<double> limits_to_show(const Curves& curves, const Conclusion& c) {
   std::vector<double> limits{kOnceAnHour, kOnceADay, kOnceAWeek, kOnceAMonth, kOnceAYear};
   const auto is_asked = [&](double most) {
     return curves.is_asked && std::fabs(most / curves.most - 1) < 1e-3;
@@ -151,7 +146,7 @@ std::vector<double> limits_to_show(const Curves& curves) {
   std::sort(limits.rbegin(), limits.rend());
   const auto is_kept = [&](double most) {
     return std::ranges::any_of(curves.panels, [&](const ShownPanel& panel) {
-      return fastest_keeping(*curves.grid, panel, most) != nullptr;
+      return panel.detector && fastest_keeping(c, panel.lines, most) != nullptr;
     });
   };
   if (is_kept(kOnceAWeek) && !is_asked(kOnceAnHour)) std::erase(limits, kOnceAnHour);
@@ -193,9 +188,9 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   return out;
 }
 
-GridTables limit_tables(const Curves& curves) {
+GridTables limit_tables(const Curves& curves, const Conclusion& c) {
   const Grid& grid = *curves.grid;
-  const std::vector<double> limits = limits_to_show(curves);
+  const std::vector<double> limits = limits_to_show(curves, c);
   GridTables out;
   bool has_doubt = false, has_none = false, has_best = false;
   for (const ShownPanel& panel : curves.panels) {
@@ -205,25 +200,27 @@ GridTables limit_tables(const Curves& curves) {
         table_with_heading(panel, "at most", grid.table.parameters[dial].name));
     table.title += ": which " + grid.table.parameters[dial].name;
     for (const double most : limits) {
-      const GridPoint* fastest = fastest_keeping(*curves.grid, panel, most);
+      // Headroom was tried for the shortlist alone, so no other setting may be called the best.
+      const GridPoint* fastest =
+          c.asked.preferred ? nullptr : fastest_keeping(c, panel.lines, most);
       has_best = has_best || fastest != nullptr;
-      const Candidates sure = fastest_of_each_line(panel, most, true),
-                       likely = fastest_of_each_line(panel, most, false);
       std::vector<GridCell>& row = table.rows.emplace_back(1, GridCell{limit_said(most), ""});
-      for (std::size_t l = 0; l < sure.size(); ++l) {
-        const GridPoint* point = sure[l] != nullptr ? sure[l] : likely[l];
+      for (const ShownLine& line : panel.lines) {
+        const GridPoint* const sure = fastest_keeping(c, {&line, 1}, most);
+        const GridPoint* point =
+            sure != nullptr ? sure : fastest_keeping(c, {&line, 1}, most, false);
         has_none = has_none || point == nullptr;
-        has_doubt = has_doubt || point != sure[l];
+        has_doubt = has_doubt || point != sure;
         if (point == nullptr) {
           row.push_back({"none", "", "empty"});
           continue;
         }
         row.push_back(
-            {exact_value(grid, dial, grid.value_of(*point, dial)) + (point == sure[l] ? "" : "?"),
+            {exact_value(grid, dial, grid.value_of(*point, dial)) + (point == sure ? "" : "?"),
              (is_time_bound(*point) ? "\u2264 " : "\u2248 ") + time_cell(*point),
-             point == fastest   ? "best"
-             : point == sure[l] ? "heat0"
-                                : "unsure",
+             point == fastest ? "best"
+             : point == sure  ? "heat0"
+                              : "unsure",
              false, "a " + alarm_word(grid) + " " + rate_phrase(grid.is_per_hour, point->rate)});
       }
     }
@@ -244,6 +241,8 @@ GridTables limit_tables(const Curves& curves) {
       percentile_name(grid) +
       "). A time with \u2264 is an upper bound, and one with \u2248 may be longer.";
   if (has_best) out.caption += " Blue is the fastest of its row.";
+  if (c.asked.preferred)
+    out.caption += " Headroom is not proved here: ask with --at-most for that.";
   if (has_doubt)
     out.caption +=
         " A question mark means that the measured rate keeps the limit, but the true rate may not.";

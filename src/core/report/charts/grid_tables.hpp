@@ -34,7 +34,7 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion);
 
 /// One table for each panel, with the fastest value of the dial for each usual limit on false
 /// alarms.
-GridTables limit_tables(const Curves& curves);
+GridTables limit_tables(const Curves& curves, const Conclusion& conclusion);
 
 std::string grid_table_html(const GridTable& table);
 

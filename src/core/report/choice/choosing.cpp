@@ -1,6 +1,6 @@
-// Chooses one setting of a grid. The shortlist has the settings with the best verdict on the
-// targets, or without targets those with at most one false alarm a month. The fastest of them wins,
-// or the quietest if only the time has a limit. Nearly equal figures count as a tie.
+// Chooses one setting of a grid. Eligible are the settings with the best verdict on the targets, or
+// without targets those with at most one false alarm a month. pick() takes one of them by the
+// preference. Nearly equal figures count as a tie.
 #include "report/choice/choosing.hpp"
 
 #include <algorithm>
@@ -52,12 +52,12 @@ Candidates quietest_among(const Grid& grid, const Candidates& all) {
 }
 
 // The settings that remain for the choice, and the reason why they qualify.
-struct Shortlist {
+struct Eligible {
   Ground ground = Ground::nothing;
   Candidates settings;
 };
 
-Shortlist shortlist_without_targets(const Grid& grid, const Candidates& all) {
+Eligible eligible_without_targets(const Grid& grid, const Candidates& all) {
   Candidates quiet = filtered(all, [](const GridPoint& p) { return surely_keeps(p, kOnceAMonth); });
   if (!quiet.empty()) return {Ground::surely_quiet, quiet};
   quiet = filtered(all, [](const GridPoint& p) { return seems_to_keep(p, kOnceAMonth); });
@@ -67,7 +67,7 @@ Shortlist shortlist_without_targets(const Grid& grid, const Candidates& all) {
   return {Ground::too_noisy, quietest_among(grid, all)};
 }
 
-Shortlist shortlist_with_targets(const Candidates& all) {
+Eligible eligible_with_targets(const Candidates& all) {
   Standing apart = Standing::missed;
   for (const GridPoint* point : all) apart = std::min(apart, point->apart.standing);
   const Candidates best =
@@ -83,15 +83,8 @@ Shortlist shortlist_with_targets(const Candidates& all) {
   return {ground, near_least(best, kSameTime, [](const GridPoint& p) { return p.apart.excess; })};
 }
 
-Shortlist shortlist_of(const Grid& grid, const Asked& asked, const Candidates& all) {
-  return asked.limits.empty() ? shortlist_without_targets(grid, all) : shortlist_with_targets(all);
-}
-
-Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& all) {
-  constexpr double kSameInterval = 1.02;
-  if (prefer == Preference::cheap)
-    return near_least(all, kSameInterval, [](const GridPoint& point) { return point.messages; });
-  return prefer == Preference::quiet ? quietest_among(grid, all) : all;
+Eligible eligible_of(const Grid& grid, const Asked& asked, const Candidates& all) {
+  return asked.limits.empty() ? eligible_without_targets(grid, all) : eligible_with_targets(all);
 }
 
 bool is_fixed_timeout(const Grid& grid, const GridPoint& point) {
@@ -155,7 +148,7 @@ std::optional<GridPoint> runner_up_of(const Grid& grid, const Asked& asked, cons
   const Candidates others =
       filtered(all, [&](const GridPoint& p) { return wins_any_figure(p, best); });
   if (others.empty()) return std::nullopt;
-  return *fastest_of(grid, shortlist_of(grid, asked, others).settings);
+  return *fastest_of(grid, eligible_of(grid, asked, others).settings);
 }
 
 void add_best_for_each_limit(const Grid& grid, const Asked& asked, const Candidates& all,
@@ -176,9 +169,29 @@ std::vector<GridPoint> best_of_programs(const Grid& grid, const Asked& asked,
     const Candidates own = filtered(all, [&](const GridPoint& p) { return p.detector == d; });
     if (!own.empty())
       out.push_back(*fastest_of(grid, finalists_of(grid, preference_of(grid, asked),
-                                                   shortlist_of(grid, asked, own).settings)));
+                                                   eligible_of(grid, asked, own).settings)));
   }
   return out;
+}
+
+// The model behind a record knows no silence that the record lacks, so its rates cannot choose. The
+// longest wait in time is safest. Without a time limit, the wait must outlast what was recorded.
+const GridPoint* beyond_record(const Grid& grid, const Asked& asked, const Candidates& all) {
+  if (!std::ranges::all_of(asked.limits, &Limit::is_rate)) {
+    const Candidates in_time = filtered(all, [](const GridPoint& p) { return p.is_fast_enough; });
+    const auto speed = [](const GridPoint& p) { return 1 / p.time.mean; };
+    return in_time.empty() ? nullptr : fastest_of(grid, near_least(in_time, kSameTime, speed));
+  }
+  const auto wait_of = [&](const GridPoint& p) {
+    const std::optional<std::size_t> dial = grid.detectors[p.detector].dial;
+    return dial && is_fixed_timeout(grid, p) && grid.table.parameters[*dial].name == "timeout"
+               ? grid.value_of(p, *dial).number
+               : p.time.mean / kNearlyAsFast;
+  };
+  const Candidates patient = filtered(
+      all, [&](const GridPoint& p) { return wait_of(p) > facts_about(grid).longest_silence_s; });
+  if (patient.empty()) return nullptr;
+  return pick(grid, Preference::quiet, near_least(patient, 1, wait_of));
 }
 
 double lowest_limit(const Asked& asked, Measure measure) {
@@ -217,7 +230,14 @@ Preference preference_of(const Grid& grid, const Asked& asked) {
   return asked.prefer.value_or(has_only_time ? Preference::quiet : Preference::fast);
 }
 
-const GridPoint* preferred_of(const Grid& grid, Preference prefer, const Candidates& candidates) {
+Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& all) {
+  constexpr double kSameInterval = 1.02;
+  if (prefer == Preference::cheap)
+    return near_least(all, kSameInterval, [](const GridPoint& point) { return point.messages; });
+  return prefer == Preference::quiet ? quietest_among(grid, all) : all;
+}
+
+const GridPoint* pick(const Grid& grid, Preference prefer, const Candidates& candidates) {
   const GridPoint* const best = fastest_of(grid, finalists_of(grid, prefer, candidates));
   const auto is_simple = [&](const GridPoint& p) { return is_fixed_timeout(grid, p); };
   const Candidates fixed = filtered(candidates, is_simple);
@@ -269,6 +289,24 @@ double rate_limit(const Grid& grid, const Asked& asked) {
                             : lowest_limit(asked, Measure::alarms_of_node) * kOnceAMonth;
 }
 
+double quiet_limit(const Grid& grid, const Asked& asked) {
+  return asked.limits.empty() ? kOnceAMonth : rate_limit(grid, asked);
+}
+
+bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice) {
+  return facts_about(grid).rarest > 0 && choice.settings > 1 && !facts_about(grid).is_run &&
+         (choice.ground == Ground::unproven || (asked.limits.empty() && !is_proved(choice)));
+}
+
+Candidates proved_among(const Asked& asked, const Candidates& all) {
+  const Candidates proved = filtered(all, [&](const GridPoint& p) {
+    return is_met(p) && (!asked.limits.empty() || surely_keeps(p, kOnceAMonth));
+  });
+  const Candidates seeing =
+      filtered(proved, [](const GridPoint& p) { return !std::isinf(p.time.mean); });
+  return asked.limits.empty() && !seeing.empty() ? seeing : proved;
+}
+
 Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   Choice out;
   out.settings = all.size();
@@ -277,20 +315,25 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   if (usable.empty() || limit_without_state(grid, asked) != nullptr) return out;
   const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
   if (out.meeting == 0 && !std::ranges::all_of(usable, is_blind)) std::erase_if(usable, is_blind);
-  const Shortlist shortlist = shortlist_of(grid, asked, usable);
+  const Eligible eligible = eligible_of(grid, asked, usable);
   const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
-    const Candidates some = filtered(shortlist.settings, wanted);
+    const Candidates some = filtered(eligible.settings, wanted);
     if (some.empty()) return std::nullopt;
     return *fastest_of(grid, finalists_of(grid, preference_of(grid, asked), some));
   };
-  out.ground = shortlist.ground;
-  const Candidates finalists = finalists_of(grid, preference_of(grid, asked), shortlist.settings);
+  out.ground = eligible.ground;
+  const Candidates finalists = finalists_of(grid, preference_of(grid, asked), eligible.settings);
   const GridPoint* const fastest = fastest_of(grid, finalists);
-  GridPoint best = is_proved(out)
-                       ? *preferred_of(grid, preference_of(grid, asked), shortlist.settings)
-                       : *fastest;
+  GridPoint best =
+      is_proved(out) ? *pick(grid, preference_of(grid, asked), eligible.settings) : *fastest;
   out.is_simpler = best.cell != fastest->cell;
-  for (const GridPoint* point : shortlist.settings) {
+  if (is_beyond_record(grid, asked, out)) {
+    const Candidates& among = asked.limits.empty() ? usable : filtered(usable, [](const auto& p) {
+      return p.apart.standing != Standing::missed;
+    });
+    if (const GridPoint* patient = beyond_record(grid, asked, among)) best = *patient;
+  }
+  for (const GridPoint* point : eligible.settings) {
     if (point->cell == asked.preferred) best = *point;
   }
   out.best = best;
@@ -306,13 +349,13 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
         best_of([&](const GridPoint& p) { return p.detector == d && d != best.detector; });
     if (rival) out.rivals.push_back(*rival);
   }
-  if (shortlist.ground == Ground::nearest) add_best_for_each_limit(grid, asked, usable, out);
+  if (eligible.ground == Ground::nearest) add_best_for_each_limit(grid, asked, usable, out);
   out.trade_offs = trade_offs_around(grid, best, usable);
   out.programs = best_of_programs(grid, asked, usable);
   const Candidates survivors = filtered(usable, [](const GridPoint& p) { return p.outlasts; });
   if (!best.outlasts && !survivors.empty())
     out.survivor = *fastest_of(
-        grid, shortlist_of(grid, asked, near_least(survivors, kSameTime, time_or_never)).settings);
+        grid, eligible_of(grid, asked, near_least(survivors, kSameTime, time_or_never)).settings);
   return out;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 // Chooses which setting of a sweep to recommend, by its targets, detection time and false alarms.
 
+#include <array>
 #include <vector>
 
 #include "flatline/report/conclusion.hpp"
@@ -10,6 +11,17 @@ namespace flatline::report {
 using Candidates = std::vector<const GridPoint*>;
 
 inline constexpr double kRoundingOfLimit = 1 + 1e-4;
+
+inline constexpr std::array kPreferences{Preference::fast, Preference::quiet, Preference::cheap};
+/// A setting is much quieter than another if it has at most this share of its false alarms.
+inline constexpr double kMuchQuieter = 1.0 / 3;
+
+/// REQUIRES: `points` outlives the result.
+inline Candidates candidates_in(const std::deque<GridPoint>& points) {
+  Candidates out;
+  for (const GridPoint& point : points) out.push_back(&point);
+  return out;
+}
 
 inline bool is_usable(const GridPoint& point) {
   return !point.always_suspects && !point.is_ruled_out;
@@ -39,9 +51,15 @@ const GridPoint* fastest_of(const Grid& grid, const Candidates& candidates);
 /// What --prefer says. Without it, the fewest false alarms win if only the time has a limit.
 Preference preference_of(const Grid& grid, const Asked& asked);
 
+/// The candidates that tie for the best by this preference. The time then decides among them.
+Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& all);
+
+/// The settings that surely meet the targets, or the limit that holds without any.
+Candidates proved_among(const Asked& asked, const Candidates& all);
+
 /// The one rule by which `sweep` and `tune` choose among settings that meet all targets. REQUIRES:
 /// there is a candidate.
-const GridPoint* preferred_of(const Grid& grid, Preference prefer, const Candidates& candidates);
+const GridPoint* pick(const Grid& grid, Preference prefer, const Candidates& candidates);
 
 /// Orders settings by detection time. Unknown times come last.
 bool is_sooner(const GridPoint& a, const GridPoint& b);
@@ -63,6 +81,13 @@ bool seems_to_keep(const GridPoint& point, double most);
 /// alarms per second. NaN if there is no such limit.
 double time_limit(const Grid& grid, const Asked& asked);
 double rate_limit(const Grid& grid, const Asked& asked);
+
+/// rate_limit(), or once a month without targets.
+double quiet_limit(const Grid& grid, const Asked& asked);
+
+/// Whether the record behind a sweep's scenario can prove no setting. The choice then goes by the
+/// length of its wait, whatever the preference is.
+bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice);
 
 Choice choose(const Grid& grid, const Asked& asked, const Candidates& all);
 

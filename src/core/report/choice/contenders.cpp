@@ -42,6 +42,11 @@ const GridPoint* best_under(const Conclusion& c, const ConditionChoice& conditio
   return found == c.grid.points.end() ? nullptr : &*found;
 }
 
+std::string protocol_of(const Grid& grid, const GridPoint& point) {
+  const std::string& name = grid.detectors[point.detector].name;
+  return name.substr(0, name.find(", "));
+}
+
 bool compares_protocols(const Grid& grid) {
   return std::ranges::any_of(grid.table.parameters, [](const Parameter& parameter) {
     return parameter.column == "watch" && parameter.varies;

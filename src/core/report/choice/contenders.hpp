@@ -20,6 +20,9 @@ std::vector<Contender> contenders_of(const Conclusion& conclusion);
 /// is none. It points into Conclusion::grid.
 const GridPoint* best_under(const Conclusion& conclusion, const ConditionChoice& condition);
 
+/// "gossip" for a detector whose name is "gossip, phi_normal".
+std::string protocol_of(const Grid& grid, const GridPoint& point);
+
 /// Whether the settings belong to more than one protocol.
 bool compares_protocols(const Grid& grid);
 

@@ -41,11 +41,6 @@ bool is_next_count(const Grid& grid, std::size_t parameter, double a, double b) 
          std::fabs(a - b) == 1;
 }
 
-// The limit that makes the fastest quiet setting win; NaN if the quietest wins.
-double quiet_limit(const Conclusion& c) {
-  return c.asked.limits.empty() ? kOnceAMonth : rate_limit(c.grid, c.asked);
-}
-
 // Whether a value between the choice and a faster neighbour would probably do. Between two
 // settings, a rate falls roughly like a power of the time.
 bool has_room_towards(const GridPoint& faster, const GridPoint& best, double most) {
@@ -87,8 +82,9 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
   };
   const bool rises =
       below != nullptr ? !is_slower(*below, best) : above == nullptr || !is_slower(best, *above);
-  const double most = quiet_limit(c), within = time_limit(grid, c.asked);
-  const bool wants_faster = is_proved(c.choice) && !std::isnan(most);
+  const double most = quiet_limit(grid, c.asked), within = time_limit(grid, c.asked);
+  const bool wants_faster =
+      is_proved(c.choice) && !std::isnan(most) && preference_of(grid, c.asked) != Preference::quiet;
   const GridPoint* const next = wants_faster == rises ? below : above;
   if (wants_faster) {
     if (next != nullptr && !has_room_towards(*next, best, most)) return std::nullopt;
@@ -113,18 +109,6 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
   return gap;
 }
 
-std::optional<GridGap> gap_beside_survivor(const Conclusion& c) {
-  const std::optional<GridPoint>& survivor = c.choice.survivor;
-  const auto dial = survivor ? c.grid.detectors[survivor->detector].dial : std::nullopt;
-  const GridPoint* const below = dial ? neighbours_of(c.grid, *survivor, *dial).below : nullptr;
-  if (below == nullptr || !(kWorthSearching * below->time.mean < survivor->time.mean))
-    return std::nullopt;
-  const GridGap gap{*dial, c.grid.value_of(*below, *dial), c.grid.value_of(*survivor, *dial)};
-  return is_next_count(c.grid, *dial, gap.chosen.number, gap.neighbour->number)
-             ? std::nullopt
-             : std::optional(gap);
-}
-
 bool is_today(const Conclusion& c, const GridPoint& point) {
   constexpr double kRounding = 1e-9;
   const std::vector<ColumnFacts>& columns = facts_about(c.grid).columns;
@@ -138,19 +122,6 @@ bool is_today(const Conclusion& c, const GridPoint& point) {
       return false;
   }
   return has_axis && point.detector == 0 && !c.asked.survives;
-}
-
-bool has_shortest_interval(const Conclusion& c) {
-  const Grid& grid = c.grid;
-  if (!grid.interval || !c.choice.best || c.asked.preferred || std::isnan(quiet_limit(c)) ||
-      !is_proved(c.choice) || grid.detectors[c.choice.best->detector].dial == grid.interval ||
-      (grid.detectors[c.choice.best->detector].dial &&
-       !grid.detectors[c.choice.best->detector].line))
-    return false;
-  const double chosen = grid.value_of(*c.choice.best, *grid.interval).number;
-  const std::vector<GridValue>& all = grid.values[*grid.interval];
-  return std::ranges::any_of(all, [&](const auto& v) { return v.number > chosen; }) &&
-         std::ranges::none_of(all, [&](const auto& v) { return v.number < chosen; });
 }
 
 }  // namespace flatline::report

@@ -17,10 +17,6 @@ struct GridGap {
   bool is_tied = false;  ///< Another parameter varies together with this one.
 };
 
-/// The gap between the fastest setting that outlasts the one-off faults, and its neighbour that
-/// does not.
-std::optional<GridGap> gap_beside_survivor(const Conclusion& conclusion);
-
 /// The gap of the choice's dial. Empty if the grid is fine enough there, or if there is no choice.
 std::optional<GridGap> gap_beside_choice(const Conclusion& conclusion);
 
@@ -29,8 +25,5 @@ std::vector<GridPoint> line_around(const Grid& grid, const GridPoint& point, int
 
 /// Whether the scenario has this setting for its first detector, apart from the axes.
 bool is_today(const Conclusion& c, const GridPoint& point);
-
-/// Whether intervals vary, and the choice has the shortest, although it was chosen for its speed.
-bool has_shortest_interval(const Conclusion& conclusion);
 
 }  // namespace flatline::report

@@ -29,6 +29,8 @@ struct Headroom {
   [[nodiscard]] std::optional<double> promised() const {
     return asked == 1 || (has_faults && unchanged.empty()) ? factor : std::nullopt;
   }
+  /// Whether it was tried, and no setting has all that was asked.
+  [[nodiscard]] bool is_short() const { return obstacle.empty() && factor.value_or(0) < asked; }
 };
 
 /// Watched nodes with equal links and faults.
@@ -47,13 +49,6 @@ struct Incident {
   bool has_all_nodes = false;
 };
 
-/// The timeout ends just when a heartbeat is due.
-struct TimeoutTie {
-  double longer_s = 0;
-  double spared = 0;         ///< The share of false alarms that so much more time removes.
-  bool is_of_choice = true;  ///< Otherwise it is the setting that the scenario has today.
-};
-
 /// Heartbeats that arrive exactly on a deadline. The tables count them as in time.
 struct DeadlineTies {
   bool is_untried = false;      ///< The choice may rest on them.
@@ -64,23 +59,44 @@ struct DeadlineTies {
 /// Whether a setting has the headroom of the choice.
 enum class RivalHeadroom : std::uint8_t { same, less, unknown };
 
-/// The fastest value on any line that surely meets the targets.
-struct Between {
+/// A round value on a measured line that surely meets the targets, and is better than the choice.
+struct Unlisted {
   std::string setting, label;
   std::vector<std::string> set;  ///< As Choice::set.
+  std::string axis;              ///< The value of --axis that lists it.
+  std::int64_t beside = 0;       ///< The cell of a listed setting on its line.
   double time_s = 0;
+  Estimate rate;                   ///< As GridPoint::rate.
+  std::optional<double> headroom;  ///< As Headroom::promised().
+};
+
+/// Options that change the outcome of the same command.
+struct NextStep {
+  enum class Kind : std::uint8_t {
+    unlisted_value,  ///< Lists a value that meets the targets.
+    headroom_value,  ///< Lists a value that has the headroom.
+    estimate,
+    longer_run,
+    nearest_limit
+  };
+  Kind kind = Kind::nearest_limit;
+  std::vector<std::string> add;
+  double seconds = 0;  ///< About how long one core takes for it, if that is known.
 };
 
 struct Robustness {
   std::optional<Headroom> headroom;  ///< Empty if none was asked for.
-  bool is_fragile = false;           ///< Only without `headroom`.
+  bool is_fragile = false;           ///< Only for `tune`, and without `headroom`.
   std::vector<GroupRate> groups;     ///< The worst first. Empty if they are alike or unknown.
   std::optional<Incident> incident;
-  std::optional<TimeoutTie> tie;
   std::string conditions;  ///< Only for `tune`: the axes whose worst case the figures are.
   // Only for a grid.
   DialLines lines;
-  std::optional<Between> between;
+  std::optional<Unlisted> between;  ///< It is clearly better by the preference.
+  /// It meets the targets, or has the headroom, where no listed setting does. If only the time has
+  /// a limit, it is much quieter.
+  std::optional<Unlisted> safer;
+  std::optional<NextStep> next;
   DeadlineTies deadline_ties;
   std::optional<std::int64_t> lost_in_a_row;  ///< The heartbeats that a fixed timeout can miss.
   std::vector<std::string> without_margin;    ///< The recurring faults that cannot be made worse.
@@ -93,8 +109,19 @@ struct Robustness {
   std::vector<GridPoint> worse_line;  ///< The choice and its neighbours in a worse world.
   /// By cell: the settings that headroom has picked for the contenders that lost.
   std::map<std::int64_t, RivalHeadroom> rivals;
-  /// By cell: what Choice::set would be for the best setting of each contender.
+  std::map<Preference, std::int64_t> picks;   ///< The cell that headroom picks by each preference.
+  std::map<std::int64_t, bool> has_headroom;  ///< By cell, if it was tried with all that was asked.
+  /// By cell: what Choice::set would be for each contender, and for each row of the shortlist.
   std::map<std::int64_t, std::optional<std::vector<std::string>>> sets;
+
+  [[nodiscard]] const std::optional<Unlisted>& unlisted() const {
+    return between ? between : safer;
+  }
+  /// Whether a setting is known to lack the headroom that the choice has.
+  [[nodiscard]] bool lacks_headroom(std::int64_t cell) const {
+    return (has_headroom.contains(cell) && !has_headroom.at(cell)) ||
+           (rivals.contains(cell) && rivals.at(cell) == RivalHeadroom::less);
+  }
 };
 
 inline const Robustness& robustness_of(const Conclusion& conclusion) {
@@ -104,9 +131,5 @@ inline const Robustness& robustness_of(const Conclusion& conclusion) {
 
 /// The settings that were tried under every condition, each with its worst figures.
 std::deque<GridPoint> settings_of(const Grid& grid);
-
-inline bool is_on_measured_line(const Conclusion& conclusion, const GridPoint& point) {
-  return measured_line(robustness_of(conclusion).lines, point) != nullptr;
-}
 
 }  // namespace flatline::report

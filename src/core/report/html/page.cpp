@@ -7,12 +7,12 @@
 #include "report/charts/fronts.hpp"
 #include "report/charts/grid_tables.hpp"
 #include "report/choice/contenders.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/drawing/line_chart.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/story/story_page.hpp"
 #include "report/text/conclusion_words.hpp"
-#include "report/text/next_step.hpp"
 
 namespace flatline::report {
 namespace {
@@ -22,16 +22,8 @@ constexpr double kMainHeight = 510;  // leaves room for a headline of two lines 
 constexpr std::size_t kOpenPanels = 6;  // further ones wait behind a click
 constexpr std::size_t kListedSettings = 24;
 
-std::string paragraphs(const std::vector<Remark>& remarks, const std::string& css,
-                       bool are_page_only) {
-  std::string out;
-  for (const Remark& remark : remarks) {
-    if ((remark.priority == Priority::page_only) == are_page_only)
-      out += (out.empty() ? "" : " ") + remark.text;
-  }
-  return out.empty() ? ""
-                     : "<p class=\"" + css + "\">" +
-                           element("p", out).substr(std::string_view("<p>").size());
+std::string paragraph_of(const std::string& text, const std::string& css) {
+  return text.empty() ? "" : "<p class=\"" + css + "\">" + prose_html(text) + "</p>\n";
 }
 
 // Opens the header.
@@ -47,15 +39,12 @@ std::string report_title(const Report& report, const ConclusionWords& words,
          element("h1", headline);
 }
 
-// The two figures of the choice, what was simulated, and a warning if the results need one.
+// The answer and its room, what was simulated, and a warning if the results need one.
 std::string brief_html(const Source& source, const ConclusionWords& words,
                        const std::string& simulated) {
-  std::string out = simulated;
-  if (!words.answer.empty())
-    out.insert(
-        0,
-        paragraphs({{Priority::essential, words.answer.front().text.substr(0, words.figures_end)}},
-                   "lead", false));
+  std::string out = paragraph_of(words.answer.text(), "lead") +
+                    paragraph_of(words.room.text(), "next") +
+                    paragraph_of(words.figures.text(), "next") + simulated;
   std::string warning;
   if (!source.complete)
     warning = "These results are incomplete: the run has not finished, and rows are missing. ";
@@ -65,35 +54,9 @@ std::string brief_html(const Source& source, const ConclusionWords& words,
   return out;
 }
 
-// The value between the listed ones is essential, and stands on the first screen.
-std::string doubts_html(const ConclusionWords& words, bool are_essential) {
-  std::string out;
-  for (const Remark& doubt : words.doubts) {
-    if ((doubt.priority == Priority::essential) != are_essential) continue;
-    out += std::string("<p class=\"") + (are_essential ? "next" : "grounds") + " closing\">" +
-           prose_html(doubt.text) + (doubt.command.empty() ? "" : " " + element("code", doubt.command)) + "</p>\n";
-  }
-  return out;
-}
-
-// The rest of the answer.
-std::string alternatives_html(const ConclusionWords& words) {
-  std::string out;
-  std::vector<Remark> rest = words.answer;
-  if (rest.empty()) return out;
-  std::string& first = rest.front().text;
-  first.erase(0, first.find_first_not_of(' ', words.figures_end));
-  std::string between = doubts_html(words, true);
-  for (const Remark& remark : rest) {
-    // The later remarks are about other settings than the choice.
-    if (remark.priority == Priority::useful) out += std::exchange(between, "");
-    out += paragraphs({remark}, "next", false);
-  }
-  return out + between;
-}
-
 std::string caveats_html(const ConclusionWords& words) {
-  const std::string out = paragraphs(words.grounds, "grounds", false) + doubts_html(words, false);
+  std::string out;
+  for (const std::string& sentence : words.details.all) out += paragraph_of(sentence, "grounds");
   return out.empty() ? "" : "<section id=\"caveats\">" + out + "</section>\n";
 }
 
@@ -105,7 +68,8 @@ std::string opening_html(const Report& report, const ConclusionWords& words,
   const std::string answer =
       std::string("<div class=\"box\">") + (chart.empty() ? "<div>" : "<div class=\"opening\">") + "<div>" +
       brief_html(report.conclusion.input.source, words, story.empty() ? simulated : "") +
-      "</div>\n" + chart + "<div>" + alternatives_html(words) + "</div></div></div>\n";
+      "</div>\n" + chart + "<div>" + paragraph_of(words.cautions.text(), "next") +
+      paragraph_of(words.step, "next") + "</div></div></div>\n";
   if (story.empty())
     return report_title(report, words, name, words.headline) + "</header>\n" + answer;
   return report_title(report, words, name, report.story.title) + simulated + "</header>\n" + story +
@@ -258,7 +222,7 @@ std::string tables_html(const Grid& grid, const GridTables& tables, const std::s
 
 std::string short_table_html(PageTable table, bool has_conditions) {
   if (table.rows.empty()) return "";
-  table.heading = has_conditions ? "Under each condition" : "The settings side by side";
+  table.heading = has_conditions ? "Under each condition" : "The shortlist";
   for (std::string& column : table.columns) std::replace(column.begin(), column.end(), '\n', ' ');
   return table_html(table, "short");
 }
@@ -412,9 +376,8 @@ ReportPage page_of(const Report& report) {
   std::string body = opening_html(report, words, frame.title,
                                   leads_with_story ? std::exchange(story, "") : "", sections.main);
   const bool has_conditions = !conclusion.by_condition.empty();
-  std::string side_by_side = short_table_html(
-      short_table(conclusion, settings.tables.empty() ? kListedSettings : 0), has_conditions);
-  if (settings.tables.empty() || has_conditions) body += std::exchange(side_by_side, "");
+  body += short_table_html(short_table(conclusion, settings.tables.empty() ? kListedSettings : 0),
+                           has_conditions);
   body += sections.others;
   const std::string margins =
       conclusion.doubts.margins.empty() ? "" : shown(in_palette(Palette::others, {margins_chart(conclusion)}));
@@ -432,14 +395,11 @@ ReportPage page_of(const Report& report) {
   beats += shown(aside);
   if (report.reaction) beats += shown(in_palette(Palette::others, {draw_line_chart(*report.reaction)}));
   const std::string further = shown(further_charts(report));
-  for (const Remark& remark : words.grounds) {
-    if (remark.priority == Priority::page_only) frame.notes.push_back(remark.text);
-  }
   body += question_html(source) + section_opening("details", "Details") + files_html(grid) +
           folded("What this rests on", caveats_html(words)) +
-          folded("The best settings", grid.detectors.size() > 1 ? side_by_side : "") +
           folded("Margins", margins) +
-          folded("Other targets", tables_html(grid, limit_tables(curves), "limits", "Which setting for your target")) +
+          folded("Other targets", tables_html(grid, limit_tables(curves, conclusion), "limits",
+                                              "Which setting for your target")) +
           folded("Causes", has_several_causes(report.causes) ? causes : "") +
           folded("Single heartbeats", beats) + folded("More charts", further) +
           folded("Notes on the figures", notes_html(frame, page.charts)) +

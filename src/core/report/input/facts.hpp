@@ -56,10 +56,9 @@ struct Facts {
   double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
   double down_to = kAbsent;       ///< Per second.
   double rarest = kAbsent;        ///< Per second and node: the rarest rate that a record backs.
+  double longest_silence_s = kAbsent;  ///< Of that record.
   /// The rows are those of an estimate that came by itself. cells.csv is counted.
   bool is_beside_count = false;
-  /// About how long one core takes for the grid with an estimate, if the answer proposes that.
-  double proposal_s = 0;
   /// By cell: its rows if a heartbeat that arrives exactly on its deadline is late. The conclusion
   /// takes its false alarms from these.
   std::map<std::int64_t, std::vector<Row>> late_rows;

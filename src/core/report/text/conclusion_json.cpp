@@ -1,13 +1,16 @@
 #include "report/text/conclusion_json.hpp"
 
 #include <array>
+#include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "flatline/report/rates.hpp"
 #include "flatline/results/own_files.hpp"
 #include "flatline/results/store.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/text/robustness_words.hpp"
 
 namespace flatline::report {
@@ -55,6 +58,38 @@ OrderedJson setting_json(const Conclusion& c, const GridPoint& best) {
            c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.counted.standing))}};
 }
 
+OrderedJson row_json(const Conclusion& c, const ShortRow& row) {
+  const Robustness& found = robustness_of(c);
+  const GridPoint& at = row.at;
+  OrderedJson out = setting_json(c, at);
+  const auto tried = found.has_headroom.find(at.cell);
+  const bool has_it =
+      at.cell == c.choice.best->cell || (tried != found.has_headroom.end() && tried->second);
+  out["headroom"] =
+      found.headroom && has_it ? found.headroom->promised().value_or(kAbsent) : kAbsent;
+  if (const std::optional<Unlisted>& value = found.unlisted(); value && row.has(Role::unlisted)) {
+    out.update({{"cell", nullptr},
+                {"setting", value->setting},
+                {"set", value->set},
+                {"targets_with_one_offs",
+                 c.input.source.one_offs.empty() ? out["targets"] : OrderedJson()},
+                {"headroom", value->headroom.value_or(kAbsent)}});
+  }
+  // The library writes NaN as null.
+  const auto rounded = [](double value) {
+    return std::isfinite(value) ? in_digits(value, 4) : kAbsent;
+  };
+  const double monthly = kOnceAMonth * (c.grid.is_of_cluster ? at.watched : 1);
+  out.update({{"detection_time_s", rounded(at.time.mean)},
+              {"false_alarms_per_node_month", rounded(at.rate.mean / monthly)},
+              {"false_alarms_per_node_month_lo", rounded(at.rate.lo / monthly)},
+              {"false_alarms_per_node_month_hi", rounded(at.rate.hi / monthly)},
+              {"messages_per_s", rounded(at.messages)},
+              {"roles", OrderedJson::array()}});
+  for (const Role role : row.roles) out["roles"].push_back(name_of(role));
+  return out;
+}
+
 }  // namespace
 
 std::string conclusion_json(const Conclusion& c) {
@@ -78,9 +113,15 @@ std::string conclusion_json(const Conclusion& c) {
   if (c.choice.best) all["choice"]["headroom"] = all["headroom"];
   all.erase("headroom");
   all["between"] = nullptr;
-  if (const std::optional<Between>& between = robustness_of(c).between)
+  if (const std::optional<Unlisted>& between = robustness_of(c).between)
     all["between"] = {
         {"setting", between->setting}, {"label", between->label}, {"set", between->set}};
+  all["prefer"] = flatline::name_of(rule_of(c));
+  all["shortlist"] = OrderedJson::array();
+  for (const ShortRow& row : shortlist_of(c)) all["shortlist"].push_back(row_json(c, row));
+  all["next"] = nullptr;
+  if (const std::optional<NextStep>& step = robustness_of(c).next)
+    all["next"] = {{"add", step->add}};
   // The file is served beside the page, so no name in it may read as markup.
   std::string out;
   for (const char letter : all.dump(2, ' ', false, OrderedJson::error_handler_t::replace))

@@ -5,16 +5,11 @@
 
 namespace flatline::report {
 
-/// Notes on the faults that the rates leave out, and on other limits of the figures.
-std::vector<Remark> cautions_of(const Conclusion& conclusion);
-
-/// A note that the rate per node is an average. Empty unless the watched nodes differ.
-std::string average_note(const Conclusion& conclusion);
+/// Adds the faults that the rates leave out, and other limits of the figures. A note that changes
+/// what the figures mean is a caution, and any other is a detail.
+void add_notes(const Conclusion& conclusion, ConclusionWords& words);
 
 std::vector<std::string> facts_of(const Conclusion& conclusion);
-
-/// On heartbeats that arrive exactly on a deadline. Its text is empty if they do not matter.
-Remark deadline_tie_remark(const Conclusion& conclusion);
 
 /// Which nodes some settings never trust, and which settings let two nodes hold a lease. Each is
 /// empty if there are none.

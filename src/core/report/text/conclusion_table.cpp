@@ -4,18 +4,17 @@
 #include <cmath>
 #include <tuple>
 
-#include "flatline/base/holds.hpp"
 #include "flatline/base/layout.hpp"
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
-#include "report/choice/robustness.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/conclusion_words.hpp"
-#include "report/text/contender_words.hpp"
 #include "report/text/rough_rates.hpp"
+#include "report/text/table_fitting.hpp"
 
 namespace flatline::report {
 namespace {
@@ -23,10 +22,7 @@ namespace {
 constexpr const char *kMessagesHeading = "messages\na second", *kBriefHeading = "msg/s",
                      *kBytesHeading = "kB\na second";
 
-constexpr const char* kNow = ", now";
-
-std::string name_in_table(const Conclusion& c, const GridPoint& point) {
-  std::string name = setting_name(c.grid, point);
+std::string shortened_name(const Conclusion& c, const GridPoint& point, std::string name) {
   const auto shorten = [&](const std::string& from, const std::string& to) {
     if (const std::size_t at = name.find(from); at != std::string::npos)
       name.replace(at, from.size(), to);
@@ -39,7 +35,7 @@ std::string name_in_table(const Conclusion& c, const GridPoint& point) {
   if (kind.starts_with("phi_"))
     shorten(" (" + kind + "): threshold", ": " + (has_other_phi ? kind : "phi"));
   if (kind == "raft") shorten("election_timeout ", "timeout ");
-  return name + (is_today(c, point) ? kNow : "");
+  return name;
 }
 
 // The name of today's setting if the grid lacks it, and all its values are plain numbers.
@@ -63,190 +59,222 @@ std::string name_of_untried(const Conclusion& c) {
   return joined(parts, ", ");
 }
 
-void add_setting_row(const Conclusion& c, const std::string& name, const GridPoint& point,
-                     PageTable& table) {
-  std::vector<std::string> row{name, time_cell(c, point), marked_rate_cell(c.grid, point)};
-  if (is_rough(point)) table.note = rough_rate_note(c.grid);
-  if (c.asked.survives) row.push_back(c.asked.survives(point.cell));
-  if (!c.input.source.replayed) row.push_back(messages_cell(point));
-  if (compares_protocols(c.grid))
-    row.push_back(std::isfinite(point.bytes) ? plain_number(in_digits(point.bytes / 1000, 2))
-                                             : "unknown");
-  if (name.ends_with(kNow)) table.columns.front() = "setting\n(now = your scenario)";
-  const auto& rivals = robustness_of(c).rivals;
-  const bool lacks_headroom =
-      rivals.contains(point.cell) && rivals.at(point.cell) == RivalHeadroom::less;
-  if (!c.asked.limits.empty())
-    row.emplace_back(point.is_ruled_out ? "two holders"
-                     : lacks_headroom   ? "no headroom"
-                                        : standing_word(point.apart.standing));
-  table.rows.push_back(std::move(row));
+// Whether a detector and its protocol's own verdict have equal figures, and the other one is shown.
+bool repeats_protocol(const Conclusion& c, const GridPoint& point) {
+  const auto is_own = [&](const GridPoint& one) {
+    return c.grid.detectors[one.detector].name == protocol_of(c.grid, one);
+  };
+  return point.index != c.choice.best->index &&
+         std::ranges::any_of(c.grid.points, [&](const GridPoint& other) {
+           return other.detector != point.detector &&
+                  protocol_of(c.grid, other) == protocol_of(c.grid, point) &&
+                  (is_own(point) ? other.index == c.choice.best->index : is_own(other)) &&
+                  time_cell(c, other) == time_cell(c, point) &&
+                  rate_cell(c.grid, other) == rate_cell(c.grid, point) &&
+                  messages_cell(other) == messages_cell(point);
+         });
 }
 
-// The choice, and the best setting of each other contender. Of very many, the nearest are kept.
-std::vector<GridPoint> contender_rows(const Conclusion& c) {
+// The best setting of each contender. Of very many, the nearest are kept.
+void add_contenders(const Conclusion& c, Shortlist& rows) {
   constexpr std::size_t kMostContenders = 12;
   std::vector<Contender> all = contenders_of(c);
   std::ranges::stable_sort(all, {}, [&](const Contender& one) {
-    return std::tuple(one.best.index != c.choice.best->index, one.ground,
-                      std::fmin(one.best.time.mean, HUGE_VAL));
+    return std::tuple(one.ground, std::fmin(one.best.time.mean, HUGE_VAL));
   });
-  std::vector<GridPoint> out;
   for (const Contender& one : all) {
-    if (out.size() < kMostContenders) out.push_back(one.best);
+    if (rows.size() < kMostContenders && !repeats_protocol(c, one.best))
+      add_row(c.grid, one.best, {}, rows);
+  }
+}
+
+// With several protocols or conditions, or with more detectors than the shortlist holds, their best
+// rows take the place of the roles.
+Shortlist rows_to_show(const Conclusion& c, std::size_t few,
+                       const std::optional<Earlier>& earlier) {
+  Shortlist rows = shortlist_of(c);
+  if (rows.empty()) return rows;
+  const auto has_row = [&](const Contender& one) {
+    return std::ranges::any_of(
+        rows, [&](const ShortRow& row) { return row.at.detector == one.best.detector; });
+  };
+  // A setting that is cheapest by a few per cent tells nothing.
+  const ShortRow* const cheapest = row_with(rows, Role::cheapest);
+  const bool saves = rule_of(c) == Preference::cheap || std::ranges::any_of(rows, [&](auto& row) {
+                       return cheapest != nullptr && is_cheaper(cheapest->at, row.at);
+                     });
+  const bool compares = compares_protocols(c.grid) || !c.by_condition.empty() ||
+                        !std::ranges::all_of(contenders_of(c), has_row);
+  const auto is_spare = [&](const ShortRow& row) {
+    return compares ? !row.has(Role::now) && !row.has(Role::unlisted)
+                    : !saves && row.roles == std::vector{Role::cheapest};
+  };
+  rows.erase(std::remove_if(rows.begin() + 1, rows.end(), is_spare), rows.end());
+  const std::optional<Headroom>& headroom = robustness_of(c).headroom;
+  for (ShortRow& row : rows) {
+    if (!saves) std::erase(row.roles, Role::cheapest);
+    // If no setting has the headroom, every preference takes the one with the most.
+    if (headroom && headroom->is_short())
+      std::erase_if(row.roles, [](Role role) { return role < Role::now; });
+  }
+  if (compares) add_contenders(c, rows);
+  if (c.by_condition.empty() && c.grid.points.size() <= few) {
+    for (const GridPoint& point : c.grid.points) {
+      if (!repeats_protocol(c, point)) add_row(c.grid, point, {}, rows);
+    }
+  }
+  if (earlier && earlier->here) add_row(c.grid, *earlier->here, {Role::before}, rows);
+  std::ranges::stable_sort(rows, is_sooner, &ShortRow::at);
+  return rows;
+}
+
+// The roles of a row, and its verdict unless a role implies that.
+std::string tags_of(const Conclusion& c, const ShortRow& row) {
+  std::string out;
+  bool is_implied = false;
+  for (const Role role : row.roles) {
+    out.append(out.empty() ? "" : ", ")
+        .append(role == Role::unlisted ? "not listed" : name_of(role));
+    is_implied = is_implied || (role != Role::now && role != Role::before);
+  }
+  if (is_implied || (c.asked.limits.empty() && !row.at.is_ruled_out)) return out;
+  return out + (out.empty() ? "" : ", ") + verdict_word(c, row.at);
+}
+
+class TableWriter {
+ public:
+  explicit TableWriter(const Conclusion& c)
+      : c_(c), units_(c, c.choice.best ? *c.choice.best : c.grid.points.front()) {
+    const Grid& grid = c.grid;
+    table_.columns = {"",
+                      has_two_states(grid)
+                          ? "detection (" + percentile_name(grid) + ")\nof " + grid.time_state
+                          : time_heading(grid, "\n"),
+                      units_.rate_heading()};
+    if (c.asked.survives) table_.columns.emplace_back("survives\npauses of");
+    if (!c.input.source.replayed) table_.columns.emplace_back(kMessagesHeading);
+    if (compares_protocols(grid)) table_.columns.emplace_back(kBytesHeading);
+    table_.columns.emplace_back();
+    if (!c.asked.limits.empty())
+      add_cells({"your limits", units_.time_limit(), units_.rate_limit()}, "");
+  }
+
+  void add_cells(std::vector<std::string> cells, std::string tags) {
+    cells.resize(table_.columns.size() - 1);
+    cells.push_back(std::move(tags));
+    table_.rows.push_back(std::move(cells));
+  }
+
+  void add(const std::string& name, const ShortRow& row, bool is_marked) {
+    const GridPoint& point = row.at;
+    std::vector<std::string> cells{name, units_.time(point), units_.rate(point)};
+    if (is_rough(point)) table_.note = rough_rate_note(c_.grid);
+    if (c_.asked.survives) cells.push_back(c_.asked.survives(point.cell));
+    if (!c_.input.source.replayed) cells.push_back(messages_cell(point));
+    if (compares_protocols(c_.grid))
+      cells.push_back(std::isfinite(point.bytes) ? plain_number(in_digits(point.bytes / 1000, 2))
+                                                 : "unknown");
+    if (is_marked) table_.marked = {table_.rows.size()};
+    add_cells(std::move(cells), tags_of(c_, row));
+  }
+
+  // The best setting of a single condition has no headroom, so it is no rival of a choice with
+  // headroom. The rows then follow the choice through the conditions.
+  void add_conditions(bool is_one_setting) {
+    const Grid& grid = c_.grid;
+    for (const ConditionChoice& one : c_.by_condition) {
+      const std::string& name = grid.conditions[one.condition];
+      const GridPoint* best = best_under(c_, one);
+      if (best == nullptr) {
+        add_cells({name}, "no choice");
+      } else if (is_one_setting || c_.asked.preferred) {
+        add((is_one_setting ? "" : "the choice with ") + name, {*best}, false);
+      } else {
+        add(name + ": " + name_in_table(c_, *best), {*best}, false);
+      }
+    }
+    table_.columns.front() = is_one_setting ? "" : "worst of all conditions";
+    if (!is_one_setting && !c_.asked.preferred) table_.columns.front() += ",\nthen best for each";
+    if (c_.by_condition.size() < grid.conditions.size())
+      table_.columns.front() += "\n(" + std::to_string(c_.by_condition.size()) + " of " +
+                                plural(grid.conditions.size(), "condition") + " shown)";
+  }
+
+  PageTable take() {
+    if (std::ranges::all_of(table_.rows, [](const auto& row) { return row.back().empty(); })) {
+      table_.columns.pop_back();
+      for (std::vector<std::string>& row : table_.rows) row.pop_back();
+    }
+    return std::move(table_);
+  }
+
+ private:
+  const Conclusion& c_;
+  ColumnUnits units_;
+  PageTable table_;
+};
+
+}  // namespace
+
+std::string name_in_table(const Conclusion& c, const GridPoint& point) {
+  return shortened_name(c, point, setting_name(c.grid, point));
+}
+
+std::string verdict_word(const Conclusion& c, const GridPoint& point) {
+  if (point.is_ruled_out) return "two holders";
+  if (robustness_of(c).lacks_headroom(point.cell)) return "no headroom";
+  return std::string(standing_word(point.apart.standing));
+}
+
+PageTable on_single_lines(const PageTable& table, std::size_t width) {
+  PageTable out = table;
+  const auto fits = [&](std::size_t for_tags) {
+    std::size_t total = 0;
+    for (std::size_t i = 0; i < out.columns.size(); ++i) {
+      std::size_t widest = i == 0 ? 0 : heading_width(out.columns[i]);
+      for (const auto& row : out.rows) widest = std::max(widest, layout::width_of(row[i]));
+      total += 2 + (i > 0 && out.columns[i].empty() ? std::min(widest, for_tags) : widest);
+    }
+    return total <= width;
+  };
+  if (fits(width)) return out;
+  const bool may_wrap_tags = fits(kLeastForTags);
+  std::replace(out.columns.begin(), out.columns.end(), kMessagesHeading, kBriefHeading);
+  if (may_wrap_tags) return fits(width) ? out : table;
+  if (const auto at = std::ranges::find(out.columns, kBytesHeading) - out.columns.begin();
+      !fits(kLeastForTags) && at < std::ssize(out.columns)) {
+    out.columns.erase(out.columns.begin() + at);
+    for (auto& row : out.rows) row.erase(row.begin() + at);
   }
   return out;
 }
 
-// Lists all settings if there are few. Otherwise lists the contenders, the trade-offs around the
-// choice, and the next best setting. Today's setting and the choice's neighbours go last.
-std::vector<GridPoint> settings_to_list(const Conclusion& c, bool are_few, std::size_t most) {
-  std::vector<GridPoint> shown = c.choice.trade_offs;
-  if (are_few) shown.assign(c.grid.points.begin(), c.grid.points.end());
-  const auto add = [&](const GridPoint& other) {
-    const auto is_it = [&](const GridPoint& point) { return point.index == other.index; };
-    if (std::none_of(shown.begin(), shown.end(), is_it)) shown.push_back(other);
-  };
-  if (const auto& next = c.choice.cheaper ? c.choice.cheaper : c.choice.second) add(*next);
-  std::vector<std::uint32_t> kept;
-  for (const GridPoint& best : contender_rows(c)) {
-    add(best);
-    kept.push_back(best.index);
-  }
-  if (most == 0 && kept.size() == 1) kept.clear();
-  std::vector<GridPoint> wanted = line_around(c.grid, *c.choice.best, 1, 1);
-  for (const GridPoint& point : c.grid.points) {
-    if (is_today(c, point)) wanted.insert(wanted.begin(), point);
-  }
-  for (const GridPoint& point : wanted) {
-    add(point);
-    if (kept.size() < most && !holds(kept, point.index)) kept.push_back(point.index);
-  }
-  if (c.choice.survivor) add(*c.choice.survivor);
-  std::erase_if(shown, [&](const GridPoint& point) { return repeats_protocol(c, point); });
-  std::stable_sort(shown.begin(), shown.end(), is_sooner);
-  // The rows that are furthest from the choice go first.
-  const auto may_go = [&](const GridPoint& point) { return !holds(kept, point.index); };
-  while (shown.size() > std::max(most, kept.size())) {
-    const auto best = std::find_if(shown.begin(), shown.end(), [&](const GridPoint& point) {
-      return point.index == c.choice.best->index;
-    });
-    const auto first = std::find_if(shown.begin(), shown.end(), may_go);
-    const auto last = std::prev(std::find_if(shown.rbegin(), shown.rend(), may_go).base());
-    shown.erase(best - first >= last - best ? first : last);
-  }
-  return shown;
+bool has_table(const Conclusion& c) {
+  return !c.by_condition.empty() || (c.choice.best && c.choice.settings > 1);
 }
 
-// The contenders, today's setting and, with headroom, the choice's neighbours. Each has its worst
-// figures.
-void add_worst_cases(const Conclusion& c, std::size_t most, const std::string& lead,
-                     PageTable& table) {
-  const GridPoint& choice = *c.choice.best;
-  const int reach = c.asked.preferred ? 1 : 0;
-  const std::vector<GridPoint> line = line_around(c.grid, choice, reach, reach);
-  std::vector<GridPoint> shown = contender_rows(c);
-  for (const GridPoint& point : settings_of(c.grid)) {
-    const auto is_it = [&](const GridPoint& one) { return is_same_setting(c.grid, one, point); };
-    if (shown.size() < most && std::ranges::none_of(shown, is_it) &&
-        (is_today(c, point) || std::ranges::any_of(line, is_it)))
-      shown.push_back(point);
-  }
-  std::stable_sort(shown.begin(), shown.end(), is_sooner);
-  for (const GridPoint& point : shown) {
-    if (point.index == choice.index) table.marked = {table.rows.size()};
-    add_setting_row(c, lead + name_in_table(c, point), point, table);
-  }
-}
-
-// The best setting of a single condition has no headroom, so it is no rival of a choice with
-// headroom. The rows then follow the choice through the conditions.
-void add_conditions(const Conclusion& c, std::size_t most, PageTable& table) {
-  const Grid& grid = c.grid;
+PageTable short_table(const Conclusion& c, std::size_t few, const std::optional<Earlier>& earlier) {
+  constexpr std::size_t kMostOfRun = 12;
+  if (!has_table(c)) return {};
+  const bool is_run = facts_about(c.grid).is_run;
   const bool is_one_setting =
       c.choice.settings == 1 && std::ranges::all_of(c.by_condition, [](const ConditionChoice& one) {
         return one.choice.settings == 1;
       });
-  const bool follows_choice = !is_one_setting && c.asked.preferred;
-  const std::size_t shown = c.by_condition.size();
-  if (!is_one_setting && c.choice.best)
-    add_worst_cases(c, most - std::min(most, follows_choice ? 0 : shown),
-                    follows_choice ? "" : "all conditions: ", table);
-  for (const ConditionChoice& one : c.by_condition) {
-    const std::string& name = grid.conditions[one.condition];
-    const GridPoint* best = best_under(c, one);
-    if (best == nullptr) {
-      table.rows.emplace_back(std::vector<std::string>{name, "", "no choice"})
-          .resize(table.columns.size());
-    } else if (follows_choice) {
-      add_setting_row(c, "the choice with " + name, *best, table);
-    } else {
-      add_setting_row(c, is_one_setting ? name : name + ": " + setting_name(grid, *best), *best,
-                      table);
-    }
+  TableWriter table(c);
+  for (const ShortRow& row : rows_to_show(c, is_run ? std::max(few, kMostOfRun) : few, earlier)) {
+    if (is_one_setting) break;
+    const bool is_listed = !row.has(Role::unlisted);
+    table.add(is_listed ? name_in_table(c, row.at)
+                        : shortened_name(c, row.at, robustness_of(c).unlisted()->setting),
+              row, is_listed && !is_run && row.at.index == c.choice.best->index);
   }
-  std::string heading = is_one_setting   ? "condition"
-                        : follows_choice ? "setting, under all conditions"
-                                         : "condition, and its best setting";
-  if (shown < grid.conditions.size())
-    heading += " (" + std::to_string(shown) + " of " + plural(grid.conditions.size(), "condition") +
-               " shown)";
-  table.columns.front().replace(0, table.columns.front().find('\n'), heading);
-}
-
-}  // namespace
-
-PageTable on_single_lines(const PageTable& table, std::size_t width) {
-  PageTable out = table;
-  const auto fits = [&] {
-    std::size_t total = 0;
-    for (std::size_t i = 0; i < out.columns.size(); ++i) {
-      const std::string& heading = out.columns[i];
-      const std::size_t first = std::min(heading.find('\n'), heading.size());
-      std::size_t widest = i == 0 ? 0 : std::max(first + 1, heading.size() - first) - 1;
-      for (const auto& row : out.rows) widest = std::max(widest, layout::width_of(row[i]));
-      total += widest + 2;
-    }
-    return total <= width;
-  };
-  if (fits()) return out;
-  std::replace(out.columns.begin(), out.columns.end(), kMessagesHeading, kBriefHeading);
-  for (const char* heading : {kBytesHeading, kBriefHeading}) {
-    const auto at = std::ranges::find(out.columns, heading) - out.columns.begin();
-    if (fits() || at == std::ssize(out.columns)) continue;
-    out.columns.erase(out.columns.begin() + at);
-    for (auto& row : out.rows) row.erase(row.begin() + at);
+  if (!c.by_condition.empty()) {
+    table.add_conditions(is_one_setting);
+  } else if (const std::string untried = name_of_untried(c); !untried.empty()) {
+    table.add_cells({untried, "not tried"}, "now");
   }
-  return fits() ? out : table;
-}
-
-PageTable short_table(const Conclusion& c, std::size_t few, std::size_t most) {
-  const Grid& grid = c.grid;
-  const bool is_single = c.choice.settings == 1, is_run = facts_about(grid).is_run;
-  const bool are_few = is_run || grid.points.size() <= few;
-  PageTable table;
-  table.columns = {"setting", time_heading(grid, "\n"),
-                   alarm_word(grid) + "s\nof " + rate_unit(grid)};
-  if (has_two_states(grid)) {
-    table.columns[1] = "detection (" + percentile_name(grid) + ")\nof " + grid.time_state;
-    table.columns[2] = alarm_word(grid) + "s\nof " + grid.state;
-  }
-  if (c.asked.survives) table.columns.emplace_back("survives\npauses of");
-  if (!c.input.source.replayed) table.columns.emplace_back(kMessagesHeading);
-  if (compares_protocols(grid)) table.columns.emplace_back(kBytesHeading);
-  if (!c.asked.limits.empty()) table.columns.emplace_back("targets");
-  if (!c.by_condition.empty()) add_conditions(c, most, table);
-  if (!c.by_condition.empty() || is_single || !c.choice.best) return table;
-  constexpr std::size_t kChoiceAndNeighbours = 3;
-  const std::string untried = most > kChoiceAndNeighbours ? name_of_untried(c) : "";
-  for (const GridPoint& point : settings_to_list(c, are_few, most - (untried.empty() ? 0 : 1))) {
-    if (point.index == c.choice.best->index && !is_run) table.marked = {table.rows.size()};
-    add_setting_row(c, name_in_table(c, point), point, table);
-  }
-  if (!untried.empty())
-    table.rows.emplace_back(std::vector<std::string>{untried + ", now", "not tried"})
-        .resize(table.columns.size());
-  return table;
+  return table.take();
 }
 
 }  // namespace flatline::report

@@ -1,78 +1,54 @@
-// Words the conclusion of a sweep: the headline, the figures of the choice, and the alternatives.
+// Words the answer of a sweep: the headline, the rule that chose, and the figures of the choice.
 
 #include "report/text/conclusion_words.hpp"
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/conclusion_notes.hpp"
-#include "report/text/contender_words.hpp"
 #include "report/text/doubt_words.hpp"
 #include "report/text/fleet_words.hpp"
-#include "report/text/next_step.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/robustness_words.hpp"
 #include "report/text/run_words.hpp"
-#include "report/text/setting_comparison.hpp"
 
 namespace flatline::report {
 namespace {
 
 class ConclusionWriter {
  public:
-  explicit ConclusionWriter(const Conclusion& c) : c_(c), grid_(c.grid), choice_(c.choice) {}
+  explicit ConclusionWriter(const Conclusion& c)
+      : c_(c), grid_(c.grid), choice_(c.choice), rows_(shortlist_of(c)) {}
 
-  ConclusionWords words() {
+  // `has_rows`: the words follow a table of all rows, which has the figures.
+  ConclusionWords words(bool has_rows) {
     if (choice_.best && !never_fails_over()) {
       add_headline(*choice_.best);
-      add_figures(*choice_.best);
-      add_robustness();
-      add_alternatives(*choice_.best);
-      add_rule();
-      if (std::string text = next_step(c_); !text.empty())
-        out_.grounds.insert(out_.grounds.begin() + (has_rule() ? 1 : 0),
-                            {Priority::essential, std::move(text)});
+      add_answer(*choice_.best, has_rows);
+      add_room(c_, rows_, out_);
+      out_.step = step_sentence(c_);
     } else {
       explain_lack_of_choice();
     }
-    out_.doubts = format_doubts(c_);
-    for (Remark& caution : cautions_of(c_)) out_.grounds.push_back(std::move(caution));
+    out_.answer.add(exit_code_sentence(c_));
+    // The table has room for one time and one rate, and names no state.
+    const bool shows_limits =
+        has_table(c_) && !has_rows && c_.asked.limits.size() <= 2 &&
+        std::ranges::count_if(c_.asked.limits, &Limit::is_rate) <= 1 &&
+        std::ranges::count_if(c_.asked.limits, std::not_fn(&Limit::is_rate)) <= 1;
+    if (!c_.asked.limits.empty())
+      (shows_limits || (has_rows && is_proved(choice_)) ? out_.details : out_.answer)
+          .add(asked_words());
+    add_notes(c_, out_);
     out_.facts = facts_of(c_);
     return std::move(out_);
-  }
-
-  std::string verdict() {
-    std::vector<std::string> parts;
-    if (!choice_.best || never_fails_over()) {
-      explain_lack_of_choice();
-      parts = {out_.headline + ".", out_.answer.empty() ? "" : out_.answer.front().text};
-    } else if (choice_.ground == Ground::met) {
-      parts = {lost_majority(),
-               format_meeting(*choice_.best),
-               headroom_sentence(robustness_of(c_), !is_single()),
-               failing_group(robustness_of(c_)),
-               outlasting_sentences(c_),
-               undecided_rivals(c_)};
-    } else {
-      const GridPoint& best = *choice_.best;
-      parts = {headline(best) + ".", is_single() ? "" : "The nearest is " + name(best) + ".",
-               format_miss(best.apart), outlasting_sentences(c_), next_step(c_)};
-    }
-    if (c_.input.source.earlier && !c_.input.facts && !c_.input.source.one_offs.empty() &&
-        !grid_.is_estimated)
-      parts.emplace_back("The rows of this older folder still count one-off faults.");
-    if (choice_.best) parts.push_back(never_trusted_sentence(c_));
-    parts.push_back(two_holders_sentence(c_));
-    parts.push_back(deadline_tie_remark(c_).text);
-    parts.push_back(exit_code_sentence(c_));
-    std::string out;
-    for (const std::string& part : parts) out += (out.empty() || part.empty() ? "" : " ") + part;
-    return out;
   }
 
   std::string opening() {
@@ -100,9 +76,18 @@ class ConclusionWriter {
   void add_headline(const GridPoint& best) {
     out_.headline = headline(best);
     const std::string too_short = " " + basis() + " is too short to choose";
-    if (is_too_short(c_))
+    if (is_beyond_record(grid_, c_.asked, choice_)) {
+      out_.headline = recommendation(best);
+    } else if (const auto& value = robustness_of(c_).unlisted(); value && !is_proved(choice_)) {
+      out_.headline =
+          std::string("No listed setting ") +
+          (choice_.ground == Ground::nearest ? "meets" : "is proved to meet") +
+          (c_.asked.limits.empty() ? " the limit of " + one_a_month() : " the targets") + ", but " +
+          value->setting + " does";
+    } else if (is_too_short(c_)) {
       out_.headline = c_.asked.limits.empty() ? "The" + too_short + " a setting"
                                               : out_.headline + ": the" + too_short;
+    }
     if (lists_settings()) out_.headline = run_headline(c_).value_or(out_.headline);
     if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
       out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
@@ -117,12 +102,6 @@ class ConclusionWriter {
   [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
   // A run shows its settings side by side, and recommends none.
   [[nodiscard]] bool lists_settings() const { return facts_about(grid_).is_run && !is_single(); }
-
-  // Whether a sentence says how the choice was made.
-  [[nodiscard]] bool has_rule() const {
-    return !c_.asked.limits.empty() ||
-           (!is_single() && !lists_settings() && choice_.best && choice_.best->time.has_mean());
-  }
 
   // "Send every 250 ms, with a timeout of 5 s"
   [[nodiscard]] std::string recommendation(const GridPoint& point) const {
@@ -150,33 +129,6 @@ class ConclusionWriter {
       return every.empty() ? "Use " + with : every + ", with " + with;
     return (every.empty() ? "Use " : every + ", and use ") + detector_said(detector) +
            (with.empty() ? "" : " with " + with);
-  }
-
-  [[nodiscard]] std::string format_meeting(const GridPoint& best) const {
-    const std::string always = has_conditions() ? " under every condition" : "";
-    if (is_single())
-      return "The targets are met" + always +
-             (best.has_two_states ? ", but in different states." : ".");
-    if (lists_settings()) return run_headline(c_).value_or("") + ".";
-    std::string out = readable_count(static_cast<double>(choice_.meeting)) + " of " +
-                      plural(choice_.settings, "setting") +
-                      (choice_.meeting == 1 ? " meets" : " meet") + " the targets" + always +
-                      ". The choice is " + name(best) + ".";
-    if (std::isfinite(best.time.mean))
-      out += " " + capitalised(in_state(best, grid_.time_state) + "it " + format_time(best) + ".");
-    return out;
-  }
-
-  [[nodiscard]] std::string format_miss(const Fit& fit) const {
-    const Limit& limit = c_.asked.limits[fit.limit];
-    if (fit.standing != Standing::missed || !std::isfinite(fit.excess)) return "";
-    const double unit = limit.measure == Measure::alarms_of_cluster ? kOnceAWeek : kOnceAMonth;
-    const double value = fit.excess * limit.most;
-    return "Asked: " + limit_words(grid_, limit) + ". Measured: " +
-           (!limit.is_rate()    ? readable_time(value)
-            : grid_.is_per_hour ? rate_figure(grid_.is_per_hour, {value * unit})
-                                : times_said(value * unit)) +
-           ".";
   }
 
   [[nodiscard]] std::string headline(const GridPoint& best) const {
@@ -233,10 +185,16 @@ class ConclusionWriter {
                             : grid_.is_of_cluster ? "some healthy node of the cluster is " + fate
                             : point.is_of_pair    ? "one monitor calls a given healthy node dead "
                                                   : "a healthy node is " + fate;
+    // An interval is rounded outwards, but like a time never beyond a limit that it meets.
+    constexpr double kRounding = 0.98;
+    Estimate rate = point.rate;
+    if (const double most = rate_limit(grid_, c_.asked);
+        rate.hi <= most && rate.mean < kRounding * most)
+      rate.hi = std::min(rate.hi, kRounding * most);
     const std::string claim =
         in_state(point, grid_.state) +
         (grid_.is_of_cluster && is_fleet(c_) ? format_fleet_rate(grid_, point)
-                                             : who + rate_phrase(grid_.is_per_hour, point.rate)) +
+                                             : who + rate_phrase(grid_.is_per_hour, rate)) +
         ".";
     if (point.rate.has_mean() || point.is_estimated) return capitalised(claim);
     return (point.tripped == 0 ? "No" : "Apart from " + format_trips(grid_, point) + ", no") + " " +
@@ -249,7 +207,10 @@ class ConclusionWriter {
   [[nodiscard]] std::string introduction(const GridPoint& best) const {
     const Ground ground = choice_.ground;
     if (is_single()) return "Setting: " + name(best) + ".";
-    if (lists_settings()) return "In detail: " + name(best) + ".";
+    if (lists_settings()) return "The rest is about " + name(best) + ".";
+    if (is_beyond_record(grid_, c_.asked, choice_)) return "";
+    if (robustness_of(c_).unlisted() && !is_proved(choice_))
+      return "The nearest listed one is " + name(best) + ".";
     if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest)
       return "The nearest is " + name(best) + ".";
     if (is_too_short(c_)) return seemingly_quiet(best) + ".";
@@ -258,91 +219,56 @@ class ConclusionWriter {
     return "";
   }
 
-  void add_figures(const GridPoint& best) {
-    std::string text = introduction(best);
-    if (!text.empty()) text += " ";
-    constexpr double kNotable = 0.01;
-    if (best.no_leader_share > kNotable)
-      text += "Nobody leads for " + plain_number(in_digits(100.0 * best.no_leader_share, 2)) +
-              " % of the run. ";
-    if (!lost_majority().empty()) text = lost_majority() + " " + text;
-    if (!best.time.has_mean()) {
-      if (!c_.asked.limits.empty()) text += "The run cannot tell its detection time. ";
-    } else if (std::isinf(best.time.mean)) {
-      text += "It never detects some crashes. ";
-    } else if (!is_single() || !c_.asked.limits.empty()) {
-      text += capitalised(
-          (lost_majority().empty() || consequence_in(grid_, grid_.time_state).result == nullptr
-               ? ""
-               : "apart from those crashes, ") +
-          in_state(best, grid_.time_state) + "it " + format_time(best) + ". ");
-    }
-    // A single setting has no table.
+  [[nodiscard]] std::string time_sentence(const GridPoint& best) const {
+    if (!best.time.has_mean())
+      return c_.asked.limits.empty() ? "" : "The run cannot tell its detection time.";
+    if (std::isinf(best.time.mean)) return "It never detects some crashes.";
+    if (is_single() && c_.asked.limits.empty()) return "";  // The headline has it.
+    const bool has_others =
+        !lost_majority().empty() && consequence_in(grid_, grid_.time_state).result != nullptr;
+    return capitalised((has_others ? "apart from those crashes, " : "") +
+                       in_state(best, grid_.time_state) + "it " + format_time(best) + ".");
+  }
+
+  void add_answer(const GridPoint& best, bool has_rows) {
+    Sentences& answer = out_.answer;
+    Sentences& figures = has_table(c_) || has_rows ? out_.figures : answer;
+    answer.add(lost_majority());
+    // The cautions of a run are those of one of its settings, so that is always named.
+    answer.add(introduction(best));
+    // A table has no intervals, so the answer shows the one that leaves the verdict open.
+    const bool is_open = choice_.ground == Ground::open && !robustness_of(c_).unlisted();
+    const bool is_rate = is_open && c_.asked.limits[best.apart.limit].is_rate();
+    const bool lacks_time = !std::isfinite(best.time.mean) && !lists_settings();
+    ((is_open && !is_rate) || lacks_time ? answer : figures).add(time_sentence(best));
     if (is_single() && !has_conditions() && c_.asked.survives)
-      text += "It survives a pause of " + c_.asked.survives(best.cell) + ". ";
-    text += format_alarms(best);
-    out_.figures_end = text.size();
-    if (const std::string note = average_note(c_); !note.empty()) text += " " + note;
-    if (!is_fleet(c_) && best.messages > 0 && is_single())
-      text += " All nodes together send " + messages_cell(best) +
-              (messages_cell(best) == "1" ? " message" : " messages") + " a second.";
-    if (is_fleet(c_)) text += fleet_figures(c_, best);
-    out_.answer.push_back({Priority::essential, text});
+      figures.add("It survives a pause of " + c_.asked.survives(best.cell) + ".");
+    (is_rate || is_too_short(c_) ? answer : figures).add(format_alarms(best));
     if (has_conditions())
-      out_.answer.back().text += " These are its worst figures under " +
-                                 plural(grid_.conditions.size(), "condition") + ".";
-    if (const std::string lost = lost_heartbeats_sentence(robustness_of(c_)); !lost.empty())
-      out_.answer.back().text += " " + lost;
-  }
-
-  void add_robustness() {
+      figures.add("These are its worst figures under " +
+                  plural(grid_.conditions.size(), "condition") + ".");
+    figures.add(traffic_sentence(c_, best));
     const Robustness& found = robustness_of(c_);
-    const auto add = [&](Priority priority, std::string text) {
-      if (!text.empty()) out_.answer.push_back({priority, std::move(text)});
-    };
-    const std::string headroom = headroom_sentence(found, !is_single());
-    if (found.headroom) add(Priority::essential, headroom);
-    add(Priority::essential, outlasting_sentences(c_));
-    // Only the margins show that a choice is fragile, and a terminal has printed the rest by then.
-    if (!found.headroom) add(Priority::essential, headroom);
-    add(Priority::important, undecided_rivals(c_));
-    add(Priority::important, incident_sentence(found));
-    add(found.tie && found.tie->is_of_choice ? Priority::important : Priority::useful,
-        tie_sentence(found));
+    (found.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
+        .add(lost_heartbeats_sentence(found));
+    if (!is_single() && !lists_settings() && best.time.has_mean()) answer.add(rule(best));
+    const std::string group = choice_.ground == Ground::met ? failing_group(found) : "";
+    answer.add(group);
+    if (group.empty() && is_proved(choice_) && !is_single()) answer.add(may_stay(best));
+    if (c_.asked.limits.empty() && !is_single() && !lists_settings())
+      (is_proved(choice_) ? out_.answer : out_.details)
+          .add("Set your own targets with --within and --at-most.");
   }
 
-  void add_alternatives(const GridPoint& best) {
-    const Priority priority = Priority::useful;
-    if (!lists_settings()) {
-      for (Remark& remark : contender_remarks(c_)) out_.answer.push_back(std::move(remark));
-      if (const auto& other = robustness_of(c_).without_headroom)
-        out_.answer.push_back({priority, "Without headroom, the choice is " + name(*other) + "."});
-    }
-    // With headroom, other settings that only meet the targets are no alternative.
-    const bool is_acceptable = choice_.ground != Ground::nearest &&
-                               choice_.ground != Ground::too_noisy && !c_.asked.preferred &&
-                               !lists_settings();
-    if (const auto& next = choice_.cheaper ? choice_.cheaper : choice_.second;
-        next && is_acceptable && best.time.has_mean()) {
-      out_.answer.push_back(
-          {priority, "Next best: " + name(*next) + ". " + gain_and_price(c_, *next, best)});
-    }
-    if (const auto& next = choice_.runner_up;
-        next && is_acceptable && next->time.has_mean() &&
-        (next->apart.standing != Standing::undecided || undecided_rivals(c_).empty())) {
-      const char* verdict = c_.asked.limits.empty() ? ""
-                            : next->apart.standing == Standing::missed
-                                ? ", which misses the targets"
-                                : ", which may miss the targets";
-      out_.answer.push_back({priority, "Next best: " + name(*next) + verdict + ". " +
-                                           gain_and_price(c_, *next, best)});
-    }
-    if (best.cause_share > 0) {
-      const std::string cause = cause_in_words(grid_.table.causes[best.cause]);
-      out_.grounds.push_back({is_single() ? Priority::useful : Priority::page_only,
-                              "The main cause of its " + alarm_word(grid_) + "s: " + cause + " (" +
-                                  readable_percent(best.cause_share) + ")."});
-    }
+  [[nodiscard]] std::string may_stay(const GridPoint& best) const {
+    const ShortRow* const now = row_with(rows_, Role::now);
+    if (now == &rows_.front()) return "It is your current setting, which may stay.";
+    if (now == nullptr || proved_among(c_.asked, {&now->at}).empty() ||
+        now->at.counted.standing > best.counted.standing || (best.outlasts && !now->at.outlasts))
+      return "";
+    const std::map<std::int64_t, bool>& tried = robustness_of(c_).has_headroom;
+    if (c_.asked.preferred && !(tried.contains(now->at.cell) && tried.at(now->at.cell))) return "";
+    return "Your current setting does too, so it may stay.";
   }
 
   [[nodiscard]] std::string asked_words() const {
@@ -351,58 +277,32 @@ class ConclusionWriter {
     return "Asked: " + joined(limits, ", and ") + ".";
   }
 
-  void add_rule() {
-    if (lists_settings()) {
-      if (!c_.asked.limits.empty())
-        out_.grounds.insert(out_.grounds.begin(), {Priority::essential, asked_words()});
-      return;
-    }
-    if (c_.asked.preferred) {
-      out_.grounds.insert(
-          out_.grounds.begin(),
-          {Priority::essential,
-           c_.asked.limits.empty()
-               ? "Without --within and --at-most, the target is " + one_a_month() + "."
-               : asked_words()});
-      return;
-    }
-    const std::string simpler =
-        choice_.is_simpler ? " No other detector is more than 10 % faster." : "";
-    const std::string tie = format_tie(c_);
-    const std::string fastest = choice_.is_simpler ? "the fastest fixed timeout"
-                                : tie.empty()      ? "the fastest"
-                                                   : tie;
-    const std::string of_quietest =
-        "those with about the fewest " + alarm_word(grid_) + "s, this is " + fastest + ".";
-    if (!c_.asked.limits.empty()) {
-      std::string text = asked_words();
-      if (choice_.ground == Ground::met && choice_.meeting > 1) {
-        text += " " + readable_count(static_cast<double>(choice_.meeting)) + " of " +
-                plural(choice_.settings, "setting") + " meet that" +
-                (std::isnan(rate_limit(grid_, c_.asked)) ? ". Among " + of_quietest
-                                                         : "; this is " + fastest + ".");
-      } else if (choice_.ground == Ground::met && !is_single()) {
-        text += " Only this one of " + plural(choice_.settings, "setting") + " surely meets that.";
-      } else if (choice_.ground != Ground::met &&
-                 std::any_of(grid_.points.begin(), grid_.points.end(), is_met)) {
-        text += " Some settings meet that under some conditions.";
-      }
-      out_.grounds.insert(out_.grounds.begin(), {Priority::essential, text + simpler});
-      return;
-    }
-    if (!has_rule()) return;
-    const std::string how = " Set your own targets with --within and --at-most.";
-    std::string text = "Among the settings that surely make at most " + one_a_month() +
-                       ", this is " + fastest + "." + simpler + how;
-    if (choice_.ground == Ground::seems_quiet)
-      text = "The " + basis() + (is_too_short(c_) ? " cannot" : " is too short to") +
-             " prove that any setting makes at most " + one_a_month() + "." +
-             (tie.empty() ? "" : " This one is " + tie + ".");
-    if (choice_.ground == Ground::quietest)
-      text = "No setting stayed below " + one_a_month() + ". Among " + of_quietest + how;
+  [[nodiscard]] std::string rule(const GridPoint& best) const {
+    if (is_beyond_record(grid_, c_.asked, choice_)) return rule_beyond_record(c_);
     if (choice_.ground == Ground::too_noisy)
-      text = "Try longer timeouts. flatline explain causes shows what to cure.";
-    out_.grounds.insert(out_.grounds.begin(), {Priority::important, text});
+      return "Try longer timeouts. flatline explain causes shows what to cure.";
+    if (robustness_of(c_).unlisted() && !is_proved(choice_)) return "";
+    if (choice_.ground == Ground::seems_quiet)
+      return "The " + basis() + (is_too_short(c_) ? " cannot" : " is too short to") +
+             " prove that any setting makes at most " + one_a_month() + ".";
+    if (choice_.ground == Ground::quietest) return "No setting stayed below " + one_a_month() + ".";
+    if (!is_proved(choice_)) return "";
+    const std::optional<Headroom>& headroom = robustness_of(c_).headroom;
+    const std::string meets =
+        (c_.asked.limits.empty() ? "surely makes at most " + one_a_month() : "meets your targets") +
+        (has_conditions() ? " under every condition" : "");
+    if (choice_.meeting == 1) return "That is the only listed setting that surely " + meets + ".";
+    if (headroom && headroom->is_short())
+      return "No listed setting that " + meets + " has more headroom.";
+    const std::string which =
+        "listed setting that " + meets + (c_.asked.preferred ? " with headroom" : "");
+    if (is_quietest_unknown(c_) && !best.is_estimated)
+      return "That is the fastest " + which + " and had no " + alarm_word(grid_) + ".";
+    if (rule_of(c_) == Preference::fast && !c_.asked.preferred &&
+        (choice_.faster || choice_.is_simpler))
+      return "No " + which + " is clearly faster.";
+    return "That is the " + std::string(name_of(static_cast<Role>(rule_of(c_)))) + " " + which +
+           ".";
   }
 
   void explain_lack_of_choice() {
@@ -412,20 +312,19 @@ class ConclusionWriter {
                std::ranges::any_of(grid_.points, &GridPoint::never_trusts) && !choice_.best) {
       out_.headline = is_single() ? "The setting cannot work" : "None of these settings can work";
       if (has_conditions()) out_.headline += " under every condition";
-      out_.answer.push_back({Priority::essential, never_trusted_sentence(c_)});
+      out_.answer.add(never_trusted_sentence(c_));
     } else if (never_fails_over()) {
       out_.headline = is_single() ? "No failover happens" : "No failover happens with any setting";
-      out_.answer.push_back(
-          {Priority::essential, lost_majority().empty()
-                                    ? "No crashed node was replaced while it was down. flatline "
-                                      "timeline shows how far the others got."
-                                    : lost_majority()});
+      out_.answer.add(lost_majority().empty()
+                          ? "No crashed node was replaced while it was down. flatline "
+                            "timeline shows how far the others got."
+                          : lost_majority());
     } else if (choice_.settings == 0) {
       out_.headline = "No setting was tried under every condition";
       if (!c_.asked.limits.empty())
-        out_.answer.push_back({Priority::essential,
-                               "So the exit code is 10. It needs one setting that meets the "
-                               "targets under all of them."});
+        out_.answer.add(
+            "So the exit code is 10. It needs one setting that meets the "
+            "targets under all of them.");
     } else if (const Limit* limit = limit_without_state(grid_, c_.asked)) {
       const std::string& state = limit->state;
       out_.headline = "No setting has the state " + state + ", which a target judges";
@@ -433,34 +332,78 @@ class ConclusionWriter {
                                : state == "first" || state == "majority" || state == "all"
                                    ? "several monitors"
                                    : "another way to watch";
-      out_.answer.push_back({Priority::essential, "That state needs " + std::string(cure) +
-                                                      ". These results have only " +
-                                                      joined(grid_.table.states, " and ") + "."});
+      out_.answer.add("That state needs " + std::string(cure) + ". These results have only " +
+                      joined(grid_.table.states, " and ") + ".");
     } else {
       out_.headline = is_single() ? "The setting suspects healthy nodes all the time"
                                   : "Every setting suspects healthy nodes all the time";
       if (has_conditions()) out_.headline += " under some condition";
-      out_.answer.push_back({Priority::essential, "That is more than one " + alarm_word(grid_) +
-                                                      " in ten heartbeats, or suspicion "
-                                                      "most of the time. Try longer timeouts."});
+      out_.answer.add("That is more than one " + alarm_word(grid_) +
+                      " in ten heartbeats, or suspicion "
+                      "most of the time. Try longer timeouts.");
       if (grid_.trips.size() > 1)
-        out_.answer.back().text +=
-            " A one-off fault has this effect too, if it fills most of the run or if nodes stay "
-            "suspected after it.";
+        out_.answer.add(
+            "A one-off fault has this effect too, if it fills most of the run or if nodes stay "
+            "suspected after it.");
     }
-    if (!c_.asked.limits.empty()) out_.grounds.push_back({Priority::essential, asked_words()});
   }
 
   const Conclusion& c_;
   const Grid& grid_;
   const Choice& choice_;
+  Shortlist rows_;
   ConclusionWords out_;
 };
 
 }  // namespace
 
+void Sentences::add(std::string sentence) {
+  if (!sentence.empty()) all.push_back(std::move(sentence));
+}
+
+std::string Sentences::text() const {
+  std::string out;
+  for (const std::string& sentence : all) out += (out.empty() ? "" : " ") + sentence;
+  return out;
+}
+
 std::string verdict_sentences(const Conclusion& conclusion) {
-  return ConclusionWriter(conclusion).verdict();
+  const ConclusionWords words = ConclusionWriter(conclusion).words(true);
+  const Choice& choice = conclusion.choice;
+  Sentences all;
+  if (choice.ground == Ground::met && choice.settings > 1 && !facts_about(conclusion.grid).is_run)
+    all.add(std::to_string(choice.meeting) + " of " + plural(choice.settings, "setting") +
+            (choice.meeting == 1 ? " meets" : " meet") + " the targets.");
+  all.add(words.headline + ".");
+  for (const Sentences* place : {&words.answer, &words.room, &words.cautions})
+    all.add(place->text());
+  all.add(words.step);
+  return all.text();
+}
+
+std::string earlier_sentences(const Conclusion& c, const Earlier& earlier) {
+  Sentences out;
+  out.add(earlier.changes);
+  if (earlier.choice.empty()) return out.text();
+  const std::string choice = std::string("Your last ") +
+                             (earlier.was_proved ? "choice, " : "nearest setting, ") +
+                             earlier.choice + ", ";
+  if (!earlier.here) {
+    out.add(choice + "is not in this grid.");
+    return out.text();
+  }
+  const GridPoint& here = *earlier.here;
+  const bool holds = standing_in(c, here) == Standing::met;
+  const bool fails = standing_in(c, here) == Standing::missed;
+  if (!earlier.was_proved) {
+    out.add(choice + (holds ? "holds now." : fails ? "does not hold." : "is not proved."));
+  } else {
+    out.add(choice + (!holds ? (fails ? "no longer holds." : "is no longer proved.")
+                      : robustness_of(c).lacks_headroom(here.cell)
+                          ? "still holds, but lacks the headroom."
+                          : "still holds."));
+  }
+  return out.text();
 }
 
 std::string opening_sentences(const Conclusion& conclusion) {
@@ -468,7 +411,7 @@ std::string opening_sentences(const Conclusion& conclusion) {
 }
 
 ConclusionWords words_of(const Conclusion& conclusion) {
-  return ConclusionWriter(conclusion).words();
+  return ConclusionWriter(conclusion).words(false);
 }
 
 }  // namespace flatline::report

@@ -1,7 +1,7 @@
 #pragma once
-// Phrases the recommended setting, its reasons and its caveats, for HTML and the terminal alike.
+// Phrases a conclusion as a form with fixed places, for HTML and the terminal alike.
 
-#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,23 +11,26 @@
 
 namespace flatline::report {
 
-/// When the screen is too short, remarks of the later priorities are dropped first.
-enum class Priority : std::uint8_t { essential, important, useful, page_only };
+/// Whole sentences, which make one paragraph.
+struct Sentences {
+  std::vector<std::string> all;
 
-struct Remark {
-  Priority priority = Priority::essential;
-  std::string text;
-  std::string command = {};  ///< Follows the text, and is not broken like a sentence.
+  /// An empty sentence adds nothing.
+  void add(std::string sentence);
+  [[nodiscard]] std::string text() const;
 };
 
+/// The table stands between `room` and `cautions`.
 struct ConclusionWords {
-  std::string headline;            ///< Without a full stop.
-  std::vector<Remark> answer;      ///< The figures of the choice, and the alternatives.
-  std::vector<Remark> grounds;     ///< The rule of the choice, cautions and advice.
-  std::vector<Remark> doubts;      ///< What the choice rests on, and what the grid leaves open.
+  std::string headline;  ///< Without a full stop.
+  Sentences answer;      ///< The rule that chose, and a surprising exit code.
+  Sentences room;        ///< How much worse the faults may be.
+  Sentences cautions;    ///< They change what the figures mean.
+  std::string step;      ///< Ends with the options of Robustness::next, if there are any.
+  // Only the page and --why have the rest.
+  Sentences figures;  ///< Of the choice, with their intervals, if the table has them too.
+  Sentences details;
   std::vector<std::string> facts;  ///< "52 settings", "21 nodes"
-  /// Where the detection time and the rate end in the first remark of `answer`.
-  std::size_t figures_end = std::string::npos;
 };
 
 ConclusionWords words_of(const Conclusion& conclusion);
@@ -38,12 +41,38 @@ std::string opening_sentences(const Conclusion& conclusion);
 /// The few sentences below a table of all rows. REQUIRES: there are targets.
 std::string verdict_sentences(const Conclusion& conclusion);
 
-/// The best trade-offs, the best setting of each contender, and that under each condition. It has
-/// no rows for a single setting, and lists all settings if there are at most `few`. Rows beyond
-/// `most` are left out, but never that of a contender or a condition.
-PageTable short_table(const Conclusion& conclusion, std::size_t few, std::size_t most = SIZE_MAX);
+/// The last sweep of a scenario that has changed since. No file of a folder may depend on it.
+struct Earlier {
+  std::string changes;            ///< A sentence. Empty if nothing can be named.
+  std::string choice;             ///< Its name. Empty if that sweep had none.
+  std::optional<GridPoint> here;  ///< The same setting in the new grid.
+  bool was_proved = false;
+};
 
-/// Narrows or drops the columns of traffic, if each row of a short table then fits on one line.
+/// What has changed, and whether the earlier choice meets the targets of the conclusion.
+std::string earlier_sentences(const Conclusion& conclusion, const Earlier& earlier);
+
+/// A single setting has sentences instead of a table.
+bool has_table(const Conclusion& conclusion);
+
+/// The limits, the shortlist, and the best setting under each condition. It lists all settings if
+/// there are at most `few`.
+PageTable short_table(const Conclusion& conclusion, std::size_t few,
+                      const std::optional<Earlier>& earlier = {});
+std::string name_in_table(const Conclusion& conclusion, const GridPoint& point);
+/// "met", "missed", "no headroom"
+std::string verdict_word(const Conclusion& conclusion, const GridPoint& point);
+
+/// Narrows the columns of traffic, if a row of a short table does not fit on one line.
 PageTable on_single_lines(const PageTable& table, std::size_t width);
+
+/// summary_text(), after what has changed since an `earlier` sweep.
+std::string screen_text(const Conclusion& conclusion, std::size_t width,
+                        const std::optional<Earlier>& earlier);
+/// The first lines of that, as far as the curves and the margins cannot change them.
+std::string screen_lead(const Conclusion& conclusion, std::size_t width,
+                        const std::optional<Earlier>& earlier);
+/// What --why adds.
+std::string details_text(const Conclusion& conclusion, std::size_t width);
 
 }  // namespace flatline::report

@@ -1,19 +1,18 @@
-// Warns that the faults of a sweep are guesses, and that its grid has gaps.
-
 #include "report/text/doubt_words.hpp"
 
 #include <algorithm>
 #include <cmath>
 
+#include "flatline/base/plain_math.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
+#include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/next_step.hpp"
 #include "report/text/robustness_words.hpp"
 
 namespace flatline::report {
@@ -38,55 +37,37 @@ std::string with_verb(const Margin& margin) {
          format_worse(margin);
 }
 
-// Names the two tightest margins.
-std::string format_margins(const Conclusion& c) {
-  std::vector<Margin> found;
-  double sure = HUGE_VAL;  // All margins that were not found are at least as wide.
+// Names the tightest margins, at most so many.
+std::string format_margins(const Conclusion& c, std::size_t most) {
+  std::vector<std::string> found;
+  double widest = 1, sure = HUGE_VAL;  // All margins that were not found are at least as wide.
   for (const Margin& margin : c.doubts.margins) {
-    if (margin.end == Margin::End::found) {
-      found.push_back(margin);
-    } else {
+    if (margin.end != Margin::End::found) {
       sure = std::min(sure, margin.factor);
+    } else if (found.size() < most) {
+      found.push_back(with_verb(margin));
+      widest = margin.factor;
     }
   }
   if (c.doubts.margins.empty()) return "";
   const std::vector<std::string>& unchanged = robustness_of(c).without_margin;
   const std::string unknown = unchanged.empty() ? "." : ": " + format_unchanged(unchanged) + ".";
-  const bool has_only_times =
-      !c.asked.limits.empty() && std::ranges::none_of(c.asked.limits, &Limit::is_rate);
-  const std::string holds =
-      has_only_times               ? "No target limits false alarms. The detection time holds "
-      : c.choice.settings == 1     ? "The setting holds "
-      : facts_about(c.grid).is_run ? name_in_sentence(c.grid, *c.choice.best) + " holds "
-                                   : "The choice holds ";
-  const Margin& first = found.empty() ? c.doubts.margins.front() : found.front();
+  const std::string holds = std::isnan(quiet_limit(c.grid, c.asked))
+                                ? "No target limits " + alarm_word(c.grid) + "s. The time holds "
+                                : "It holds ";
+  const Margin& first = c.doubts.margins.front();
   if (found.empty() && (first.factor <= 1 || first.end == Margin::End::beyond))
     return sure > 1 ? holds + "even if any one fault or loss is " + format_number(sure) +
                           " times as bad."
                     : "How much worse faults and loss may be is not fully known" + unknown;
-  std::string text = holds + (found.empty() ? "at least until " : "until ") + with_verb(first);
-  if (found.size() > 1)
-    text += ", or " +
-            (found[1].trouble == first.trouble ? format_worse(found[1]) : with_verb(found[1]));
-  const double widest = found.size() > 1 ? found[1].factor : first.factor;
-  return text +
-         (sure < widest ? ". A smaller change of another fault may break it too" + unknown : ".");
-}
-
-Remark between_remark(const Conclusion& c, const Between& between) {
-  const std::optional<Headroom>& headroom = robustness_of(c).headroom;
-  std::string options;
-  for (const std::string& one : between.set)
-    options += (options.empty() ? "--set " : " --set ") + for_shell(one);
-  return {Priority::essential,
-          std::string("A value that you did not list ") +
-              (c.asked.limits.empty() ? "is quiet enough" : "meets the targets") +
-              (headroom && headroom->has_faults && headroom->factor > 1 ? " with the same headroom"
-                                                                        : "") +
-              (is_proved(c.choice) ? ", and takes only " : ", and takes ") +
-              format_detection_time(between.time_s, time_limit(c.grid, c.asked)) + " (" +
-              between.setting + "). Add it to the grid, or use flatline run with:",
-          options};
+  if (found.empty()) widest = first.factor;
+  // A tight margin is a warning by itself. A wide one must not pass for that of all faults.
+  const bool is_tight = !found.empty() && widest < kUsualHeadroom;
+  return holds +
+         (found.empty() ? "at least until " + with_verb(first)
+                        : (is_tight ? "only until " : "until ") + joined(found, ", or ")) +
+         (sure < widest && (!is_tight || most > 1) ? ". Another fault may leave less room" + unknown
+                                                   : ".");
 }
 
 std::string format_gap(const Grid& grid, const GridGap& gap) {
@@ -112,48 +93,104 @@ std::string times_as(const Margin& margin) {
                                                     : " as high");
 }
 
-std::vector<Remark> format_doubts(const Conclusion& c) {
-  std::vector<Remark> out;
-  const std::string examples = format_examples(c.doubts), margins = format_margins(c);
-  const auto is_known = [](const Margin& margin) {
-    return margin.end == Margin::End::found || margin.factor > 1;
-  };
-  const bool has_news = !examples.empty() || !robustness_of(c).without_margin.empty() ||
-                        std::any_of(c.doubts.margins.begin(), c.doubts.margins.end(), is_known);
-  if (c.asked.preferred) {
-    // The headroom has told what most readers need.
-    if (!examples.empty()) out.push_back({Priority::important, examples});
-    if (!margins.empty()) out.push_back({Priority::page_only, margins});
-  } else if (!examples.empty() || !margins.empty())
-    out.push_back({has_news ? Priority::important : Priority::useful,
-                   examples + (examples.empty() || margins.empty() ? "" : " ") + margins});
-  if (has_shortest_interval(c))
-    out.push_back(
-        {Priority::useful, "The interval lies at the edge of the grid: no shorter one was tried."});
-  if (is_beyond_record(c)) {
-    const std::string& command = c.doubts.tune_command;
-    out.push_back(
-        {Priority::essential,
-         "This setting lies beyond the record. Its rate rests on the fitted model alone, "
-         "so its timeout may be too short." +
-             std::string(command.empty() ? ""
-                                         : " For cautious advice from the recording "
-                                           "alone, without your changes to the scenario:"),
-         command});
-  } else if (const std::optional<Between>& between = robustness_of(c).between) {
-    out.push_back(between_remark(c, *between));
-  } else if (const std::optional<GridGap> gap = gap_beside_choice(c);
-             gap &&
-             (!gap->neighbour || c.asked.survives || !is_on_measured_line(c, *c.choice.best) ||
-              (c.choice.best->outlasts &&
-               !std::ranges::all_of(c.grid.points, &GridPoint::outlasts)))) {
-    const std::string& command = c.doubts.tune_command;
-    // A search between the values takes 3 to 5 times as long as the grid. Pings get a new grid.
-    const std::string cost = format_cost(c, facts_about(c.grid).pull ? 1 : 4);
-    out.push_back({Priority::important,
-                   format_gap(c.grid, *gap) + (command.empty() ? "." : cost + ":"), command});
+void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words) {
+  const Robustness& found = robustness_of(c);
+  const std::string headroom = headroom_sentence(found, c.choice.settings > 1);
+  // Headroom is open as long as the targets are, and the answer has said that.
+  (is_proved(c.choice) ? words.room : words.details)
+      .add(found.unlisted() && !is_proved(c.choice) ? "" : headroom);
+  const std::string tightest = c.asked.preferred ? "" : format_margins(c, 1);
+  words.room.add(tightest);
+  if (const std::string all = format_margins(c, SIZE_MAX); all != tightest) words.details.add(all);
+  if (const ShortRow* quieter = much_quieter(rows))
+    words.room.add("For more room, take " + name_in_sentence(c.grid, quieter->at) +
+                   ": add --prefer quiet.");
+  words.cautions.add(format_examples(c.doubts));
+  if (found.without_headroom)
+    words.details.add("Without headroom, the choice is " +
+                      name_in_sentence(c.grid, *found.without_headroom) + ".");
+  if (const ShortRow* quietest = row_with(rows, Role::quietest);
+      quietest != nullptr && c.grid.down_to > 0) {
+    // The table must not seem to contradict itself.
+    const bool shows_less = std::ranges::any_of(rows, [&](const ShortRow& row) {
+      return is_met(row.at) && !row.has(Role::unlisted) && is_quieter(row.at, quietest->at) &&
+             !found.lacks_headroom(row.at.cell);
+    });
+    (shows_less ? words.cautions : words.details)
+        .add("Rates below " + limit_said(c.grid.down_to) + " count as equally quiet.");
   }
-  return out;
+  if (const std::optional<Unlisted>& value = found.unlisted()) {
+    words.details.add("To list " + value->setting + ", sweep with --axis " +
+                      for_shell(value->axis));
+  } else if (const auto gap = gap_beside_choice(c);
+             gap && !facts_about(c.grid).is_run &&
+             (!gap->neighbour || measured_line(found.lines, *c.choice.best) == nullptr)) {
+    words.details.add(format_gap(c.grid, *gap) + ".");
+  }
+  const GridPoint& best = *c.choice.best;
+  if (is_beyond_record(c.grid, c.asked, c.choice) || best.is_assumed ||
+      (facts_about(c.grid).rarest > 0 && !best.rate.has_mean()))
+    words.cautions.add("Its rate rests on the fitted model alone, which may lack longer silences.");
+  if (!c.doubts.tune_command.empty())
+    words.details.add("To ask the recording alone, without your changes to the scenario: " +
+                      c.doubts.tune_command);
+}
+
+std::string rule_beyond_record(const Conclusion& c) {
+  const Facts& facts = facts_about(c.grid);
+  const GridPoint& best = *c.choice.best;
+  const std::string silence =
+      "the record's longest silence of " + exact_time(facts.longest_silence_s, 2);
+  std::string out = rule_of(c) == Preference::quiet && best.is_fast_enough &&
+                            !c.asked.limits.empty() &&
+                            !std::ranges::all_of(c.asked.limits, &Limit::is_rate)
+                        ? "That is the longest listed wait that is in time. "
+                    : best.time.mean > facts.longest_silence_s
+                        ? "That is the shortest listed wait that outlasts " + silence + ". "
+                        : "";
+  if (best.time.mean <= facts.longest_silence_s) out += "It fails on " + silence + ". ";
+  // A record without an event rules out ln 40 events in its length.
+  const double most = quiet_limit(c.grid, c.asked) / (c.grid.is_of_cluster ? best.watched : 1);
+  const double needed_s = plain_log(40) / most, days = needed_s / hours(24).seconds();
+  return out + "The record is too short to prove " +
+         (c.asked.limits.empty() ? "one " + alarm_word(c.grid) + " a month" : "your limit") +
+         ": that takes " +
+         (days >= 2 ? plain_number(in_digits(days, 2)) + " days." : exact_time(needed_s, 2) + ".");
+}
+
+std::string step_sentence(const Conclusion& c) {
+  constexpr double kLongSeconds = 10;
+  const std::optional<NextStep>& step = robustness_of(c).next;
+  if (const Fit& fit = c.choice.best->apart; !step) {
+    // No longer run narrows an estimate, or the times of a team.
+    const bool needs_more = c.choice.ground == Ground::open && c.asked.to_decide &&
+                            !c.choice.best->is_estimated && !facts_about(c.grid).has_roles;
+    return needs_more ? capitalised(c.asked.to_decide(fit.limit, fit.measured)) + "."
+           : c.choice.best->time.has_mean() ? ""
+                                            : c.asked.no_crashes;
+  }
+  std::string options;
+  for (const std::string& word : step->add) options += " " + for_shell(word);
+  const std::string again = facts_about(c.grid).is_run ? "run again with" : "sweep again with";
+  const std::string cost =
+      step->seconds < kLongSeconds
+          ? ""
+          : " (about " + round_time(kLongSeconds * std::round(step->seconds / kLongSeconds)) +
+                " on one core)";
+  switch (step->kind) {
+    case NextStep::Kind::unlisted_value:
+      return "To list that value, " + again + options;
+    case NextStep::Kind::headroom_value:
+      return "With " + robustness_of(c).safer.value().setting + " you get that headroom: " + again +
+             options;
+    case NextStep::Kind::estimate:
+      return "To estimate rare " + alarm_word(c.grid) + "s" + cost + ", " + again + options;
+    case NextStep::Kind::longer_run:
+      return "A longer run can tell" + cost + ": " + again + options;
+    case NextStep::Kind::nearest_limit:
+      break;
+  }
+  return "The nearest limit that a setting surely meets is" + options;
 }
 
 }  // namespace flatline::report

@@ -1,14 +1,21 @@
 #pragma once
-// Phrases two caveats of a recommendation: fault rates are guesses, and some values were not tried.
+// Phrases how much room the choice of a sweep has, and the step that would improve its answer.
 
 #include <string>
-#include <vector>
 
+#include "report/choice/shortlist.hpp"
 #include "report/text/conclusion_words.hpp"
 
 namespace flatline::report {
 
-std::vector<Remark> format_doubts(const Conclusion& conclusion);
+/// Fills ConclusionWords::room, and adds what the choice rests on. REQUIRES: there is a choice.
+void add_room(const Conclusion& conclusion, const Shortlist& rows, ConclusionWords& words);
+
+/// Why a setting was chosen although the record proves none. REQUIRES: is_beyond_record().
+std::string rule_beyond_record(const Conclusion& conclusion);
+
+/// Ends with the options of the step. Without one, it may still say what is missing.
+std::string step_sentence(const Conclusion& conclusion);
 
 /// "1.2 times as long", "twice as frequent"
 std::string times_as(const Margin& margin);

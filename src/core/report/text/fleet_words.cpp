@@ -48,19 +48,23 @@ std::string format_fleet_rate(const Grid& grid, const GridPoint& point) {
                                   : " (" + least + " to " + most + ")");
 }
 
-std::string fleet_figures(const Conclusion& c, const GridPoint& point) {
-  std::string out;
+std::string fleet_sentence(const Conclusion& c, const GridPoint& point) {
   const Estimate& rate = point.cluster_rate;
   // With a target for the cluster, the answer has given this rate already.
-  if (!c.grid.is_of_cluster && (rate.has_mean() || (rate.hi > 0 && std::isfinite(rate.hi))))
-    out = " " + capitalised(format_fleet_rate(c.grid, point)) + ".";
+  if (c.grid.is_of_cluster || !(rate.has_mean() || (rate.hi > 0 && std::isfinite(rate.hi))))
+    return "";
+  return capitalised(format_fleet_rate(c.grid, point)) + ".";
+}
+
+std::string traffic_sentence(const Conclusion& c, const GridPoint& point) {
+  if (!(point.messages > 0)) return "";
+  const std::string sent = "All nodes together send " + messages_cell(point) +
+                           (messages_cell(point) == "1" ? " message" : " messages");
+  if (!is_fleet(c)) return sent + " a second.";
   const auto nodes = static_cast<double>(c.input.watched_nodes);
   const double each = nodes > 0 ? point.bytes / nodes / kOnceAMonth : kAbsent;
-  if (point.messages > 0)
-    out += " It sends " + messages_cell(point) + " messages" +
-           (point.bytes > 0 ? " and " + format_bytes(point.bytes) : "") + " a second" +
-           (each > 0 ? " (" + format_bytes(each) + "/node/month)." : ".");
-  return out;
+  return sent + (point.bytes > 0 ? " and " + format_bytes(point.bytes) : "") + " a second" +
+         (each > 0 ? " (" + format_bytes(each) + "/node/month)." : ".");
 }
 
 std::string format_sample(const Conclusion& c) {

@@ -14,8 +14,11 @@ bool is_fleet(const Conclusion& conclusion);
 /// cluster has a mean or an upper end.
 std::string format_fleet_rate(const Grid& grid, const GridPoint& point);
 
-/// Sentences on the fleet's false alarms and its traffic, each after a space.
-std::string fleet_figures(const Conclusion& conclusion, const GridPoint& point);
+/// That rate as a sentence. Empty if it is unknown, or if it is the rate of the answer.
+std::string fleet_sentence(const Conclusion& conclusion, const GridPoint& point);
+
+/// The messages of all nodes, and for a fleet their bytes.
+std::string traffic_sentence(const Conclusion& conclusion, const GridPoint& point);
 
 /// "200 of 50,000 nodes were simulated." Empty if all were.
 std::string format_sample(const Conclusion& conclusion);

@@ -21,6 +21,30 @@ std::string rate_cell(const Grid& grid, const GridPoint& point);
 /// As times_said() and count_said(), but per hour if the limit was asked so.
 std::string rate_phrase(bool is_per_hour, const Estimate& per_second);
 std::string rate_figure(bool is_per_hour, const Estimate& per_second);
+/// Gives each column of a table one unit, in which a setting and the limits read easily.
+class ColumnUnits {
+ public:
+  ColumnUnits(const Conclusion& conclusion, const GridPoint& setting);
+
+  /// "false alarms\\nof one node\\na year"
+  [[nodiscard]] std::string rate_heading() const;
+  /// "2.4 s" and "8,400". A bound has its "<", and a rough rate its "~".
+  [[nodiscard]] std::string time(const GridPoint& point) const;
+  [[nodiscard]] std::string rate(const GridPoint& point) const;
+  /// Empty if there is no such limit.
+  [[nodiscard]] std::string time_limit() const;
+  [[nodiscard]] std::string rate_limit() const;
+
+ private:
+  const Grid& grid_;
+  double most_s_, most_per_second_;
+  TimeUnit of_time_;
+  std::string_view period_;
+  double once_ = 0;  // in that period, per second
+};
+/// A round rate for --down-to that is at most this one per second, or else the lowest that it
+/// takes.
+std::string format_depth(double most);
 /// The number of settings for which the estimate cannot vouch.
 std::size_t only_counted(const Grid& grid);
 /// Whether the time and the rate of some setting are those of different states.
@@ -36,6 +60,8 @@ std::string missing_axis(const Parameter& parameter, const std::string& value);
 std::string format_detection_time(double seconds, double limit_s);
 /// The same for a sentence, which also mentions a wide interval: "about 5 s (at most 5.6 s)".
 std::string format_detection_time(const Estimate& seconds, double limit_s);
+/// The time that time_rounded_up() prints.
+double seconds_rounded_up(double seconds);
 /// As readable_time(), but minutes come with whole seconds: "2 min 17 s".
 std::string format_with_seconds(double seconds);
 /// Like time_cell(point), with the time limit of the conclusion.

@@ -7,10 +7,8 @@
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "report/adapter/one_offs.hpp"
-#include "report/choice/grid_gap.hpp"
 #include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
-#include "report/grid/grid_roles.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/outside_kind.hpp"
 
@@ -46,7 +44,7 @@ bool may_be_luck(const Conclusion& c, const GridPoint& point) {
 
 std::string survivor_sentences(const Conclusion& c) {
   if (c.choice.settings == 1 || facts_about(c.grid).is_run) return "";
-  if (!c.choice.survivor) return " No setting that was tried avoids them.";
+  if (!c.choice.survivor) return " No listed setting avoids them.";
   const GridPoint& survivor = *c.choice.survivor;
   std::string out =
       (may_be_luck(c, survivor) ? " The fastest setting that avoided them in this run is "
@@ -57,16 +55,12 @@ std::string survivor_sentences(const Conclusion& c) {
     out += survivor.apart.standing == Standing::met      ? ", which meets the targets"
            : survivor.apart.standing == Standing::missed ? ", which misses the targets"
                                                          : ", which may miss the targets";
-  if (const std::optional<GridGap> gap = gap_beside_survivor(c))
-    out += ". No " + c.grid.table.parameters[gap->parameter].name + " between " +
-           exact_value(c.grid, gap->parameter, *gap->neighbour) + " and " +
-           exact_value(c.grid, gap->parameter, gap->chosen) + " was tried against them";
   return out + ".";
 }
 
 // No table has detection times without the one-off faults. Names those that touch enough of the
 // run to move the time.
-void add_one_offs_in_time(const Conclusion& c, std::vector<Remark>& out) {
+void add_one_offs_in_time(const Conclusion& c, ConclusionWords& out) {
   const auto duration = parse_duration(c.input.source.duration);
   if (!c.choice.best || !std::isfinite(c.choice.best->time.mean) || !duration.ok()) return;
   // Half the share of the crashes that may take longer than the time.
@@ -83,11 +77,12 @@ void add_one_offs_in_time(const Conclusion& c, std::vector<Remark>& out) {
   }
   if (names.empty()) return;
   const std::string faults = joined(names, " and ");
-  out.push_back({facts_about(c.grid).has_roles ? Priority::essential : Priority::useful,
-                 facts_about(c.grid).has_roles
-                     ? "Detection times may leave out a crash during " + faults +
-                           ". To time one, add a crash at that moment."
-                     : "Detection times cover a crash at any moment, also during " + faults + "."});
+  if (facts_about(c.grid).has_roles) {
+    out.cautions.add("Detection times may leave out a crash during " + faults +
+                     ". To time one, add a crash at that moment.");
+  } else {
+    out.cautions.add("Detection times include crashes during " + faults + ".");
+  }
 }
 
 }  // namespace
@@ -112,27 +107,26 @@ std::string outlasting_sentences(const Conclusion& c) {
            ". The rates omit that, and flatline timeline on the results folder tells how it goes." +
            (c.choice.survivor ? survivor_sentences(c) : "");
   return "This setting has " + alarm_word(c.grid) + "s during " + format_faults(names) +
-         ". The rates omit such one-off faults." + survivor_sentences(c);
+         ", which the rates omit." + survivor_sentences(c);
 }
 
 std::string exit_code_sentence(const Conclusion& c) {
   if (c.asked.limits.empty()) return "";
   if (c.meeting > 0 && c.meeting == c.grid.unasked_meeting)
-    return "The exit code is 0 because the rows \"pull\" meet the targets. They count failed "
-           "pings, and take no part in the choice.";
+    return "The exit code is 0 because the rows \"pull\" meet the targets, which count failed "
+           "pings and take no part in the choice.";
   const bool is_met = c.choice.ground == Ground::met;
   if (is_met == (c.meeting > 0)) return "";
   if (robustness_of(c).deadline_ties.change_verdict)
-    return "The exit code is 0, because it follows that table.";
+    return "The exit code is 0, because it counts a heartbeat exactly on its deadline as in time.";
   const std::string faults =
       one_off_names(c).empty() ? "false alarms after restarts" : "one-off faults";
-  return is_met ? "The exit code is 10, because it counts " + faults +
-                      ". With them, no setting surely meets the targets."
+  return is_met ? "The exit code is 10, because it counts " + faults + "."
                 : "The exit code is 0, because a setting meets the targets in the run with one-off "
                   "faults.";
 }
 
-void add_one_off_notes(const Conclusion& c, std::vector<Remark>& out) {
+void add_one_off_notes(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
   std::map<std::string, std::size_t> counts;
   for (const GridPoint& point : grid.points) {
@@ -141,15 +135,17 @@ void add_one_off_notes(const Conclusion& c, std::vector<Remark>& out) {
   for (const auto& [fault, count] : counts) {
     const bool is_news = fault == kRestarts && !grid.is_estimated && c.choice.best &&
                          holds(grid.trips[c.choice.best->tripped], fault);
-    out.push_back({is_news ? Priority::important : Priority::page_only,
-                   "Left out of the rates: " + fault + ", with " + alarm_word(grid) + "s in " +
-                       readable_count(static_cast<double>(count)) + " of " +
-                       plural(grid.points.size(), "setting") + "."});
+    (is_news ? out.cautions : out.details)
+        .add("Left out of the rates: " + fault + ", with " + alarm_word(grid) + "s in " +
+             readable_count(static_cast<double>(count)) + " of " +
+             plural(grid.points.size(), "setting") + ".");
   }
+  const Source& source = c.input.source;
+  if (source.earlier && !c.input.facts && !source.one_offs.empty() && !grid.is_estimated)
+    out.cautions.add("The rows of this older folder still count one-off faults.");
   if (grid.mixed > 0)
-    out.push_back(
-        {Priority::important, "The rates of " + plural(grid.mixed, "setting") +
-                                  " may still include a one-off fault. A new run leaves it out."});
+    out.cautions.add("The rates of " + plural(grid.mixed, "setting") +
+                     " may still include a one-off fault. A new run leaves it out.");
   add_one_offs_in_time(c, out);
 }
 

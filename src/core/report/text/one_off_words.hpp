@@ -18,6 +18,6 @@ std::string outlasting_sentences(const Conclusion& conclusion);
 std::string exit_code_sentence(const Conclusion& conclusion);
 
 /// Adds what the rates leave out, and what the detection times do not.
-void add_one_off_notes(const Conclusion& conclusion, std::vector<Remark>& out);
+void add_one_off_notes(const Conclusion& conclusion, ConclusionWords& out);
 
 }  // namespace flatline::report

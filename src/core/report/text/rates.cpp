@@ -6,7 +6,9 @@
 #include <cmath>
 #include <string_view>
 
-#include "report/text/grid_words.hpp"
+#include "flatline/base/text.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/text/rough_rates.hpp"
 
 namespace flatline::report {
 namespace {
@@ -177,14 +179,87 @@ std::string format_with_seconds(double seconds) {
          (whole % 60 == 0 ? "" : " " + std::to_string(whole % 60) + " s");
 }
 
-// From 10 s on a time keeps three digits, so that 30.02 s does not look like a second too slow.
 std::string time_rounded_up(double seconds) {
-  if (is_in_minutes(seconds)) return format_with_seconds(in_steps(seconds, 1, Rounding::up));
-  if (!(seconds > 0) || std::isinf(seconds)) return readable_time(seconds);
+  return is_in_minutes(seconds) ? format_with_seconds(seconds_rounded_up(seconds))
+                                : readable_time(seconds_rounded_up(seconds));
+}
+
+// From 10 s on a time keeps three digits, so that 30.02 s does not look like a second too slow.
+double seconds_rounded_up(double seconds) {
+  if (is_in_minutes(seconds)) return in_steps(seconds, 1, Rounding::up);
+  if (!(seconds > 0) || std::isinf(seconds)) return seconds;
   const double unit = time_unit(seconds).seconds, value = seconds / unit;
   const double power = std::pow(10, std::floor(std::log10(value)));
   const double step = power / (seconds >= 10 || value < 2 * power ? 100 : 10);
-  return readable_time(unit * in_steps(value, step, Rounding::up));
+  return unit * in_steps(value, step, Rounding::up);
+}
+
+std::string format_depth(double most) {
+  constexpr double kSame = 1.01;  // Rates that differ by less differ only by rounding.
+  for (const double yearly : {1., .5, .2, .1, .05, .02, .01, .005, .002}) {
+    if (yearly * kOnceAYear <= kSame * most) return format_number(yearly) + "/year";
+  }
+  return "0.001/year";
+}
+
+ColumnUnits::ColumnUnits(const Conclusion& c, const GridPoint& setting)
+    : grid_(c.grid),
+      most_s_(report::time_limit(c.grid, c.asked)),
+      most_per_second_(report::rate_limit(c.grid, c.asked)),
+      of_time_{"s", 1} {
+  constexpr double kManySeconds = 600, kFewMilliseconds = 0.1;
+  const double own_s = std::isfinite(setting.time.mean) ? setting.time.mean : most_s_;
+  if (own_s >= kManySeconds || own_s < (most_s_ >= 1 ? kFewMilliseconds : 1))
+    of_time_ = time_unit(own_s);
+  const bool is_bound = !setting.rate.has_mean() && setting.is_estimated;
+  const double least = std::fmin(is_bound ? setting.rate.hi : setting.rate.mean, most_per_second_);
+  const RateUnit unit = unit_of_rate(c.grid.is_per_hour  ? kOnceAnHour
+                                     : std::isnan(least) ? kOnceAMonth
+                                                         : least);
+  period_ = unit.name;
+  once_ = unit.once;
+}
+
+std::string ColumnUnits::rate_heading() const {
+  return alarm_word(grid_) + "s\nof " + (has_two_states(grid_) ? grid_.state : rate_unit(grid_)) +
+         "\n" + std::string(period_);
+}
+
+std::string ColumnUnits::time(const GridPoint& point) const {
+  if (!std::isfinite(point.time.mean)) return time_cell(point);
+  const double seconds = seconds_rounded_up(point.time.mean);
+  const double shown =
+      point.time.mean <= most_s_ * kRoundingOfLimit ? std::min(seconds, most_s_) : seconds;
+  return plain_number(shown / of_time_.seconds) + " " + std::string(of_time_.name);
+}
+
+std::string ColumnUnits::rate(const GridPoint& point) const {
+  const bool has_bound = point.is_estimated && point.rate.hi > 0 && std::isfinite(point.rate.hi);
+  if (point.always_suspects || !(point.rate.mean > 0 || has_bound)) return rate_cell(grid_, point);
+  const auto count = [&](double per_second, Rounding rounding) {
+    return grid_.is_per_hour ? hourly(per_second, rounding)
+                             : rough_count(per_second / once_, rounding);
+  };
+  // A bound is rounded up, but never beyond a limit that it meets.
+  if (!(point.rate.mean > 0) && point.rate.hi <= most_per_second_ &&
+      count(point.rate.hi, Rounding::up) == count(most_per_second_, Rounding::up))
+    return "< " + rate_limit();
+  return point.rate.mean > 0
+             ? (is_rough(point) ? "~" : "") + count(point.rate.mean, Rounding::nearest)
+             : "< " + count(point.rate.hi, Rounding::up);
+}
+
+std::string ColumnUnits::time_limit() const {
+  if (std::isnan(most_s_)) return "";
+  return plain_number(most_s_ / of_time_.seconds) + " " + std::string(of_time_.name);
+}
+
+std::string ColumnUnits::rate_limit() const {
+  constexpr double kThreeDigits = 100;
+  if (std::isnan(most_per_second_)) return "";
+  if (grid_.is_per_hour) return hourly(most_per_second_, Rounding::nearest);
+  const double count = most_per_second_ / once_;
+  return plain_number(in_digits(count, count < kThreeDigits ? 2 : 3));
 }
 
 }  // namespace flatline::report

@@ -12,6 +12,8 @@
 namespace flatline::report {
 namespace {
 
+constexpr double kGroupNoise = 1.5;
+
 // "in each group and with half or twice the delay"
 std::string format_scope(const Headroom& headroom) {
   std::vector<std::string> parts;
@@ -72,30 +74,36 @@ std::string headroom_sentence(const Robustness& found, bool has_others) {
   if (!unknown.empty()) return unknown + " It " + holds + tail;
   if (*headroom.factor >= headroom.asked)
     return (headroom.asked > 1 ? "It still " : "It ") + holds + tail;
-  return "It has less headroom than the " + format_number(headroom.asked) + " you asked for" +
-         (has_others ? ", and no setting shows that much" : "") + ". It " + holds + tail;
+  return "It has less headroom than the " + format_number(headroom.asked) + " you asked for. It " +
+         holds + tail;
 }
 
-std::string group_sentence(const Robustness& found, double average, bool is_met, bool is_per_hour) {
+bool has_worse_group(const Robustness& found, double average) {
+  // The groups have simulations of their own, so chance can put all below the average.
+  return !found.groups.empty() && ((found.groups.front().monthly.mean >= average &&
+                                    found.groups.front().monthly.lo > average) ||
+                                   std::ranges::any_of(found.groups, [&](const GroupRate& group) {
+                                     return group.monthly.hi > kGroupNoise * average;
+                                   }));
+}
+
+std::string group_sentence(const Robustness& found, double average, const std::string& alarm,
+                           bool is_per_hour) {
   if (found.groups.empty()) return "";
+  if (!has_worse_group(found, average))
+    return "No group of nodes has clearly more " + alarm + "s than the others.";
   const GroupRate& worst = found.groups.front();
-  const std::string failing = is_met ? failing_group(found) : "";
   double most = 0;
   for (const GroupRate& group : found.groups) most = std::fmax(most, group.monthly.hi);
-  // The groups have simulations of their own, so chance can put all below the average.
-  constexpr double kNoise = 1.5;
-  const bool is_below = worst.monthly.mean < average;
-  if (failing.empty() && (is_below || worst.monthly.lo <= average) && most <= kNoise * average)
-    return "No group of nodes has clearly more false alarms than the others.";
   // A small group with few counted alarms may be the worst all the same.
-  const bool is_known = !is_below && most <= kNoise * worst.monthly.hi;
+  const bool is_known = !(worst.monthly.mean < average) && most <= kGroupNoise * worst.monthly.hi;
   const Estimate rate =
       is_known ? Estimate{worst.monthly.mean * kOnceAMonth, worst.monthly.lo * kOnceAMonth,
                           worst.monthly.hi * kOnceAMonth}
                : Estimate{kAbsent, kAbsent, most * kOnceAMonth};
-  return (rate.has_mean() ? "For a node of the worst group, " + format_group(worst) + ", it is "
-                          : "For a node of any group, it is ") +
-         rate_phrase(is_per_hour, rate) + (failing.empty() ? "." : ". " + failing);
+  return (rate.has_mean() ? "A node of the worst group, " + format_group(worst) + ","
+                          : "A node of any group") +
+         " has a " + alarm + " " + rate_phrase(is_per_hour, rate) + ".";
 }
 
 std::string failing_group(const Robustness& found) {
@@ -121,16 +129,6 @@ std::string incident_sentence(const Robustness& found) {
               ? "all " + plain_number(std::round(incident.nodes))
               : "some " + plain_number(in_digits(std::round(incident.nodes), 2))) +
          " nodes at once.";
-}
-
-std::string tie_sentence(const Robustness& found) {
-  if (!found.tie) return "";
-  constexpr double kSteps = 20, kNearlyAll = 0.95;
-  return std::string(found.tie->is_of_choice ? "The" : "The scenario's own") +
-         " timeout ends just when a heartbeat is due. Add " + exact_time(found.tie->longer_s) +
-         " to the timeout to avoid about " +
-         readable_percent(std::min(kNearlyAll, std::round(kSteps * found.tie->spared) / kSteps)) +
-         " of the false alarms.";
 }
 
 std::string lost_heartbeats_sentence(const Robustness& found) {

@@ -12,12 +12,13 @@ namespace flatline::report {
 /// `has_others`: the setting was chosen among several.
 std::string headroom_sentence(const Robustness& found, bool has_others);
 std::string unknown_headroom_sentence(const std::string& reason);
-/// `average`: the false alarms per node and month of all nodes. `is_met`: they meet the targets.
-std::string group_sentence(const Robustness& found, double average, bool is_met, bool is_per_hour);
-/// Its last sentence, for an average that meets them.
+/// `average`: the false alarms per node and month of all nodes.
+bool has_worse_group(const Robustness& found, double average);
+std::string group_sentence(const Robustness& found, double average, const std::string& alarm,
+                           bool is_per_hour);
+/// For an average that meets the targets.
 std::string failing_group(const Robustness& found);
 std::string incident_sentence(const Robustness& found);
-std::string tie_sentence(const Robustness& found);
 std::string lost_heartbeats_sentence(const Robustness& found);
 /// "the recorded pauses cannot be made worse"
 std::string format_unchanged(const std::vector<std::string>& faults);

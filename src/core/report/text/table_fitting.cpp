@@ -131,7 +131,7 @@ std::string side_by_side(const TableForm& form, const TableFrame& frame) {
       const auto lines = width_of(cell) <= form.widths[i] ? std::vector{cell}
                          : form.has_names                 ? name_lines(cell, form.widths[i])
                                                           : layout::lines_of(cell, form.widths[i]);
-      if (form.has_names && i > 0) folded[i].values.resize(end - 1);
+      if (form.has_names && i > 0) folded[i].values.resize(folded[0].values.size() - 1);
       folded[i].values.insert(folded[i].values.end(), lines.begin(), lines.end());
       end = std::max(end, folded[i].values.size());
     }
@@ -202,24 +202,27 @@ std::string in_first_fitting_form(const std::vector<Column>& columns, const Tabl
   return form ? side_by_side(*form, frame) : stacked(columns, frame);
 }
 
-// The headings of a summary bring their own line breaks.
+// The headings of a summary bring their own line breaks. A last column without one has tags, which
+// fold first and are never dropped.
 std::optional<TableForm> summary_form(const PageTable& table, std::vector<Column> columns,
                                       std::size_t room) {
-  constexpr std::size_t kUsualColumns = 5;
-  const std::size_t room_for_names = columns.size() > kUsualColumns ? 14 : 20;
+  constexpr std::size_t kLeastForNames = 16;
+  const std::size_t tags = columns.size() - (table.columns.back().empty() ? 1 : 0);
+  const std::size_t for_tags =
+      tags < columns.size() ? std::min(kLeastForTags, widest_cell(columns.back())) : 0;
   TableForm form{{}, {}, kColumnGap, true};
-  std::size_t taken = 0;  // by the columns after the names
+  std::size_t taken = for_tags > 0 ? kColumnGap + for_tags : 0;  // by the columns after the names
   for (std::size_t i = 0; i < columns.size(); ++i) {
-    const std::string& heading = table.columns[i];
-    const std::size_t first_line = std::min(heading.find('\n'), heading.size());
-    const std::size_t second_line = heading.size() - std::min(heading.size(), first_line + 1);
-    const std::size_t own = std::max({first_line, second_line, widest_cell(columns[i])});
-    if (i >= kNeededColumns && taken + kColumnGap + own + room_for_names > room) break;
-    if (i > 0) taken += kColumnGap + own;
-    form.columns.push_back({heading, i > 0, std::move(columns[i].values)});
+    const std::size_t own = std::max(heading_width(table.columns[i]), widest_cell(columns[i]));
+    if (i >= kNeededColumns && i != tags && taken + kColumnGap + own + kLeastForNames > room)
+      continue;
+    if (i > 0 && i != tags) taken += kColumnGap + own;
+    form.columns.push_back({table.columns[i], i > 0 && i != tags, std::move(columns[i].values)});
     form.widths.push_back(own);
   }
   ColumnWidths least = form.widths;
+  if (for_tags > 0) least.back() = for_tags;
+  shrink_to(room, least, form.widths);
   least.front() = kShortCell;
   if (!shrink_to(room, least, form.widths)) return std::nullopt;
   std::vector<std::string> lines;
@@ -334,7 +337,6 @@ std::string fitted_table(const PageTable& table, TableKind kind, std::size_t wid
   } else if (kind == TableKind::summary) {
     if (const auto form = summary_form(table, columns, frame.room()))
       return side_by_side(*form, frame);
-    columns.resize(std::min(columns.size(), kNeededColumns));
     for (std::size_t i = 0; i < columns.size(); ++i) {
       columns[i].heading = table.columns[i];
       std::replace(columns[i].heading.begin(), columns[i].heading.end(), '\n', ' ');
@@ -355,6 +357,13 @@ std::vector<Column> columns_with_group(const PageTable& table) {
 
 bool is_marked(const PageTable& table, std::size_t row) {
   return std::find(table.marked.begin(), table.marked.end(), row) != table.marked.end();
+}
+
+std::size_t heading_width(const std::string& heading) {
+  std::size_t widest = 0;
+  std::istringstream lines(heading);
+  for (std::string line; std::getline(lines, line);) widest = std::max(widest, width_of(line));
+  return widest;
 }
 
 std::string last_part(const std::string& name) {

@@ -19,6 +19,9 @@ enum class TableKind : std::uint8_t {
   summary    ///< Folds the names in its first column, and drops columns after the third.
 };
 
+/// The last column of a summary folds down to this width.
+inline constexpr std::size_t kLeastForTags = 11;
+
 /// The table's headings and rows in at most `width` columns. In an answer and in a summary, a
 /// marked row begins with "> ".
 ///
@@ -30,6 +33,9 @@ std::string fitted_table(const PageTable& table, TableKind kind, std::size_t wid
 std::vector<Column> columns_with_group(const PageTable& table);
 
 bool is_marked(const PageTable& table, std::size_t row);
+
+/// The width of the longest line of a heading.
+std::size_t heading_width(const std::string& heading);
 
 /// Shortens "cluster.check.timeout" to "...timeout", for a heading.
 std::string last_part(const std::string& name);

@@ -1,0 +1,198 @@
+// A step is offered only if the figures at hand show that it changes the outcome. In this order: a
+// value that a rerun has proved, an estimate, a longer count, and the nearest limit that is proved.
+#include "conclusion/next_step.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <deque>
+
+#include "base/shell_path.hpp"
+#include "conclusion/conclusion_world.hpp"
+#include "conclusion/folder_estimate.hpp"
+#include "conclusion/lot_judge.hpp"
+#include "flatline/base/evenly.hpp"
+#include "flatline/base/shell.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/rare/estimate.hpp"
+#include "flatline/report/rates.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/choice/shortlist.hpp"
+#include "report/text/grid_words.hpp"
+#include "scenario/target_period.hpp"
+#include "study/add_ons.hpp"
+#include "sweep/work_size.hpp"
+
+namespace flatline::study {
+namespace {
+
+using report::GridPoint;
+using report::Ground;
+using report::NextStep;
+using scenario::Target;
+
+// Rounds up to two digits.
+double at_least(double value) {
+  double near = value;
+  while (report::in_digits(near, 2) < value) near *= 1.004;
+  return report::in_digits(near, 2);
+}
+
+// The option that asks for a target, with its limit so many times as high.
+std::vector<std::string> option_for(const Target& target, double times = 1) {
+  const auto scaled = [&](double limit) { return times > 1 ? at_least(times * limit) : limit; };
+  const std::string state = target.state.empty() ? "" : " of " + target.state;
+  if (target.is_rate()) {
+    const scenario::TargetPeriod period = scenario::period_of(target);
+    return {"--at-most", format_number(scaled(period.count)) + "/" + period.typed +
+                             (target.of_cluster() ? " per cluster" : "") + state};
+  }
+  const std::string digits = quantile_digits(target);
+  const bool is_mean = report::measure_named(target.measure) == report::Measure::detection_mean;
+  const std::string part = digits.empty()    ? (is_mean ? "mean:" : "max:")
+                           : digits == "99"  ? ""
+                           : digits == "999" ? "p99.9:"
+                                             : "p" + digits + ":";
+  return {"--within", part + format_duration({std::llround(scaled(target.most) * 1e9)}) + state};
+}
+
+// For each setting, how many times as high a target's limit must be to be proved. It is infinite if
+// no limit is enough.
+std::vector<double> needed_factors(const report::Conclusion& c, const Judging& judging,
+                                   std::size_t t) {
+  constexpr double kForNoise = 1.05;  // Another limit on the rate may bring another estimate.
+  report::Asked asked = c.asked;
+  asked.judge = [&](std::span<const report::Row> rows) {
+    Judging relaxed = judging;
+    Target& target = relaxed.targets[t];
+    const TargetJudged now = LotJudge(rows, judging).judge({0, rows.size()}, t);
+    if (now.standing == Standing::met) return report::Fit{.excess = 1};
+    target.most = std::max(now.measured.hi.value_or(0), now.rarest.value_or(0)) *
+                  (target.is_rate() ? kForNoise : 1);
+    const bool is_met =
+        LotJudge(rows, relaxed).judge({0, rows.size()}, t).standing == Standing::met;
+    return report::Fit{.excess = is_met ? target.most / judging.targets[t].most : HUGE_VAL};
+  };
+  std::vector<double> out;
+  for (const GridPoint& point : settings_of(value_or_fail(read_grid(c.input, asked), kInputOutput)))
+    out.push_back(is_usable(point) ? point.apart.excess : HUGE_VAL);
+  return out;
+}
+
+// Takes the setting for which the product of all factors is least.
+std::optional<NextStep> nearest_limit(const report::Conclusion& c, const Judging& judging) {
+  std::vector<Target> targets = judging.targets;
+  std::vector<std::vector<double>> factors;
+  std::vector<double> products;
+  for (std::size_t t = 0; t < targets.size(); ++t) {
+    // Only a file can have two targets on one measure, and an option would replace both.
+    if (std::ranges::count(targets, targets[t].measure, &Target::measure) > 1) return std::nullopt;
+    const std::vector<double>& own = factors.emplace_back(needed_factors(c, judging, t));
+    products.resize(own.size(), 1);
+    for (std::size_t s = 0; s < own.size(); ++s) products[s] *= own[s];
+    if (targets[t].state == add_on::verdict_state(c.input.source)) targets[t].state.clear();
+  }
+  const auto least = std::ranges::min_element(products);
+  if (least == products.end() || std::isinf(*least)) return std::nullopt;
+  const auto s = static_cast<std::size_t>(least - products.begin());
+  NextStep step;
+  for (std::size_t t = 0; t < targets.size(); ++t) {
+    // An option replaces all options of its name, so those that stay are repeated.
+    bool is_replaced = false;
+    for (std::size_t other = 0; other < targets.size(); ++other)
+      is_replaced |= targets[other].is_rate() == targets[t].is_rate() && factors[other][s] > 1;
+    if (!is_replaced) continue;
+    for (const std::string& word : option_for(targets[t], factors[t][s])) step.add.push_back(word);
+  }
+  return step.add.empty() ? std::nullopt : std::optional(step);
+}
+
+// Whether a rate is open, or the quietest setting unknown, because too few false alarms were seen.
+bool lacks_alarms(const report::Conclusion& c) {
+  const GridPoint& best = *c.choice.best;
+  return c.choice.ground == Ground::seems_quiet || is_quietest_unknown(c) ||
+         (c.choice.ground == Ground::open && best.seems_quiet && !best.is_surely_quiet);
+}
+
+std::optional<NextStep> estimate(const report::Conclusion& c, const sweep::Plan& plan,
+                                 const Judging& judging) {
+  constexpr std::size_t kMostWorlds = 200;
+  constexpr double kSame = 0.99;
+  if (!judging.can_estimate || !lacks_alarms(c)) return std::nullopt;
+  sweep::Plan deeper = plan;
+  deeper.base.down_to = depth_for(plan, judging);
+  const double depth = scenario::parse_down_to(*deeper.base.down_to).value() * report::kOnceAMonth;
+  const bool is_new = c.grid.is_estimated ? !is_proved(c.choice) && c.choice.best->is_estimated &&
+                                                depth < kSame * c.grid.down_to
+                                          : only_counted(c.grid) == 0;
+  if (!is_new || std::ranges::any_of(evenly(plan.worlds.size(), kMostWorlds), [&](std::size_t w) {
+        return !rare::obstacle_in(plan.world(w).scenario).empty();
+      }))
+    return std::nullopt;
+  return NextStep{NextStep::Kind::estimate,
+                  {"--down-to", *deeper.base.down_to},
+                  1e-9 * (sweep::expected_ns(plan) + price_of(deeper).estimate_ns)};
+}
+
+// A longer count bounds a time that has no bound yet, and a rate of which no alarm was seen. It
+// narrows no estimate, and gives a team no further crash experiments.
+std::optional<NextStep> longer_run(const report::Conclusion& c, const sweep::Plan& plan,
+                                   const Judging& judging) {
+  constexpr double kForNoise = 1.2;
+  const GridPoint& best = *c.choice.best;
+  if (is_proved(c.choice) || plan.base.evidence || plan.base.down_to) return std::nullopt;
+  double times = report::kAbsent;
+  if (lacks_alarms(c) && !best.rate.has_mean()) {
+    times = kForNoise * best.rate.hi / quiet_limit(c.grid, c.asked);
+  } else if (c.choice.ground == Ground::open && !best.time.has_hi() && !plan.base.team) {
+    times = times_to_bound(&plan.base, judging.targets[best.apart.limit]);
+  }
+  if (!std::isfinite(times)) return std::nullopt;
+  times = at_least(std::max(std::ceil(times), 2.0));
+  const double seconds =
+      1e-9 * times * sweep::count_ns(plan.world(0)) * static_cast<double>(plan.worlds.size());
+  if (times * plan.base.duration.seconds() >= (kLongestTime / 2).seconds()) return std::nullopt;
+  return NextStep{
+      NextStep::Kind::longer_run,
+      {"--set", "duration=" + format_duration(plan.base.duration * std::llround(times))},
+      seconds};
+}
+
+std::optional<NextStep> step_after(const report::Conclusion& c, const sweep::Plan* plan,
+                                   const Judging& judging) {
+  const report::Robustness& found = robustness_of(c);
+  if (!is_proved(c.choice) && found.unlisted())
+    return NextStep{NextStep::Kind::unlisted_value, {"--axis", found.unlisted()->axis}};
+  if (found.safer && found.headroom && found.headroom->is_short())
+    return NextStep{NextStep::Kind::headroom_value, {"--axis", found.safer->axis}};
+  if (!c.choice.best) return std::nullopt;
+  constexpr double kLongestS = 120;
+  std::optional<NextStep> longer;
+  if (plan != nullptr && judging.simulated) {
+    if (auto step = estimate(c, *plan, judging)) return step;
+    longer = longer_run(c, *plan, judging);
+  }
+  if (is_proved(c.choice) || (longer && longer->seconds < kLongestS)) return longer;
+  const std::optional<NextStep> limit = nearest_limit(c, judging);
+  return limit ? limit : longer;
+}
+
+}  // namespace
+
+void add_next_step(report::Conclusion& c, const sweep::Plan* plan, const Judging& judging) {
+  report::Robustness found = robustness_of(c);
+  found.next = step_after(c, plan, judging);
+  c.robustness = std::make_shared<const report::Robustness>(std::move(found));
+}
+
+std::string tune_command(const scenario::Evidence& evidence, const std::vector<Target>& targets) {
+  std::string out = "flatline tune ";
+  out += evidence.recording.empty() ? "RECORDING" : path_for_shell(evidence.recording);
+  for (const Target& target : targets) {
+    for (const std::string& word : option_for(target)) out += " " + for_shell(word);
+  }
+  return out;
+}
+
+}  // namespace flatline::study

@@ -1,0 +1,20 @@
+#pragma once
+// Finds the one step after a sweep that changes its outcome.
+
+#include <string>
+#include <vector>
+
+#include "flatline/report/conclusion.hpp"
+#include "flatline/sweep/plan.hpp"
+#include "flatline/tune/judging.hpp"
+
+namespace flatline::study {
+
+/// Sets Robustness::next. `plan` is null if the results cannot be simulated again.
+void add_next_step(report::Conclusion& conclusion, const sweep::Plan* plan, const Judging& judging);
+
+/// The `tune` command that asks these targets of the recording behind a fitted scenario.
+std::string tune_command(const scenario::Evidence& evidence,
+                         const std::vector<scenario::Target>& targets);
+
+}  // namespace flatline::study

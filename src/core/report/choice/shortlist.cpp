@@ -1,0 +1,144 @@
+#include "report/choice/shortlist.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "flatline/base/holds.hpp"
+#include "flatline/report/rates.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/choice/contenders.hpp"
+#include "report/choice/grid_gap.hpp"
+#include "report/grid/grid_counter.hpp"
+
+namespace flatline::report {
+namespace {
+
+void add_picks(const Conclusion& c, const Candidates& all, Shortlist& rows) {
+  if (!is_proved(c.choice) || facts_about(c.grid).is_run) return;
+  const Candidates proved = proved_among(c.asked, all);
+  const auto& with_headroom = robustness_of(c).picks;
+  for (const Preference prefer : kPreferences) {
+    const GridPoint* best = pick(c.grid, prefer, proved);
+    for (const GridPoint* point : proved) {
+      if (with_headroom.contains(prefer) && with_headroom.at(prefer) == point->cell) best = point;
+    }
+    add_row(c.grid, prefer == rule_of(c) ? *c.choice.best : *best, {static_cast<Role>(prefer)},
+            rows);
+  }
+}
+
+void add_unlisted(const Conclusion& c, const std::deque<GridPoint>& settings, Shortlist& rows) {
+  const std::optional<Unlisted>& value = robustness_of(c).unlisted();
+  if (!value) return;
+  const GridPoint& beside = *std::ranges::find(c.grid.points, value->beside, &GridPoint::cell);
+  const auto worst = std::ranges::find_if(
+      settings, [&](const GridPoint& one) { return is_same_setting(c.grid, one, beside); });
+  GridPoint at = worst == settings.end() ? beside : *worst;
+  at.time = {value->time_s};
+  at.rate = value->rate;
+  at.apart = {};
+  at.always_suspects = at.never_trusts = false;
+  at.is_estimated = c.grid.is_estimated;
+  rows.push_back({at, {Role::unlisted}});
+}
+
+// The setting that would be the choice if its open verdict turned out well.
+std::optional<GridPoint> undecided_rival(const Conclusion& c, Candidates all) {
+  if (c.choice.ground != Ground::met) return std::nullopt;
+  std::erase_if(all, [&](const GridPoint* point) {
+    return point->apart.standing != Standing::undecided || !is_usable(*point) ||
+           !point->seems_quiet || !point->is_fast_enough;
+  });
+  all.push_back(&*c.choice.best);
+  return *pick(c.grid, rule_of(c), all);
+}
+
+}  // namespace
+
+bool ShortRow::has(Role role) const {
+  return holds(roles, role);
+}
+
+const char* name_of(Role role) {
+  constexpr std::array kNames{"fastest", "quietest", "cheapest", "now", "unlisted", "before"};
+  return kNames.at(static_cast<std::size_t>(role));
+}
+
+void add_row(const Grid& grid, const GridPoint& point, std::vector<Role> roles, Shortlist& rows) {
+  const auto known = std::ranges::find_if(rows, [&](const ShortRow& row) {
+    return !row.has(Role::unlisted) && is_same_setting(grid, row.at, point);
+  });
+  if (known == rows.end()) return rows.push_back({point, std::move(roles)});
+  known->roles.insert(known->roles.end(), roles.begin(), roles.end());
+}
+
+Shortlist shortlist_of(const Conclusion& c) {
+  constexpr std::size_t kFewest = 3, kWithRivals = 5;
+  if (!c.choice.best) return {};
+  const std::deque<GridPoint> settings = settings_of(c.grid);
+  const Candidates all = candidates_in(settings);
+  Shortlist rows{{*c.choice.best}};
+  add_picks(c, all, rows);
+  const auto now = std::ranges::find_if(settings, [&](auto& one) { return is_today(c, one); });
+  if (now != settings.end()) add_row(c.grid, *now, {Role::now}, rows);
+  add_unlisted(c, settings, rows);
+  const auto add = [&](const std::optional<GridPoint>& point, std::size_t most) {
+    if (point && rows.size() < most) add_row(c.grid, *point, {}, rows);
+  };
+  for (const Contender& one : contenders_of(c)) {
+    const auto is_own = [&](const ShortRow& row) { return row.at.detector == one.best.detector; };
+    if (std::ranges::none_of(rows, is_own)) add(one.best, kMostInShortlist);
+  }
+  for (const auto& rival : {c.choice.in_time, c.choice.quiet_enough, undecided_rival(c, all)})
+    add(rival, kWithRivals);
+  // A short list gets the neighbours that show why the choice is no faster, and no slower.
+  add(robustness_of(c).without_headroom, kFewest);
+  const std::vector<GridPoint>& curve = c.choice.trade_offs;
+  const auto own = std::ranges::find(curve, c.choice.best->index, &GridPoint::index);
+  if (own != curve.begin()) add(own[-1], kFewest);
+  if (curve.end() - own > 1) add(own[1], kFewest);
+  for (const GridPoint& point : settings) add(point, settings.size() <= kFewest ? kFewest : 0);
+  return rows;
+}
+
+const ShortRow* row_with(const Shortlist& rows, Role role) {
+  const auto found = std::ranges::find_if(rows, [&](const ShortRow& row) { return row.has(role); });
+  return found == rows.end() ? nullptr : &*found;
+}
+
+const ShortRow* much_quieter(const Shortlist& rows) {
+  const ShortRow* const quietest = row_with(rows, Role::quietest);
+  if (quietest == nullptr) return nullptr;
+  const Estimate& rate = quietest->at.rate;
+  return (rate.has_mean() ? rate.mean : rate.hi) < kMuchQuieter * rows.front().at.rate.mean
+             ? quietest
+             : nullptr;
+}
+
+Standing standing_in(const Conclusion& c, const GridPoint& setting) {
+  if (!proved_among(c.asked, {&setting}).empty()) return Standing::met;
+  const bool fails = c.asked.limits.empty() ? setting.rate.lo > kOnceAMonth
+                                            : setting.apart.standing == Standing::missed;
+  return fails || !is_usable(setting) ? Standing::missed : Standing::undecided;
+}
+
+Preference rule_of(const Conclusion& c) {
+  const bool takes_longest = is_beyond_record(c.grid, c.asked, c.choice) &&
+                             !std::ranges::all_of(c.asked.limits, &Limit::is_rate);
+  return takes_longest ? Preference::quiet : preference_of(c.grid, c.asked);
+}
+
+bool is_too_short(const Conclusion& c) {
+  const Ground ground = c.choice.ground;
+  return c.choice.settings > 1 && c.choice.best && !c.choice.best->is_estimated &&
+         !c.input.source.replayed && !facts_about(c.grid).is_run &&
+         (ground == Ground::seems_quiet ||
+          (ground == Ground::open && c.asked.limits[c.choice.best->apart.limit].is_rate()));
+}
+
+bool is_quietest_unknown(const Conclusion& c) {
+  return c.choice.ground == Ground::met && c.choice.meeting > 1 &&
+         !c.choice.best->rate.has_mean() && preference_of(c.grid, c.asked) == Preference::quiet;
+}
+
+}  // namespace flatline::report

@@ -1,0 +1,67 @@
+#!/usr/bin/env python3
+"""After an edit, the next sweep says what has changed, and whether the earlier choice still holds."""
+
+import shutil
+
+from decisions import PAUSES, TARGETS, world
+from program import ProgramTest, flowing, main
+
+LINK = {"round_trip": "4ms", "jitter": "1ms", "loss": 0.01}
+FIRST = world(link=LINK, duration="10d")
+LOSSY = {**FIRST, "link": {**LINK, "loss": 0.2}}
+
+
+class SecondSweep(ProgramTest):
+    def sweep(self, scenario, *options):
+        done = self.flatline("sweep", self.write("s.json", scenario), *TARGETS, "--summary", "--no-margins", *options)
+        self.assertIn(done.code, (0, 10), done)
+        return flowing(done.out)
+
+    def test_it_names_the_edit_and_judges_the_last_choice(self):
+        self.assertNotIn("Your last choice", self.sweep(FIRST))
+        said = self.sweep(LOSSY)
+        self.assertTrue(said.startswith("You changed loss from 1 % to 20 %. Your last choice, timeout 20 s, no longer "
+                                        "holds."), said)
+        self.assertRegex(said, r"timeout 20 s [^>]* before, missed")
+        self.sweep(LOSSY, "--out", "alone")
+        for name in "conclusion.json", "report.html":
+            page = (self.folder / "results/usual-2" / name).read_text()
+            self.assertNotIn("You changed", page)
+        self.assertEqual((self.folder / "alone/conclusion.json").read_text(),
+                         (self.folder / "results/usual-2/conclusion.json").read_text())
+
+    def test_edits_have_the_words_of_the_scenario(self):
+        base = {**FIRST, "duration": "1d"}
+        rarer = {"stall": {**PAUSES["stall"], "mean_time_between": "2h"}}
+        cut = {"partition": {"a": "db", "b": "boss", "mean_time_between": "30d", "length": "1s"}}
+        for changes, words in (({"faults": [cut, rarer]}, "changed mean_time_between of pauses from 1h to 2h, and "
+                                                          "added partitions."),
+                               ({"faults": []}, "removed pauses."),
+                               ({"nodes": {"db": 9, "boss": 1}}, "changed nodes from 8 to 9."),
+                               ({"link": {**LINK, "transport": "tcp"}}, "changed transport from udp to tcp."),
+                               ({"sweep": {"timeout": ["35s", "60s"]}},
+                                "changed the axis timeout. Your last choice, timeout 20 s, is not in this grid."),
+                               ({"sweep": {**base["sweep"], "interval": ["1s", "5s"]}},
+                                "added the axis interval. Your last choice, timeout 20 s, still holds.")):
+            with self.subTest(words):
+                shutil.rmtree(self.folder / "results", ignore_errors=True)
+                self.sweep(base)
+                said = self.sweep({**base, **changes})
+                self.assertTrue(said.startswith("You " + words), said)
+        self.assertRegex(said, r"timeout 20 s, every 5 s [^>]*? before")
+
+    def test_an_emptied_folder_forgets_its_estimate(self):
+        quiet = {**FIRST, "down_to": None, "duration": "1d"}
+        quiet, noisy = world(**quiet), world(**{**quiet, "link": LOSSY["link"]})
+        self.sweep(quiet, "--out", "r")
+        for file in (self.folder / "r").glob("[!.]*"):
+            file.unlink()
+        self.assertTrue((self.folder / "r/.flatline-estimate").exists())
+        self.sweep(noisy, "--out", "r")
+        self.sweep(noisy, "--out", "fresh")
+        for name in "estimate.csv", "conclusion.json":
+            self.assertEqual((self.folder / "r" / name).read_text(), (self.folder / "fresh" / name).read_text())
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,46 @@
+#!/usr/bin/env python3
+"""`compare` of two sweeps begins with the edit and both choices, and the other commands show the page's choice."""
+
+import json
+
+from decisions import TARGETS, world
+from program import ProgramTest, flowing, main
+
+LINK = {"round_trip": "4ms", "jitter": "1ms", "loss": 0.01}
+FIRST = world(link=LINK, duration="10d")
+LOSSY = {**FIRST, "link": {**LINK, "loss": 0.2}}
+
+
+class TwoSweeps(ProgramTest):
+    def sweep(self, scenario, *options):
+        return self.succeed("sweep", self.write("s.json", scenario), *TARGETS, "--summary", "--no-margins", *options)
+
+    def test_compare_judges_both_choices_in_both_worlds(self):
+        self.sweep(FIRST, "--out", "a")
+        self.sweep(LOSSY, "--out", "b")
+        done = self.succeed("compare", "a", "b")
+        said = flowing(done.out)
+        self.assertTrue(said.startswith("From A to B, you changed loss from 1 % to 20 %. A's choice, timeout 20 s, no "
+                                        "longer holds in B. B's choice, timeout 35 s, holds in both."), said)
+        self.assertNotIn("sooner", said)
+        self.assertNotIn("different rules", said)
+        self.assertEqual(sum(line.lstrip(" >").startswith("timeout") for line in done.out.splitlines()), 4)
+        self.assertEqual(self.flatline("compare", "a", "b", "--fail-if", "worse").code, 10)
+        self.assertTrue(json.loads(self.succeed("compare", "a", "b", "--format", "json").out)["worse"])
+        self.sweep(FIRST, "--out", "a", "--prefer", "quiet")
+        self.assertIn("A and B differ in their preference", flowing(self.succeed("compare", "a", "b").out))
+
+    def test_tune_and_figure_follow_the_preference(self):
+        headline = self.sweep(world(prefer="quiet", down_to="1/year"), "--out", "r").out.splitlines()[0]
+        self.assertEqual(headline, "Use a timeout of 35 s.")
+        self.assertIn(headline, self.succeed("tune", "s.json", *TARGETS).out)
+        rings = []
+        for prefer in "quiet", "fast":
+            self.succeed("report", "r", "--prefer", prefer, "--no-margins")
+            self.succeed("figure", "r", "--out", prefer)
+            rings.append((self.folder / prefer / "curves.svg").read_text())
+        self.assertNotEqual(*rings)
+
+
+if __name__ == "__main__":
+    main()
