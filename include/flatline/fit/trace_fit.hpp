@@ -159,6 +159,8 @@ struct TraceFit {
   // What the record can show.
   Duration rounding{};  ///< See Lateness.
   Shown shown = Shown::delay;
+  /// Runs of lost heartbeats that are too long for `loss`, which is fitted without them.
+  std::optional<StallPart> outages = {};
 };
 
 /// Fits a record. REQUIRES: at least two beats at different times.

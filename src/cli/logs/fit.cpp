@@ -158,7 +158,9 @@ int fit_command(const Command& command, const Arguments& arguments) {
   }
   fitted.answer.files.push_back({"scenario.json", std::move(fitted.scenario)});
   const std::string sweep = "flatline sweep " + path_for_shell(delivery.out + "/scenario.json");
-  fitted.screen.closing.push_back("To draw the curves of intervals and timeouts:  " + sweep);
+  // A scenario that disagrees with its recording has proposed a replay instead.
+  if (fitted.screen.closing.empty())
+    fitted.screen.closing = {"To draw the curves of intervals and timeouts:  " + sweep};
   delivery.screen = &fitted.screen;
   if (delivery.format != "table") fitted.answer.remarks.push_back("to find settings: " + sweep);
   return deliver(fitted.answer, delivery);

@@ -91,7 +91,7 @@ class Checker {
   }
 
   void check_loss() {
-    if (!out_.loss || out_.loss->lost == 0) return;
+    if (!out_.loss || out_.loss->probability.value == 0) return;
     const LossFit& loss = *out_.loss;
     const std::string law = loss.choose_bursts ? "Gilbert-Elliott" : "independent loss";
     const std::string seen =

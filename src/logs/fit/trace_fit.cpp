@@ -5,6 +5,7 @@
 
 #include "fit/correlation.hpp"
 #include "fit/features.hpp"
+#include "fit/outages.hpp"
 #include "fit/prepared.hpp"
 
 namespace flatline::fit {
@@ -195,7 +196,7 @@ TraceFit fit_trace(const Record& record, const TraceFitOptions& options) {
   out.free_running = p.free_running;
   out.observed_s = p.observed_s;
   out.rounding = p.rounding;
-  if (record.has_seq) out.loss = fit_loss(p.fates, p.interval);
+  if (record.has_seq) fit_loss_and_outages(p.fates, out);
   out.leaps = leaps_in(record, p);
   out.sender = stalls_of(p, p.sender, options);
   if (record.has_sent) out.way = stalls_of(p, p.way, options);

@@ -83,6 +83,7 @@ nlohmann::ordered_json numbers_of(const fit::TraceFit& fit) {
   out["delay"]["families"] = fit.shown == fit::Shown::nothing ? nlohmann::ordered_json::array()
                                                               : json_of(fit.law.families);
   out["sender_stalls"] = stalls_json(fit.sender);
+  if (fit.outages) out["outages"] = stalls_json(*fit.outages);
   if (fit.way) out["hold_ups"] = stalls_json(*fit.way);
   if (fit.monitor) out["monitor_stalls"] = stalls_json(*fit.monitor);
   for (const double value : fit.correlation) out["delay_correlation"].push_back(number(value));
@@ -196,13 +197,14 @@ FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders
     parts.remarks.push_back("--interval " + format_duration(request.interval) +
                             " is not used: the heartbeats were sent every " + every);
   }
+  const Duration silence = longest_silence(senders);
   parts.scenario = scenario_of(
       request, fitted,
       "Fitted by flatline " FLATLINE_VERSION " from " + name.file + ": " + parts.size + ".",
-      model.links);
+      model.links, silence);
   parts.fitted = numbers_by_part(fitted, model.links);
   parts.page = page_of(fitted, name.file, senders.front().scan.facts.round_trip,
-                       longest_silence(senders), model.links);
+                       silence, model.links);
   if (is_of_pings(request.input))
     parts.page.summary.emplace_back(
         "A ping sees no pause of your own process. The scenario has a line for adding yours.");

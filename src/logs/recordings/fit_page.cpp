@@ -72,6 +72,11 @@ report::PageTable parts(const fit::TraceFit& fit) {
   return table;
 }
 
+// Unlike the fitted loss, this includes the outages.
+std::string lost_share(const fit::LossFit& loss) {
+  return report::readable_odds(static_cast<double>(loss.lost) / static_cast<double>(loss.sent));
+}
+
 // What the network is like.
 std::string summary(const fit::TraceFit& fit, bool is_round_trip) {
   const auto time = [](std::int64_t ns) { return report::exact_time(seconds_of(ns), 3); };
@@ -85,8 +90,11 @@ std::string summary(const fit::TraceFit& fit, bool is_round_trip) {
                               time(std::llround(way.back()))));
   }
   if (fit.loss && fit.loss->lost == 0) out.emplace_back("No heartbeat was lost.");
-  if (fit.loss && fit.loss->lost > 0)
-    out.push_back(fmt::format("The loss is {}{}.",
+  if (fit.outages)
+    out.push_back(fmt::format("The link had {} of up to {}, which the scenario repeats at that rate.",
+                              so_many(fit.outages->seen, "outage"), time(fit.outages->lengths_ns.back())));
+  if (fit.loss && fit.loss->probability.value > 0)
+    out.push_back(fmt::format("The {}loss is {}{}.", fit.outages ? "other " : "",
                               report::readable_odds(fit.loss->probability.value),
                               fit.loss->choose_bursts ? ", and comes in bursts" : ""));
   const auto add = [&](const char* what, const fit::StallPart& stalls) {
@@ -114,7 +122,7 @@ void add_links(const std::vector<FittedLink>& links, report::ChartPage& page) {
     };
     table.rows.push_back({target, "sender/" + std::to_string(table.rows.size()),
                           report::readable_count(static_cast<double>(fit.received)),
-                          fit.loss ? report::readable_odds(fit.loss->probability.value) : "-",
+                          fit.loss ? lost_share(*fit.loss) : "-",
                           delay(0.5), delay(0.99), delay(1)});
     if (table.rows.size() > kMostCurves) continue;
     LineChart one =
@@ -153,6 +161,7 @@ std::vector<PartNumbers> numbers_by_part(const fit::TraceFit& fit,
                      fit.loss->bursts->parameters});
     }
   }
+  if (fit.outages) out.push_back({"outages of the link", {fit.outages->mean_time_between}});
   out.push_back({"stalls of the sender", {fit.sender.mean_time_between}});
   if (fit.way) out.push_back({"hold-ups on the way", {fit.way->mean_time_between}});
   if (fit.monitor) out.push_back({"stalls of the monitor", {fit.monitor->mean_time_between}});
@@ -167,7 +176,7 @@ report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file, boo
   page.facts = {report::readable_count(static_cast<double>(fit.received)) + " heartbeats",
                 "over " + report::exact_time(fit.observed_s, 3),
                 "every " + report::exact_time(fit.interval.seconds(), 3)};
-  if (fit.loss) page.facts.push_back(report::readable_odds(fit.loss->probability.value) + " lost");
+  if (fit.loss) page.facts.push_back(lost_share(*fit.loss) + " lost");
   if (fit.duplicates > 0) page.facts.push_back(std::to_string(fit.duplicates) + " twice");
   page.summary = {summary(fit, is_round_trip),
                   "The longest silence took " + report::exact_time(longest_silence.seconds(), 3) +
@@ -200,7 +209,7 @@ report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file, boo
                                               "Do slow heartbeats come together?", "heartbeats",
                                               "delays", fit.correlation, fit.correlation_bound));
   }
-  if (fit.loss && fit.loss->lost > 0) {
+  if (fit.loss && fit.loss->probability.value > 0) {
     page.charts.push_back(run_lengths(fit.loss->burst_lengths, "loss_bursts.svg", "Bursts of loss",
                                       "lost heartbeats"));
     page.charts.push_back(run_lengths(fit.loss->gap_lengths, "loss_gaps.svg", "Gaps between losses",

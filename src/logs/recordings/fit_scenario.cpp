@@ -128,7 +128,7 @@ bool is_read_by_its_name(const FitRequest& request) {
 class Writer {
  public:
   Writer(const FitRequest& request, const fit::TraceFit& fit, const std::string& source,
-         const std::vector<FittedLink>& links)
+         const std::vector<FittedLink>& links, Duration longest_silence)
       : request_(request), fit_(fit), links_(links) {
     add("// " + source);
     add("// Numbers in brackets are 95 % intervals. report.html shows how well each part fits.");
@@ -138,7 +138,7 @@ class Writer {
         (fit_.delays.empty() ? "bear the pauses that were recorded"
                              : "suit the network that was recorded") +
         "?\",");
-    write_size();
+    write_size(longest_silence);
     write_links();
     write_push();
     write_faults();
@@ -156,7 +156,7 @@ class Writer {
   }
 
   // So long that what is simulated adds nothing to what the record leaves open; at most a week.
-  void write_size() {
+  void write_size(Duration longest_silence) {
     const double seconds = std::min(fit_.observed_s * 100 / senders(), 7 * 86400.0);
     const Duration duration{std::max<std::int64_t>(std::llround(seconds * 1e9), fit_.interval.ns)};
     add("  \"duration\": " + quoted(to_few_digits(duration)) + ",");
@@ -178,6 +178,7 @@ class Writer {
       evidence += ", \"worth\": " + time(fit_.observed_s / 2);
     }
     if (!pauses) evidence += ", \"heartbeats\": " + std::to_string(fit_.received);
+    if (longest_silence.ns > 0) evidence += ", \"longest_silence\": " + time(longest_silence.seconds());
     if (request_.checks_itself && is_read_by_its_name(request_))
       evidence += ", \"recording\": " + quoted(request_.input.path);
     add("  \"evidence\": {" + evidence + ", \"rarest_per_hour\": " +
@@ -266,7 +267,7 @@ class Writer {
       return;
     }
     add("    // " + std::to_string(loss.lost) + " of " + std::to_string(loss.sent) +
-        " lost: " + with_interval(loss.probability));
+        (fit.outages ? " lost; apart from the outages " : " lost: ") + with_interval(loss.probability));
     add("    \"loss\": " + format_number(loss.probability.value, 6) + end);
   }
 
@@ -326,6 +327,9 @@ class Writer {
       const std::string whose = links_.empty() ? "" : " (" + nodes + ")";
       write_fault(faults, fit.sender, "stalls of the sender" + whose, files + "sender-stalls.csv",
                   R"({"stall": {"nodes": )" + nodes);
+      if (fit.outages)
+        write_fault(faults, *fit.outages, "outages of the link" + whose, files + "outages.csv",
+                    R"({"partition": {"a": )" + nodes + R"(, "b": "monitor", "each": true)");
       if (!fit.way) return;
       write_fault(faults, *fit.way, "hold-ups on the way" + whose, files + "hold-ups.csv",
                   R"({"hold_up": {"from": )" + nodes + R"(, "to": "monitor")");
@@ -404,11 +408,12 @@ std::string with_interval(const fit::Parameter& p) {
 }
 
 FittedScenario scenario_of(const FitRequest& request, const fit::TraceFit& fit,
-                           const std::string& source, const std::vector<FittedLink>& links) {
-  if (!request.checks_itself) return Writer(request, fit, source, links).take();
+                           const std::string& source, const std::vector<FittedLink>& links,
+                           Duration longest_silence) {
+  if (!request.checks_itself) return Writer(request, fit, source, links, longest_silence).take();
   std::vector<FittedLink> round = links;
   for (FittedLink& link : round) link.fit = with_round_values(std::move(link.fit));
-  return Writer(request, with_round_values(fit), source, round).take();
+  return Writer(request, with_round_values(fit), source, round, longest_silence).take();
 }
 
 }  // namespace flatline::study

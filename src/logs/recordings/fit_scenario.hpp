@@ -24,7 +24,8 @@ struct FittedLink {
 /// Without recorded delays (a log of pauses) the first family stands in for them.
 /// `source`: what it was fitted from, one line.
 FittedScenario scenario_of(const FitRequest& request, const fit::TraceFit& fit,
-                           const std::string& source, const std::vector<FittedLink>& links = {});
+                           const std::string& source, const std::vector<FittedLink>& links = {},
+                           Duration longest_silence = {});
 
 /// The last lines of a scenario: a timeout, and the axes of intervals and timeouts around it.
 std::string settings_text(Duration interval);

@@ -84,6 +84,7 @@ fit::TraceFit with_round_values(fit::TraceFit fit) {
   round_number(fit.duplicate_ratio);
   if (fit.loss) round_loss(*fit.loss);
   round_stalls(fit.sender);
+  if (fit.outages) round_stalls(*fit.outages);
   if (fit.way) round_stalls(*fit.way);
   if (fit.monitor) round_stalls(*fit.monitor);
   return fit;

@@ -1,0 +1,74 @@
+#include "fit/outages.hpp"
+
+#include <algorithm>
+
+#include "fit/loss_chain.hpp"
+#include "fit/rounded_bounds.hpp"
+
+namespace flatline::fit {
+namespace {
+
+// The fewest lost heartbeats in a row that make an outage. A single one never does.
+std::int64_t unlikely_run(const LossFit& loss, Duration interval) {
+  constexpr double kExpected = 0.0513;  // At least one then comes in one of 20 records.
+  BurstParameters chain{1, 1, loss.probability.value, loss.probability.value};
+  if (loss.choose_bursts) {
+    const world::GilbertElliott& own = loss.bursts.value().law;
+    chain = {own.good_mean.seconds(), own.bad_mean.seconds(), own.loss_good, own.loss_bad};
+  }
+  const Matrix2 step =
+      product(transition(chain, interval.seconds()), {{{chain.loss_good, 0}, {0, chain.loss_bad}}});
+  // The first row has the expected runs of at least this length, by the state at their end.
+  const double each = static_cast<double>(loss.sent) / (chain.good_s + chain.bad_s);
+  Matrix2 runs{
+      {{each * chain.good_s * (1 - chain.loss_good), each * chain.bad_s * (1 - chain.loss_bad)},
+       {0, 0}}};
+  std::int64_t length = 0;
+  for (; length <= loss.lost && (length < 2 || runs.m[0][0] + runs.m[0][1] >= kExpected); ++length)
+    runs = product(runs, step);
+  return length;
+}
+
+// Removes the runs of at least this length that end within the record, and adds their durations.
+void take_runs(std::vector<Fate>& fates, std::int64_t least, Duration interval,
+               std::vector<std::int64_t>& lengths_ns) {
+  std::vector<Fate> kept;
+  std::int64_t run = 0;
+  for (const Fate& fate : fates) {
+    if (!fate.lost && run >= least && run < std::ssize(kept)) {
+      lengths_ns.push_back((interval * run).ns);
+      kept.erase(kept.end() - run, kept.end());
+    }
+    run = fate.lost ? run + 1 : 0;
+    kept.push_back(fate);
+  }
+  fates = std::move(kept);
+}
+
+}  // namespace
+
+void fit_loss_and_outages(std::vector<Fate> fates, TraceFit& fit) {
+  constexpr int kMostRounds = 4;
+  const LossFit whole = fit.loss.emplace(fit_loss(fates, fit.interval));
+  StallPart outages;
+  // A long outage raises the fitted loss, and so may hide a shorter one.
+  for (int round = 0; round < kMostRounds; ++round) {
+    take_runs(fates, unlikely_run(*fit.loss, fit.interval), fit.interval, outages.lengths_ns);
+    if (std::ssize(outages.lengths_ns) == outages.seen) break;
+    outages.seen = std::ssize(outages.lengths_ns);
+    fit.loss = fit_loss(fates, fit.interval);
+  }
+  if (outages.seen == 0) return;
+  std::ranges::sort(outages.lengths_ns);
+  outages.observed_s = fit.observed_s;
+  const auto seen = static_cast<double>(outages.seen);
+  const double up_s = static_cast<double>(fit.loss->sent) * fit.interval.seconds();
+  const qos::Bounds count = rounded_bounds(qos::garwood(outages.seen, 1));
+  outages.mean_time_between = {"mean_time_between", true, up_s / seen, up_s / count.hi,
+                               up_s / count.lo};
+  fit.outages = std::move(outages);
+  fit.loss->sent = whole.sent;
+  fit.loss->lost = whole.lost;
+}
+
+}  // namespace flatline::fit
