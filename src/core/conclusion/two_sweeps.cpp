@@ -6,6 +6,7 @@
 #include <map>
 
 #include "conclusion/decision.hpp"
+#include "conclusion/further_crashes.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
@@ -73,13 +74,28 @@ class Matcher {
   std::map<Values, GridPoint> settings_;
 };
 
+// It has the verdicts that a sweep with these targets would have, but no headroom.
+Conclusion judged_by(const std::string& folder, const Judging& judging, const Effort& effort) {
+  FolderTable table = table_of_folder(folder);
+  add_further_crashes(table, judging, effort);
+  return conclude(table, judging, nullptr);
+}
+
 // The choice is that of the folder's page, which a report with other options may have made.
-Conclusion shown_in(const FolderTable& table, const Effort& effort, bool needs_figures) {
-  const std::optional<std::size_t> shown = report::stored_choice(table.folder);
-  Conclusion c = shown && !needs_figures ? conclude(table, judging_in(table.folder, {}), nullptr)
-                                         : choice_in(table, effort);
+Conclusion shown_in(const std::string& folder, const Effort& effort, bool needs_figures) {
+  const std::optional<std::size_t> shown = report::stored_choice(folder);
+  Conclusion c = shown && !needs_figures ? judged_by(folder, judging_in(folder, {}), effort)
+                                         : choice_in(table_of_folder(folder), effort);
+  const auto is_shown = [&](const GridPoint& one) {
+    return shown == static_cast<std::size_t>(one.cell);
+  };
+  for (const report::ShortRow& row : shortlist_of(c)) {
+    if (is_shown(row.at) && !is_shown(*c.choice.best) && !row.roles.empty() &&
+        row.roles.front() < report::Role::now)
+      c.asked.prefer = static_cast<Preference>(row.roles.front());
+  }
   for (const GridPoint& point : settings_of(c.grid)) {
-    if (shown == static_cast<std::size_t>(point.cell)) c.choice.best = point;
+    if (is_shown(point)) c.choice.best = point;
   }
   return c;
 }
@@ -135,7 +151,7 @@ report::PageTable settings_table(const Conclusion& a, const Conclusion& b) {
 std::optional<report::Earlier> earlier_sweep(const std::string& folder, const Conclusion& now,
                                              const Effort& effort) {
   try {
-    const Conclusion then = shown_in(table_of_folder(folder), effort, false);
+    const Conclusion then = shown_in(folder, effort, false);
     const std::string edits = edits_between(then.input.source.scenario, now.input.source.scenario);
     report::Earlier out;
     if (!edits.empty()) out.changes = "You " + edits + ".";
@@ -157,17 +173,15 @@ std::optional<report::ChartPage> compare_sweeps(const std::string& folder_a,
         !report::read_source(*folder))
       return std::nullopt;
   }
-  const Conclusion own = shown_in(table_of_folder(folder_a), effort, true);
-  const Conclusion b = shown_in(table_of_folder(folder_b), effort, true);
+  const Conclusion own = shown_in(folder_a, effort, true);
+  const Conclusion b = shown_in(folder_b, effort, true);
   if (!own.choice.best || !b.choice.best || own.choice.settings + b.choice.settings < 3)
     return std::nullopt;
   Judging judging = judging_in(folder_a, {});
   const Judging of_b = judging_in(folder_b, {});
   const bool has_same_targets = own.input.source.targets == b.input.source.targets;
   judging.targets = of_b.targets;
-  Conclusion a = has_same_targets
-                     ? own
-                     : value_or_fail(report::conclude(own.input, asked_by(judging)), kInputOutput);
+  Conclusion a = has_same_targets ? own : judged_by(folder_a, judging, effort);
   for (const GridPoint& point : settings_of(a.grid)) {
     if (is_same_setting(a.grid, point, *own.choice.best)) a.choice.best = point;
   }

@@ -280,18 +280,16 @@ class ValueSearch {
       return !(one.time.mean >= kWorthNaming * rival->time.mean);
     };
     std::deque<GridPoint> all;
-    std::vector<std::pair<Prospect*, double>> places;
+    std::map<const GridPoint*, std::pair<Prospect*, double>> places;
     for (Prospect& prospect : prospects) {
       for (const double value : std::exchange(prospect.values, {})) {
-        GridPoint one = prospect.candidate_at(value);
+        const GridPoint one = prospect.candidate_at(value);
         if (one.time.mean >= longest || (rival != nullptr && !is_better(one))) continue;
-        one.index = static_cast<std::uint32_t>(places.size());
-        all.push_back(one);
-        places.emplace_back(&prospect, value);
+        places[&all.emplace_back(one)] = {&prospect, value};
       }
     }
     for (const GridPoint* one : finalists_of(c_.grid, prefer, report::candidates_in(all)))
-      places[one->index].first->values.push_back(places[one->index].second);
+      places.at(one).first->values.push_back(places.at(one).second);
   }
 
   std::optional<double> first_proved(const Prospect& prospect, std::optional<double> headroom) {
@@ -301,6 +299,11 @@ class ValueSearch {
     for (std::size_t i = 0; i < prospect.values.size(); ++i) {
       if (i < kNearest || holds(spread, i)) values.push_back(prospect.values[i]);
     }
+    const sweep::ParameterColumn column =
+        parameters_of(plan_)[prospect.lines.front()->dial.value()];
+    if (column.axis != nullptr && !where_of(plan_).empty())
+      std::erase_if(values,
+                    [&](double one) { return worlds_at(prospect.setting(), column, one).empty(); });
     std::vector<LineDial> dials;
     bool has_groups = false;
     for (const report::DialLine* line : prospect.lines) {
@@ -361,7 +364,7 @@ class ValueSearch {
   // The worst detection time of a value, if it surely meets the targets with `headroom`.
   std::optional<double> proved_time(const GridPoint& base, const sweep::ParameterColumn& column,
                                     double value, std::optional<double> headroom) {
-    const std::vector<sweep::World> worlds = worlds_at(base, column, value);
+    std::vector<sweep::World> worlds = worlds_at(base, column, value);
     std::vector<sweep::World> all =
         worlds_at(base, column, column.is_count ? value : kOffEdge * value);
     if (worlds.empty() || all.empty()) return std::nullopt;

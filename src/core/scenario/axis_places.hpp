@@ -12,6 +12,9 @@
 
 namespace flatline::scenario {
 
+struct Scenario;
+struct Sweep;
+
 struct AxisPlaces {
   /// The JSON pointers that it writes to, in a scenario with one protocol.
   std::vector<std::string> places;
@@ -41,6 +44,11 @@ std::optional<PointerIntoWay> pointer_into_way(std::string_view name);
 
 /// Document::places(), in each of the swept protocols. It also knows "round_trip".
 Result<AxisPlaces> axis_places(const Document& document, const std::string& name);
+
+/// The `where` of a sweep, in which each key without an axis has given way to its number or
+/// duration in `scenario`. That was read from `document`.
+std::string where_with_values(const Sweep& sweep, const Document& document,
+                              const Scenario& scenario);
 
 /// Where a document keeps what is written to this place: a round trip becomes the delay.
 std::string value_place(const std::string& place);

@@ -7,7 +7,6 @@
 #include "flatline/base/text.hpp"
 #include "scenario/axis.hpp"
 #include "scenario/axis_places.hpp"
-#include "scenario/places.hpp"
 #include "scenario/shapes_scenario.hpp"
 
 namespace flatline::scenario {
@@ -142,32 +141,12 @@ class SweepReader {
     if (!text || text->empty()) return std::nullopt;
     sweep_.where = *text;
     if (!all_read_) return std::nullopt;
-    const auto condition = Condition::parse(*text, sweep_.axes);
+    const Result<Scenario> alone = read_alone(plain_);
+    const auto condition = Condition::parse(
+        alone ? where_with_values(sweep_, plain_, alone.value()) : *text, sweep_.axes);
     if (condition) return condition.value();
-    const std::string filled = with_fixed_values(*text);
-    const auto again = Condition::parse(filled, sweep_.axes);
-    if (again) sweep_.where = filled;
-    if (again) return again.value();
-    context_.refuse(spot, again.problems().front());
+    context_.refuse(spot, condition.problems().front());
     return std::nullopt;
-  }
-
-  /// A key without an axis stands for the value that the scenario gives it.
-  std::string with_fixed_values(const std::string& where) {
-    const Result<Scenario> scenario = read_alone(plain_);
-    if (!scenario) return where;
-    const Node resolved = parse_node(resolved_json(scenario.value()), "").value();
-    std::string out;
-    for (std::size_t at = 0, end = 0; at < where.size(); at = end) {
-      end = std::max(at + 1, std::min(where.size(), where.find_first_of(" \t()<>=!+-*/", at)));
-      const std::string word = where.substr(at, end - at);
-      const auto places = plain_.places(word);
-      const bool is_fixed = places && places.value().size() == 1 && word != "/" &&
-                            std::ranges::count(sweep_.axes, word, &Axis::name) == 0;
-      const Node* node = is_fixed ? node_at(resolved, places.value().front()) : nullptr;
-      out += node != nullptr && !node->text.empty() ? node->text : word;
-    }
-    return out;
   }
 
   /// Whether the axis may name a key of something that was reported as unknown or wrong.

@@ -118,6 +118,10 @@ std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells) {
   return settings;
 }
 
+std::string where_of(const Plan& plan) {
+  return plan.planner ? plan.planner->where_text() : "";
+}
+
 std::optional<Plan> with_value(const Plan& plan, const PlacedAxis& axis, const std::string& value) {
   return plan.planner->plan_with(axis.axis.name + "=" + value);
 }

@@ -63,6 +63,9 @@ Duration time_to_elect(const scenario::Scenario& scenario);
 const std::vector<PlacedAxis>& axes_of(const Plan& plan);
 const PlanSummary& summary_of(const Plan& plan);
 
+/// The condition on its axes, with the values of the other keys. Empty if there is none.
+std::string where_of(const Plan& plan);
+
 struct Assignment {
   const PlacedAxis* axis = nullptr;
   std::string value;  ///< Exact, as --set takes it.

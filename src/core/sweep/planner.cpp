@@ -263,7 +263,8 @@ void Planner::place_axes(bool all, Problems& problems) {
     axes_.push_back(std::move(placed));
   }
   if (!all || base_.sweep.where.empty()) return;
-  auto condition = scenario::Condition::parse(base_.sweep.where, base_.sweep.axes);
+  where_text_ = where_with_values(base_.sweep, document_, base_);
+  auto condition = scenario::Condition::parse(where_text_, base_.sweep.axes);
   if (condition.ok()) {
     where_ = std::move(condition).value();
   } else {

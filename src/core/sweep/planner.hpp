@@ -46,6 +46,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   [[nodiscard]] World world(const Plan& plan, const WorldOutline& outline) const;
   [[nodiscard]] const std::vector<PlacedAxis>& axes() const { return axes_; }
   [[nodiscard]] const scenario::Document& document() const { return document_; }
+  [[nodiscard]] const std::string& where_text() const { return where_text_; }
   [[nodiscard]] const PlanSummary& summary() const { return summary_; }
   /// The worlds in which an axis has changed a default of the base. The plan's digest needs them.
   [[nodiscard]] const std::string& moved_defaults() const { return moved_defaults_; }
@@ -118,6 +119,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   std::optional<std::size_t> wait_axis_;  // the axis of the timeout of `pull`
   std::optional<std::size_t> way_axis_;   // the axis of protocols
   scenario::Condition where_;
+  std::string where_text_;
   PlanSummary summary_;
   std::string moved_defaults_;
   mutable std::mutex pricing_;

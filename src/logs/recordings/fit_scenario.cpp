@@ -142,7 +142,7 @@ class Writer {
     write_links();
     write_push();
     write_faults();
-    out_.text += settings_text(fit_.interval);
+    out_.text += settings_text(fit_.interval, longest_silence);
     add("}");
   }
 
@@ -363,7 +363,7 @@ class Writer {
 
 }  // namespace
 
-std::string settings_text(Duration interval) {
+std::string settings_text(Duration interval, Duration longest_silence) {
   constexpr std::size_t kOnOneLine = 12;
   const auto nearest = [](Duration time) {
     const double wanted = time.seconds();
@@ -374,7 +374,8 @@ std::string settings_text(Duration interval) {
   };
   std::string timeouts;
   std::size_t count = 0;
-  for (const double time : round_times(1.1 * interval.seconds(), times(interval, 60).seconds())) {
+  const Duration last = std::max(times(interval, 60), times(longest_silence, 2));
+  for (const double time : round_times(1.1 * interval.seconds(), last.seconds())) {
     if (count > 0) timeouts += count % kOnOneLine == 0 ? ",\n                " : ", ";
     timeouts += quoted(Duration{std::llround(time * 1e9)});
     ++count;

@@ -28,7 +28,7 @@ FittedScenario scenario_of(const FitRequest& request, const fit::TraceFit& fit,
                            Duration longest_silence = {});
 
 /// The last lines of a scenario: a timeout, and the axes of intervals and timeouts around it.
-std::string settings_text(Duration interval);
+std::string settings_text(Duration interval, Duration longest_silence = {});
 
 /// Whether the recording measures the network alone, without the pauses of the user's process.
 bool is_of_pings(const TraceInput& input);

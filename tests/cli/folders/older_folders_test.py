@@ -181,7 +181,7 @@ class Fifth(ProgramTest):
         # An older folder has no trials of the fault, so its answer claims less.
         self.assertEqual(flowing(before.out.split("\n\n")[0]),
                          flowing(now.out.split("\n\n")[0])
-                         .replace("Your current setting does too, so it may stay. ", ""))
+                         .replace("Your current setting is good enough too, so it may stay. ", ""))
         self.assertIn("has false alarms during the stall at 10 min", before.out)
         choice = json.loads((self.folder / "finished/conclusion.json").read_text())["choice"]
         self.assertIn("fixed_timeout.timeout=3s", choice["set"])

@@ -102,6 +102,12 @@ class Steps(ProgramTest):
         steps = self.follow("r", world(down_to="1/year"), ["--within", "mean:6s", "--at-most", "1/month"])
         self.assertEqual(steps, [["--within", "mean:33s"]])
 
+    def test_no_step_lists_a_value_that_where_leaves_out(self):
+        grid = {"timeout": ["8s", "60s"], "where": "timeout < 2 * interval or timeout > 50s"}
+        steps = self.follow("r", world(sweep=grid, down_to="1/year"), ["--within", "40s", "--at-most", "1/month"])
+        self.assertEqual(steps, [["--within", "1m1s"]])
+        self.assertIn(grid["where"], (self.folder / "r-0/scenario.json").read_text())
+
     def test_a_count_without_an_alarm_gets_an_estimate(self):
         short = world(faults=[PAUSES], sweep={"timeout": ["50s", "60s"]})
         steps = self.follow("r", short, ["--within", "80s", "--at-most", "1/month"])
@@ -127,6 +133,9 @@ class Steps(ProgramTest):
         self.assertEqual((self.folder / "r/cells.csv").read_bytes(), (self.folder / "plain/cells.csv").read_bytes())
         self.succeed("sweep", "s.json", "--out", "plain", "-q", "-j", "1", *targets)
         self.assertEqual(*((self.folder / name / ".flatline-times").read_text() for name in ("r", "plain")))
+        self.succeed("sweep", "s.json", "--summary", "--no-margins", *targets)
+        again = self.flatline("sweep", "s.json", "--summary", "--no-margins", "--set", "loss=0.2", *targets)
+        self.assertIn("Your last choice, election_timeout 1 s, no longer holds.", flowing(again.out))
 
     def test_the_where_that_an_error_proposes_is_accepted(self):
         axis = {"election_timeout": ["300ms", "500ms", "1s"]}

@@ -27,7 +27,7 @@ class TwoSweeps(ProgramTest):
         self.assertEqual(sum(line.lstrip(" >").startswith("timeout") for line in done.out.splitlines()), 4)
         self.assertEqual(self.flatline("compare", "a", "b", "--fail-if", "worse").code, 10)
         self.assertTrue(json.loads(self.succeed("compare", "a", "b", "--format", "json").out)["worse"])
-        self.sweep(FIRST, "--out", "a", "--prefer", "quiet")
+        self.sweep(FIRST, "--out", "a", "--prefer", "cheap")
         self.assertIn("A and B differ in their preference", flowing(self.succeed("compare", "a", "b").out))
 
     def test_tune_and_figure_follow_the_preference(self):
@@ -40,6 +40,8 @@ class TwoSweeps(ProgramTest):
             self.succeed("figure", "r", "--out", prefer)
             rings.append((self.folder / prefer / "curves.svg").read_text())
         self.assertNotEqual(*rings)
+        self.sweep(world(prefer="quiet", down_to="1/year"), "--out", "again")
+        self.assertIn("differ in their preference", flowing(self.succeed("compare", "r", "again").out))
 
 
 if __name__ == "__main__":

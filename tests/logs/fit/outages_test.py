@@ -37,6 +37,14 @@ class Outages(ProgramTest):
         self.assertEqual(self.chosen_timeout(), "timeout=4.5s")
         self.assertEqual(self.chosen_timeout("--within", "9.5s", "--at-most", "1/day"), "timeout=9s")
 
+    def test_a_choice_that_fails_on_a_long_outage_says_so(self):
+        self.fit(ping_log(3, 0.005, [(1000, 70)]))
+        self.assertEqual(self.chosen_timeout(), "timeout=1m20s")
+        self.assertEqual(self.chosen_timeout("--within", "21s"), "timeout=20s")
+        for targets in ["--within", "21s"], ["--at-most", "1000/day"]:
+            said = flowing(self.succeed("report", "r", "--summary", *targets).out)
+            self.assertIn("It fails on the record's longest silence of 71 s.", said)
+
     def test_outages_on_a_clean_link_leave_no_loss(self):
         said, numbers = self.fit(ping_log(2, 0, [(500, 2), (2500, 6)]))
         self.assertEqual((numbers["outages"]["seen"], numbers["loss"]["lost"]), (2, 8))

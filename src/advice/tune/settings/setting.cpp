@@ -75,8 +75,7 @@ std::string setting_key(const Chosen& chosen, std::size_t detector,
 }
 
 GridAxes::GridAxes(const sweep::Plan& plan)
-    : axes_(sweep::axes_of(plan)),
-      where_(sweep::summary_of(plan).is_swept ? plan.base.sweep.where : "") {}
+    : axes_(sweep::axes_of(plan)), where_(sweep::where_of(plan)) {}
 
 std::string GridAxes::name_at(const std::string& place) const {
   const auto axis =

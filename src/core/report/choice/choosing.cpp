@@ -174,6 +174,23 @@ std::vector<GridPoint> best_of_programs(const Grid& grid, const Asked& asked,
   return out;
 }
 
+// The longest silence that a setting surely survives.
+double wait_of(const Grid& grid, const GridPoint& p) {
+  const std::optional<std::size_t> dial = grid.detectors[p.detector].dial;
+  return dial && is_fixed_timeout(grid, p) && grid.table.parameters[*dial].name == "timeout"
+             ? grid.value_of(p, *dial).number
+             : p.time.mean / kNearlyAsFast;
+}
+
+// The settings that outlast the longest silence of a record, or else those that wait longest.
+Candidates most_patient(const Grid& grid, const Candidates& all) {
+  const Candidates patient =
+      filtered(all, [&](const GridPoint& p) { return !fails_on_record(grid, p); });
+  return patient.empty()
+             ? near_least(all, 1, [&](const GridPoint& p) { return 1 / wait_of(grid, p); })
+             : patient;
+}
+
 // The model behind a record knows no silence that the record lacks, so its rates cannot choose. The
 // longest wait in time is safest. Without a time limit, the wait must outlast what was recorded.
 const GridPoint* beyond_record(const Grid& grid, const Asked& asked, const Candidates& all) {
@@ -182,16 +199,10 @@ const GridPoint* beyond_record(const Grid& grid, const Asked& asked, const Candi
     const auto speed = [](const GridPoint& p) { return 1 / p.time.mean; };
     return in_time.empty() ? nullptr : fastest_of(grid, near_least(in_time, kSameTime, speed));
   }
-  const auto wait_of = [&](const GridPoint& p) {
-    const std::optional<std::size_t> dial = grid.detectors[p.detector].dial;
-    return dial && is_fixed_timeout(grid, p) && grid.table.parameters[*dial].name == "timeout"
-               ? grid.value_of(p, *dial).number
-               : p.time.mean / kNearlyAsFast;
-  };
-  const Candidates patient = filtered(
-      all, [&](const GridPoint& p) { return wait_of(p) > facts_about(grid).longest_silence_s; });
-  if (patient.empty()) return nullptr;
-  return pick(grid, Preference::quiet, near_least(patient, 1, wait_of));
+  const Candidates patient = most_patient(grid, all);
+  if (patient.empty() || std::isnan(facts_about(grid).longest_silence_s)) return nullptr;
+  return pick(grid, Preference::quiet,
+              near_least(patient, 1, [&](const GridPoint& p) { return wait_of(grid, p); }));
 }
 
 double lowest_limit(const Asked& asked, Measure measure) {
@@ -234,7 +245,7 @@ Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& a
   constexpr double kSameInterval = 1.02;
   if (prefer == Preference::cheap)
     return near_least(all, kSameInterval, [](const GridPoint& point) { return point.messages; });
-  return prefer == Preference::quiet ? quietest_among(grid, all) : all;
+  return prefer == Preference::quiet ? quietest_among(grid, most_patient(grid, all)) : all;
 }
 
 const GridPoint* pick(const Grid& grid, Preference prefer, const Candidates& candidates) {
@@ -291,6 +302,11 @@ double rate_limit(const Grid& grid, const Asked& asked) {
 
 double quiet_limit(const Grid& grid, const Asked& asked) {
   return asked.limits.empty() ? kOnceAMonth : rate_limit(grid, asked);
+}
+
+bool fails_on_record(const Grid& grid, const GridPoint& point) {
+  const double silence_s = facts_about(grid).longest_silence_s;
+  return silence_s > 0 && wait_of(grid, point) <= silence_s;
 }
 
 bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice) {

@@ -85,6 +85,9 @@ double rate_limit(const Grid& grid, const Asked& asked);
 /// rate_limit(), or once a month without targets.
 double quiet_limit(const Grid& grid, const Asked& asked);
 
+/// Whether a setting waits no longer than the longest silence of the record behind its scenario.
+bool fails_on_record(const Grid& grid, const GridPoint& point);
+
 /// Whether the record behind a sweep's scenario can prove no setting. The choice then goes by the
 /// length of its wait, whatever the preference is.
 bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice);

@@ -113,8 +113,8 @@ Shortlist rows_to_show(const Conclusion& c, std::size_t few,
   const std::optional<Headroom>& headroom = robustness_of(c).headroom;
   for (ShortRow& row : rows) {
     if (!saves) std::erase(row.roles, Role::cheapest);
-    // If no setting has the headroom, every preference takes the one with the most.
-    if (headroom && headroom->is_short())
+    // Every preference takes the only setting, or the one that has the most of too little headroom.
+    if (c.choice.meeting == 1 || (headroom && headroom->is_short()))
       std::erase_if(row.roles, [](Role role) { return role < Role::now; });
   }
   if (compares) add_contenders(c, rows);
@@ -241,6 +241,9 @@ PageTable on_single_lines(const PageTable& table, std::size_t width) {
   const bool may_wrap_tags = fits(kLeastForTags);
   std::replace(out.columns.begin(), out.columns.end(), kMessagesHeading, kBriefHeading);
   if (may_wrap_tags) return fits(width) ? out : table;
+  // "needless elections" may take two lines.
+  if (std::string& rate = out.columns[2]; !fits(kLeastForTags) && rate.find(' ') < rate.find('\n'))
+    rate[rate.find(' ')] = '\n';
   if (const auto at = std::ranges::find(out.columns, kBytesHeading) - out.columns.begin();
       !fits(kLeastForTags) && at < std::ssize(out.columns)) {
     out.columns.erase(out.columns.begin() + at);
@@ -261,13 +264,17 @@ PageTable short_table(const Conclusion& c, std::size_t few, const std::optional<
       c.choice.settings == 1 && std::ranges::all_of(c.by_condition, [](const ConditionChoice& one) {
         return one.choice.settings == 1;
       });
+  // The mark follows the answer, which may name a value that is not listed.
+  const bool names_value = !is_proved(c.choice) && robustness_of(c).unlisted();
   TableWriter table(c);
   for (const ShortRow& row : rows_to_show(c, is_run ? std::max(few, kMostOfRun) : few, earlier)) {
     if (is_one_setting) break;
     const bool is_listed = !row.has(Role::unlisted);
-    table.add(is_listed ? name_in_table(c, row.at)
-                        : shortened_name(c, row.at, robustness_of(c).unlisted()->setting),
-              row, is_listed && !is_run && row.at.index == c.choice.best->index);
+    table.add(
+        is_listed ? name_in_table(c, row.at)
+                  : shortened_name(c, row.at, robustness_of(c).unlisted()->setting),
+        row,
+        !is_run && (names_value ? !is_listed : is_listed && row.at.index == c.choice.best->index));
   }
   if (!c.by_condition.empty()) {
     table.add_conditions(is_one_setting);

@@ -252,6 +252,8 @@ class ConclusionWriter {
     (found.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
         .add(lost_heartbeats_sentence(found));
     if (!is_single() && !lists_settings() && best.time.has_mean()) answer.add(rule(best));
+    if (fails_on_record(grid_, best) && !lists_settings())
+      answer.add("It fails on " + longest_silence(grid_) + ".");
     const std::string group = choice_.ground == Ground::met ? failing_group(found) : "";
     answer.add(group);
     if (group.empty() && is_proved(choice_) && !is_single()) answer.add(may_stay(best));
@@ -264,11 +266,12 @@ class ConclusionWriter {
     const ShortRow* const now = row_with(rows_, Role::now);
     if (now == &rows_.front()) return "It is your current setting, which may stay.";
     if (now == nullptr || proved_among(c_.asked, {&now->at}).empty() ||
-        now->at.counted.standing > best.counted.standing || (best.outlasts && !now->at.outlasts))
+        now->at.counted.standing > best.counted.standing || fails_on_record(grid_, now->at) ||
+        (best.outlasts && !now->at.outlasts))
       return "";
     const std::map<std::int64_t, bool>& tried = robustness_of(c_).has_headroom;
     if (c_.asked.preferred && !(tried.contains(now->at.cell) && tried.at(now->at.cell))) return "";
-    return "Your current setting does too, so it may stay.";
+    return "Your current setting is good enough too, so it may stay.";
   }
 
   [[nodiscard]] std::string asked_words() const {

@@ -51,7 +51,8 @@ std::string format_margins(const Conclusion& c, std::size_t most) {
   }
   if (c.doubts.margins.empty()) return "";
   const std::vector<std::string>& unchanged = robustness_of(c).without_margin;
-  const std::string unknown = unchanged.empty() ? "." : ": " + format_unchanged(unchanged) + ".";
+  const std::string unknown =
+      unchanged.empty() || most == 1 ? "." : ": " + format_unchanged(unchanged) + ".";
   const std::string holds = std::isnan(quiet_limit(c.grid, c.asked))
                                 ? "No target limits " + alarm_word(c.grid) + "s. The time holds "
                                 : "It holds ";
@@ -111,11 +112,15 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
                       name_in_sentence(c.grid, *found.without_headroom) + ".");
   if (const ShortRow* quietest = row_with(rows, Role::quietest);
       quietest != nullptr && c.grid.down_to > 0) {
-    // The table must not seem to contradict itself.
-    const bool shows_less = std::ranges::any_of(rows, [&](const ShortRow& row) {
-      return is_met(row.at) && !row.has(Role::unlisted) && is_quieter(row.at, quietest->at) &&
-             !found.lacks_headroom(row.at.cell);
-    });
+    // Neither the table nor the answer may seem to deny that a setting is the quietest.
+    const auto is_less = [&](const GridPoint& one) {
+      return is_met(one) && is_quieter(one, quietest->at) && !found.lacks_headroom(one.cell);
+    };
+    const bool shows_less = rule_of(c) == Preference::quiet
+                                ? std::ranges::any_of(settings_of(c.grid), is_less)
+                                : std::ranges::any_of(rows, [&](const ShortRow& row) {
+                                    return !row.has(Role::unlisted) && is_less(row.at);
+                                  });
     (shows_less ? words.cautions : words.details)
         .add("Rates below " + limit_said(c.grid.down_to) + " count as equally quiet.");
   }
@@ -136,19 +141,20 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
                       c.doubts.tune_command);
 }
 
+std::string longest_silence(const Grid& grid) {
+  return "the record's longest silence of " + exact_time(facts_about(grid).longest_silence_s, 3);
+}
+
 std::string rule_beyond_record(const Conclusion& c) {
-  const Facts& facts = facts_about(c.grid);
   const GridPoint& best = *c.choice.best;
-  const std::string silence =
-      "the record's longest silence of " + exact_time(facts.longest_silence_s, 2);
-  std::string out = rule_of(c) == Preference::quiet && best.is_fast_enough &&
-                            !c.asked.limits.empty() &&
-                            !std::ranges::all_of(c.asked.limits, &Limit::is_rate)
-                        ? "That is the longest listed wait that is in time. "
-                    : best.time.mean > facts.longest_silence_s
-                        ? "That is the shortest listed wait that outlasts " + silence + ". "
-                        : "";
-  if (best.time.mean <= facts.longest_silence_s) out += "It fails on " + silence + ". ";
+  std::string out;
+  if (!std::ranges::all_of(c.asked.limits, &Limit::is_rate)) {
+    if (best.is_fast_enough) out = "That is the longest listed wait that is in time. ";
+  } else if (fails_on_record(c.grid, best)) {
+    out = "That is the longest listed wait. ";
+  } else if (facts_about(c.grid).longest_silence_s > 0) {
+    out = "That is the shortest listed wait that outlasts " + longest_silence(c.grid) + ". ";
+  }
   // A record without an event rules out ln 40 events in its length.
   const double most = quiet_limit(c.grid, c.asked) / (c.grid.is_of_cluster ? best.watched : 1);
   const double needed_s = plain_log(40) / most, days = needed_s / hours(24).seconds();

@@ -11,6 +11,9 @@ namespace flatline::report {
 /// Fills ConclusionWords::room, and adds what the choice rests on. REQUIRES: there is a choice.
 void add_room(const Conclusion& conclusion, const Shortlist& rows, ConclusionWords& words);
 
+/// "the record's longest silence of 4.01 s"
+std::string longest_silence(const Grid& grid);
+
 /// Why a setting was chosen although the record proves none. REQUIRES: is_beyond_record().
 std::string rule_beyond_record(const Conclusion& conclusion);
 
