@@ -51,8 +51,7 @@ std::string format_margins(const Conclusion& c, std::size_t most) {
   }
   if (c.doubts.margins.empty()) return "";
   const std::vector<std::string>& unchanged = robustness_of(c).without_margin;
-  const std::string unknown =
-      unchanged.empty() || most == 1 ? "." : ": " + format_unchanged(unchanged) + ".";
+  const std::string unknown = unchanged.empty() ? "." : ": " + format_unchanged(unchanged) + ".";
   const std::string holds = std::isnan(quiet_limit(c.grid, c.asked))
                                 ? "No target limits " + alarm_word(c.grid) + "s. The time holds "
                                 : "It holds ";
@@ -67,8 +66,9 @@ std::string format_margins(const Conclusion& c, std::size_t most) {
   return holds +
          (found.empty() ? "at least until " + with_verb(first)
                         : (is_tight ? "only until " : "until ") + joined(found, ", or ")) +
-         (sure < widest && (!is_tight || most > 1) ? ". Another fault may leave less room" + unknown
-                                                   : ".");
+         (sure < widest && (!is_tight || most > 1)
+              ? ". Another fault may leave less room" + (most > 1 ? unknown : ".")
+              : ".");
 }
 
 std::string format_gap(const Grid& grid, const GridGap& gap) {
