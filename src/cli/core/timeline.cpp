@@ -92,7 +92,11 @@ std::vector<sweep::World> changed_choice(const std::string& folder, const sweep:
 std::string note_on_choice(const sweep::Plan& plan, std::size_t cell) {
   std::vector<std::string> conditions;
   for (const auto& [axis, value] : sweep::assignments_of(plan, cell)) {
-    if (!axis->is_setting) conditions.push_back(axis->axis.name + "=" + scenario::brief(value));
+    if (axis->is_setting) continue;
+    conditions.push_back(
+        scenario::is_axis_of_ways(axis->axis.name)
+            ? sweep::summary_of(plan).entries.of(static_cast<std::int64_t>(cell)).group
+            : axis->axis.name + "=" + scenario::brief(value));
   }
   if (conditions.empty()) return "The setting is the choice of the sweep.";
   return "The setting is the choice of the sweep, under one of its conditions: " +

@@ -264,6 +264,7 @@ std::optional<std::vector<std::string>> set_arguments_of(const sweep::Plan& plan
   const std::vector<sweep::PlacedAxis>& axes = sweep::axes_of(plan);
   const bool is_product = manifest.product && !manifest.product->empty();
   if (is_product && (!manifest.axes || manifest.axes->size() != axes.size())) return std::nullopt;
+  const bool is_system = sweep::summary_of(plan).entries.is_system;  // It keeps all its entries.
   std::vector<std::string> out;
   std::vector<sweep::Assignment> all = sweep::assignments_of(plan, cell);
   // Another way to watch may have a key of the same name as a detector, such as "timeout".
@@ -281,7 +282,7 @@ std::optional<std::vector<std::string>> set_arguments_of(const sweep::Plan& plan
     if (!own || own.value().values.size() != values.size()) return std::nullopt;
     const auto place =
         static_cast<std::size_t>(std::find(values.begin(), values.end(), value) - values.begin());
-    out.push_back((is_product ? own.value().name : axis->name_in_cell()) + "=" +
+    out.push_back((is_product || is_system ? own.value().name : axis->name_in_cell()) + "=" +
                   own.value().values[place]);
   }
   return out;

@@ -388,7 +388,9 @@ class ValueSearch {
     const auto cell = static_cast<std::size_t>(point.cell);
     const sweep::ParameterColumn column = parameters_of(plan_)[line.dial.value()];
     const std::string name = column.label + "." + column.name;
-    const std::string key = (column.axis != nullptr ? column.axis->name_in_cell() : name) + "=";
+    const std::string axis = column.axis != nullptr ? column.axis->axis.name : name;
+    const bool is_as_written = column.axis == nullptr || summary_of(plan_).entries.is_system;
+    const std::string key = (is_as_written ? axis : column.axis->name_in_cell()) + "=";
     std::vector<std::string> set = set_arguments_of(plan_, cell, {}).value();
     auto own =
         std::ranges::find_if(set, [&](const std::string& one) { return one.starts_with(key); });
@@ -404,8 +406,7 @@ class ValueSearch {
     return {setting_name_at(c_.grid, line, value),
             c_.grid.detectors[point.detector].label,
             set,
-            (column.axis != nullptr ? column.axis->axis.name : name) + "=" +
-                list_with(c_.grid, column, *line.dial, value),
+            axis + "=" + list_with(c_.grid, column, *line.dial, value),
             point.cell,
             time_s,
             rate,

@@ -281,8 +281,9 @@ inline constexpr auto kScenario = shape<Scenario>(
         "applies.",
         key::of("link_rule"), key::if_absent("[]")),
     row("watch", Takes::object,
-        "Who watches whom, and how; several ways in a list run side by side.", key::required,
-        key::of("watch"), key::setting),
+        "Who watches whom, and how. The entries of a list are one system if no node is watched by "
+        "two of them, and else alternatives.",
+        key::required, key::of("watch"), key::setting),
     row("faults", Takes::list, "What goes wrong: crashes, stalls, partitions and more.",
         key::of("fault"), key::if_absent("[]")),
     row("reconnect", Takes::object,

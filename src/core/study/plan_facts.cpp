@@ -72,6 +72,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
       plan.judges, [](const auto& judge) { return !judge.by_protocol && judge.label == "pull"; });
   out.has_roles = all.has_roles;
   out.two_holders = all.two_holders;
+  out.entries = all.entries;
   out.is_connected = all.has_only_connections;
   if (!all.has_roles) out.idle_interval_s = plan.base.push.interval.seconds();
   out.idles_over_udp = all.has_udp && !all.has_tcp;
@@ -117,6 +118,8 @@ report::GridInput input_of(const std::string& folder, const sweep::Plan* plan) {
     return input_of(*plan, manifest, report::file_lots(folder + "/cells.csv"));
   report::GridInput out = value_or_fail(report::grid_input(folder), kInputOutput);
   if (is_planned) add_sample(*plan, out);
+  if (is_planned && sweep::summary_of(*plan).entries.is_system)
+    out.facts = std::make_shared<const report::Facts>(facts_of(*plan));
   return out;
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "flatline/sweep/plan.hpp"
+#include "results/watch_entries.hpp"
 #include "scenario/axis_places.hpp"
 
 namespace flatline::sweep {
@@ -49,6 +50,7 @@ struct PlanSummary {
   /// The watched nodes that are simulated, and those that they stand for.
   std::set<std::pair<std::uint64_t, std::uint64_t>> samples;
   std::set<std::int64_t> two_holders;  ///< The cells whose timers let two nodes hold a lease.
+  results::WatchEntries entries;
 
   void add(const scenario::Scenario& world, std::size_t first_cell);
 };

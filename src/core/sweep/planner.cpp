@@ -10,9 +10,11 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/results/store.hpp"
 #include "flatline/sweep/strands.hpp"
+#include "scenario/resolve.hpp"
 #include "sim/leader_faults.hpp"
 #include "sweep/counted_checks.hpp"
 #include "sweep/reported_rows.hpp"
@@ -106,6 +108,33 @@ std::string text_of(const scenario::Matrix& matrix) {
   return text;
 }
 
+std::vector<NodeId> watched_nodes(const Scenario& world) {
+  if (const auto* lease = std::get_if<protocol::LeaseSettings>(&world.watch)) return lease->holders;
+  if (world.team && !world.team->watched.empty()) return world.team->watched;
+  std::vector<NodeId> out;
+  for (std::size_t i = 0; i < world.push.from.size(); ++i) {
+    if (!world.push.monitors_of(i).empty()) out.push_back(world.push.from[i]);
+  }
+  return out;
+}
+
+void add_entry(const Scenario& world, std::size_t first_cell, results::WatchEntries& entries) {
+  const std::vector<NodeId> nodes = watched_nodes(world);
+  const scenario::Node written = scenario::nodes_node(world.world.cluster, nodes);
+  std::vector<std::string> names;
+  for (const scenario::Member& one : written.members) names.push_back(one.value.text);
+  if (names.size() > 3) names = {names[0], names[1], "others"};
+  results::WatchEntry entry{static_cast<std::int64_t>(first_cell),
+                            "group " + (names.empty() ? written.text : joined(names, " and ")),
+                            {},
+                            world.detectors.size() == 1};
+  for (const NodeId node : nodes) entry.nodes.insert(world.world.cluster.name(node));
+  entries.is_system =
+      (entries.all.size() == 1 || entries.is_system) &&
+      std::ranges::none_of(entries.all, [&](const auto& one) { return one.overlaps(entry); });
+  entries.all.push_back(std::move(entry));
+}
+
 }  // namespace
 
 Planner::Planner(const scenario::Document& document, Scenario base, std::string base_folder,
@@ -178,9 +207,7 @@ Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
     if (!read) return read.problems();
   }
   for (const PlacedAxis& axis : axes_) {
-    if (axis.of_detectors) continue;
-    plan.world_axes.push_back(axis.axis.name);
-    plan.settings.push_back(axis.is_setting);
+    if (!axis.of_detectors) plan.world_axes.push_back(axis.axis.name);
   }
   plan.durations.assign(plan.world_axes.size(), true);
   hash_.update("at once " + std::to_string(cells_at_once) + "\n");
@@ -194,6 +221,10 @@ Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
         document_.file(), 0, "/sweep/where", "no combination of the axes is left", {}, {}};
   }
   if (auto problem = settle_warm_up(plan)) return *std::move(problem);
+  if (summary_.entries.is_system) axes_[*way_axis_].is_setting = false;
+  for (const PlacedAxis& axis : axes_) {
+    if (!axis.of_detectors) plan.settings.push_back(axis.is_setting);
+  }
   plan.resolved = stored_scenario();
   name_files(plan);
   plan.worlds_sha256 = hash_.hex();
@@ -339,6 +370,9 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   });
   if (plan.worlds.size() == before) return;
   summary_.add(world.scenario, plan.cells);
+  if (document_.watches_in_several_ways() &&
+      std::exchange(last_way_, way_of(choice)) != way_of(choice))
+    add_entry(world.scenario, plan.cells, summary_.entries);
   note_sample(choice, world);
   if (world.scenario.down_to != base_.down_to)
     plan.not_estimable = "down_to is an axis, but a sweep has one such rate";

@@ -128,6 +128,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   // While the worlds are counted.
   bool names_files_ = false;  // the scenario or an axis does
   std::size_t cells_at_once_ = 0;
+  std::optional<std::size_t> last_way_;  // A list of ways is the outermost axis.
   std::vector<double> automatic_;  // by world: heartbeats that a second of automatic warm-up adds
   Duration to_elect_{};            // the longest of all worlds
   Duration longest_{};             // of the worlds with an automatic warm-up

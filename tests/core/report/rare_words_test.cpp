@@ -34,7 +34,9 @@ Conclusion with_time_limit() {
 TEST_CASE("a conclusion says why it has no choice") {
   Conclusion c = with_time_limit();
   c.choice = {};
-  check_says(c, "No setting was tried under every condition So the exit code is 10.");
+  Conclusion varied = c;
+  varied.grid.conditions = {"loss 0 %", "loss 1 %"};
+  check_says(varied, "No setting was tried under every condition So the exit code is 10.");
   c.grid.time_state = "replaced";
   for (GridDetector& detector : c.grid.detectors) detector.kind = "raft";
   for (GridPoint& point : c.grid.points) {

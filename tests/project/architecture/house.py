@@ -111,6 +111,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "conclusion/folder_estimate.hpp", "sweep/measure.hpp", "sim/verdicts/panel.hpp",
           "sim/stream/forgetful_steering.hpp", "results/caches.hpp", "results/consequence.hpp",
           "report/input/judged_row.hpp", "scenario/lost_majority.hpp", "sim/leader_faults.hpp",
+          "results/watch_entries.hpp", "scenario/resolve.hpp",
           "product_study/store_outage.hpp", "tune/request/logged_cluster.hpp", "sweep/kept_counts.hpp",
           "study/folder_table.hpp", "report/grid/dial_lines.hpp", "conclusion/whole_curves.hpp",
           "sweep/never_trusted.hpp", "rare/teams/team_links.hpp", "report/text/conclusion_notes.hpp"}

@@ -11,6 +11,7 @@
 #include "report/choice/robustness.hpp"
 #include "report/text/traffic_words.hpp"
 #include "scenario/unread_clock_step.hpp"
+#include "sweep/axes.hpp"
 #include "tune/output/views.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/trials/swept_grid.hpp"
@@ -125,6 +126,13 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
     all.emplace_back(
         "The timeout may lie in a lucky gap between two retries of TCP. --headroom, with a target, "
         "also tries half and twice the round trip.");
+  const results::WatchEntries& entries = summary_of(request.plans.front()).entries;
+  if (!entries.is_system && std::ranges::any_of(entries.all, [&](const auto& one) {
+        return one.nodes != entries.all.front().nodes;
+      }))
+    all.emplace_back(
+        "Some entries of watch share nodes, so all are compared as alternatives. The answer leaves "
+        "out the nodes that only other entries watch.");
   all.push_back(scenario::unread_clock_step(request.base()));
   all.push_back(report::idle_sentence(figures.interval.seconds(), !has_tcp(model)));
   if (searched.unlisted) all.push_back(remark_on_unlisted(*searched.unlisted, advice));

@@ -39,7 +39,9 @@ std::string conditions_of(const sweep::Plan& plan) {
   for (const sweep::PlacedAxis& one : sweep::axes_of(plan)) {
     const std::vector<std::string>& values = one.axis.values;
     if (!one.is_setting && values.size() > 1)
-      axes.push_back(one.axis.name + " from " + values.front() + " to " + values.back());
+      axes.push_back(scenario::is_axis_of_ways(one.axis.name)
+                         ? "the groups of nodes in watch"
+                         : one.axis.name + " from " + values.front() + " to " + values.back());
   }
   return joined(axes, " and ");
 }

@@ -89,8 +89,9 @@ bool keeps_fall(const ClusterSetup& site, const std::vector<SettingRange>& lines
 std::vector<SettingRange> given_lines(const TuneRequest& request, const ClusterSetup& site,
                                       std::size_t number, bool is_counter_idle) {
   const bool has_where = !request.base().sweep.where.empty();
+  const bool may_differ = has_where || summary_of(request.plans.front()).entries.is_system;
   std::map<std::string, std::set<std::size_t>> worlds_with;
-  for (std::size_t w = 0; has_where && w < site.worlds.size(); ++w) {
+  for (std::size_t w = 0; may_differ && w < site.worlds.size(); ++w) {
     for (const sweep::Cell& cell : site.worlds[w].world.cells)
       worlds_with[setting_key({}, cell.detector, cell.judged)].insert(w);
   }
@@ -98,7 +99,7 @@ std::vector<SettingRange> given_lines(const TuneRequest& request, const ClusterS
   std::map<std::string, std::size_t> line_of;
   for (const sweep::Cell& cell : site.worlds.front().world.cells) {
     if ((is_counter_idle && is_counter(site.scenario(), cell.detector)) ||
-        (has_where &&
+        (may_differ &&
          worlds_with[setting_key({}, cell.detector, cell.judged)].size() < site.worlds.size()))
       continue;
     const auto dial = dial_of(*cell.judged.info);
@@ -234,6 +235,10 @@ Space with_lines(const TuneRequest& request, std::vector<ClusterSetup> sites, Du
     if (request.search_window) add_windows(lines);
     space.lines.insert(space.lines.end(), lines.begin(), lines.end());
   }
+  if (space.lines.empty() && summary_of(request.plans.front()).entries.is_system)
+    fail(kInvalid,
+         "the entries of \"watch\" have different detectors or axes; expected one setting for all "
+         "groups of nodes. flatline sweep judges them together");
   if (space.lines.empty())
     fail(kAnswerIsNo,
          "\"where\" allows no setting under every condition; expected one that tune can judge "

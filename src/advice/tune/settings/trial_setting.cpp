@@ -198,7 +198,8 @@ std::pair<ClusterSetup, SettingRange> TrialSetting::setup_and_range() const {
 
 scenario::Scenario TrialSetting::scenario() const {
   const auto [at, own] = setup_and_range();
-  scenario::Scenario out = at.scenario();
+  const auto interval = [](const WeightedWorld& one) { return one.world.scenario.push.interval; };
+  scenario::Scenario out = std::ranges::max_element(at.worlds, {}, interval)->world.scenario;
   out.sweep = {};
   if (out.team) return out;
   out.detectors = {scenario::DetectorEntry{own.judged, own.judged.info->name}};

@@ -24,7 +24,8 @@ struct TrialSetting {
   [[nodiscard]] bool is_same(const TrialSetting& other) const;
   /// Returns the setup in which nodes watch each other by this setting, and a range of it alone.
   [[nodiscard]] std::pair<ClusterSetup, SettingRange> setup_and_range() const;
-  /// Returns the first world of that setup, with this setting as its only detector.
+  /// Returns the first of that setup's worlds with the rarest heartbeats, which survive least. This
+  /// setting is its only detector.
   [[nodiscard]] scenario::Scenario scenario() const;
 };
 

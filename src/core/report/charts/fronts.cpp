@@ -156,12 +156,11 @@ FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
     follow_curves(c, own, lines.back());
   }
   return {"conditions.svg",
-          c.asked.preferred ? "The choice under each condition"
-                            : "The best setting under each condition",
-          std::string("Each line shows the fewest false alarms at each detection time under one "
-                      "condition. A ring marks ") +
-              (c.asked.preferred ? "the choice" : "the best setting") +
-              " there. The dark label is the choice for all conditions, under its worst one.",
+          (c.asked.preferred ? "The choice" : "The best setting") + under(c.grid, "each"),
+          "Each line shows the fewest false alarms at each detection time" + under(c.grid, "one") +
+              ". A ring marks " + (c.asked.preferred ? "the choice" : "the best setting") +
+              " there. The dark label is the choice for all " + condition_word(c.grid) +
+              "s, under its worst one.",
           fronts_in_one_panel(whole, std::move(lines), choice, c.grid.conditions.size())};
 }
 

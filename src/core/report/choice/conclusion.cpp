@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "flatline/base/evenly.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/robustness.hpp"
+#include "report/grid/grid_counter.hpp"
 
 namespace flatline::report {
 namespace {
@@ -68,8 +70,24 @@ std::deque<GridPoint> under_all_conditions(const Grid& grid) {
     worst = count++ == 0 ? point : worse_of(worst, point);
   }
   std::deque<GridPoint> all;
+  std::set<std::vector<std::uint32_t>> systems;
   for (const auto& [key, setting] : settings) {
-    if (setting.second >= grid.conditions.size()) all.push_back(setting.first);
+    const auto& [own, count] = setting;
+    if (count >= grid.conditions.size()) all.push_back(own);
+    if (count >= grid.conditions.size() || !facts_about(grid).entries.is_system) continue;
+    // Other groups may lack its keys or its detector. They add their figures, and it keeps its
+    // cell.
+    GridPoint worst = own;
+    std::vector<std::uint32_t> parts;
+    for (const GridPoint& point : grid.points) {
+      if (!is_same_setting(grid, point, own)) continue;
+      worst = worse_of(worst, point);
+      parts.push_back(point.index);
+    }
+    std::tie(worst.cell, worst.index, worst.row, worst.detector, worst.condition) =
+        std::tie(own.cell, own.index, own.row, own.detector, own.condition);
+    if (parts.size() >= grid.conditions.size() && systems.insert(parts).second)
+      all.push_back(worst);
   }
   return all;
 }

@@ -49,7 +49,7 @@ std::string protocol_of(const Grid& grid, const GridPoint& point) {
 
 bool compares_protocols(const Grid& grid) {
   return std::ranges::any_of(grid.table.parameters, [](const Parameter& parameter) {
-    return parameter.column == "watch" && parameter.varies;
+    return parameter.column == "watch" && parameter.varies && !parameter.is_condition;
   });
 }
 

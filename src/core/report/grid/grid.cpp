@@ -118,10 +118,14 @@ std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
 }
 
 bool is_same_setting(const Grid& grid, const GridPoint& a, const GridPoint& b) {
-  const std::vector<std::size_t>& named = grid.detectors[a.detector].named;
-  return a.detector == b.detector && std::ranges::all_of(named, [&](std::size_t p) {
-           return grid.id_of(a, p) == grid.id_of(b, p);
-         });
+  // In one system, a group belongs to every setting that differs only in what the group lacks.
+  const results::WatchEntries& entries = facts_about(grid).entries;
+  const auto fits = [&](std::size_t p) {
+    return grid.id_of(a, p) == grid.id_of(b, p) ||
+           (entries.is_system && (grid.id_of(a, p) == 0 || !grid.table.parameters[p].varies));
+  };
+  return (a.detector == b.detector || (entries.is_system && entries.of(a.cell).has_one_detector)) &&
+         std::ranges::all_of(grid.detectors[a.detector].named, fits);
 }
 
 std::string detector_said(const GridDetector& detector) {

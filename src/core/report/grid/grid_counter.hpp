@@ -37,6 +37,19 @@ inline bool is_of_leader(const Grid& grid) {
   return grid.state == "replaced";
 }
 
+/// "group" if the conditions are just the entries of `watch`, and else "condition".
+inline std::string condition_word(const Grid& grid) {
+  const results::WatchEntries& entries = facts_about(grid).entries;
+  return entries.is_system && entries.all.size() == grid.conditions.size() ? "group" : "condition";
+}
+
+/// " under every condition", " for some group". Empty if no condition varies.
+inline std::string under(const Grid& grid, const std::string& which) {
+  if (grid.conditions.size() == 1) return "";
+  return (condition_word(grid) == "group" ? " for " : " under ") + which + " " +
+         condition_word(grid);
+}
+
 bool is_counter(const Grid& grid, const GridDetector& detector);
 
 /// The keys of `pull` if the point is one of its counter; else null.

@@ -22,12 +22,14 @@ namespace flatline::report {
 namespace {
 
 // "loss 0.1 %, pause length 200 ms"
-std::string format_condition(const Grid& grid, const Row& row) {
+std::string format_condition(const Grid& grid, const Row& row, const std::string& group) {
   const Rows& rows = grid.table;
-  std::vector<std::string> parts;
+  std::vector<std::string> parts(group.empty() ? 0 : 1, group);
   for (std::size_t p = 0; p < rows.parameters.size(); ++p) {
     const Parameter& parameter = rows.parameters[p];
-    if (!parameter.varies || !parameter.is_condition || row.parameters[p].empty()) continue;
+    if (!parameter.varies || !parameter.is_condition || row.parameters[p].empty() ||
+        (!group.empty() && parameter.column == "watch"))
+      continue;
     std::string name = parameter.name;
     const std::string& key = facts_about(grid).columns[p].key;
     std::replace(name.begin(), name.end(), '_', ' ');
@@ -262,7 +264,8 @@ class GridReader {
     std::vector<std::pair<std::string, std::string>> labels(labels_.size());
     for (const auto& [label, id] : labels_) labels[id] = label;
     std::map<std::string, std::uint32_t> names;
-    std::map<std::vector<std::uint32_t>, std::uint32_t> conditions;
+    std::map<std::pair<std::string, std::vector<std::uint32_t>>, std::uint32_t> conditions;
+    const results::WatchEntries& entries = facts_about(grid_).entries;
     Row row;
     row.parameters.resize(grid_.values.size());
     for (GridPoint& point : grid_.points) {
@@ -276,9 +279,10 @@ class GridReader {
       point.detector = number_in(names, name);
       if (point.detector == grid_.detectors.size())
         grid_.detectors.push_back({name, row.label, row.kind, {}, {}, {}, {}});
-      point.condition = number_in(conditions, condition);
+      const std::string group = entries.is_system ? entries.of(point.cell).group : "";
+      point.condition = number_in(conditions, {group, condition});
       if (point.condition < grid_.conditions.size()) continue;
-      grid_.conditions.push_back(format_condition(grid_, row));
+      grid_.conditions.push_back(format_condition(grid_, row, group));
       grid_.condition_keys.push_back(condition_text(grid_.table, row));
     }
     if (grid_.conditions.empty()) grid_.conditions.emplace_back();

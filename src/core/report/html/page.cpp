@@ -220,9 +220,10 @@ std::string tables_html(const Grid& grid, const GridTables& tables, const std::s
          "</figure></section>\n";
 }
 
-std::string short_table_html(PageTable table, bool has_conditions) {
+std::string short_table_html(PageTable table, const Grid& grid) {
   if (table.rows.empty()) return "";
-  table.heading = has_conditions ? "Under each condition" : "The shortlist";
+  table.heading =
+      grid.conditions.size() > 1 ? capitalised(under(grid, "each").substr(1)) : "The shortlist";
   for (std::string& column : table.columns) std::replace(column.begin(), column.end(), '\n', ' ');
   return table_html(table, "short");
 }
@@ -375,9 +376,8 @@ ReportPage page_of(const Report& report) {
   const bool leads_with_story = report.story.is_of_run && report.story.run;
   std::string body = opening_html(report, words, frame.title,
                                   leads_with_story ? std::exchange(story, "") : "", sections.main);
-  const bool has_conditions = !conclusion.by_condition.empty();
   body += short_table_html(short_table(conclusion, settings.tables.empty() ? kListedSettings : 0),
-                           has_conditions);
+                           conclusion.grid);
   body += sections.others;
   const std::string margins =
       conclusion.doubts.margins.empty() ? "" : shown(in_palette(Palette::others, {margins_chart(conclusion)}));

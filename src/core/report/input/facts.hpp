@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "flatline/report/grid.hpp"
+#include "results/watch_entries.hpp"
 
 namespace flatline::report {
 
@@ -63,6 +64,7 @@ struct Facts {
   /// takes its false alarms from these.
   std::map<std::int64_t, std::vector<Row>> late_rows;
   std::set<std::int64_t> two_holders;  ///< The cells whose timers let two nodes hold a lease.
+  results::WatchEntries entries;       ///< Empty without a plan.
 
   /// Whether a false alarm closes the connection. A custom detector's suspicion also does.
   [[nodiscard]] bool disconnects() const {

@@ -187,7 +187,8 @@ constexpr std::string_view kWatch = "watch";
 // "push" of that, if it varies and the row has it.
 std::string way_of(const Rows& rows, const Row& row) {
   for (std::size_t i = 0; i < rows.parameters.size(); ++i) {
-    if (rows.parameters[i].column != kWatch || !rows.parameters[i].varies) continue;
+    const Parameter& parameter = rows.parameters[i];
+    if (parameter.column != kWatch || !parameter.varies || parameter.is_condition) continue;
     return row.parameters[i].substr(0, row.parameters[i].find(' '));
   }
   return "";

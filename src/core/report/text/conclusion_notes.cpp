@@ -261,6 +261,8 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
                        plain_number(in_digits(100 * best->no_leader_share, 2)) + " % of the run.");
     out.cautions.add(outlasting_sentences(c));
     add_nodes(c, *best, out);
+    if (grid.is_of_cluster && facts_about(grid).entries.is_system)
+      out.cautions.add("Each group counts as a cluster of its own: their rates are not added up.");
     if (compares_protocols(grid)) out.cautions.add(busiest_sentence(c));
     // Without a choice, the answer itself names the nodes that are never trusted.
     out.cautions.add(never_trusted_sentence(c));
@@ -299,11 +301,11 @@ std::vector<std::string> facts_of(const Conclusion& c) {
   if (conditions == 1) {
     out.push_back(plural(c.grid.points.size(), "setting"));
   } else if (c.choice.settings * conditions == c.grid.points.size()) {
-    out.push_back(plural(c.choice.settings, "setting") + " under " +
-                  plural(conditions, "condition"));
+    out.push_back(plural(c.choice.settings, "setting") + under(c.grid, std::to_string(conditions)) +
+                  "s");
   } else {
     out.push_back(plural(c.grid.points.size(), "setting") + " in " +
-                  plural(conditions, "condition"));
+                  plural(conditions, condition_word(c.grid)));
   }
   const auto duration = parse_duration(source.duration);
   const std::string length =

@@ -186,18 +186,18 @@ class TableWriter {
       const std::string& name = grid.conditions[one.condition];
       const GridPoint* best = best_under(c_, one);
       if (best == nullptr) {
-        add_cells({name}, "no choice");
+        add_cells({name}, is_one_setting ? "cannot work" : "no choice");
       } else if (is_one_setting || c_.asked.preferred) {
         add((is_one_setting ? "" : "the choice with ") + name, {*best}, false);
       } else {
         add(name + ": " + name_in_table(c_, *best), {*best}, false);
       }
     }
-    table_.columns.front() = is_one_setting ? "" : "worst of all conditions";
+    table_.columns.front() = is_one_setting ? "" : "worst of all " + condition_word(grid) + "s";
     if (!is_one_setting && !c_.asked.preferred) table_.columns.front() += ",\nthen best for each";
     if (c_.by_condition.size() < grid.conditions.size())
       table_.columns.front() += "\n(" + std::to_string(c_.by_condition.size()) + " of " +
-                                plural(grid.conditions.size(), "condition") + " shown)";
+                                plural(grid.conditions.size(), condition_word(grid)) + " shown)";
   }
 
   PageTable take() {

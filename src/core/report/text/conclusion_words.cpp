@@ -132,7 +132,7 @@ class ConclusionWriter {
   }
 
   [[nodiscard]] std::string headline(const GridPoint& best) const {
-    const std::string always = has_conditions() ? " under every condition" : "";
+    const std::string always = under(grid_, "every");
     switch (choice_.ground) {
       case Ground::met:
         return is_single() ? "The setting meets the targets" + always : recommendation(best);
@@ -142,8 +142,7 @@ class ConclusionWriter {
       case Ground::unproven:
         return "The record is too short to promise the targets";
       case Ground::nearest:
-        return is_single() ? "The setting misses the targets" +
-                                 std::string(has_conditions() ? " under some condition" : "")
+        return is_single() ? "The setting misses the targets" + under(grid_, "some")
                            : "No setting meets the targets" + always;
       default:
         break;
@@ -236,6 +235,7 @@ class ConclusionWriter {
     answer.add(lost_majority());
     // The cautions of a run are those of one of its settings, so that is always named.
     answer.add(introduction(best));
+    answer.add(groups_sentence(best));
     // A table has no intervals, so the answer shows the one that leaves the verdict open.
     const bool is_open = choice_.ground == Ground::open && !robustness_of(c_).unlisted();
     const bool is_rate = is_open && c_.asked.limits[best.apart.limit].is_rate();
@@ -245,8 +245,8 @@ class ConclusionWriter {
       figures.add("It survives a pause of " + c_.asked.survives(best.cell) + ".");
     (is_rate || is_too_short(c_) ? answer : figures).add(format_alarms(best));
     if (has_conditions())
-      figures.add("These are its worst figures under " +
-                  plural(grid_.conditions.size(), "condition") + ".");
+      figures.add("These are its worst figures" +
+                  under(grid_, std::to_string(grid_.conditions.size())) + "s.");
     figures.add(traffic_sentence(c_, best));
     const Robustness& found = robustness_of(c_);
     (found.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
@@ -260,6 +260,26 @@ class ConclusionWriter {
     if (c_.asked.limits.empty() && !is_single() && !lists_settings())
       (is_proved(choice_) ? out_.answer : out_.details)
           .add("Set your own targets with --within and --at-most.");
+  }
+
+  // Names the groups that a choice leaves out, or that run another detector or lack its keys.
+  [[nodiscard]] std::string groups_sentence(const GridPoint& best) const {
+    const results::WatchEntries& entries = facts_about(grid_).entries;
+    std::set<std::string> others;
+    for (const GridPoint& point : grid_.points) {
+      if (entries.is_system && is_same_setting(grid_, point, best) && name(point) != name(best))
+        others.insert(entries.of(point.cell).group + " has " + name(point));
+    }
+    if (!others.empty())
+      return "That is for " + entries.of(best.cell).group + ", while " +
+             joined({others.begin(), others.end()}, " and ") + ".";
+    for (const results::WatchEntry& one : entries.all) {
+      if (!entries.is_system && !one.overlaps(entries.of(best.cell))) others.insert(one.group);
+    }
+    return others.empty()
+               ? ""
+               : "That leaves out " + joined({others.begin(), others.end()}, " and ") +
+                     ": some entries of watch share nodes, so all are compared as alternatives.";
   }
 
   [[nodiscard]] std::string may_stay(const GridPoint& best) const {
@@ -293,7 +313,7 @@ class ConclusionWriter {
     const std::optional<Headroom>& headroom = robustness_of(c_).headroom;
     const std::string meets =
         (c_.asked.limits.empty() ? "surely makes at most " + one_a_month() : "meets your targets") +
-        (has_conditions() ? " under every condition" : "");
+        under(grid_, "every");
     if (choice_.meeting == 1) return "That is the only listed setting that surely " + meets + ".";
     if (headroom && headroom->is_short())
       return "No listed setting that " + meets + " has more headroom.";
@@ -314,7 +334,7 @@ class ConclusionWriter {
     } else if (choice_.settings > 0 &&
                std::ranges::any_of(grid_.points, &GridPoint::never_trusts) && !choice_.best) {
       out_.headline = is_single() ? "The setting cannot work" : "None of these settings can work";
-      if (has_conditions()) out_.headline += " under every condition";
+      out_.headline += under(grid_, "every");
       out_.answer.add(never_trusted_sentence(c_));
     } else if (never_fails_over()) {
       out_.headline = is_single() ? "No failover happens" : "No failover happens with any setting";
@@ -323,11 +343,13 @@ class ConclusionWriter {
                             "timeline shows how far the others got."
                           : lost_majority());
     } else if (choice_.settings == 0) {
-      out_.headline = "No setting was tried under every condition";
+      out_.headline = "No setting was tried" + under(grid_, "every");
       if (!c_.asked.limits.empty())
         out_.answer.add(
             "So the exit code is 10. It needs one setting that meets the "
             "targets under all of them.");
+      if (facts_about(grid_).entries.is_system)
+        out_.answer.add("If several groups have axes of their own, vary those of one at a time.");
     } else if (const Limit* limit = limit_without_state(grid_, c_.asked)) {
       const std::string& state = limit->state;
       out_.headline = "No setting has the state " + state + ", which a target judges";
@@ -340,7 +362,7 @@ class ConclusionWriter {
     } else {
       out_.headline = is_single() ? "The setting suspects healthy nodes all the time"
                                   : "Every setting suspects healthy nodes all the time";
-      if (has_conditions()) out_.headline += " under some condition";
+      out_.headline += under(grid_, "some");
       out_.answer.add("That is more than one " + alarm_word(grid_) +
                       " in ten heartbeats, or suspicion "
                       "most of the time. Try longer timeouts.");

@@ -5,13 +5,14 @@
 
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/robustness.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {
 
 std::optional<std::string> run_headline(const Conclusion& c) {
   constexpr std::size_t kMostNamed = 3;
-  const auto& points = c.grid.points;
+  const std::deque<GridPoint> points = settings_of(c.grid);
   const std::string all = plural(points.size(), "setting");
   if (c.asked.limits.empty()) {
     const auto has_time = [](const GridPoint& point) { return std::isfinite(point.time.mean); };
