@@ -28,6 +28,7 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "sim/uncertainty/phases.hpp"
 #include "story/story.hpp"
 #include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
@@ -377,6 +378,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     if (request.axes) remark_on_large_grid(loaded.scenario);
     if (request.axes && request.scenario.ends_with("/scenario.json"))
       remark_on_defaults(loaded.folder);
+    constexpr std::size_t kManyPhases = 100;
     // A conclusion says itself if its count is too short.
     const bool is_mended =
         request.view.may_estimate ||
@@ -385,6 +387,11 @@ int simulate(RunRequest request, LoadedScenario loaded) {
         is_mended || loaded.scenario.down_to ? "" : sim::too_short(loaded.scenario);
     if (!rare.empty())
       print_remark("This run is too short to say how often false alarms come: " + rare + ".");
+    if (!is_mended && !loaded.scenario.down_to && sim::may_fail_pings_together(loaded.scenario) &&
+        loaded.scenario.push.from.size() * loaded.scenario.replications < kManyPhases)
+      print_remark(
+          "A run keeps the phases of each node's monitors, so it can miss the false alarms on which "
+          "they agree. To estimate the mean over all phases, add --down-to 1/year.");
   }
   // A scheduler's signal may come while much is planned: it ends the run as one that comes later.
   if (!request.dry_run && request.record.empty()) catch_signals();

@@ -26,6 +26,7 @@
 #include "flatline/study/dial.hpp"
 #include "report/input/facts.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/uncertainty/phases.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"
 
@@ -110,10 +111,12 @@ std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> 
   const auto counted =
       count_ns(world) > most_ns ? std::nullopt : rerun(world, {}, {1, effort.stop});
   if (!counted) return {};
-  // A short count knows nothing of rare faults, and sees only one phase of checks and pings.
+  // A short count knows nothing of rare faults, and meets few phases.
+  const auto judged = static_cast<State>(std::ranges::find(kStates, state) - kStates.begin());
   const auto is_counted = [&](const sweep::Cell& cell, const report::Estimate& rate) {
     return !world.scenario.down_to ||
-           (rate.hi < kPrecise * rate.lo && !cell.judged.check_every && !world.scenario.push.asks);
+           (rate.hi < kPrecise * rate.lo &&
+            !sim::counts_few_phases(world.scenario, cell.judged, judged));
   };
   const std::vector<sweep::Cell> all = std::exchange(world.cells, {});
   std::vector<DialPoint*> rare_points;

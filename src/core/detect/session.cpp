@@ -4,6 +4,7 @@
 
 #include "detect/family_of.hpp"
 #include "detect/family_of_each.hpp"
+#include "detect/own_clock.hpp"
 
 namespace flatline::detect {
 namespace {
@@ -82,6 +83,18 @@ class ClosingSession : public Session {
 };
 
 }  // namespace
+
+std::optional<OwnClock> own_clock_of(const DetectorInfo& info, const Setting& setting) {
+  const SettingReader reader(info, setting);
+  if (info.name != "session" || info.of_team() || reader.choice("expiry") != "bucketed") return {};
+  OwnClock clock{reader.duration("tick"), {}};
+  // A plain session that stays closed would ignore a heartbeat between its timeout and the tick.
+  if (reader.choice("after_expiry") == "closed") return clock;
+  const auto expiry = std::ranges::find(info.parameters, "expiry", &ParameterInfo::name);
+  clock.without_ticks.emplace(setting)[static_cast<std::size_t>(expiry - info.parameters.begin())] =
+      std::string("plain");
+  return clock;
+}
 
 Entry session_entry() {
   Entry entry = entry_for<FamilyOf<Session>>("session");

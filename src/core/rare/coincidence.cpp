@@ -10,6 +10,12 @@
 
 namespace flatline::rare {
 
+Suspicion Suspicion::mean(double runs, Duration least, std::size_t monitors) const {
+  const double least_share = monthly / runs * least.seconds() / units::kSecondsPerMonth;
+  return {monthly / runs,
+          std::max(share_of_time / runs, least_share / static_cast<double>(monitors))};
+}
+
 double monthly_coincidences(std::span<const Suspicion> monitors, std::size_t enough) {
   // By the number of monitors that suspect: its chance, and how often one more begins to.
   std::vector<double> chance(enough), monthly(enough);

@@ -13,6 +13,9 @@ namespace flatline::rare {
 struct Suspicion {
   double monthly = 0;        ///< False alarms.
   double share_of_time = 0;  ///< In which a false alarm lasts.
+
+  /// Of a sum over so many runs. Each false alarm counts as lasting at least `least` / `monitors`.
+  [[nodiscard]] Suspicion mean(double runs, Duration least, std::size_t monitors) const;
 };
 
 /// How often in a month the number of independent monitors that suspect the node rises to `enough`.

@@ -3,6 +3,7 @@
 // run with a steering that only listens finds them. Bursts of loss count as faults here. Each
 // source gets the parameters that force it.
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -50,6 +51,12 @@ class FaultSources {
 
   /// When heartbeats or checks are due in this replication of the probe's world.
   [[nodiscard]] BeatGrid beats_in(std::uint32_t replication) const;
+
+  /// The index of a monitor in `pairs`.
+  [[nodiscard]] std::size_t pair_of(NodeId monitor) const {
+    return static_cast<std::size_t>(std::ranges::find(pairs, monitor, &Pair::monitor) -
+                                    pairs.begin());
+  }
 
   struct RecurringFault {
     std::string stream;

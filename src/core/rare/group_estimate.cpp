@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/time_units.hpp"
-#include "rare/steered_run.hpp"
+#include "sim/uncertainty/phases.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -95,9 +95,11 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
       progress_(classes.size()),
       rows_(std::move(so_far)),
       coincidences_(rows_.size()),
+      at_unseen_phases_(rows_.size()),
       left_open_(settings_.size()),
       alarms_(settings_.size()),
       is_joint_(rows_.size()),
+      may_fail_together_(sim::may_fail_pings_together(steady)),
       work_of_run_(work_of_run(steady, group.episodes)) {
   for (const SenderClass& one : classes)
     sources_.emplace_back(probe_, one.sender, group, kRarest * task_.down_to);
@@ -190,6 +192,16 @@ RowEstimate GroupEstimate::so_far(std::size_t row) const {
 }
 
 VouchedRate GroupEstimate::rate(std::size_t row) const {
+  VouchedRate out = rate_at_seen_phases(row);
+  qos::Estimate& monthly = out.rate.monthly;
+  if (!monthly.hi) return out;
+  const double seen = monthly.mean.value_or(0);
+  monthly.hi = std::max(*monthly.hi, seen + at_unseen_phases_[row]);
+  if (at_unseen_phases_[row] > kMostUnseen * seen) out.rate = {{{}, {}, monthly.hi}, {}};
+  return out;
+}
+
+VouchedRate GroupEstimate::rate_at_seen_phases(std::size_t row) const {
   if (!task_.goals[row].is_read) return {{}, "no target needs this state"};
   if (is_frequent(row)) return {rows_[row].all.rate(), {}};
   if (!task_.goals[row].is_wanted && (share_tried() < 1 || need_of(row) == Need::exploring))
@@ -372,29 +384,31 @@ void GroupEstimate::adapt() {
   }
 }
 
-// Computes how often independent monitors would agree, from the setting's last row of pairs.
+// Computes how often independent monitors would agree, and how often monitors may agree at phases
+// that no run has met. Both follow from the setting's last row of pairs.
 void GroupEstimate::update_coincidences() {
   std::size_t of_pairs = 0;
   for (const auto& [setting, state, row] : judged_rows_) {
     if (state == State::suspected || state == State::dead) of_pairs = row;
     if (!is_joint_[row]) continue;
+    if (may_fail_together_ && fewest_runs() > 0) {
+      Rate of_pair = rows_[of_pairs].all.rate();
+      for (double& share : of_pair.shares) share *= of_pair.monthly.mean.value_or(0);
+      at_unseen_phases_[row] = sim::at_unseen_phases(rows_[row].all.rate().monthly.mean.value_or(0),
+                                                     of_pair.shares, fewest_runs());
+    }
     coincidences_[row] = 0;
     for (std::size_t c = 0; c < classes_.size(); ++c) {
       if (progress_[c].runs == 0) continue;
       std::vector<Suspicion> monitors = progress_[c].suspicions[of_pairs];
       if (monitors.empty()) continue;
-      for (Suspicion& monitor : monitors)
-        monitor = {monitor.monthly / progress_[c].runs, monitor.share_of_time / progress_[c].runs};
       const std::size_t enough = state == State::all ? monitors.size() : monitors.size() / 2 + 1;
       // Monitors that miss the same heartbeat suspect together, however briefly. If they have to
       // remember the right past for that, the episodes may never show it.
-      for (Suspicion& monitor : monitors) {
-        const double of_heartbeat =
-            monitor.monthly * group_.episodes.interval.seconds() / units::kSecondsPerMonth;
-        if (group_.episodes.is_remembered && !scenario_.push.asks && count_of(row) < kFewestToBound)
-          monitor.share_of_time =
-              std::max(monitor.share_of_time, of_heartbeat / static_cast<double>(enough));
-      }
+      const bool may_hide =
+          group_.episodes.is_remembered && !scenario_.push.asks && count_of(row) < kFewestToBound;
+      const Duration least = may_hide ? group_.episodes.interval : Duration{};
+      for (Suspicion& monitor : monitors) monitor = monitor.mean(progress_[c].runs, least, enough);
       coincidences_[row] += classes_[c].share_of_nodes * monthly_coincidences(monitors, enough);
     }
   }
@@ -435,7 +449,9 @@ GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
   const double most = rows_[row].all.rate().monthly.hi.value_or(0);
   const double alarms = count_of(row), lowest = kLowest * task_.down_to;
   const bool may_seek = work_ < kWorkForSeeking;
-  if (may_seek && lies_below_chance(row)) return Need::exploring;
+  const double harmless = std::max({most, lowest, task_.goals[row].limit / 2});
+  if (may_seek && (lies_below_chance(row) || at_unseen_phases_[row] > harmless))
+    return Need::exploring;
   if (meets_loose_goal(row) || is_hopeless(row)) return Need::nothing;
   if (most < lowest) {
     if (alarms >= kFewestToBound || !may_seek) return Need::nothing;

@@ -67,6 +67,7 @@ class GroupEstimate {
 
   bool add_runs(std::span<const std::size_t> of_classes, double done);
   void add_run(std::size_t of_class, WeightedAlarms& found);
+  [[nodiscard]] VouchedRate rate_at_seen_phases(std::size_t row) const;
   [[nodiscard]] double count_of(std::size_t row) const { return rows_[row].all.effective_count(); }
   [[nodiscard]] double cautious_bound(std::size_t row) const;
   [[nodiscard]] bool is_hopeless(std::size_t row) const;
@@ -100,10 +101,12 @@ class GroupEstimate {
   // By row of the group's tally.
   std::vector<RowEstimate> rows_;
   std::vector<double> urgency_, coincidences_;
-  std::vector<bool> left_open_;  // by setting
-  std::vector<double> alarms_;   // by setting: how many were simulated
-  std::vector<bool> is_joint_;   // by row: several monitors have to agree
+  std::vector<double> at_unseen_phases_;  // what its upper bound must allow for
+  std::vector<bool> left_open_;           // by setting
+  std::vector<double> alarms_;            // by setting: how many were simulated
+  std::vector<bool> is_joint_;            // by row: several monitors have to agree
   bool can_faults_coincide_ = false, is_too_large_ = false;
+  bool may_fail_together_;  // sim::may_fail_pings_together()
   double work_of_run_;
   double runs_needed_ = 0;  // of each class, before any rate is trusted
   std::uint32_t runs_ = 0;

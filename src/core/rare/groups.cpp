@@ -9,6 +9,7 @@
 #include "flatline/sim/run.hpp"
 #include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
+#include "sim/uncertainty/phases.hpp"
 #include "sim/verdicts/panel.hpp"
 #include "world/link_rules.hpp"
 
@@ -123,7 +124,7 @@ double rest_s(const world::Model& model, const Episodes& episodes) {
 }
 
 Episodes episodes_for(const Scenario& scenario, double lead_s, double memory, bool may_share,
-                      std::size_t settings) {
+                      std::size_t settings, bool keeps_phases) {
   // A longer slot wastes less of an episode, but holds more forcing that its false alarm does not
   // need.
   constexpr double kSlotInLeads = 1.5;
@@ -145,8 +146,11 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory, bo
               time_of(kGoldenPart * interval.seconds());
   const double beats = out.length().seconds() / interval.seconds() *
                        static_cast<double>(scenario.push.most_monitors());
+  // If a run keeps its phases, only many short runs meet the few phases that may carry a rate.
   const double count =
-      std::min(kHeartbeatsOfRun, kMostAlarmsOfRun / static_cast<double>(settings)) / beats;
+      keeps_phases
+          ? kShortestRun
+          : std::min(kHeartbeatsOfRun, kMostAlarmsOfRun / static_cast<double>(settings)) / beats;
   const double fit = std::min((kLongestTime / 2).seconds(),
                               kMostFaultsOfRun / std::max(1e-9, faults_per_second(scenario))) /
                      out.length().seconds();
@@ -292,7 +296,7 @@ Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& set
   const double backoff_s = 2 * longest_backoff(steady.world).seconds();
   const std::vector<double> alarms_per_s = frequent_alarms(steady, settings);
   for (std::size_t s = 0; s < settings.size(); ++s) {
-    const JudgedSetting& judged = settings[s];
+    const JudgedSetting judged = sim::with_ticks_as_checks(steady.push, settings[s]);
     const Duration later =
         judged.check_every.value_or(Duration{}) + (judged.guard ? judged.guard->hold : Duration{});
     const double memory = memory_s(steady, judged);
@@ -333,8 +337,11 @@ Group Grouping::group_of(std::vector<std::size_t> settings) const {
   Group group{settings, {}, {}, {}, kLongestTime};
   double lead_s = 0, memory = 0;
   Duration longest{};
-  bool may_share = true;
+  bool may_share = true, keeps_phases = false;
+  const State widest = sim::has_several_monitors(steady_.push) ? State::all : State::suspected;
   for (const std::size_t s : settings) {
+    keeps_phases =
+        keeps_phases || sim::phases_of(steady_, settings_[s], widest) == sim::Phases::kept;
     may_share = may_share && needs_[s].may_share_past;
     lead_s = std::max(lead_s, needs_[s].lead_s);
     memory = std::max(memory, needs_[s].memory_s);
@@ -354,9 +361,10 @@ Group Grouping::group_of(std::vector<std::size_t> settings) const {
       longer = settings.size() + group.guests.size() - 1;
     }
     group.members.push_back(
-        {needs_[s].patience, own.ns > 0 ? std::min(longest - own, spare) : Duration{}, longer});
+        {needs_[s].patience, own.ns > 0 ? std::min(longest - own, spare) : Duration{}, longer,
+         sim::with_ticks_as_checks(steady_.push, settings_[s]).check_every.has_value()});
   }
-  group.episodes = episodes_for(steady_, lead_s, memory, may_share, settings.size());
+  group.episodes = episodes_for(steady_, lead_s, memory, may_share, settings.size(), keeps_phases);
   return group;
 }
 

@@ -35,6 +35,7 @@ struct Group {
     Duration earlier{};
     /// The next longer timeout, as an index into `members`, and beyond them into `guests`.
     std::optional<std::size_t> longer;
+    bool has_checks = false;  ///< Its deadlines wait for the next check of the monitor.
   };
   std::vector<Member> members;  ///< As `settings`.
   /// Timeouts of other groups. They run along, to show which false alarms they would spare.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "flatline/base/holds.hpp"
 #include "flatline/random/part.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "rare/doubts.hpp"
@@ -96,6 +97,9 @@ std::string detector_obstacle(const scenario::Scenario& scenario,
   if (name == "sfd")
     return "the detector sfd tunes itself by its own false alarms, which forced faults would "
            "mislead";
+  if (name == "session" && holds(entry.setting, {detect::Value(std::string("closed"))}))
+    return "a session that stays closed has no further false alarm until its node restarts, so it "
+           "has no rate";
   const bool trusts_clocks = name == "nfd_s" || name == "nfd_u";
   if (trusts_clocks && (has_wrong_clock(scenario.world) ||
                         (entry.wall_clock && !scenario.world.faults.clock_steps.empty())))

@@ -15,6 +15,9 @@
 
 namespace flatline::rare {
 
+/// If the trials may have missed this many times what they have found, a rate has only a bound.
+inline constexpr double kMostUnseen = 3;
+
 /// That interval for any sum of weighted false alarms. REQUIRES: mean > 0.
 qos::Estimate interval_around(double mean, double variance);
 

@@ -10,15 +10,17 @@
 
 #include "base/sort_stretches.hpp"
 #include "base/time_units.hpp"
+#include "rare/check_proposal.hpp"
 #include "rare/fault_proposal.hpp"
 #include "rare/subset.hpp"
 #include "sim/stream/forgetful_steering.hpp"
+#include "sim/uncertainty/phases.hpp"
 
 namespace flatline::rare {
 namespace {
 
 // The mixture of all proposals, for the episodes of one run.
-class SteeredRun final : public sim::ForgetfulSteering {
+class SteeredRun final : public sim::ForgetfulSteering, public sim::CheckSteering {
  public:
   SteeredRun(const FaultSources& sources, const Episodes& episodes, BeatGrid beats,
              const random::StreamFactory& streams)
@@ -46,6 +48,22 @@ class SteeredRun final : public sim::ForgetfulSteering {
   }
 
   [[nodiscard]] std::span<const SimInstant> forgotten() const override { return forgotten_; }
+
+  // Call it before the run, if a setting has checks.
+  void steer_checks(const random::StreamFactory& streams) {
+    checks_.emplace(*run_.episodes, sources_->pairs.size(),
+                    SequentialDraws(streams.stream("steering/checks")));
+  }
+  [[nodiscard]] Waits waits_of(NodeId monitor) const override {
+    if (!checks_) return {};
+    return [this, pair = sources_->pair_of(monitor)](SimInstant deadline) {
+      return checks_->wait_at(deadline, pair);
+    };
+  }
+  // What the weights below lack for a setting.
+  [[nodiscard]] double weight_of_checks(const Group::Member& member, SimInstant t) const {
+    return member.has_checks ? checks_.value().weight_at(t) : 1;
+  }
 
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring&) override {
@@ -196,6 +214,7 @@ class SteeredRun final : public sim::ForgetfulSteering {
   LinkProposal::Run run_;
   std::deque<LinkProposal> links_;
   std::deque<AttemptProposal> attempts_;
+  std::optional<CheckProposal> checks_;
   // How far the joint failure has been weighed.
   std::size_t weighed_episode_ = SIZE_MAX;
   std::vector<std::size_t> weighed_steps_;  // as attempts_
@@ -204,19 +223,19 @@ class SteeredRun final : public sim::ForgetfulSteering {
 
 // For each pair, the rate of its false alarms and the share of the slots in which they last.
 std::vector<Suspicion> suspicions_of(const SteeredRun& run, const Episodes& episodes,
-                                     const FaultSources& sources,
+                                     const FaultSources& sources, const Group::Member& member,
                                      const std::vector<qos::Mistake>& alarms) {
   const double slots_s = episodes.slot.seconds() * static_cast<double>(episodes.count);
   std::vector<Suspicion> out(sources.pairs.size());
   for (const qos::Mistake& alarm : alarms) {
-    const auto pair = std::ranges::find(sources.pairs, alarm.monitor, &FaultSources::Pair::monitor);
-    Suspicion& of_pair = out[static_cast<std::size_t>(pair - sources.pairs.begin())];
+    Suspicion& of_pair = out[sources.pair_of(alarm.monitor)];
+    const double per_s = run.weight_of_checks(member, alarm.start) / slots_s;
     const std::size_t episode = episodes.at(alarm.start);
     if (alarm.start >= episodes.slot_begin(episode))
-      of_pair.monthly += run.weight_at(alarm.start) * units::kSecondsPerMonth / slots_s;
+      of_pair.monthly += run.weight_at(alarm.start) * units::kSecondsPerMonth * per_s;
     const SimInstant from = std::max(alarm.start, episodes.slot_begin(episode));
     const SimInstant to = std::min(alarm.end, episodes.end(episode) - nanoseconds(1));
-    if (from < to) of_pair.share_of_time += run.weight_at(to) * (to - from).seconds() / slots_s;
+    if (from < to) of_pair.share_of_time += run.weight_at(to) * (to - from).seconds() * per_s;
   }
   return out;
 }
@@ -228,6 +247,7 @@ struct Weighing {
   std::size_t row = 0;
   qos::Cause cause{};
   bool is_spared = false;
+  const Group::Member* member = nullptr;
 
   auto operator<=>(const Weighing&) const = default;
 };
@@ -246,15 +266,15 @@ bool is_spared(const qos::Mistake& alarm, const std::vector<qos::Mistake>& longe
 
 // `longer`: the false alarms of the next longer timeout, if there is one.
 void add_weighings(const std::vector<qos::Mistake>& alarms, const std::vector<qos::Mistake>* longer,
-                   std::size_t row, bool is_of_pair, const Episodes& episodes, Duration earlier,
-                   std::vector<Weighing>& out) {
+                   std::size_t row, bool is_of_pair, const Episodes& episodes,
+                   const Group::Member& member, std::vector<Weighing>& out) {
   for (const qos::Mistake& alarm : alarms) {
     const SimInstant end = episodes.end(episodes.at(alarm.start));
-    const Duration left = end - earlier - alarm.start;
+    const Duration left = end - member.earlier - alarm.start;
     if (left.ns <= 0 || left > episodes.slot) continue;
-    out.push_back({alarm.start, row, alarm.cause, false});
+    out.push_back({alarm.start, row, alarm.cause, false, &member});
     if (alarm.end < end && longer != nullptr && is_spared(alarm, *longer, is_of_pair))
-      out.push_back({alarm.end, row, alarm.cause, true});
+      out.push_back({alarm.end, row, alarm.cause, true, &member});
   }
 }
 
@@ -265,8 +285,9 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                             const FaultSources& sources, const Group& group,
                             std::uint32_t replication, const std::vector<double>& urgency) {
   const Episodes& episodes = group.episodes;
-  SteeredRun run(sources, episodes, sources.beats_in(replication),
-                 {world.scenario().seed, replication});
+  const random::StreamFactory streams(world.scenario().seed, replication);
+  SteeredRun run(sources, episodes, sources.beats_in(replication), streams);
+  if (std::ranges::any_of(group.members, &Group::Member::has_checks)) run.steer_checks(streams);
   std::vector<scenario::JudgedSetting> with_guests = settings;
   with_guests.insert(with_guests.end(), group.guests.begin(), group.guests.end());
   const qos::Tally tally =
@@ -295,6 +316,7 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
     return row < out.pair_rows ? static_cast<double>(sources.pairs.size()) : 1;
   };
   const auto add = [&](const Weighing& one, double weight) {
+    weight *= run.weight_of_checks(*one.member, one.at);
     const double monthly = weight / (months * pairs_of(one.row));
     (one.is_spared ? out.spared : out.monthly)[one.row][index_of(one.cause)] += monthly;
     if (monthly > 0 && !one.is_spared && one.row < urgency.size())
@@ -307,12 +329,12 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
                            static_cast<double>(episodes.whole_run().ns);
     out.heard[row] = 1 - std::round(unheard) / pairs_of(row);
     out.alarms[setting] += alarms[tallied].size();
-    if (row < out.pair_rows && sources.pairs.size() > 1 && group.needs_agreement())
-      out.suspicions[row] = suspicions_of(run, episodes, sources, alarms[tallied]);
     const Group::Member& member = group.members[setting];
+    if (row < out.pair_rows && sources.pairs.size() > 1 && group.needs_agreement())
+      out.suspicions[row] = suspicions_of(run, episodes, sources, member, alarms[tallied]);
     add_weighings(alarms[tallied],
                   member.longer ? &alarms[members.among_all(*member.longer, state)] : nullptr, row,
-                  row < out.pair_rows, episodes, member.earlier,
+                  row < out.pair_rows, episodes, member,
                   state == State::majority || state == State::all ? joint : plain);
     for (const Weighing& one : plain) add(one, run.weight_at(one.at));
     plain.clear();

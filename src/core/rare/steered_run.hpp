@@ -15,6 +15,8 @@
 // (joint_failure.hpp) serves only the rows `majority` and `all`. The other rows leave it out, and
 // give its episodes the weight 0.
 //
+// If a monitor looks only now and then, its false alarms also get the weight of check_proposal.hpp.
+//
 // Some episodes force nothing, so the weights are bounded and average to 1. The constants of a
 // proposal therefore change only the variance, as long as its draws and its ratio use the same
 // ones. That does not hold for the constants that size an episode (groups.cpp) or end the work

@@ -58,8 +58,8 @@ bool ShortRun::is_up(NodeId node) const {
   return !parts_->has_team() || parts_->engine.ledger().is_up(node);
 }
 
-bool ShortRun::is_settled() const {
-  return !parts_->has_team() || parts_->engine.ledger().is_settled();
+bool ShortRun::is_settled(bool of_those_up) const {
+  return !parts_->has_team() || parts_->engine.ledger().is_settled(of_those_up);
 }
 
 bool ShortRun::is_detected(NodeId node, State state) const {

@@ -39,7 +39,8 @@ class ShortRun {
   [[nodiscard]] std::optional<NodeId> leader() const;
   [[nodiscard]] bool is_up(NodeId node) const;
   /// Whether all members are at work and trusted, and follow one leader if the team has leaders.
-  [[nodiscard]] bool is_settled() const;
+  /// With `of_those_up`, members may be down.
+  [[nodiscard]] bool is_settled(bool of_those_up = false) const;
   /// Whether the crashed node has reached this state, in the eyes of all who must agree for it.
   [[nodiscard]] bool is_detected(NodeId node, State state) const;
 

@@ -9,6 +9,7 @@
 #include "sim/check_exchange.hpp"
 #include "sim/external/programs.hpp"
 #include "sim/membership/ledger.hpp"
+#include "sim/uncertainty/phases.hpp"
 #include "world/pair_links.hpp"
 
 namespace flatline::sim {
@@ -72,6 +73,7 @@ qos::Notice notice_of(const PreparedWorld& world, const JudgedSetting& judged) {
 std::vector<JudgedSetting> judging_in(const scenario::Scenario& scenario,
                                       std::vector<JudgedSetting> settings) {
   if (scenario.team) return {};
+  for (JudgedSetting& judged : settings) judged = with_ticks_as_checks(scenario.push, judged);
   if (!scenario.push.asks || !scenario.push.asks->connects_anew()) return settings;
   const ChecksInVain checks(scenario.push);
   for (JudgedSetting& judged : settings) {
@@ -107,6 +109,8 @@ Stage::Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& se
   for (const JudgedRow& row : rows_of(settings, several)) {
     notices_.resize(std::max(notices_.size(), row.tallied + 1));
     notices_[row.tallied] = notice_of(prepared, settings[row.setting]);
+    if (row.state <= State::dead && !settings[row.setting].check_every)
+      rows_without_checks_.push_back(row.tallied);
   }
 }
 
@@ -180,12 +184,17 @@ const Monitor& Stage::monitor(NodeId node) {
   monitor.stalls = [this, node] { return truth.stalls(node); };
   monitor.last_stall = truth.last_stall();
   monitor.streams = &streams;
+  monitor.rows_without_checks = rows_without_checks_;
   const std::uint64_t bits = streams.stream("check/" + monitor.name).bits(0);
   for (const Row& row : panel.rows()) {
     const auto every = static_cast<std::uint64_t>(row.check_every.ns);
     monitor.check_phases.push_back(
         {every == 0 ? 0 : static_cast<std::int64_t>(uniform_below(bits, every))});
   }
+  // Each monitor has a slip of its own, so that monitors do not stay in step with each other.
+  monitor.slip = 0.25 + static_cast<double>(random::rehash(bits) >> 11) * 0x1p-55;
+  if (const auto* steering = dynamic_cast<const CheckSteering*>(truth.steering()))
+    monitor.steered_waits = steering->waits_of(node);
   return monitor;
 }
 

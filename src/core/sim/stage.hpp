@@ -118,6 +118,7 @@ struct Stage {
   std::vector<qos::Notice> notices_;                                  // by row of a tally
   std::map<NodeId, Monitor> monitors_;                                // those asked for
   std::map<std::string, std::shared_ptr<world::Bottleneck>> queues_;  // those that links share
+  std::vector<std::size_t> rows_without_checks_;
   std::map<std::pair<NodeId, NodeId>, std::shared_ptr<SimInstant>> connected_;  // see ReturnPath
   std::map<SamplePlan::Key, CalmFinder> calm_finders_;
 };

@@ -20,6 +20,7 @@
 #include "results/consequence.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
+#include "sim/uncertainty/phases.hpp"
 #include "sweep/reported_rows.hpp"
 #include "world/link_rules.hpp"
 
@@ -48,21 +49,6 @@ bool starts_calm(const world::Model& model) {
   return any_link_rule(model, alternates) || std::ranges::any_of(faults, [](const auto& fault) {
            return fault.at || fault.variation->between;
          });
-}
-
-// Whether a run is shorter than the period of a fault that strikes in it, and so has it too often.
-bool is_shorter_than_a_period(const scenario::Scenario& scenario) {
-  return std::ranges::any_of(list_of(scenario.world.faults), [&](const auto& fault) {
-    return fault.at && fault.repeat->every > scenario.duration;
-  });
-}
-
-// Whether a count depends on phases that a run keeps from start to end, so that it is only one case
-// of those that the estimate averages.
-bool keeps_phases(const World& world, bool is_of_nodes) {
-  return (is_of_nodes && world.scenario.push.asks) ||
-         std::ranges::any_of(world.cells,
-                             [](const Cell& cell) { return cell.judged.check_every.has_value(); });
 }
 
 // Whether so many separate events are too unlikely if `expected` are expected (Chernoff's bound).
@@ -125,8 +111,11 @@ std::optional<Estimated> Estimated::of(const World& world, const std::vector<Wan
   const std::vector<sim::JudgedRow> rows = simulated_rows(world);
   out.rates_.assign(tallied_rows(rows), {{}, "the estimate cannot serve a program"});
   out.tripped_by_.resize(out.rates_.size());
-  out.is_of_pair_.resize(out.rates_.size());
-  for (const sim::JudgedRow& row : rows) out.is_of_pair_[row.tallied] = row.state <= State::dead;
+  out.has_few_phases_.resize(out.rates_.size());
+  for (const sim::JudgedRow& row : rows) {
+    out.has_few_phases_[row.tallied] =
+        sim::counts_few_phases(world.scenario, world.cells[row.setting].judged, row.state);
+  }
   const std::size_t set_crashes = world.scenario.world.faults.scheduled_crashes.size();
   out.omits_crashes_ =
       !rare::is_coupled(world.scenario) ||
@@ -194,18 +183,15 @@ struct Estimated::Exposure {
 // and a count of a few false alarms must be very unlikely too.
 bool Estimated::disagrees(std::size_t row, const std::vector<qos::Estimate>& measures,
                           const Exposure& exposure) const {
-  // One run has one phase of its checks, whereas the estimate is the average over all phases.
-  constexpr double kApart = 1.25, kApartByPhases = 4;
+  constexpr double kApart = 1.25;
   const qos::Estimate &estimate = rates_[row].rate.monthly, &counted = monthly_of(measures);
-  if (!estimate.hi || !counted.hi) return false;
-  const double apart = keeps_phases(*world_, !is_of_pair_[row]) ? kApartByPhases : kApart;
+  if (!estimate.hi || !counted.hi || has_few_phases_[row]) return false;
   // A team that has split raises few new false alarms, and a short run may have met no fault.
-  if (*counted.hi * apart < estimate.lo.value_or(0))
+  if (*counted.hi * kApart < estimate.lo.value_or(0))
     return !starts_calm(world_->scenario.world) && sim::too_short(world_->scenario).empty() &&
            !(measures[qos::measure_index("lasting_mistake_share")].mean > 0);
-  if (counted.lo.value_or(0) <= apart * *estimate.hi || !one_offs(row, measures).empty())
+  if (counted.lo.value_or(0) <= kApart * *estimate.hi || !one_offs(row, measures).empty())
     return false;
-  if (is_shorter_than_a_period(world_->scenario)) return false;
   return 2 * exposure.events >= qos::BatchPlan::kBatches ||
          is_too_many(exposure.events, *estimate.hi * exposure.months);
 }

@@ -69,8 +69,8 @@ class Estimated {
 
   const World* world_ = nullptr;
   double down_to_ = 0;
-  bool omits_crashes_ = true;     // The estimate leaves out some crashes of the scenario.
-  std::vector<bool> is_of_pair_;  // by row, like the next two
+  bool omits_crashes_ = true;         // The estimate leaves out some crashes of the scenario.
+  std::vector<bool> has_few_phases_;  // by row, like the next two
   std::vector<rare::VouchedRate> rates_;
   Trips tripped_by_;
 };

@@ -75,7 +75,7 @@ bool fits(const std::string& header, const std::string& rows) {
 // The measures that were added after edition 10 stand last, so that earlier columns keep their
 // places.
 bool is_added(const std::string& column, std::uint64_t after_edition = 10) {
-  static_assert(results::kEdition == 13, "name the measures that the new edition adds");
+  static_assert(results::kEdition == 14, "name the measures that the new edition adds");
   if (column == "never_trusted_nodes") return after_edition < 13;
   if (column.starts_with("no_leader_share")) return after_edition < 12;
   return after_edition < 11 && (column.find("lasting_mistake_share") != std::string::npos ||

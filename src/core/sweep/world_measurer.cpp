@@ -12,7 +12,7 @@
 #include "flatline/qos/scaled.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "scenario/node_sample.hpp"
-#include "sim/uncertainty/ping_phases.hpp"
+#include "sim/uncertainty/phases.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/strata.hpp"
@@ -146,6 +146,7 @@ WorldMeasurer::WorldMeasurer(const World& world, const qos::Tally& tally,
       tally_(&tally),
       crashes_(std::move(crashes)),
       never_trusted_(std::move(never_trusted)) {
+  if (sim::may_fail_pings_together(scenario_)) rows_ = sim::rows_of(settings_in(world.cells), true);
   if (crashes_) {
     qos::Knowledge knowledge;
     knowledge.crashes_together = sim::crashes_together(scenario_);
@@ -193,6 +194,7 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
   if (scenario_.team) time_team(out, row, points);
   if (row >= tally_->pair_rows) sim::allow_for_ping_phases(scenario_, out.measures);
   if (!strata_.empty()) blend_strata(out.measures, row);
+  allow_for_phases(out.measures, row);
   if (row < never_trusted_.size()) {
     const std::vector<NodeId>& nodes = never_trusted_[row];
     out.measures[qos::measure_index("never_trusted_nodes")].mean =
@@ -204,6 +206,30 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
   out.measures[kOfCluster] = qos::times(out.measures[kOfCluster], fleet_factor_);
   scale_load(out.measures);
   return out;
+}
+
+// A run keeps the phases of a node's monitors, which may agree far more often at other phases.
+void WorldMeasurer::allow_for_phases(std::vector<Estimate>& measures, std::size_t row) const {
+  const auto own = std::ranges::find(rows_, row, &sim::JudgedRow::tallied);
+  if (own == rows_.end() || own->state < State::majority) return;
+  const std::size_t of_pairs = own[own->state == State::all ? -3 : -2].tallied;
+  const double hours = seconds_watched(*tally_, of_pairs) / units::kSecondsPerHour;
+  const Estimate hourly = measures[qos::measure_index("mistake_rate_per_hour")];
+  if (!hourly.hi || hours <= 0) return;
+  std::array<double, qos::kCauses> by_cause{};
+  for (std::size_t c = 0; c < qos::kCauses; ++c)
+    by_cause[c] = static_cast<double>(tally_->rows[of_pairs].causes[c]) / hours;
+  const double seen = hourly.mean.value_or(0);
+  const double draws = static_cast<double>(scenario_.push.from.size()) * scenario_.replications;
+  const double wider =
+      std::max(1.0, (seen + sim::at_unseen_phases(seen, by_cause, draws)) / *hourly.hi);
+  for (const char* name : {"mistake_rate_per_hour", "false_alarms_per_node_month",
+                           "false_alarms_per_cluster_week", "mistakes_per_heartbeat"}) {
+    if (std::optional<double>& hi = measures[qos::measure_index(name)].hi) *hi *= wider;
+  }
+  for (const char* name : {"mistake_recurrence_mean_s", "good_period_mean_s"}) {
+    if (std::optional<double>& lo = measures[qos::measure_index(name)].lo) *lo /= wider;
+  }
 }
 
 // Detection times are those of a crash that lasts. The run's own crashes give them only if they

@@ -34,6 +34,7 @@ class WorldMeasurer {
 
  private:
   void time_team(qos::MeasuredRow& out, std::size_t row, std::size_t points) const;
+  void allow_for_phases(std::vector<qos::Estimate>& measures, std::size_t row) const;
   void weigh_strata(const World& world);
   void blend_strata(std::vector<qos::Estimate>& measures, std::size_t row) const;
   void scale_load(std::vector<qos::Estimate>& measures) const;
@@ -46,6 +47,7 @@ class WorldMeasurer {
   double fleet_factor_ = 1;  // the fleet's nodes over those that *tally_ counts
   std::optional<qos::Tally> crashes_;
   NeverTrusted never_trusted_;
+  std::vector<sim::JudgedRow> rows_;  // only if sim::may_fail_pings_together()
   std::unique_ptr<qos::Measurer> of_all_, of_crashes_;
   std::vector<std::unique_ptr<qos::Measurer>> of_strata_;
 };

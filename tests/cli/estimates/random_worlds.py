@@ -184,9 +184,8 @@ class World:
                           "sample_size": window, "min_std_deviation": time(wait / 6)},
             "chitchat": {"phi_threshold": round(wait, 2), "sampling_window_size": window, "max_interval": time(10),
                          "initial_interval": time(1)},
-            # A tick in step with the heartbeats would keep one phase for the whole count.
-            "session": {"timeout": time(wait), "tick": time(0.53), "min_timeout": time(1), "max_timeout": time(100),
-                        "after_expiry": "reopen"},
+            "session": {"timeout": time(wait), "tick": time(self.in_step or 0.53), "min_timeout": time(1),
+                        "max_timeout": time(100), "after_expiry": "reopen"},
             "election_timer": {"product": self.pick("etcd", "hashicorp"), "election_timeout": time(math.ceil(wait)),
                                "heartbeat_interval": time(1)},
             "health_check": {"product": self.pick("haproxy", "kubernetes"), "interval": time(1), "timeout": time(0.5),
@@ -196,19 +195,24 @@ class World:
         if self.way == "pull" and (self.sometimes(0.85) or "connection" in self.watch):
             return
         kind = self.pick("fixed_timeout", "fixed_timeout", self.pick(*LEARNERS), self.pick(*LEARNERS),
-                         self.pick(*OTHERS))
+                         self.pick(*OTHERS, "session"))
         drifts = self.has_wrong_clocks or self.way == "pull" or self.watch.get("jitter", {}).get("of") == "interval"
         if kind in ("nfd_s", "nfd_u") and drifts:
             kind = "fixed_timeout"
         self.learns = kind in LEARNERS
+        self.in_step = self.pick(None, 0.5, 1, 1, 2)  # The period of the monitor's timers.
         beside = self.some(0.1, dead_after=self.time(self.between(0.5, 4)), trust_after=self.pick(2, 3),
                            check_every=self.time(self.between(0.3, 2)),
                            guard={"pause": self.time(1.5), "hold": self.time(self.between(1, 5))})
+        if self.in_step and kind != "session" and self.sometimes(0.25):
+            beside["check_every"] = self.time(self.in_step)
         if kind == "fixed_timeout" and self.sometimes(0.3):
             beside["clock"] = "wall"
         if kind in ("missed_beats", "health_check"):
             beside.pop("trust_after", None)
         first, window = self.between(1.6, 5), self.pick(10, 30, 100)
+        if self.in_step and self.sometimes(0.5):
+            first = round(first)  # Only the jitter then passes the deadline, which few phases notice.
         self.scenario["detectors"] = [{kind: self.parameters(kind, wait, window), **beside, "label": f"wait {number}"}
                                       for number, wait in enumerate((first, first * 1.25, first * 1.6))]
 

@@ -47,6 +47,17 @@ class EveryEdition(ProgramTest):
             self.assertEqual(json.loads((folder / "conclusion.json").read_text())["choice"], choice)
             self.assertTrue((folder / "estimate.csv").exists())
 
+    def test_a_half_done_sweep_of_edition_13_mixes_no_rows_with_one_phase_into_new_ones(self):
+        counted, _ = self.unpack(DATA / "folders-edition-13.tar.gz")
+        half_done, scenario = counted.with_name("half-done"), counted.with_name("in-step.json")
+        shard = (half_done / "shard-1-of-2").read_bytes()
+        for folder in ("new", half_done):
+            self.succeed("sweep", scenario, "--out", folder, "--down-to", "none")
+        before, now = ((folder / "cells.csv").read_text().splitlines() for folder in (counted, half_done))
+        self.assertEqual(now, (self.folder / "new/cells.csv").read_text().splitlines())
+        self.assertEqual((half_done / "earlier-13/shard-1-of-2").read_bytes(), shard)
+        self.assertNotEqual(now[1], before[1])
+
 
 if __name__ == "__main__":
     main()

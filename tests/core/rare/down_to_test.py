@@ -188,8 +188,10 @@ class DownTo(ProgramTest):
         self.assertNotIn("limit of work", said)
 
     def test_an_interrupted_estimate_goes_on(self):
-        self.write("s.json", counted_worlds.scenario_of("all watch all", duration="1m", down_to="1/year"))
-        with subprocess.Popen([program.FLATLINE, "sweep", "s.json", "--out", "cut", "-q"], cwd=self.folder,
+        # The estimate of phi takes long enough for the signal to come, also on a fast machine.
+        self.write("s.json", counted_worlds.scenario_of("all watch all", duration="1m", down_to="1/year",
+                                                        detectors=[{"phi_normal": {"threshold": 8}}]))
+        with subprocess.Popen([program.FLATLINE, "sweep", "s.json", "--out", "cut", "-q", "-j1"], cwd=self.folder,
                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as running:
             while not (self.folder / "cut" / "scenario.json").exists() and running.poll() is None:
                 time.sleep(0.005)

@@ -107,8 +107,12 @@ def random_team(seed):
     if extra == "bad link":
         more["links"] = [{"from": "a/0", "to": "b", "loss": 0.1, "both_ways": True}]
     slower = 3 if extra in ("bursts", "tcp") else 1
+    faults = random_faults(draw, kind in ("swim", "memberlist"))
+    if draw.random() < 0.4:  # Repairs take far longer than a trial follows them.
+        repair = {"nodes": ["a", "b"], "mean_time_between": "12h", "down": draw.choice(["2h", "10m..90m"])}
+        faults = [fault for fault in faults if "crash" not in fault] + [{"crash": repair}]
     return {"name": f"team-{seed}", "nodes": {"a": few, "b": size - few}, "watch": watch, "link": link,
-            "faults": random_faults(draw, kind in ("swim", "memberlist")), "replications": 2,
+            "faults": faults, "replications": 2,
             "duration": f"{int(MESSAGES / messages / slower / 2)}s", **more}
 
 

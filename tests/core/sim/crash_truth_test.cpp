@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include "sim/uncertainty/phases.hpp"
 #include "support/catch.hpp"
 #include "support/random_worlds.hpp"
 
@@ -132,7 +133,8 @@ void check_spans(const scenario::Scenario& scenario, const std::vector<JudgedSet
     const Booked experiments = booked(tally, row);
     CHECK(static_cast<double>(experiments.span) == static_cast<double>(truth[row].span));
     // Experiments try all phases of the checks, and a real crash meets one.
-    if (const auto every = settings[judged.setting].check_every) {
+    if (const auto every =
+            with_ticks_as_checks(scenario.push, settings[judged.setting]).check_every) {
       CHECK(static_cast<double>(experiments.never) == static_cast<double>(truth[row].never));
       CHECK(std::abs(experiments.max - truth[row].max) <= every->ns);
       continue;

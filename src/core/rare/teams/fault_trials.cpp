@@ -51,8 +51,10 @@ class Cluster {
         run.run_until(end += team_.pace);
       out.trials.push_back(
           {{}, trial.band, trial.is_alone, leader && run.leader() && run.leader() != leader});
-      for (const Stretch& one : trial.stretches)
-        out.trials.back().most_weight = std::max(out.trials.back().most_weight, one.weight);
+      for (const Stretch& one : trial.stretches) {
+        if (trial.may_hide)
+          out.trials.back().most_weight = std::max(out.trials.back().most_weight, one.weight);
+      }
     }
     book(run.finish(), end, 1, out);
     if (!needs_twin_) return out;
@@ -76,8 +78,18 @@ class Cluster {
     // The next trial begins at `end`. The last one ends between the others, once all is settled.
     SimInstant end{}, earliest_end{}, latest_end{};
     bool is_alone = true;  // Only brief faults come near it.
+    bool may_hide = true;  // Its stretches can have false alarms that no other trial stands for.
+    // If the trials of loss stand for a part of the lead: that part, and the times near faults
+    // whose false alarms are blamed on loss or delay too.
+    std::optional<world::Interval> steady = {};
+    std::vector<world::Interval> like_loss = {};
 
-    [[nodiscard]] double weight_at(SimInstant at) const {
+    [[nodiscard]] double weight_at(SimInstant at, bool is_by_chance) const {
+      const auto holds = [since = SimInstant{} + (at - start)](const world::Interval& one) {
+        return since >= one.start && since < one.end;
+      };
+      if (is_by_chance && steady && std::ranges::none_of(like_loss, holds))
+        return holds(*steady) ? 0 : 1;
       double weight = 1;
       for (const Stretch& one : stretches)
         weight *= at - start >= one.from && at - start < one.to ? one.weight : 1;
@@ -127,7 +139,18 @@ class Cluster {
       trial.stretches.push_back(
           {at(length * 2 / 5), at(length * 9 / 10), 2 * whole.seconds() / length.seconds() - 1});
     }
+    const TeamFault& lead = faults_.fault_of(trial.band);
+    if (life_.down != nullptr && lead.is_crash() && lead.in_turn.empty())
+      trial.steady = {SimInstant{} + faults_.steady_crash(), strikes.front().when.end};
+    const auto is_crash = [&](const Strike& one) { return faults_.fault_of(one.band).is_crash(); };
+    trial.may_hide = (!life_.is_quiet && !trial.steady) ||
+                     !std::ranges::all_of(std::span(strikes).subspan(leads), is_crash);
     if (!life_.is_alone) add_others(true);
+    for (const Strike& one : strikes) {
+      const TeamFault& fault = faults_.fault_of(one.band);
+      if (trial.steady && (!fault.links.empty() || fault.kind == world::FaultKind::route_change))
+        trial.like_loss.push_back({one.when.start, faults_.over(one) + faults_.calm()});
+    }
     return leads;
   }
 
@@ -169,13 +192,14 @@ class Cluster {
         if (later == trials_.begin()) continue;
         const Trial& trial = *(later - 1);
         if (later != trials_.end() && one.start >= trial.end) continue;
+        const bool is_by_chance = one.cause == qos::Cause::loss || one.cause == qos::Cause::delay;
+        const double weight = trial.weight_at(one.start, is_by_chance);
+        if (weight == 0) continue;
         out.trials[static_cast<std::size_t>(later - trials_.begin()) - 1].alarms.push_back(
-            {row.tallied, one.cause,
-             sign * trial.weight_at(one.start) * team_.weight_of[one.monitored.value],
+            {row.tallied, one.cause, sign * weight * team_.weight_of[one.monitored.value],
              one.end == end && tally.rows[row.tallied].lasting > 0});
         // The forced trials have the false alarms of loss alone, so the twin must take them away.
-        needs_twin_ =
-            needs_twin_ || one.cause == qos::Cause::loss || one.cause == qos::Cause::delay;
+        needs_twin_ = needs_twin_ || is_by_chance;
       }
     }
   }
@@ -204,18 +228,24 @@ TrialYields count_calm(const TeamWorld& team, const OpenEndedWorld& world, const
   SequentialDraws draws = team.draws_of(~number);
   TeamScript script(&links, team.draws_of(number));
   const std::array scripts{&script};
+  const auto [weight, settled] =
+      life.down != nullptr ? life.down->play(number, script) : DownMembers::Drawn{};
+  // A team with members down has no past, because the past would crash those members again.
+  const std::span<const double> lasting = settled ? std::span<const double>() : life.lasting;
   const double in_stretch =
-      stretch.seconds() * std::accumulate(life.lasting.begin(), life.lasting.end(), 0.0);
+      stretch.seconds() * std::accumulate(lasting.begin(), lasting.end(), 0.0);
   SimInstant end = faults.play_past(
-      life.lasting, life.past, SimInstant{} + team.warm_up + faults.patience(), scripts, draws);
+      lasting, life.past, settled.value_or(SimInstant{} + team.warm_up + faults.patience()),
+      scripts, draws);
   std::vector<SimInstant> starts;
   for (std::size_t i = 0; i < life.trials && (starts.empty() || team.has_room_at(end)); ++i) {
     const auto between = static_cast<std::size_t>(i > 0 ? in_stretch + draws.uniform() : 0);
-    end = faults.play_past(life.lasting, between, end, scripts, draws);
+    end = faults.play_past(lasting, between, end, scripts, draws);
     if (i >= life.trials / 3) starts.push_back(end);
     end += stretch;
   }
-  sim::ShortRun run(world.prepared, team.settings, number, &script);
+  sim::ShortRun run((settled ? life.down->world() : world).prepared, team.settings, number,
+                    &script);
   run.run_until(end);
   const qos::Tally tally = run.finish();
   TrialYields out{std::vector<TrialYields::Trial>(starts.size()), team.work_of(tally)};
@@ -224,7 +254,7 @@ TrialYields count_calm(const TeamWorld& team, const OpenEndedWorld& world, const
       const auto later = std::ranges::upper_bound(starts, one.start);
       if (later == starts.begin() || one.start >= *(later - 1) + stretch) continue;
       out.trials[static_cast<std::size_t>(later - starts.begin()) - 1].alarms.push_back(
-          {row.tallied, one.cause, team.weight_of[one.monitored.value]});
+          {row.tallied, one.cause, weight * team.weight_of[one.monitored.value]});
     }
   }
   return out;

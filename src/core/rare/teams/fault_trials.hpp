@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "rare/teams/team_faults.hpp"
+#include "rare/teams/down_members.hpp"
 
 namespace flatline::rare {
 
@@ -28,6 +28,10 @@ struct Life {
   /// By band: it has caused false alarms. Only faults of such bands, or `has_noise`, need a twin.
   std::vector<bool> is_harmful = {};
   bool has_noise = false;  ///< False alarms are frequent without any fault.
+  bool is_quiet = false;   ///< Without a fault, nothing is left to chance.
+  /// If set, the trials without faults have members down. They then stand for what loss does in the
+  /// steady part of a long crash.
+  const DownMembers* down = nullptr;
 };
 
 /// Simulates the cluster with this number. REQUIRES: `world` has the faults, but no bursts.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <memory>
 #include <tuple>
 #include <variant>
 
@@ -69,9 +70,13 @@ class TeamEstimate {
         in_a_row_(is_forgetful(team) ? kInARow : 1),
         count_length_(std::max(patience * 4, team.pace * kCountedPaces)) {
     if (can_tilt(team, links_)) tilts_.emplace(team, links_, calm, patience);
+    if (tilts_ && !tilts_->empty() && !team.scenario.world.faults.random_crashes.empty())
+      down_ = std::make_unique<DownMembers>(team, without_faults(without_bursts(team.scenario)),
+                                            patience);
+    if (down_ && down_->empty()) down_.reset();
+    if (down_) strata_.calm_weight = std::max(1.0, down_->weight_if_whole());
     strata_.is_quiet = links_.is_harmless() && !has_timing_noise(team.scenario) &&
                        team.family != Family::push_gossip && team.family != Family::exchange_gossip;
-    strata_.only_counts_loss = !strata_.is_quiet && !tilts_;
     strata_.all = {{1 / count_length_.seconds()}, {}};
     const std::vector<LengthBand>& bands = faults_.bands();
     for (std::size_t b = 0; b < bands.size(); ++b) {
@@ -109,11 +114,12 @@ class TeamEstimate {
     }
     const double lowest = kLowest * task_.down_to;
     for (const sim::JudgedRow& row : team_.rows) {
-      auto [rate, stratum, calm_share, is_forced, lasting_share] = rate_of(row);
-      allow_for_past(rate.monthly, calm_share, is_forced);
-      out[row.tallied] = *rate.monthly.hi < lowest
-                             ? VouchedRate{{{std::nullopt, std::nullopt, lowest}}, {}}
-                             : VouchedRate{rate, {}, lasting_share};
+      TeamRate found = rate_of(row);
+      allow_for_past(found.rate.monthly, found.calm_share, found.is_forced);
+      const double most = *found.rate.monthly.hi;
+      out[row.tallied] = most < lowest || found.is_only_bound
+                             ? VouchedRate{{{{}, {}, std::max(most, lowest)}}, {}}
+                             : VouchedRate{found.rate, {}, found.lasting_share};
     }
     return out;
   }
@@ -206,13 +212,15 @@ class TeamEstimate {
 
   bool add_runs(std::size_t s, double wanted) {
     constexpr std::uint32_t kRunsOfStratum = 1 << 20;
-    const Life life = s < kFirstBand ? calm_life() : life_for(s - kFirstBand);
+    Life life = s < kFirstBand ? calm_life() : life_for(s - kFirstBand);
+    life.is_quiet = strata_.is_quiet;
+    life.down = down_.get();
     std::vector<TrialYields> found(static_cast<std::size_t>(std::ceil(wanted)));
     const auto job = [&](std::size_t i) {
       const auto number = static_cast<std::uint32_t>((s + 1) * kRunsOfStratum + spent_[s].next + i);
       found[i] = s == TeamStrata::kCounted
                      ? count_calm(team_, struck_, links_, faults_, life, count_length_, number)
-                 : s == TeamStrata::kForced ? tilts_->run(number, in_a_row_)
+                 : s == TeamStrata::kForced ? tilts_->run(number, in_a_row_, life.down)
                                             : live(team_, struck_, links_, faults_, life, number);
     };
     if (task_.for_each) task_.for_each(found.size(), job);
@@ -284,13 +292,13 @@ class TeamEstimate {
     std::optional<std::size_t> next;
     std::tuple<double, bool, double> most{work_ / budget_, true, HUGE_VAL};
     for (const sim::JudgedRow& row : team_.rows) {
-      const auto [rate, stratum, calm_share, is_forced, lasting_share] = rate_of(row);
-      const std::tuple own(
-          budget_share_for(row, rate.monthly), is_main(row),
-          (*rate.monthly.hi - rate.monthly.lo.value_or(0)) / (*rate.monthly.hi + task_.down_to));
+      const TeamRate found = rate_of(row);
+      const qos::Estimate& rate = found.rate.monthly;
+      const std::tuple own(budget_share_for(row, rate), is_main(row),
+                           (*rate.hi - rate.lo.value_or(0)) / (*rate.hi + task_.down_to));
       if (own <= most) continue;
       most = own;
-      next = stratum;
+      next = found.least_known;
     }
     return next;
   }
@@ -357,6 +365,7 @@ class TeamEstimate {
   TeamFaults faults_;
   TeamPast past_;
   std::optional<Tilts> tilts_;
+  std::unique_ptr<DownMembers> down_;  // null unless trials of loss have members down
   std::size_t in_a_row_;
   Duration count_length_;
   TeamStrata strata_;

@@ -6,6 +6,7 @@
 //
 // fault_trials.hpp describes the sum. The rate without faults comes from loss and from the
 // protocol's own chance. It is counted in plain trials, and also forced where tilts.hpp knows how.
+// Both kinds of trial also have members down, for the share of the time that long repairs take.
 // Each of these parts is a stratum, and further trials go where they narrow an interval most.
 
 #include <optional>

@@ -61,6 +61,7 @@ class TeamFaults {
   TeamFaults(const TeamWorld& team, const OpenEndedWorld& world, const TeamLinks* links,
              Duration patience, double negligible);
 
+  [[nodiscard]] const std::vector<TeamFault>& all() const { return faults_; }
   [[nodiscard]] const std::vector<LengthBand>& bands() const { return bands_; }
   [[nodiscard]] const TeamFault& fault_of(std::size_t band) const {
     return faults_[bands_[band].fault];

@@ -42,8 +42,9 @@ class RowSum {
   void add_calm(std::size_t first_row, bool is_quiet) {
     const TeamStratum &counted = all_[TeamStrata::kCounted], &forced = all_[TeamStrata::kForced];
     const Sums& count = counted.rows[row_];
-    double hidden =
-        count.hits > 0 || is_quiet ? 0 : kUnseen * counted.scale * at_once_ / counted.trials;
+    double hidden = count.hits > 0 || is_quiet
+                        ? 0
+                        : kUnseen * counted.scale * strata_.calm_weight * at_once_ / counted.trials;
     std::size_t taken = TeamStrata::kCounted;
     if (forced.trials > 0 && forced.rows[first_row].peaks > 0) {
       const Sums &own = forced.rows[row_], &first = forced.rows[first_row];
@@ -86,8 +87,10 @@ class RowSum {
     std::size_t bounding = end - 1;
     for (std::size_t b = end; b-- > first;) {
       const TeamStratum& band = all_[b];
+      const double weight = band.trials > 0 ? band.most_weights / band.trials : 1;
       if (const Sums& own = band.rows[row_]; own.hits > 0) {
         add_seen(b);
+        unseen_[b] += band.scale * kUnseen / band.trials * (weight - 1) * at_once_;
         size = std::sqrt(own.squares / own.hits);
         chance = 1;
         harmless_trials = 0;
@@ -98,8 +101,6 @@ class RowSum {
         chance /= kFall;
       if (harmless_trials == band.trials || kUnseen < chance * harmless_trials) bounding = b;
       if (harmless_trials > 0) chance = std::min(chance, kUnseen / harmless_trials);
-      const double weight =
-          strata_.only_counts_loss && band.trials > 0 ? band.most_weights / band.trials : 1;
       const double seen = shortest_seen == end ? std::min(chance, band.judged_share) : chance;
       unseen_[bounding] += band.scale * seen * size * weight;
     }
@@ -129,6 +130,7 @@ class RowSum {
     }
     rate = interval_around(mean_, variance);
     rate.hi = mean_ + std::sqrt(hidden + (*rate.hi - mean_) * (*rate.hi - mean_));
+    out.is_only_bound = std::sqrt(hidden) > kMostUnseen * mean_;
     out.calm_share = std::min(1.0, of_calm_ / mean_);
     out.is_forced = is_forced_;
     out.lasting_share = std::clamp(lasting_ / mean_, 0.0, 1.0);

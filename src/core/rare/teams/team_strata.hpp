@@ -8,6 +8,10 @@
 // - Without faults, a false alarm of any row begins with a suspicion. So it has about the weight of
 //   the suspicions that the trials did force.
 //
+// A trial that skips most of a long fault has hardly looked at the skipped time. So the bound of
+// its band grows by the weight that a false alarm would have there, also if the band has other
+// alarms.
+//
 // The trials of one cluster share its past, so the variance is also taken between whole clusters.
 
 #include <array>
@@ -62,9 +66,8 @@ struct TeamStrata {
   void add(const TrialYields& yields, std::size_t stratum);
 
   std::vector<TeamStratum> all;
-  bool is_quiet = false;  ///< Without a fault, nothing is left to chance.
-  /// Nothing bounds what loss does while a fault lasts, but the part of it that trials simulate.
-  bool only_counts_loss = false;
+  bool is_quiet = false;   ///< Without a fault, nothing is left to chance.
+  double calm_weight = 1;  ///< About the most that a false alarm of a plain trial weighs.
   std::size_t clusters = 0;
   std::vector<Part> trials;               ///< Their number.
   std::vector<std::vector<Part>> alarms;  ///< By row.
@@ -77,6 +80,7 @@ struct TeamRate {
   double calm_share = 0;        ///< Of the rate, that comes without a fault.
   bool is_forced = false;       ///< That part comes from forced loss, and not from the count.
   double lasting_share = 0;
+  bool is_only_bound = false;  ///< The trials may have missed several times what they have found.
 };
 
 /// `first_row` has the suspicions with which the alarms of `row` begin. `at_once` is how many

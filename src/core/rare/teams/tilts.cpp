@@ -122,14 +122,16 @@ class Tilts::Script final : public TeamScript {
     const Tilt* tilt = nullptr;
   };
 
-  Script(const Tilts& of, std::uint32_t number, std::size_t count)
+  Script(const Tilts& of, std::uint32_t number, std::size_t count, const DownMembers* down)
       : TeamScript(&of.links_, of.team_.draws_of(number)), of_(of) {
+    if (down != nullptr) without = down->play(number, *this);
     // A trial that began a patience earlier can have caused the same alarm, so F needs that past.
-    // Members that probe have no past but the few slots since their start.
+    // Members that probe have no past but a few slots, because nothing is lost before those.
     const bool probes = of.team_.family == Family::probes;
     const std::int64_t past = probes ? 2 : std::llround(of.reach_slots_);
-    const std::int64_t settled = of.team_.warm_up.ns / of.team_.pace.ns;
-    first_slot = probes ? 0 : std::max<std::int64_t>(0, settled - past / 2);
+    const std::int64_t settled =
+        slot_of(without.settled.value_or(SimInstant{} + (probes ? Duration{} : of.team_.warm_up)));
+    first_slot = probes ? settled : std::max<std::int64_t>(0, settled - past / 2);
     for (std::int64_t slot = first_slot + past; trials.size() < count; slot += past) {
       Trial trial{slot, 0, 0, draws().pick(of.picked_),
                   &of.tilts_[draws().below(of.tilts_.size())]};
@@ -144,7 +146,9 @@ class Tilts::Script final : public TeamScript {
   [[nodiscard]] bool steers_messages() const override { return true; }
 
   std::optional<world::Transmission> transmit(NodeId from, NodeId to, SimInstant at) override {
-    if (slot_of(at) < first_slot) return TeamScript::transmit(from, to, at);
+    if (slot_of(at) < first_slot)
+      return of_.team_.family == Family::probes ? world::Transmission{}
+                                                : TeamScript::transmit(from, to, at);
     TiltEvent& message =
         events.emplace_back(TiltEvent{at, place(from), place(to), place(initiator),
                                       &links().of(from, to), loss_of(from, to, at)});
@@ -185,6 +189,7 @@ class Tilts::Script final : public TeamScript {
 
   [[nodiscard]] std::int64_t slot_of(SimInstant at) const { return at.ns / of_.team_.pace.ns; }
 
+  DownMembers::Drawn without;
   std::int64_t first_slot = 0;  // of the events
   std::vector<Trial> trials;
   std::vector<TiltEvent> events;
@@ -339,16 +344,17 @@ Tilts::Tilts(const TeamWorld& team, const TeamLinks& links, const OpenEndedWorld
   }
 }
 
-TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
-  Script script(*this, number, count);
-  sim::ShortRun run(calm_.prepared, team_.settings, number, &script);
+TrialYields Tilts::run(std::uint32_t number, std::size_t count, const DownMembers* down) const {
+  Script script(*this, number, count, down);
+  sim::ShortRun run((script.without.settled ? down->world() : calm_).prepared, team_.settings,
+                    number, &script);
   const auto run_to = [&](std::int64_t slot) { run.run_until(SimInstant{} + team_.pace * slot); };
   Script::Trial& last = script.trials.back();
   // SWIM suspects a member before declaring it dead, so a trial is over once nobody is suspected.
   for (std::int64_t slot = script.first_slot; team_.family == Family::probes && slot < last.end;
        ++slot) {
     run_to(slot);
-    script.is_forgotten.push_back(run.is_settled());
+    script.is_forgotten.push_back(run.is_settled(true));
     if (slot > last.unforced && script.is_forgotten.back()) last.end = slot;
   }
   for (std::size_t t = 0; team_.forgets && count > 1 && t < count; ++t) {
@@ -364,7 +370,8 @@ TrialYields Tilts::run(std::uint32_t number, std::size_t count) const {
   std::vector<std::tuple<SimInstant, std::size_t, qos::Cause, double>> alarms;
   for (std::size_t row = 0; row < tally.rows.size(); ++row) {
     for (const qos::Mistake& one : tally.first_mistakes.of(row))
-      alarms.emplace_back(one.start, row, one.cause, team_.weight_of[one.monitored.value]);
+      alarms.emplace_back(one.start, row, one.cause,
+                          script.without.weight * team_.weight_of[one.monitored.value]);
   }
   std::ranges::sort(alarms);
   // TCP decides later packets of a message early.

@@ -18,7 +18,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "rare/teams/team_script.hpp"
+#include "rare/teams/down_members.hpp"
 
 namespace flatline::rare {
 
@@ -46,7 +46,9 @@ class Tilts {
   /// No false alarm can come about without a fault.
   [[nodiscard]] bool empty() const { return tilts_.empty(); }
   /// The yields also have the alarms of row 0 of the tally, with which those of a team begin.
-  [[nodiscard]] TrialYields run(std::uint32_t number, std::size_t trials) const;
+  /// `down` may be null.
+  [[nodiscard]] TrialYields run(std::uint32_t number, std::size_t trials,
+                                const DownMembers* down) const;
 
  private:
   class Script;

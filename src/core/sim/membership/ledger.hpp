@@ -58,7 +58,7 @@ class Ledger {
   [[nodiscard]] std::optional<NodeId> last_leader() const { return last_leader_; }
   // See ShortRun.
   [[nodiscard]] bool is_up(NodeId node) const { return members_[number_of_[node.value]].up; }
-  [[nodiscard]] bool is_settled() const;
+  [[nodiscard]] bool is_settled(bool of_those_up) const;
   [[nodiscard]] bool is_detected(NodeId node, State state) const;
   /// What has no end yet ends here.
   void finish(SimInstant end);

@@ -45,12 +45,13 @@ std::optional<NodeId> Ledger::leader() const {
 }
 
 // Members keep their opinion of a former leader, so only the present one has to be trusted.
-bool Ledger::is_settled() const {
+bool Ledger::is_settled(bool of_those_up) const {
   constexpr std::size_t kActed = static_cast<std::size_t>(State::acted) - kLevels;
   if (has_leaders() && leading_ != 1) return false;
   const std::uint32_t head = some_follow_ ? number_of_[leader().value_or(NodeId{}).value] : kNobody;
   return std::ranges::all_of(members_, [&](const Member& each) {
-    if (!each.up || each.stalled || each.resigned) return false;
+    if (!each.up) return of_those_up;
+    if (each.stalled || each.resigned) return false;
     if (has_leaders() && !each.leads) return !some_follow_ || each.follows == head;
     return each.suspects == 0 && (has_leaders() || !each.held[kActed].holds);
   });

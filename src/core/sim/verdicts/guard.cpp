@@ -3,19 +3,24 @@
 #include <algorithm>
 
 namespace flatline::sim {
+namespace {
+
+Duration since_slip(const CheckGrid& grid, SimInstant t) {
+  const Duration rest{(t.ns - grid.phase.ns) % grid.in_step().ns};
+  return rest.ns < 0 ? rest + grid.in_step() : rest;
+}
+
+}  // namespace
 
 SimInstant CheckGrid::from(SimInstant t) const {
   if (every.ns == 0 || t == SimInstant::never() || t == SimInstant::before_all()) return t;
-  const std::int64_t offset = t.ns - phase.ns;
-  std::int64_t looks = offset / every.ns;
-  if (looks * every.ns < offset) ++looks;
-  return {phase.ns + looks * every.ns};
+  const Duration since = since_slip(*this, t);
+  return t + std::min(Duration{(every.ns - since.ns % every.ns) % every.ns}, in_step() - since);
 }
 
 SimInstant CheckGrid::upto(SimInstant t) const {
-  if (every.ns == 0) return t;
-  const SimInstant next = from(t);
-  return next == t ? t : next - every;
+  if (every.ns == 0 || t == SimInstant::never() || t == SimInstant::before_all()) return t;
+  return t - Duration{since_slip(*this, t).ns % every.ns};
 }
 
 GuardedStalls::GuardedStalls(world::Timeline stalls, const detect::PauseGuard& guard,

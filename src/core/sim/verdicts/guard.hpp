@@ -15,11 +15,19 @@ namespace flatline::sim {
 struct CheckGrid {
   Duration every{};  ///< 0: it looks all the time.
   Duration phase{};
+  /// Each kLooksInStep-th look comes this much earlier, and moves the grid. So a long run meets all
+  /// phases, no gap grows, and the looks are less than 1 % more.
+  Duration slip{};
+  static constexpr std::int64_t kLooksInStep = 64;
 
   /// The first look from `t` on. never() and before_all() lie on no grid, and stay as they are.
   [[nodiscard]] SimInstant from(SimInstant t) const;
   /// The last look up to `t`.
   [[nodiscard]] SimInstant upto(SimInstant t) const;
+  /// The time from one slip to the next.
+  [[nodiscard]] Duration in_step() const {
+    return slip.ns == 0 ? every : every * kLooksInStep - slip;
+  }
 };
 
 /// Walked forwards in time, like world::TimelineView.

@@ -2,7 +2,16 @@
 
 #include <algorithm>
 
+#include "flatline/base/holds.hpp"
+
 namespace flatline::sim {
+namespace {
+
+Duration share_of(Duration whole, double share) {
+  return {static_cast<std::int64_t>(static_cast<double>(whole.ns) * share)};
+}
+
+}  // namespace
 
 Verdicts Verdicts::clone() const {
   Verdicts copy;
@@ -31,7 +40,8 @@ Judge::Judge(const Panel& panel, const Monitor& monitor, world::TimelineView& st
   for (std::size_t row = 0; row < panel.rows().size(); ++row) {
     auto& guard = own_->guards.emplace_back();
     if (!panel.rows()[row].guard) continue;
-    guard.emplace(monitor.stalls(), *panel.rows()[row].guard, grid_of(row), monitor.last_stall);
+    const CheckGrid looks = holds(monitor.rows_without_checks, row) ? CheckGrid{} : grid_of(row);
+    guard.emplace(monitor.stalls(), *panel.rows()[row].guard, looks, monitor.last_stall);
   }
 }
 
@@ -99,6 +109,19 @@ bool Judge::keeps_deadline(Verdicts& verdicts, std::size_t c, const detect::Line
   verdicts.curves[c] = {1, line};
   if (dead.output == Output::trust) earliest = std::min(earliest, dead.due);
   return true;
+}
+
+CheckGrid Judge::grid_of(std::size_t row) const {
+  const Duration every = panel_->rows()[row].check_every;
+  if (every.ns == 0) return {};
+  const double slip = every < kLongestTime / CheckGrid::kLooksInStep ? monitor_->slip : 0;
+  return {every, monitor_->check_phases[row], share_of(every, slip)};
+}
+
+SimInstant Judge::look_from(std::size_t row, SimInstant at) const {
+  if (!monitor_->steered_waits || at == SimInstant::never() || at == SimInstant::before_all())
+    return grid_of(row).from(at);
+  return at + share_of(panel_->rows()[row].check_every, monitor_->steered_waits(at));
 }
 
 // From one heartbeat to the next the phase moves on by the golden ratio, which spreads phases

@@ -66,6 +66,11 @@ struct Monitor {
   /// Where detectors that draw at random take their draws from. Without it they draw the same
   /// always.
   const random::StreamFactory* streams = nullptr;
+  double slip = 0;  ///< CheckGrid::slip, as a share of the time between two checks.
+  /// If set, it gives the wait of a deadline for the next check, as the same share.
+  std::function<double(SimInstant)> steered_waits = {};
+  /// The guards of these rows look all the time, also if checks stand for the ticks of a detector.
+  std::vector<std::size_t> rows_without_checks = {};
 };
 
 /// Judges one pair.
@@ -177,8 +182,8 @@ class Judge {
                                   std::size_t k) const {
     return due_of(panel_->curves()[curve], verdicts.curves[curve].line, k, verdicts.observed_at);
   }
-  /// due_of() for a crash experiment. A run keeps one phase of a monitor's checks, which may stay
-  /// in step with the heartbeats or with other monitors. So each experiment takes another phase.
+  /// due_of() for a crash experiment. A short run meets few phases of a monitor's checks, which may
+  /// be in step with the heartbeats or with other monitors. So each experiment takes another phase.
   [[nodiscard]] SimInstant tried_due(const Curve& curve, const detect::Line& line, std::size_t k,
                                      SimInstant since) const {
     return curve.check_every.ns == 0 ? unchecked_due(curve, line, k, since)
@@ -271,12 +276,10 @@ class Judge {
   void judge_row(Verdicts& verdicts, std::uint32_t row, SimInstant at, SimInstant now,
                  Turning& turning, SimInstant& earliest) const;
   [[nodiscard]] SimInstant next_check(std::size_t row, SimInstant at) const {
-    return grid_of(row).from(at);
+    return panel_->rows()[row].check_every.ns == 0 ? at : look_from(row, at);
   }
-  [[nodiscard]] CheckGrid grid_of(std::size_t row) const {
-    const Duration every = panel_->rows()[row].check_every;
-    return {every, every.ns == 0 ? Duration{} : monitor_->check_phases[row]};
-  }
+  [[nodiscard]] SimInstant look_from(std::size_t row, SimInstant at) const;
+  [[nodiscard]] CheckGrid grid_of(std::size_t row) const;
   [[nodiscard]] SimInstant fires(LocalInstant due, world::Face clock, SimInstant since) const {
     if (due == LocalInstant::before_all()) return SimInstant::before_all();
     return own_->clock.when(due, clock, since);
