@@ -129,8 +129,12 @@ class Judge {
   std::optional<Finding> for_any_value(const Setup& setup) {
     std::vector<Finding> ends;
     for (const Setup& end : setup.extremes) ends.push_back(finding_of(end, nullptr));
-    if (ends.empty() || ends.front().promise != ends.back().promise ||
-        ends.front().promise == Promise::cannot_tell)
+    // An end that cannot work at all says nothing about the values between.
+    const auto cannot_work = [](const Finding& end) {
+      return end.now.advice && end.now.figures().defect == Defect::no_trust;
+    };
+    if (ends.empty() || std::ranges::any_of(ends, cannot_work) ||
+        ends.front().promise != ends.back().promise || ends.front().promise == Promise::cannot_tell)
       return std::nullopt;
     return weakest_of(ends);
   }

@@ -203,7 +203,9 @@ class Overview {
     for (const JudgedProduct& product : gate_.products) {
       std::vector<std::string> notes = remarks_on(*product.weakest().now.setup);
       notes.insert(notes.end(), product.now.notes.begin(), product.now.notes.end());
-      for (const std::string& note : notes) close(product.now.product.name() + ": " + note, true);
+      for (const std::string& gaps : gaps_of(product.weakest())) notes.push_back(gaps);
+      for (const std::string& note : notes)
+        close(product.now.product.name() + ": " + note, !note.starts_with("Not simulated:"));
     }
     const std::size_t deciding = rulings_.front().product;
     if (gate_.products[deciding].weakest().promise == Promise::broken)

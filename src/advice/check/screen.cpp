@@ -148,6 +148,7 @@ class Screen {
           holds(defaults, system_.dial().name) ? Need::always : Need::much);
     for (const std::string& note : configuration.notes) say(note);
     for (const std::string& remark : remarks_on(setup_)) say(remark);
+    for (const std::string& gaps : gaps_of(finding_)) say(gaps);
     const std::vector<std::string>& logs = request_.evidence.misplaced;
     if (!logs.empty())
       say(fmt::format("Taken as evidence, not as {}: {}.",

@@ -200,6 +200,13 @@ std::vector<std::string> defaults_of(const CheckRequest& request, const Setup& s
   return out;
 }
 
+std::vector<std::string> gaps_of(const Finding& finding) {
+  if (!finding.now.advice) return {};
+  std::vector<std::string> out = finding.now.advice->cautions;
+  std::erase_if(out, [](const std::string& one) { return !one.starts_with("Not simulated:"); });
+  return out;
+}
+
 std::vector<std::string> named_settings(const Finding& finding) {
   const Setup& setup = *finding.now.setup;
   std::vector<std::string> names;

@@ -34,6 +34,9 @@ std::vector<ShownSetting> settings_of(const CheckRequest& request, const Setup& 
 /// The names of the settings that neither the file nor --set has.
 std::vector<std::string> defaults_of(const CheckRequest& request, const Setup& setup);
 
+/// The sentences on what is not simulated, but matters under the faults that were asked about.
+std::vector<std::string> gaps_of(const Finding& finding);
+
 /// The settings that an answer names: those that changed, else the dial and those that operators
 /// turn with it.
 std::vector<std::string> named_settings(const Finding& finding);

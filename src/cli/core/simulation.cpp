@@ -19,6 +19,14 @@ namespace {
 
 constexpr const char* kEngines = "auto|event|stream";
 
+bool varies_hashicorp_heartbeats(const scenario::Scenario& scenario) {
+  const auto* raft = std::get_if<protocol::RaftSettings>(&scenario.watch);
+  const auto is_it = [](const scenario::Axis& axis) { return axis.name.ends_with("interval"); };
+  return raft != nullptr && raft->product == protocol::RaftSettings::Product::hashicorp &&
+         (raft->beats_every() != raft->election_timeout / 10 ||
+          std::ranges::any_of(scenario.sweep.axes, is_it));
+}
+
 bool is_cut(const random::Distribution& law) {
   if (law.family == random::Family::mixture)
     return std::ranges::any_of(law.mixture, [](const auto& part) { return is_cut(part.of); });
@@ -57,16 +65,16 @@ unsigned all_cores() {
 }
 
 void add_jobs_option(po::options_description& options) {
-  options.add_options()("jobs,j", takes("N"), "threads (default: all cores); the result does not depend on it");
+  options.add_options()("jobs,j", takes("N"),
+                        "threads (default: all cores); the result does not depend on it");
 }
 
 void add_simulation_options(po::options_description& options) {
   options.add_options()("seed", takes("N"),
                         "seed of all randomness (default: the scenario's, else 1)");
   add_jobs_option(options);
-  options.add_options()(
-      "engine", takes(kEngines)->default_value("auto"),
-      "simulation engine; the results are the same");
+  options.add_options()("engine", takes(kEngines)->default_value("auto"),
+                        "simulation engine; the results are the same");
 }
 
 void add_set_option(po::options_description& options) {
@@ -81,6 +89,10 @@ void print_remarks(const LoadedScenario& loaded) {
     print_remark("a distribution has so heavy a tail that it is cut off at 36 years");
   if (const std::string remark = scenario::unread_clock_step(loaded.scenario); !remark.empty())
     print_remark(remark);
+  if (varies_hashicorp_heartbeats(loaded.scenario))
+    print_remark(
+        "hashicorp/raft has no setting for heartbeat_interval: it is a tenth of the election "
+        "timeout. The leader also sends every 50 to 100 ms (CommitTimeout), which is fixed here.");
   if (!loaded.product) return;
   for (const std::string& remark : loaded.product->remarks()) print_remark(remark);
   if (const std::string gaps = loaded.product->gaps_in(loaded.scenario); !gaps.empty())

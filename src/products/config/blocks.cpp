@@ -8,8 +8,10 @@
 
 #include "config/hidden_settings.hpp"
 #include "config/shared_settings.hpp"
+#include "config/switches.hpp"
 #include "config/syntaxes.hpp"
 #include "config/word_kinds.hpp"
+#include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::config {
@@ -138,34 +140,106 @@ bool is_global(const Way& way, const Hit& hit) {
   });
 }
 
-// The settings that words at the top of a file imply for all blocks.
+// Whether a block copies this setting when it is read, so that a line below it comes too late.
+bool is_copied(const Way& way, const Hit& hit) {
+  return holds(way.unset, std::pair(hit.given.name, std::string("below")));
+}
+
+// The settings that words at the top of a file imply for all blocks. The last word counts, and
+// "off" behind it takes it back.
 std::vector<Given> implied_at_top(const Text& text, const Way& way) {
   std::vector<Given> out;
   for (const auto& [setting, key] : way.implies) {
     if (!key.starts_with('^')) continue;
-    for (const Text::Match& match : text.find(key)) {
-      const Word& word = text.words()[match.word];
-      const std::size_t equals = setting.find('=');
-      Given& given = out.emplace_back(
-          Given{setting.substr(0, equals), setting.substr(equals + 1), text.file(), word.line});
-      given.is_variable = word.arm != 0 || !word.begins;
-      if (given.is_variable) given.why_unknown = "depends on a condition";
-    }
+    const std::vector<Text::Match> matches = text.find(key);
+    if (matches.empty()) continue;
+    const std::size_t at = matches.back().word, equals = setting.find('=');
+    const Word &word = text.words()[at], &next = text.words()[at + (at + 1 < text.words().size())];
+    Given given{setting.substr(0, equals), setting.substr(equals + 1), text.file(), word.line};
+    const bool is_off = is_false(text, at);
+    if (!is_off && !next.begins && !is_one_of(next.text, {"on", "true", "yes"}))
+      given.why_unknown = "depends on the value " + next.text;
+    if (word.arm != 0 || !word.begins) given.why_unknown = "depends on a condition";
+    given.is_variable = !given.why_unknown.empty();
+    if (given.is_variable || !is_off) out.push_back(given);
   }
   return out;
 }
 
 // The hits that the block inherits: those that stand in a block that encloses it, and those
-// that are also a trait of all blocks.
+// that are also a trait of all blocks. One that comes too late gives the block a remark.
 std::vector<Hit> near_to(const Text& text, const Way& way, const std::vector<Hit>& hits,
-                         std::size_t scope) {
+                         std::size_t scope, Block& block) {
   std::vector<Hit> out;
   const std::size_t first = text.scopes()[scope].first;
   for (const Hit& hit : hits) {
     const Scope& around = text.scopes()[hit.scope];
-    if ((around.first <= first && first <= around.end) || is_global(way, hit)) out.push_back(hit);
+    if (is_copied(way, hit) && hit.word > first) {
+      const std::string remark =
+          hit.given.name + " does not count for " + block.name + " above it.";
+      block.traits.push_back({kRemark, remark, text.file(), hit.given.line});
+    } else if ((around.first <= first && first <= around.end) || is_global(way, hit)) {
+      out.push_back(hit);
+    }
   }
   return out;
+}
+
+// Whether the word `at` of `other` may be read after a block of `own`. Files that a third one
+// includes are taken in the order of their names.
+bool may_come_later(const Text& other, std::size_t at, const Text& own, const Way& way) {
+  const std::map<std::size_t, Block> blocks = own_blocks(own, way);
+  for (const std::string& key : way.includes) {
+    if (const auto lines = own.find(key); !lines.empty() && !blocks.empty())
+      return lines.back().word > own.scopes()[blocks.begin()->first].first;
+    if (const auto lines = other.find(key); !lines.empty()) return lines.front().word < at;
+  }
+  return other.file() > own.file();
+}
+
+// A block may name a section, as a peer of BFD does with "profile fast". It then has the section's
+// hits, except where it gives a value other than the default. A block that adds nothing is left to
+// its section, and a section that only serves blocks with their own values is left to these.
+void follow_sections(const HiddenSettings& hidden, const Text& text, const Way& way,
+                     std::map<std::size_t, Block>& blocks,
+                     std::map<std::size_t, std::vector<Hit>>& hits) {
+  const std::vector<Word>& words = text.words();
+  std::map<std::string, std::size_t> bodies, uses;  // by name; the body of an empty section is 0
+  std::map<std::size_t, std::string> named;         // by the block that names it
+  for (const Text::Match& match : text.find(way.sections.front())) {
+    const std::size_t at = match.word, scope = words[at].scope;
+    if (at + 1 == words.size()) continue;
+    const std::string& name = words[at + 1].text;
+    if (!words[at].begins || blocks.contains(scope)) {
+      ++uses[name];
+      if (words[at].begins) named[scope] = name;
+    } else if (!bodies[name] && at + 2 < words.size() && words[at + 2].scope > scope) {
+      bodies[name] = words[at + 2].scope;
+    }
+  }
+  for (const auto& [scope, name] : named) {
+    std::vector<Hit>& own = hits[scope];
+    const auto body = bodies.find(name);
+    if (own.empty() && (body == bodies.end() ? has_variable(name) : body->second != 0)) {
+      blocks.erase(scope);
+    } else if (body == bodies.end()) {
+      blocks[scope].set(unknown_block(text, blocks[scope].line,
+                                      "the file lacks " + way.sections.front() + " " + name));
+    } else if (body->second != 0) {
+      for (const Hit& hit : hits[body->second]) {
+        const auto is_its = [&, in = scope](const Hit& one) {
+          return one.scope == in && words[one.word].name == words[hit.word].name;
+        };
+        std::erase_if(own, [&](const Hit& one) {
+          return is_its(one) && holds(way.defaults, std::pair(one.given.name, one.given.value));
+        });
+        if (std::ranges::none_of(own, [&](const Hit& one) { return is_its(one) && one.arm == 0; }))
+          own.insert(own.begin(), hit);
+      }
+      if (--uses[name] == 0 && hidden.in_block(text, body->second).empty())
+        blocks.erase(body->second);
+    }
+  }
 }
 
 // Adds the blocks that a variable fills in as a whole: "livenessProbe: {{ probe }}".
@@ -225,6 +299,11 @@ std::vector<Given> shared_by_includes(const Text& own, const std::vector<Text>& 
     ++tops;
     std::vector<Hit> hits = hits_in(text, way, wanted);
     std::erase_if(hits, [&](const Hit& hit) { return !is_global(way, hit); });
+    for (Hit& hit : hits) {
+      if (!is_copied(way, hit) || !may_come_later(text, hit.word, own, way)) continue;
+      hit.given.is_variable = true;
+      hit.given.why_unknown = "counts only if it is read before the blocks of " + own.file();
+    }
     for (const auto& found : {final_values(text, hits, 0), implied_at_top(text, way)})
       out.insert(out.end(), found.begin(), found.end());
   }
@@ -243,12 +322,14 @@ std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, co
   std::vector<Hit> outside;
   for (const Hit& hit : hits) (hit.is_under ? inside[hit.scope] : outside).push_back(hit);
   std::vector<Block> out;
-  for (auto& [scope, block] : own_blocks(text, way)) {
+  std::map<std::size_t, Block> blocks = own_blocks(text, way);
+  if (!way.sections.empty()) follow_sections(hidden, text, way, blocks, inside);
+  for (auto& [scope, block] : blocks) {
     if (is_off(scope)) continue;
     const std::size_t arm = arm_of_head(text, scope);
     keep_largest(text, way, inside[scope]);
-    block.settings = final_values(text, inside[scope], arm);
-    for (const Given& given : final_values(text, near_to(text, way, outside, scope), arm)) {
+    for (const Given& given : final_values(text, inside[scope], arm)) fill(block, given);
+    for (const Given& given : final_values(text, near_to(text, way, outside, scope, block), arm)) {
       if (block.find(given.name) == nullptr) block.set(given);
     }
     for (const Given& doubt : hidden.in_block(text, scope)) fill(block, doubt);

@@ -66,6 +66,18 @@ bool fulfils(const Text& text, std::string_view condition) {
   return std::ranges::any_of(text.find(path.substr(path.rfind(' ') + 1)), is_set_so);
 }
 
+// The condition of a note may also be "a | b", and "a!=x" for a key that has another value.
+bool calls_for_note(const Text& text, std::string_view condition) {
+  if (const std::size_t bar = condition.find(" | "); bar != std::string_view::npos)
+    return calls_for_note(text, condition.substr(0, bar)) ||
+           calls_for_note(text, condition.substr(bar + 3));
+  const std::size_t mark = condition.find("!=");
+  if (mark == std::string_view::npos) return condition.empty() || fulfils(text, condition);
+  return std::ranges::any_of(text.find(condition.substr(0, mark)), [&](const Text::Match& match) {
+    return !has_value_of(text, match.word, condition);
+  });
+}
+
 // The words that mention "a", or that set a to x for "a=x". A comma may follow the value, because
 // it separates the flags of a container.
 std::vector<std::size_t> words_fulfilling(const Text& text, std::string_view condition) {
@@ -172,7 +184,7 @@ class Search {
     });
     found_.has_sign = found_.has_sign || has_sign;
     for (const auto& [condition, sentence] : way_.notes) {
-      if (condition.empty() || fulfils(text, condition)) note(sentence);
+      if (calls_for_note(text, condition)) note(sentence);
     }
     if (way_.syntax == Syntax::haproxy) return;
     std::vector<Hit> hits = hits_in(text, way_, wanted_);

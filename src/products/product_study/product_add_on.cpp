@@ -7,6 +7,7 @@
 #include "flatline/study/cell_survival.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/study/results_folder.hpp"
+#include "product_study/store_outage.hpp"
 #include "study/add_ons.hpp"
 #include "world/link_rules.hpp"
 
@@ -21,9 +22,10 @@ class SystemNotes final : public ProductNotes {
   [[nodiscard]] std::string verdict_state() const override { return system_.dial().state; }
   [[nodiscard]] std::string gaps_in(const scenario::Scenario& scenario) const override {
     const auto is_loss = [](const scenario::Axis& axis) { return axis.name.ends_with("loss"); };
-    return system_.gaps_sentence(world::any_link_rule(scenario.world, world::loses_messages) ||
-                                     std::ranges::any_of(scenario.sweep.axes, is_loss),
-                                 world::has_cuts(scenario.world));
+    const bool has_loss = world::any_link_rule(scenario.world, world::loses_messages) ||
+                          std::ranges::any_of(scenario.sweep.axes, is_loss);
+    return with_failsafe_gap(system_,
+                             system_.gaps_sentence(has_loss, world::has_cuts(scenario.world)));
   }
   [[nodiscard]] std::vector<std::string> remarks() const override {
     std::vector<std::string> out = system_.remarks();

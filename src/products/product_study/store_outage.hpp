@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <string>
 
 #include "flatline/study/tolerance.hpp"
 #include "flatline/systems/system.hpp"
@@ -14,6 +15,14 @@ inline bool outlasts_store(const systems::System& system) {
   return std::ranges::any_of(system.parameters(), [](const systems::Parameter& one) {
     return one.name == "failsafe_mode" && one.value == "true";
   });
+}
+
+/// `gaps` is System::gaps_sentence(). Adds that no simulated holder asks the other members.
+inline std::string with_failsafe_gap(const systems::System& system, const std::string& gaps) {
+  if (!outlasts_store(system)) return gaps;
+  return (gaps.empty() ? "Not simulated:" : gaps) +
+         " Patroni's failsafe_mode. A primary that reaches all members keeps its role while the "
+         "store is away, but here it loses it.";
 }
 
 /// Nothing unless the scenario has a lease that an outage ends. At worst, an outage begins just

@@ -15,6 +15,7 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "product_study/store_outage.hpp"
 #include "report/text/traffic_words.hpp"
 #include "sweep/axes.hpp"
 #include "tune/settings/setting.hpp"
@@ -81,6 +82,10 @@ void add_cautions(const TuneRequest& request, Advice& advice) {
         world::any_link_rule(world, world::loses_messages) || sweeps_loss(request),
         world::has_cuts(world) ||
             std::ranges::any_of(request.survives, &systems::Silence::is_cut)));
+    // The assumed pauses spare the store.
+    const auto is_fault = [](const std::string& set) { return set.starts_with("/faults"); };
+    if (world::loses_or_cuts(world) || std::ranges::any_of(request.set_besides, is_fault))
+      all.back() = with_failsafe_gap(*request.system, all.back());
   }
   if (advice.basis == Basis::assumed || advice.basis == Basis::scenario)
     all.push_back(caution_on_transport(request));
