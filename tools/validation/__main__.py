@@ -22,6 +22,7 @@ import outages
 import overview
 import papers
 import pauses
+import pekko
 import promises
 import proven
 import stacks
@@ -37,7 +38,8 @@ PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.
 PARTS = {"timeouts": stacks.timeouts, "checks": checks.compare, "stacks": stacks.layers, "pauses": pauses.survived,
          "proven": proven.compare, "outages": outages.compare, "teams": teams.compare, "cuts": cuts.compare,
-         "tcp": lossy_link.compare, "connections": connections.compare, "headroom": headroom.compare}
+         "pekko": pekko.compare, "tcp": lossy_link.compare, "connections": connections.compare,
+         "headroom": headroom.compare}
 
 
 def table(head, lines):

@@ -26,6 +26,9 @@ enum class Connection : std::uint8_t { kept, each_check };
 /// A check on its own connection only connects, or also sends a request and reads the answer.
 enum class Exchange : std::uint8_t { request, connect };
 
+/// Who asks for heartbeats: nobody, the monitors, or the monitors and the watched nodes.
+enum class Questions : std::uint8_t { none, from_monitors, mutual };
+
 /// Monitors that ask, and count an answer as a heartbeat, in place of nodes that beat by
 /// themselves.
 struct Asking {
@@ -70,6 +73,7 @@ struct PushSettings {
   std::optional<Gossiping> gossips = {};  ///< The same; `from` and `to` are its members.
   /// Results have one state, `suspected`, which holds while any monitor suspects. Empty: false.
   std::optional<bool> any_monitor = {};
+  std::optional<Questions> questions = {};  ///< Empty: none.
 
   /// Who watches from[sender].
   [[nodiscard]] std::vector<NodeId> monitors_of(std::size_t sender) const;
@@ -258,6 +262,14 @@ inline constexpr auto kShape<It> = shape<It>(
     field("any_monitor", &It::any_monitor,
           "Whether the results have only the state `first`, under the name `suspected`. With two "
           "monitors, that is a session which falls when either end times out; absent: false.",
+          key::optional),
+    field("questions", &It::questions,
+          "from_monitors: each heartbeat answers a question, and over TCP the two cross a "
+          "connection each; mutual: the nodes also ask each other over those connections, and a "
+          "node that is cut off suspects the others; absent: none.",
+          key::words({{"none", protocol::Questions::none},
+                      {"from_monitors", protocol::Questions::from_monitors},
+                      {"mutual", protocol::Questions::mutual}}),
           key::optional));
 
 }  // namespace flatline

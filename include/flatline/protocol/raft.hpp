@@ -68,7 +68,8 @@ inline constexpr auto kShape<It> = shape<It>(
         "product", protocol::product_of, protocol::use_product,
         "The product whose timers and defaults apply. etcd: over TCP, a connection that is silent "
         "for 5 s is replaced; hashicorp: the library of Consul, Nomad and Vault (Consul and Vault "
-        "multiply its timeouts by 5, so give them an election_timeout of 5s); paper: "
+        "multiply its timeouts by 5, so give them an election_timeout of 5s), whose leader "
+        "also sends its commit index every 50 to 100 ms; paper: "
         "a random timeout that restarts with each heartbeat.",
         key::words({{"etcd", protocol::RaftSettings::Product::etcd},
                     {"hashicorp", protocol::RaftSettings::Product::hashicorp},

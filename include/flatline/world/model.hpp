@@ -4,6 +4,7 @@
 // life (timeline.hpp, link.hpp, clock.hpp).
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -165,6 +166,8 @@ struct Reconnect {
   random::Distribution takes;
 };
 
+class StandIns;
+
 /// The world of one scenario.
 struct Model {
   Cluster cluster;
@@ -175,6 +178,7 @@ struct Model {
   std::vector<ClockRule> clocks;  ///< Per key the last that fits wins.
   Faults faults;
   std::optional<Reconnect> reconnect = {};
+  std::shared_ptr<const StandIns> stand_ins = {};  ///< Null unless `push.questions` is mutual.
 };
 
 }  // namespace flatline::world

@@ -9,13 +9,15 @@
 #include "base/time_units.hpp"
 #include "flatline/world/clock.hpp"
 #include "qos/fault_kinds.hpp"
+#include "rare/model_queries.hpp"
+#include "sim/question_steering.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
 
 // Steers nothing. It only records the faults and links that a run asks about.
-struct SourceRecorder final : FaultLister {
+struct SourceRecorder final : FaultLister, sim::QuestionSteering {
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring& fault) override {
     faults.emplace(stream, fault);
@@ -25,9 +27,14 @@ struct SourceRecorder final : FaultLister {
     links.emplace(from, to);
     return nullptr;
   }
+  world::LinkSteering* link_of_questions(NodeId, NodeId) override {
+    has_questions = true;
+    return nullptr;
+  }
 
   std::map<std::string, world::Recurring> faults;
   std::set<std::pair<NodeId, NodeId>> links;
+  bool has_questions = false;
 };
 
 // Steers nothing either. It records when each node first sends a heartbeat or a request.
@@ -208,9 +215,15 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
   for (const auto& [stream, fault] : recorder.faults) {
     add_fault(stream, fault.entry, *fault.process, Placement::window, is_common(stream));
   }
-  for (const auto& [from, to] : recorder.links) {
-    add_link(from, to, push.asks ? recorder.links.size() : pairs.size());
-    links.back().acknowledges = !push.asks && from != node;
+  // A run of losses may begin at each message.
+  const std::size_t messages = recorder.has_questions ? messages_of_heartbeat(push) : 1;
+  for (std::size_t c = 0; c < (recorder.has_questions ? 2 : 1); ++c) {
+    for (const auto& [from, to] : recorder.links) {
+      add_link(from, to, push.asks ? recorder.links.size() : pairs.size() * messages,
+               recorder.has_questions);
+      links.back().of_questions = c == 1;
+      links.back().acknowledges = !push.asks && (from == node) == (c == 1);
+    }
   }
   split_weights(faults);
   for (std::size_t t = 0; t < faults.size(); ++t) {
@@ -239,14 +252,18 @@ void FaultSources::add_fault(const std::string& stream, const void* entry,
   faults.push_back({stream, &forced, 1});
 }
 
-void FaultSources::add_link(NodeId from, NodeId to, std::size_t all_links) {
-  const world::LinkLaw link_model = probe_->world.links().law(from, to);
+void FaultSources::add_link(NodeId from, NodeId to, std::size_t all_links,
+                            bool has_two_connections) {
+  world::LinkLaw link_model = probe_->world.links().law(from, to);
+  // Both connections meet the same bursts, which therefore cannot be hidden in the chain of one.
+  if (has_two_connections && link_model.bursts) link_model.bursts->law.shared = "connections";
   auto known = std::ranges::find_if(
       forced_links_, [&](const auto& one) { return is_steered_alike(one.first, link_model); });
   if (known == forced_links_.end())
     known = forced_links_.emplace(known, link_model,
                                   ForcedLink(link_model, all_links, episodes_, rarest_));
-  const ForcedLink& forced = known->second;
+  ForcedLink& forced = known->second;
+  forced.has_frequent_holes = probe_->scenario.push.questions == protocol::Questions::mutual;
   Link& link = links.emplace_back(Link{from, to, &forced, {}});
   if (!link_model.bursts) return;
   const std::string stream = stream_of_bursts(*probe_, from, to);

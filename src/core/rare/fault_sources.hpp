@@ -68,6 +68,7 @@ class FaultSources {
     const ForcedLink* forced = nullptr;
     std::optional<std::size_t> bursts;  ///< Index of the link's loss bursts in `faults`.
     bool acknowledges = false;          ///< It carries only the acknowledgements of tcp.
+    bool of_questions = false;          ///< It belongs to the connection of a monitor's questions.
   };
   /// The node and one of its monitors.
   struct Pair {
@@ -92,7 +93,7 @@ class FaultSources {
  private:
   void add_fault(const std::string& stream, const void* entry, const world::Process& process,
                  Placement placement, bool is_common);
-  void add_link(NodeId from, NodeId to, std::size_t all_links);
+  void add_link(NodeId from, NodeId to, std::size_t all_links, bool has_two_connections);
   [[nodiscard]] double share_struck_briefly(NodeId monitor) const;
   void add_attempts(Pair& pair);
 

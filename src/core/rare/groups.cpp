@@ -392,7 +392,10 @@ double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {
                            : steady.push.asks        ? OfHeartbeat{100, 1000}
                            : has_tcp(steady.world)   ? OfHeartbeat{50, 400}
                                                      : OfHeartbeat{15, 130};
+  const auto messages =
+      static_cast<double>(loses_or_cuts(steady.world) ? messages_of_heartbeat(steady.push) : 1);
   const double of_pair =
+      messages *
       (each.plain * (episodes.length().seconds() +
                      episodes.warm_up.seconds() / static_cast<double>(episodes.count)) +
        each.steered * episodes.window().seconds()) /

@@ -230,7 +230,7 @@ LinkProposal::Moment LinkProposal::moment_at(SimInstant sent, bool in_burst) {
   // Over tcp, a message that gets past a hole ends no silence. The retry follows at once.
   moment.is_at_hole =
       acknowledgements_ != nullptr && (failures_ & 3) == 2 && (sent - last_) * 3 < link_->interval;
-  if (moment.is_at_hole)
+  if (moment.is_at_hole && !link_->has_frequent_holes)
     moment.start_of_own =
         std::max(moment.start_of_own, kStartAtHole / (1 + kStartDamping * holes_seen_++));
   last_ = sent;

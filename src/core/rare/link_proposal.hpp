@@ -66,6 +66,8 @@ struct ForcedLink {
   double burst_s = 0;  ///< The mean length of a burst; 0 if there is none.
   double start_for_one_link = 0, start_for_all_links = 0;  ///< The chance that a forced run begins.
   bool shares_bursts = false;
+  /// Two series of messages share the connection, so that a single loss often leaves a hole.
+  bool has_frequent_holes = false;
   bool needs_short_runs = false;
 };
 

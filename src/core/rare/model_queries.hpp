@@ -16,6 +16,14 @@ inline bool has_bursts(const world::LinkRule& rule) {
   return rule.loss && rule.loss->bursts;
 }
 
+/// The messages that the connections of a pair carry in one interval.
+inline std::size_t messages_of_heartbeat(const protocol::PushSettings& push) {
+  using protocol::Questions;
+  return push.questions == Questions::mutual          ? 4
+         : push.questions == Questions::from_monitors ? 2
+                                                      : 1;
+}
+
 inline double mean_s(const random::Distribution& distribution) {
   return random::compile(distribution).value().mean_seconds();
 }

@@ -11,6 +11,7 @@
 #include "scenario/node_sample.hpp"
 #include "scenario/pair_traits.hpp"
 #include "world/link_rules.hpp"
+#include "world/stand_ins.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -76,7 +77,9 @@ class SenderKeys {
   using Key = std::vector<std::vector<std::size_t>>;
 
   SenderKeys(const scenario::Scenario& scenario, bool by_value)
-      : push_(scenario.push), places_(places_struck(scenario.world)) {
+      : push_(scenario.push),
+        stand_ins_(scenario.world.stand_ins.get()),
+        places_(places_struck(scenario.world)) {
     std::map<Marks, std::size_t> kinds;
     for (Marks& marks : marks_of(scenario.world, by_value))
       kind_of_.push_back(kinds.emplace(std::move(marks), kinds.size()).first->second);
@@ -90,6 +93,8 @@ class SenderKeys {
     key.reserve(monitors.size() + 1);
     for (const NodeId monitor : monitors) {
       key.push_back({kind_of_[monitor.value]});
+      if (const auto peer = stand_ins_ != nullptr ? stand_ins_->peer(node, monitor) : std::nullopt)
+        key.back().push_back(kind_of_[peer->value]);
       if (traits_)
         key.back().push_back(
             pairs_.emplace(traits_->of(node, monitor), pairs_.size()).first->second);
@@ -109,6 +114,7 @@ class SenderKeys {
 
  private:
   const protocol::PushSettings& push_;
+  const world::StandIns* stand_ins_;
   std::vector<std::vector<std::size_t>> places_;
   std::vector<std::size_t> kind_of_;  // by NodeId
   std::optional<scenario::PairTraits> traits_;

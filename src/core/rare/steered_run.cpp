@@ -13,6 +13,7 @@
 #include "rare/check_proposal.hpp"
 #include "rare/fault_proposal.hpp"
 #include "rare/subset.hpp"
+#include "sim/question_steering.hpp"
 #include "sim/stream/forgetful_steering.hpp"
 #include "sim/uncertainty/phases.hpp"
 
@@ -20,7 +21,9 @@ namespace flatline::rare {
 namespace {
 
 // The mixture of all proposals, for the episodes of one run.
-class SteeredRun final : public sim::ForgetfulSteering, public sim::CheckSteering {
+class SteeredRun final : public sim::ForgetfulSteering,
+                         public sim::CheckSteering,
+                         public sim::QuestionSteering {
  public:
   SteeredRun(const FaultSources& sources, const Episodes& episodes, BeatGrid beats,
              const random::StreamFactory& streams)
@@ -74,6 +77,9 @@ class SteeredRun final : public sim::ForgetfulSteering, public sim::CheckSteerin
   }
 
   world::LinkSteering* link(NodeId from, NodeId to) override { return proposal_of(from, to); }
+  world::LinkSteering* link_of_questions(NodeId from, NodeId to) override {
+    return proposal_of(from, to, true);
+  }
 
   // Replaces the likelihood ratios of each episode by their running products. Call it once, after
   // the run.
@@ -167,7 +173,8 @@ class SteeredRun final : public sim::ForgetfulSteering, public sim::CheckSteerin
     }
     for (std::size_t l = 0; l < links_.size(); ++l) {
       const FaultSources::Link& back = sources_->links[l];
-      if (back.acknowledges) links_[l].carry_acks_of(*proposal_of(back.to, back.from));
+      if (back.acknowledges)
+        links_[l].carry_acks_of(*proposal_of(back.to, back.from, back.of_questions));
     }
     for (std::size_t p = 0; p < sources_->pairs.size(); ++p) {
       const FaultSources::Pair& pair = sources_->pairs[p];
@@ -180,9 +187,11 @@ class SteeredRun final : public sim::ForgetfulSteering, public sim::CheckSteerin
     }
   }
 
-  LinkProposal* proposal_of(NodeId from, NodeId to) {
+  LinkProposal* proposal_of(NodeId from, NodeId to, bool of_questions = false) {
     for (std::size_t l = 0; l < links_.size(); ++l) {
-      if (sources_->links[l].from == from && sources_->links[l].to == to) return &links_[l];
+      const FaultSources::Link& link = sources_->links[l];
+      if (link.from == from && link.to == to && link.of_questions == of_questions)
+        return &links_[l];
     }
     return nullptr;
   }

@@ -6,6 +6,7 @@
 #include "scenario/shapes_scenario.hpp"
 #include "scenario/watch.hpp"
 #include "world/link_rules.hpp"
+#include "world/stand_ins.hpp"
 
 namespace flatline::scenario {
 
@@ -98,6 +99,8 @@ void read_watch(Fields& fields, Scenario& out) {
   protocol::Protocol found;
   read_protocol(watch, found);
   if (auto* push = std::get_if<protocol::PushSettings>(&found)) {
+    if (push->questions == protocol::Questions::mutual)
+      out.world.stand_ins = std::make_shared<const world::StandIns>(push->from, push->to);
     out.push = std::move(*push);
     return;
   }

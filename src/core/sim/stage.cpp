@@ -9,7 +9,9 @@
 #include "sim/check_exchange.hpp"
 #include "sim/external/programs.hpp"
 #include "sim/membership/ledger.hpp"
+#include "sim/question_steering.hpp"
 #include "sim/uncertainty/phases.hpp"
+#include "world/asked_connections.hpp"
 #include "world/pair_links.hpp"
 
 namespace flatline::sim {
@@ -292,11 +294,28 @@ world::ReturnPath Stage::return_path(NodeId from, NodeId to) const {
           raft != nullptr && raft->product == protocol::RaftSettings::Product::etcd};
 }
 
+// Like acknowledgements, the questions meet the bursts and faults of their direction.
+void Stage::add_questions(NodeId node, NodeId monitor, world::ReturnPath& back) const {
+  const protocol::PushSettings& push = world->scenario().push;
+  if (push.questions.value_or(protocol::Questions::none) == protocol::Questions::none) return;
+  const NodeId asker = monitor, answerer = node;
+  auto& path =
+      *(back.questions = std::make_shared<world::QuestionPath>(world::QuestionPath{
+            return_path(answerer, asker).link, return_path(asker, answerer), truth.crashes(node)}));
+  if (push.questions == protocol::Questions::mutual) path.mutual_interval = push.interval;
+  auto* const steering = dynamic_cast<QuestionSteering*>(truth.steering());
+  path.link.conditions.steering =
+      steering != nullptr ? steering->link_of_questions(asker, answerer) : nullptr;
+  path.back.link.conditions.steering =
+      steering != nullptr ? steering->link_of_questions(answerer, asker) : nullptr;
+}
+
 world::Link Stage::open_link(NodeId from, NodeId to) {
   world::LinkParts parts = parts_of_link(from, to);
   if (parts.law.transport == world::Transport::tcp) {
     const auto back = parts.conditions.return_path =
         std::make_shared<world::ReturnPath>(return_path(from, to));
+    add_questions(from, to, *back);
     // A monitor of a team asks on its own connection, and gets its answers there.
     const auto& team = world->scenario().team;
     if (team && parts.law.tcp.redial_after &&

@@ -114,6 +114,7 @@ struct Stage {
                                                              NodeId monitor) const;
   [[nodiscard]] world::Conditions conditions_of(NodeId from, NodeId to) const;
   [[nodiscard]] world::ReturnPath return_path(NodeId from, NodeId to) const;
+  void add_questions(NodeId node, NodeId monitor, world::ReturnPath& back) const;
 
   std::vector<qos::Notice> notices_;                                  // by row of a tally
   std::map<NodeId, Monitor> monitors_;                                // those asked for

@@ -48,8 +48,13 @@ Link::Link(LinkLaw law, const random::StreamFactory& streams, const std::string&
       delay_draws_(streams.stream(name + "/delay")) {
   if (needs_connection(law, conditions)) {
     extras_ = std::make_unique<Extras>();
+    const auto questions = conditions.return_path ? conditions.return_path->questions : nullptr;
     extras_->connection =
         connect({std::move(law), name, std::move(conditions), std::move(queue)}, streams, begin);
+    if (!questions) return;
+    extras_->asked = std::make_unique<AskedConnections>(std::move(*extras_->connection),
+                                                        std::move(*questions), streams, begin);
+    extras_->connection.reset();
     return;
   }
   delay_ = std::move(law.delay);

@@ -35,8 +35,10 @@ std::optional<Transmission> Link::steered(SimInstant t) {
 Passage Link::transmit_specially(SimInstant t, std::uint64_t index, std::int64_t bytes) {
   Extras& extras = *extras_;
   // One object on all ways out, as in transmit().
-  Passage passage = extras.connection ? extras.connection->transmit(t, index, bytes) : Passage{};
-  if (extras.connection) return passage;
+  Passage passage = extras.connection ? extras.connection->transmit(t, index, bytes)
+                    : extras.asked    ? extras.asked->transmit(t, bytes)
+                                      : Passage{};
+  if (extras.connection || extras.asked) return passage;
   // Moves on with every message that is offered, lost or not.
   std::uint64_t bits = delay_draws_.bits(index);
   Duration extra = shift_ + extras.extra_delay(t);

@@ -10,8 +10,8 @@
 
 #include "flatline/world/link.hpp"
 #include "flatline/world/steering.hpp"
+#include "world/asked_connections.hpp"
 #include "world/correlated_draws.hpp"
-#include "world/one_way_connection.hpp"
 
 namespace flatline::world {
 
@@ -27,6 +27,7 @@ struct Link::Extras {
   };
   std::unique_ptr<Detours> detours;  // null: none
   std::unique_ptr<OneWayConnection> connection;  // if there is one, it does all the work
+  std::unique_ptr<AskedConnections> asked;       // the same
   TimelineView hold_ups;
   LinkSteering* steering = nullptr;
 

@@ -237,6 +237,7 @@ bool Link::runs() const {
 
 SimInstant Link::next_interruption(SimInstant t) {
   if (extras_ && extras_->connection) return extras_->connection->next_interruption(t);
+  if (extras_ && extras_->asked) return extras_->asked->next_interruption(t);
   const SimInstant cut = partitions_.next_start(t);
   if (!extras_) return cut;
   const SimInstant held = std::min(cut, extras_->hold_ups.next_start(t));
@@ -259,6 +260,8 @@ void Link::transmit_run(std::span<const SimInstant> sent, std::uint64_t first, s
   incidents.waited.clear();
   if (extras_ && extras_->connection)
     return extras_->connection->transmit_run(sent, first, bytes, arrival, incidents);
+  if (extras_ && extras_->asked)
+    return extras_->asked->transmit_run(sent, bytes, arrival, incidents);
   for (std::size_t begin = 0; begin < sent.size(); begin += kPart)
     Part(*this, sent, first, begin).transmit(bytes, &arrival[begin], incidents);
 }

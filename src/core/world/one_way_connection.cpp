@@ -120,11 +120,7 @@ void OneWayConnection::transmit_run(std::span<const SimInstant> sent, std::uint6
   for (std::size_t i = 0; i < sent.size(); ++i) {
     i += send_calmly(sent.subspan(i), first + i, &arrival[i]);
     if (i == sent.size()) return;
-    const Passage passage = transmit_by_steps(sent[i], first + i, bytes);
-    arrival[i] = passage.fate == Fate::delivered ? passage.arrival : SimInstant::never();
-    if (passage.held_up_by == Fate::delivered) continue;
-    incidents.late.push_back(i);
-    incidents.waited.push_back(passage.waited);
+    note_passage(transmit_by_steps(sent[i], first + i, bytes), i, arrival, incidents);
   }
 }
 
@@ -175,6 +171,7 @@ bool OneWayConnection::run_ahead(SimInstant t, std::int64_t bytes) {
     const Duration age = law_.redial_least_age.value_or(Duration{});
     return std::max({ahead_, sent + *law_.redial_after, *connected_ + age});
   };
+  const auto [one, other] = expected_.value_or(std::pair(Series{t, pace}, Series{}));
   SimInstant redials = redial_time(t);
   while (it.through < message) {
     if (ahead_ >= redials) {
@@ -185,8 +182,9 @@ bool OneWayConnection::run_ahead(SimInstant t, std::int64_t bytes) {
       redials = redial_time(ahead_);
       continue;
     }
-    SimInstant later = SimInstant::never();
-    if (pace.ns > 0 && connection_.may_send(0)) later = t + pace * ((ahead_ - t).ns / pace.ns + 1);
+    const SimInstant later = connection_.may_send(0)
+                                 ? std::min(one.after(ahead_), other.after(ahead_))
+                                 : SimInstant::never();
     ahead_ = std::min({connection_.next(), later, last, redials});
     if (ahead_ == closes) {
       connection_.restart();

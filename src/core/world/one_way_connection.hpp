@@ -4,10 +4,20 @@
 
 #include <cstdint>
 #include <optional>
+#include <utility>
 
 #include "world/connection.hpp"
 
 namespace flatline::world {
+
+/// Enters what has become of message `i` of a run.
+inline void note_passage(const Passage& passage, std::size_t i, std::span<SimInstant> arrival,
+                         Incidents& incidents) {
+  arrival[i] = passage.fate == Fate::delivered ? passage.arrival : SimInstant::never();
+  if (passage.held_up_by == Fate::delivered) return;
+  incidents.late.push_back(i);
+  incidents.waited.push_back(passage.waited);
+}
 
 class OneWayConnection {
  public:
@@ -28,6 +38,20 @@ class OneWayConnection {
                     std::span<SimInstant> arrival, Incidents& incidents);
   /// As Link::next_interruption().
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
+
+  /// Messages at an even pace.
+  struct Series {
+    SimInstant one{};
+    Duration pace{};  ///< 0: there are none.
+
+    [[nodiscard]] SimInstant after(SimInstant t) const {
+      if (pace.ns <= 0) return SimInstant::never();
+      const Duration since{(t - one).ns % pace.ns};
+      return t - since + (since.ns < 0 ? Duration{} : pace);
+    }
+  };
+  /// Tells when later messages will come, if they belong to two series.
+  void expect(Series one, Series other) { expected_ = {one, other}; }
 
  private:
   // etcd's streams (rafthttp): a reader that gets nothing for 5 s dials again, and what has waited
@@ -68,6 +92,7 @@ class OneWayConnection {
   SimInstant first_message_{};
   std::int64_t messages_ = 0;
   std::optional<Redial> redial_;
+  std::optional<std::pair<Series, Series>> expected_;
 };
 
 }  // namespace flatline::world

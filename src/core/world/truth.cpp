@@ -10,6 +10,7 @@
 #include "world/laws.hpp"
 #include "world/process.hpp"
 #include "world/roster.hpp"
+#include "world/stand_ins.hpp"
 
 namespace flatline::world {
 namespace {
@@ -259,8 +260,14 @@ Timeline Truth::partitions(NodeId from, NodeId to) const {
   if (late_ != nullptr && late_->has_partitions)
     return late_->joined([from, to](const Truth& one) { return one.partitions(from, to); });
   std::vector<IntervalSource> sources;
+  if (laws_->scheduled_partitions.empty() && laws_->partitions.empty()) return {};
+  const auto ways =
+      model_->stand_ins ? model_->stand_ins->ways(from, to) : std::vector{std::pair(from, to)};
   for (std::size_t i = 0; i < laws_->scheduled_partitions.size(); ++i) {
-    if (!laws_->scheduled_partitions[i].lies_between(from, to)) continue;
+    const auto is_cut = [&](const auto& way) {
+      return laws_->scheduled_partitions[i].lies_between(way.first, way.second);
+    };
+    if (std::ranges::none_of(ways, is_cut)) continue;
     const ScheduledPartition& partition = model_->faults.scheduled_partitions[i];
     sources.push_back(source_of(&partition, "scheduled partition/" + std::to_string(i),
                                 {{partition.at.ns}, partition.repeat}, partition.length,
@@ -268,7 +275,6 @@ Timeline Truth::partitions(NodeId from, NodeId to) const {
   }
   for (std::size_t i = 0; i < laws_->partitions.size(); ++i) {
     const auto& [cut, process] = laws_->partitions[i];
-    if (!cut.lies_between(from, to)) continue;
     // Pairs that use the same stream see the same intervals: all pairs across the cut, or with
     // `each` all pairs of one node.
     const RandomPartitions& fault = model_->faults.random_partitions[i];
@@ -276,8 +282,10 @@ Timeline Truth::partitions(NodeId from, NodeId to) const {
       const std::string own = fault.each ? "/" + model_->cluster.name(end) : "";
       sources.push_back(source_of(drawn, fault.stream + own));
     };
-    if (cut.leaves_a(from, to)) add(from);
-    if (cut.enters_a(from, to)) add(to);
+    for (const auto& [start, end] : ways) {
+      if (cut.leaves_a(start, end)) add(start);
+      if (cut.enters_a(start, end)) add(end);
+    }
   }
   return Timeline(std::move(sources));
 }

@@ -20,6 +20,8 @@ struct LinkParts {
   std::shared_ptr<Bottleneck> shared_queue = nullptr;
 };
 
+struct QuestionPath;
+
 /// What a connection needs besides the link of its messages.
 struct ReturnPath {
   LinkParts link;
@@ -28,6 +30,7 @@ struct ReturnPath {
   /// When the connection was opened, if the link of the other direction uses the same one.
   std::shared_ptr<SimInstant> connected = nullptr;
   bool only_answers = false;  ///< The reader opens the connection, and has to ask again on it.
+  std::shared_ptr<QuestionPath> questions = nullptr;  ///< Null unless the messages answer these.
 };
 
 /// A packet of this size goes past the queue of its link.

@@ -62,7 +62,8 @@ bool was_watched_otherwise(const scenario::Scenario& then, const scenario::Scena
   }
   return !today.team &&
          (then.watch.index() != today.watch.index() || then.push.interval != today.push.interval ||
-          then.push.any_monitor != today.push.any_monitor);
+          then.push.any_monitor != today.push.any_monitor ||
+          then.push.questions != today.push.questions);
 }
 
 }  // namespace

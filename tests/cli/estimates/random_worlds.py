@@ -135,6 +135,8 @@ class World:
             tcp = {"first_timeout": "300ms", "retries": 6, "longest_timeout": "30s", "redial_after": "2s",
                    "redial_least_age": "5s", "redial_pause": "100ms", "redial_attempt": "10s"}
             link |= {"transport": "tcp", **self.some(0.2, tcp=tcp)}
+            if self.way == "push":
+                self.watch |= self.some(0.5, questions=self.pick("from_monitors", "mutual"))
             if self.way == "pull" and self.sometimes(0.6):
                 self.connect_anew(link)
         elif self.sometimes(0.2):

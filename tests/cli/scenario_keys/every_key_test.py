@@ -267,6 +267,7 @@ CASES |= {
     **{f"tcp.redial_{name}": (tcp(redial_after="500ms"), tcp(redial_after="500ms", **{f"redial_{name}": time}))
        for name, time in (("least_age", "1m"), ("pause", "2s"), ("attempt", "300ms"))},
     "push.any_monitor": tuple({**push(any_monitor=is_any), "nodes": {"w": 3, "m": 2}} for is_any in (False, True)),
+    "push.questions": tuple({**tcp(), "watch": push(questions=who)["watch"]} for who in ("none", "mutual")),
     "push.on_monitor_wake": (guarded(None), guarded(None, wake="drain")),
     "detector.clock": tuple(walls([{"clock_step": {"nodes": "m", "at": "5m", "every": "1m", "back": "5s"}}], reads)
                             for reads in ("wall", "monotonic")),
