@@ -26,6 +26,8 @@ struct Effort {
   Findings* findings = nullptr;  ///< Caches the further simulations. May be null.
   /// The work after which the estimate of a further simulation is given up.
   double rerun_ns = 1.5e10;
+  /// Otherwise a rate that lies close to its limit stays undecided, which saves most of the work.
+  bool decides_close_rates = true;
   double* budget_ns =
       nullptr;  ///< What the remarks have left. Each rerun draws on it. May be null.
 };

@@ -97,7 +97,7 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
     if (!is_met(point) || (c.asked.limits.empty() && !surely_keeps(point, report::kOnceAMonth)))
       continue;
     meeting.push_back(&point);
-    std::vector<std::size_t> family{point.detector};
+    std::vector<std::size_t> family;
     for (const std::size_t cell : cells.emplace_back(cells_of_setting(c.grid, point)))
       family.push_back(sweep::outline_of_cell(plan, cell).first_cell);
     contest.settings.push_back({families.emplace(family, families.size()).first->second,

@@ -21,6 +21,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -119,18 +120,27 @@ Duration rounded_duration(double seconds) {
   return Duration{std::llround(seconds * 1e9)};
 }
 
-// Cuts off the lengths of a fault that mostly lasts longer. Returns their mean.
-double cap_length(const world::FaultIn<world::Faults>& fault, double mean_s, double most_s) {
-  if (mean_s <= most_s) return mean_s;
-  if (fault.set_length != nullptr) return (*fault.set_length = rounded_duration(most_s)).seconds();
-  constexpr std::uint64_t kValues = 4096, kStep = UINT64_MAX / kValues;
+// Leaves out the lengths of a fault below `least_s`, and cuts off those above `most_s`. Returns the
+// share of the occurrences that is left.
+double narrow_lengths(const world::FaultIn<world::Faults>& fault, double least_s, double most_s) {
+  constexpr std::uint64_t kValues = 1 << 16, kStep = UINT64_MAX / kValues, kFewestLeft = 1000;
+  const Duration most = rounded_duration(most_s);
+  if (fault.set_length != nullptr) {
+    *fault.set_length = std::min(*fault.set_length, most);
+    return 1;
+  }
   const random::Sampler sample = random::compile(*fault.length).value();
+  std::vector<std::int64_t> values(kValues);
+  for (std::uint64_t i = 0; i < kValues; ++i)
+    values[i] = std::min(sample(i * kStep + kStep / 2), most.ns);
+  std::ranges::sort(values);
+  values.erase(values.begin(),
+               std::min(std::ranges::lower_bound(values, rounded_duration(least_s).ns),
+                        values.end() - kFewestLeft));
   *fault.length = {};
   fault.length->family = random::Family::empirical;
-  for (std::uint64_t i = 0; i < kValues; ++i)
-    fault.length->values.push_back(
-        std::min(sample(i * kStep + kStep / 2), rounded_duration(most_s).ns));
-  return sim::DurationStatistics(*fault.length).mean_s();
+  fault.length->values = std::move(values);
+  return static_cast<double>(fault.length->values.size()) / kValues;
 }
 
 // The only fault of a world, after its occurrences were moved together.
@@ -138,22 +148,32 @@ struct CompressedFault {
   Worsening kind;
   double cycle_s = 0, short_cycle_s = 0;  // from one occurrence to the next
   double rest_s = 0;
+  double share = 1;  // of the occurrences that are long enough to be simulated
   Duration first{};
 };
 
 // Empty if the occurrences are too frequent to be told apart.
 std::optional<CompressedFault> compress_gaps(sweep::World& world, double detection_s) {
-  constexpr double kRestInWaits = 6, kLongestInWaits = 10;
+  constexpr double kRestInWaits = 6, kLongestInWaits = 10, kSpareIntervals = 2, kShorter = 1.25;
   scenario::Scenario& scenario = world.scenario;
   CompressedFault out{worsenings_of(scenario).front()};
   if (!out.kind.silence) return std::nullopt;
   const auto fault = list_of(scenario.world.faults).front();
   const double whole_s = sim::DurationStatistics(*out.kind.silence).mean_s();
   out.cycle_s = 1 / (out.kind.monthly * report::kOnceAMonth) + (fault.at ? 0 : whole_s);
-  const double length_s = cap_length(fault, whole_s, kLongestInWaits * detection_s);
-  // Before the next occurrence, TCP has to retry and the detector has to forget.
   const sim::JudgedSetting& judged = world.cells.front().judged;
   const Duration interval = scenario.push.interval;
+  // A much shorter cut or pause than the wait gives up no node. TCP can make it twice as long.
+  const bool is_plain =
+      fault.kind == world::FaultKind::stall || fault.kind == world::FaultKind::partition;
+  const double least_s = !is_plain || scenario.world.reconnect
+                             ? 0
+                             : (detection_s - kSpareIntervals * interval.seconds()) /
+                                   (has_tcp(scenario.world) ? 2 * kShorter : kShorter);
+  out.share = narrow_lengths(fault, least_s, kLongestInWaits * detection_s);
+  const double length_s = fault.length != nullptr ? sim::DurationStatistics(*fault.length).mean_s()
+                                                  : fault.set_length->seconds();
+  // Before the next occurrence, TCP has to retry and the detector has to forget.
   const double apart_s = kRestInWaits * (detection_s + length_s);
   const Duration memory = interval * samples_wanted(*judged.info, judged.setting);
   out.rest_s = std::min(apart_s + memory.seconds(), out.cycle_s);
@@ -204,10 +224,10 @@ std::optional<report::Incident> count_incidents(SharedFault shared, const std::s
       return typical.has_all ? !one.has_all : 2 * one.nodes < typical.nodes;
     });
     if (!typical.is_measured() || bursts.size() < kFewest) break;
-    out = report::Incident{
-        fault->kind.name,
-        shared.places * static_cast<double>(bursts.size()) / occurrences / fault->cycle_s,
-        bursts[bursts.size() / 2].nodes};
+    out = report::Incident{fault->kind.name,
+                           shared.places * fault->share * static_cast<double>(bursts.size()) /
+                               occurrences / fault->cycle_s,
+                           bursts[bursts.size() / 2].nodes};
     // Where sizes vary, a fault takes all of a few nodes more often than all of many.
     if (!typical.has_all || smaller * kFewNodes < bursts.size() ||
         weights.size() == shared.struck.size())

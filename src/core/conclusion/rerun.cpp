@@ -29,6 +29,8 @@ namespace {
 constexpr double kMostRerunNs = 6e10;
 // So many heartbeats give the detection time of a detector without memory.
 constexpr double kHeartbeatsForTimes = 1e5;
+// So many times the planned work shows a rate that is clearly below its limit.
+constexpr double kPlansForClearRates = 2;
 
 // Where rates are estimated, the ordinary run only has to give the detection time.
 void shorten_run(sweep::World& world) {
@@ -156,7 +158,11 @@ std::optional<RerunResult> measure_again(const sweep::World& world,
     return work < most && (effort.stop == nullptr || !*effort.stop);
   };
   sweep::Cores cores(jobs - 1);
-  if (!measure(world, {.times = false, .states = wanted}, measured, {go_on, &cores, &work}))
+  const double most_ns = effort.decides_close_rates
+                             ? HUGE_VAL
+                             : kPlansForClearRates * estimate_ns(world, rare::Precision::side);
+  if (!measure(world, {.times = false, .states = wanted, .most_ns = most_ns}, measured,
+               {go_on, &cores, &work}))
     return std::nullopt;
   RerunResult out{measured_rows(world, measured)};
   const auto is_noisy = [&](const auto& rows) { return fails_a_limit(rows, judging, true); };

@@ -195,7 +195,10 @@ class ValueSearch {
         plan_(plan),
         judging_(judging),
         budget_ns_(effort.rerun_ns),
-        effort_{.jobs = effort.jobs, .stop = effort.stop, .budget_ns = &budget_ns_} {}
+        effort_{.jobs = effort.jobs,
+                .stop = effort.stop,
+                .decides_close_rates = false,
+                .budget_ns = &budget_ns_} {}
 
   // The best value on the curves. It must have `headroom`, and be clearly better than `rival`.
   std::optional<Unlisted> on_curves(Preference prefer, std::optional<double> headroom,

@@ -9,10 +9,10 @@
 // false alarms that begin in the slot count. The lead before it is as long as a silence needs to
 // cause a false alarm. The shorter timeouts of a group have their slots earlier.
 //
-// A window of 1,000 gaps would make the past nearly all of the work. So where no fault can strike,
-// the episodes of a run share one long past. The run begins with a warm-up, and the detectors
-// forget all that came from the start of a window until a lead after the next rest. The remainder
-// of each past then renews a part of their memory. Runs stay independent, and give the interval.
+// A window of 1,000 gaps would make the past nearly all of the work. So the episodes of a run may
+// share one long past (shared_past.hpp). The run then begins with a warm-up, and each rest ends
+// with a renewal, in which a part of the detectors' memory is replaced. Both have unforced faults.
+// The detectors forget all else. Runs stay independent, and give the interval.
 
 #include <algorithm>
 #include <cstddef>
@@ -34,6 +34,7 @@ struct Episodes {
   bool is_remembered = false;  ///< Whether a detector remembers faults that ended in the past.
   std::size_t count = 0;       ///< Episodes in one run.
   Duration warm_up{};          ///< In whole intervals. 0 unless the episodes share their past.
+  Duration renewal{};          ///< The last part of the rest, if they do.
 
   [[nodiscard]] Duration window() const { return lead + slot; }
   [[nodiscard]] Duration length() const { return rest + past + window(); }
@@ -57,6 +58,9 @@ struct Episodes {
   }
   [[nodiscard]] SimInstant past_begin(std::size_t episode) const {
     return window_begin(episode) - past;
+  }
+  [[nodiscard]] SimInstant renewal_begin(std::size_t episode) const {
+    return episode == 0 ? SimInstant{} - warm_up : past_begin(episode) - renewal;
   }
 };
 

@@ -60,6 +60,27 @@ void FaultProposal::begin_episode() {
   span_ = {episodes_->past_begin(episode_), episodes_->end(episode_),
            draws_.within(kLongestTime / 4)};
   is_drawn_.assign(histories_.size(), false);
+  for (std::size_t t = 0; episodes_->warm_up.ns > 0 && t < histories_.size(); ++t) {
+    if (weights_[t] > 0) add_renewal(t);
+  }
+}
+
+// An occurrence is moved so far ahead that its gap has ended within the renewal, also if TCP waits
+// as long again. Its place in a long window does not matter.
+void FaultProposal::add_renewal(std::size_t fault) {
+  const Span span{episodes_->renewal_begin(episode_), span_.from - episodes_->interval * 2};
+  const world::OnWake on_wake = sources_->faults[fault].forced->recurrence.process.on_wake;
+  histories_[fault].draw_unforced({span.from, span_.from});
+  std::vector<world::Interval>& kept = intervals_[fault];
+  SimInstant free = span.from + nanoseconds(1);
+  for (const Occurrence& one : histories_[fault].occurrences()) {
+    const Duration length = std::min(one.length, span.to - span.from);
+    const SimInstant from = std::max(free, std::min(one.start, span.to - length * 2));
+    const SimInstant to = std::min(from + length, span.to);
+    if (one.start < span.from || from >= to) continue;
+    kept.push_back({from, to, on_wake, kept.size(), {}});
+    free = to + nanoseconds(1);
+  }
 }
 
 Occurrence FaultProposal::force(std::size_t fault, Duration length, Placement placement) {

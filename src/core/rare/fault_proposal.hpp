@@ -58,6 +58,7 @@ class FaultProposal {
   Forced pick(std::size_t fault);
   Duration length_of(const Forced& forced);
   void begin_episode();
+  void add_renewal(std::size_t fault);
   Occurrence force(std::size_t fault, Duration length, Placement placement);
   void draw_others();
   [[nodiscard]] double ratio_of(std::size_t fault, const Occurrence& occurrence) const;

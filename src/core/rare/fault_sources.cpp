@@ -187,7 +187,8 @@ FaultSources::FaultSources(const Probe& probe, std::size_t of_sender, const Grou
                            double rarest)
     : sender(of_sender),
       is_connected(probe.scenario.push.asks && probe.scenario.push.asks->connected),
-      proposals({group.episodes.is_remembered, probe.scenario.push.asks.has_value(),
+      proposals({group.episodes.is_remembered && group.episodes.warm_up.ns == 0,
+                 probe.scenario.push.asks.has_value(),
                  probe.scenario.push.monitors_of(sender).size() > 1 && group.needs_agreement(),
                  world::any_link_rule(probe.scenario.world,
                                       [](const auto& rule) { return rule.loss.has_value(); })}),

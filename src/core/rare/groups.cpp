@@ -3,11 +3,13 @@
 #include "rare/groups.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "base/time_units.hpp"
 #include "flatline/sim/run.hpp"
 #include "rare/model_queries.hpp"
+#include "rare/shared_past.hpp"
 #include "rare/tails.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sim/verdicts/panel.hpp"
@@ -89,16 +91,6 @@ double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
   return 1.03 * static_cast<double>(beats) * scenario.push.interval.seconds() / arrive + hold_s;
 }
 
-// A fault of the past has to be forced anew in each episode. Delays that last would
-// differ more within a shared past than they really do.
-bool may_share_past(const Scenario& steady, const JudgedSetting& judged) {
-  const world::Model& model = steady.world;
-  if (sim::needs_events(steady) || steady.push.asks || !list_of(model.faults).empty() ||
-      correlation_s(model) > 0 || any_link_rule(model, has_bursts))
-    return false;
-  return judged.trust_after <= 1 && can_forget(steady, judged);
-}
-
 // How long a fault that is cut off at the end of an episode can still have an effect.
 double rest_s(const world::Model& model, const Episodes& episodes) {
   constexpr double kCorrelationTimes = 6;  // They leave a correlation of e^-6, or 0.25 %.
@@ -112,10 +104,11 @@ double rest_s(const world::Model& model, const Episodes& episodes) {
     const auto cuts = [](const auto& fault) { return fault.sides != nullptr; };
     const bool fails_earlier =
         std::ranges::any_of(list_of(model.faults), cuts) || world::any_link_rule(model, has_bursts);
-    rest +=
-        std::min(longest_backoff(model).seconds(),
-                 fails_earlier ? active_s : episodes.window().seconds()) +
-        std::max(Duration{}, episodes.interval * kRoundTripsRemembered - episodes.past).seconds();
+    rest += std::min(longest_backoff(model).seconds(),
+                     fails_earlier ? active_s : episodes.window().seconds()) +
+            std::max(Duration{},
+                     episodes.interval * kRoundTripsRemembered - episodes.past - episodes.renewal)
+                .seconds();
   }
   for (const world::Overload& overload : model.faults.overloads)
     rest += active_s * overload.growth / overload.drain;
@@ -131,17 +124,20 @@ Episodes episodes_for(const Scenario& scenario, double lead_s, double memory, bo
   // Episodes do not last whole intervals, so they meet the heartbeats in all phases.
   constexpr double kGoldenPart = 0.6180339887;
   const Duration interval = scenario.push.interval;
-  const double shared_s = lead_s + memory / kEpisodesOfSharedPast;
-  const bool shares = may_share && 2 * shared_s < memory;
-  const double past_s = (shares ? shared_s : memory) + lead_s;
+  const double renewal_s = memory / kEpisodesOfSharedPast, of_backoff = backoff_memory_s(scenario);
+  const bool shares = may_share && 2 * (lead_s + renewal_s) + of_backoff < memory;
+  const double past_s = (shares ? of_backoff : memory) + lead_s;
   Episodes out;
-  if (shares) out.warm_up = interval * (time_of(memory).ns / interval.ns + 1);
+  if (shares) {
+    out.warm_up = interval * (time_of(memory).ns / interval.ns + 1);
+    out.renewal = time_of(renewal_s);
+  }
   out.interval = interval;
   out.is_remembered = memory > 0;
   out.lead = time_of(lead_s);
   out.slot = time_of(kSlotInLeads * lead_s);
   out.past = time_of(past_s);
-  out.rest = time_of(rest_s(scenario.world, out));
+  out.rest = time_of(std::max(rest_s(scenario.world, out), shares ? lead_s : 0)) + out.renewal;
   out.past += interval - Duration{out.length().ns % interval.ns} +
               time_of(kGoldenPart * interval.seconds());
   const double beats = out.length().seconds() / interval.seconds() *
@@ -295,6 +291,7 @@ Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& set
   // can begin a whole silence earlier, but no earlier than the backoff needs to reach its limit.
   const double backoff_s = 2 * longest_backoff(steady.world).seconds();
   const std::vector<double> alarms_per_s = frequent_alarms(steady, settings);
+  std::map<std::pair<double, bool>, bool> shared;
   for (std::size_t s = 0; s < settings.size(); ++s) {
     const JudgedSetting judged = sim::with_ticks_as_checks(steady.push, settings[s]);
     const Duration later =
@@ -304,14 +301,16 @@ Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& set
     const double lead_s = kMargin * (patience_s + std::min(patience_s, backoff_s)) +
                           kMarginInIntervals * interval_s + later.seconds() + lingering +
                           (remembers_late_heartbeats(steady, judged, negligible) ? memory : 0);
+    const std::pair kind(memory, patience[s] >= steady.push.interval * kIntervalsOfPatient);
+    if (!shared.contains(kind))
+      shared[kind] = may_share_past(steady, memory, kind.second, negligible);
+    const bool may_share = (shared[kind] || samples_wanted(*judged.info, judged.setting) == 0) &&
+                           !sim::needs_events(steady) && !steady.push.asks && !judged.guard &&
+                           judged.trust_after <= 1 && can_forget(steady, judged);
     needs_.push_back({lead_s, std::max(memory, of_backoff), patience[s],
-                      wait_of(steady.push, judged), alarms_per_s[s],
-                      may_share_past(steady, judged)});
+                      wait_of(steady.push, judged), alarms_per_s[s], may_share,
+                      std::max(may_share ? memory / kEpisodesOfSharedPast : memory, of_backoff)});
   }
-}
-
-double Grouping::Needs::past_s() const {
-  return may_share_past ? memory_s / kEpisodesOfSharedPast : memory_s;
 }
 
 // Heartbeats that only fill a detector's memory are cheap. So a setting joins one with a longer
@@ -325,7 +324,7 @@ bool Grouping::may_join(const Needs& own, const Needs& longest) const {
   };
   if (is_noisy(own) != is_noisy(longest)) return false;
   const double memory_in_leads = own.is_hard || is_noisy(own) ? 15 : 150;
-  const auto [less, more] = std::minmax({own.past_s(), longest.past_s()});
+  const auto [less, more] = std::minmax({own.past_s, longest.past_s});
   const auto steered = [](const Wait& wait) { return wait.needs_runs ? wait.length : Duration{}; };
   return own.is_hard == longest.is_hard && own.lead_s * kSpread >= longest.lead_s &&
          steered(own.wait) == steered(longest.wait) &&

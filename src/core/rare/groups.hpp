@@ -93,10 +93,8 @@ class Grouping {
     Wait wait;
     double alarms_per_s = 0;
     bool may_share_past = false;
+    double past_s = 0;  // what the memory adds to each episode
     bool is_hard = false;
-
-    // What the memory adds to each past.
-    [[nodiscard]] double past_s() const;
   };
   [[nodiscard]] bool may_join(const Needs& own, const Needs& longest) const;
   [[nodiscard]] Group group_of(std::vector<std::size_t> settings) const;

@@ -46,8 +46,7 @@ class SteeredRun final : public sim::ForgetfulSteering,
     for (std::size_t e = 0; e < episodes.count; ++e) add_episode(draws);
     add_links(streams);
     for (std::size_t e = 1; episodes.warm_up.ns > 0 && e < episodes.count; ++e)
-      forgotten_.insert(forgotten_.end(),
-                        {episodes.window_begin(e - 1), episodes.past_begin(e) + episodes.lead});
+      forgotten_.insert(forgotten_.end(), {episodes.past_begin(e - 1), episodes.renewal_begin(e)});
   }
 
   [[nodiscard]] std::span<const SimInstant> forgotten() const override { return forgotten_; }

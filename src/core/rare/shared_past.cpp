@@ -1,0 +1,76 @@
+// A shared past is right if its faults do not depend on those of the episode. It pays if no rare
+// past carries the rate, because a run meets few pasts and cannot force one.
+#include "rare/shared_past.hpp"
+
+#include <algorithm>
+
+#include "base/time_units.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/base/plain_math.hpp"
+#include "flatline/world/fault_list.hpp"
+#include "rare/episodes.hpp"
+#include "rare/model_queries.hpp"
+#include "rare/tails.hpp"
+#include "world/link_rules.hpp"
+
+namespace flatline::rare {
+namespace {
+
+// A window without a long gap can have a far shorter wait. With so many gaps in the mean, one
+// window in seven has none.
+constexpr double kMostLongGaps = 2;
+// Heartbeats that were held up arrive at once, and stay in the window longer than the gap before
+// them. So many false alarms may follow if they are a third of it, or three quarters for a patient
+// setting. Over TCP that takes a fault of half that length.
+constexpr double kAlarmsOfBunch = 100, kPartOfWindow = 1. / 6, kPartIfPatient = 3. / 8;
+
+bool is_poisson(const world::FaultIn<const world::Faults>& fault) {
+  const bool is_known =
+      fault.kind == world::FaultKind::stall || fault.kind == world::FaultKind::partition;
+  return is_known && !fault.at && !fault.variation->between && !fault.variation->diurnal &&
+         !fault.variation->bursty;
+}
+
+}  // namespace
+
+bool may_share_past(const scenario::Scenario& steady, double memory_s, bool is_patient,
+                    double negligible) {
+  const world::Model& model = steady.world;
+  const auto has_no_memory = [](const world::LinkRule& rule) {
+    return rule.correlation_time.value_or(Duration{}).ns == 0 &&
+           !(has_bursts(rule) && rule.loss->bursts->laws);
+  };
+  if (!std::ranges::all_of(list_of(model.faults), is_poisson) ||
+      !has_no_memory(model.default_link) || !std::ranges::all_of(model.links, has_no_memory))
+    return false;
+  const Duration harmful = time_of(memory_s * (is_patient ? kPartIfPatient : kPartOfWindow));
+  double long_gaps = 0, bunches = 0;  // in a second
+  const auto add = [&](Duration between, bool holds_up, const auto& share_above) {
+    long_gaps += share_above(steady.push.interval) / between.seconds();
+    if (holds_up) bunches += share_above(harmful) / between.seconds();
+  };
+  const auto share_in = [](const random::Distribution& length) {
+    return [tails = Tails(random::compile(length).value())](Duration least) {
+      return tails.above(least).share;
+    };
+  };
+  const auto is_monitor = [&](NodeId node) { return holds(steady.push.to, node); };
+  for (const world::RandomStalls& stall : model.faults.random_stalls) {
+    add(stall.mean_time_between,
+        stall.on_wake == world::OnWake::burst || !stall.target.places.empty() ||
+            std::ranges::any_of(stall.target.nodes, is_monitor),
+        share_in(stall.length));
+  }
+  for (const world::RandomPartitions& cut : model.faults.random_partitions)
+    add(cut.mean_time_between, has_tcp(model), share_in(cut.length));
+  for_each_rule(model, [&](const world::LinkRule& rule) {
+    if (!has_bursts(rule)) return;
+    const world::GilbertElliott& bursts = *rule.loss->bursts;
+    add(bursts.good_mean, has_tcp(model),
+        [&](Duration least) { return plain_exp(-least.seconds() / bursts.bad_mean.seconds()); });
+  });
+  return long_gaps * memory_s <= kMostLongGaps &&
+         bunches * units::kSecondsPerMonth * kAlarmsOfBunch <= negligible;
+}
+
+}  // namespace flatline::rare
