@@ -128,7 +128,7 @@ class HeadroomSearch {
 
   // Settings with similar waits share their episodes, so they cost little more than one.
   [[nodiscard]] Numbers batch_around(std::size_t first) const {
-    constexpr std::size_t kMostAtOnce = 32;
+    constexpr std::size_t kMostAtOnce = 64;
     constexpr double kSimilar = 3;
     const Contest::Setting& own = contest_.settings[first];
     Numbers batch{first};
@@ -294,9 +294,14 @@ HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const 
   return out;
 }
 
-std::optional<std::size_t> best_with_headroom(const Contest& contest, double factor,
-                                              const Judging& judging, const Effort& effort) {
-  return HeadroomSearch(contest, judging, effort).best_at(factor);
+Numbers those_with_headroom(const Contest& contest, double factor, const Judging& judging,
+                            const Effort& effort) {
+  HeadroomSearch search(contest, judging, effort);
+  search.best_at(factor);
+  Numbers out = search.all();
+  std::erase_if(out,
+                [&](auto s) { return !search.tried()[s].is_done || !search.tried()[s].holds; });
+  return out;
 }
 
 bool is_fragile(const std::vector<sweep::World>& worlds, const Judging& judging,

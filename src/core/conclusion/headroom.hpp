@@ -65,9 +65,9 @@ void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& j
 HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const Judging& judging,
                                     const Effort& effort);
 
-/// The best setting that has this headroom, if any.
-std::optional<std::size_t> best_with_headroom(const Contest& contest, double factor,
-                                              const Judging& judging, const Effort& effort);
+/// The best setting that has this headroom, if any, and those that have shown it on the way.
+Contest::Numbers those_with_headroom(const Contest& contest, double factor, const Judging& judging,
+                                     const Effort& effort);
 
 /// Whether the only cell of these worlds is found to lack report::kUsualHeadroom.
 bool is_fragile(const std::vector<sweep::World>& worlds, const Judging& judging,

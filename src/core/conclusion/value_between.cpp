@@ -122,12 +122,18 @@ std::vector<Prospect> prospects_in(const report::Conclusion& c, double most) {
   return out;
 }
 
-sweep::World world_with(const LineDial& dial, const std::vector<double>& values) {
-  sweep::World world = dial.world();
-  world.cells.clear();
-  for (const double value : values) world.cells.push_back(dial.at(value).value());
-  return world;
-}
+// A value of a prospect, with its setting under each condition and with that of a little less.
+struct Candidate {
+  const Prospect* prospect = nullptr;
+  double value = 0, time_s = 0;
+  std::vector<sweep::Cell> cells = {}, lower_cells = {};
+};
+
+// The candidates that share their simulations, whatever their detectors.
+struct Party {
+  std::vector<sweep::World> worlds;  // one for each condition
+  std::vector<Candidate> candidates;
+};
 
 // The rows of each cell that surely meets the targets. Those of the other cells are empty.
 RowsOfCells proved_rows(sweep::World world, const Judging& judging, const Effort& effort) {
@@ -142,19 +148,37 @@ RowsOfCells proved_rows(sweep::World world, const Judging& judging, const Effort
   return std::move(found->cells);
 }
 
-// The values that surely meet the targets under one condition, also with a little less.
-std::vector<double> proved_values(const LineDial& dial, std::vector<double> values,
-                                  const Judging& judging, const Effort& effort) {
-  std::erase_if(values,
-                [&](double value) { return !dial.at(value) || !dial.at(kOffEdge * value); });
-  if (values.empty()) return {};
-  std::vector<double> both, out;
-  for (const double value : values) both.insert(both.end(), {value, kOffEdge * value});
-  const RowsOfCells rows = proved_rows(world_with(dial, both), judging, effort);
-  for (std::size_t i = 0; i < values.size(); ++i) {
-    if (!rows[2 * i].empty() && !rows[2 * i + 1].empty()) out.push_back(values[i]);
+// Keeps the candidates that surely meet the targets under each condition, also with a little less.
+void keep_proved(Party& party, const Judging& judging, const Effort& effort) {
+  for (std::size_t w = 0; w < party.worlds.size() && !party.candidates.empty(); ++w) {
+    sweep::World world = party.worlds[w];
+    world.cells.clear();
+    for (const Candidate& one : party.candidates)
+      world.cells.insert(world.cells.end(), {one.cells[w], one.lower_cells[w]});
+    const RowsOfCells rows = proved_rows(std::move(world), judging, effort);
+    std::vector<Candidate> proved;
+    for (std::size_t i = 0; i < party.candidates.size(); ++i) {
+      if (!rows[2 * i].empty() && !rows[2 * i + 1].empty()) proved.push_back(party.candidates[i]);
+    }
+    party.candidates = std::move(proved);
   }
-  return out;
+}
+
+void keep_with_headroom(Party& party, double factor, const Judging& judging, const Effort& effort) {
+  const auto worlds_of = [&](const Contest::Numbers& some) {
+    std::vector<sweep::World> worlds = party.worlds;
+    for (std::size_t w = 0; w < worlds.size(); ++w) {
+      worlds[w].cells.clear();
+      for (const std::size_t s : some) worlds[w].cells.push_back(party.candidates[s].cells[w]);
+    }
+    return worlds;
+  };
+  const Contest contest{std::vector<Contest::Setting>(party.candidates.size()), worlds_of,
+                        std::identity()};
+  std::vector<Candidate> holding;
+  for (const std::size_t s : those_with_headroom(contest, factor, judging, effort))
+    holding.push_back(party.candidates[s]);
+  party.candidates = std::move(holding);
 }
 
 // A rerun omits one-off faults, so only a lower listed value shows that a value outlasts them.
@@ -204,20 +228,31 @@ class ValueSearch {
   std::optional<Unlisted> on_curves(Preference prefer, std::optional<double> headroom,
                                     const GridPoint* rival) {
     constexpr double kFaster = 0.98;
-    constexpr int kMostTried = 4;
+    constexpr std::size_t kMostTried = 4;
     std::vector<Prospect> prospects = prospects_in(c_, quiet_limit(c_.grid, c_.asked));
     keep_finalists(prospects, prefer, rival);
-    std::optional<Unlisted> out;
-    int tried = 0;
-    for (Prospect& one : prospects) {
-      std::erase_if(one.values, [&](double value) {
-        return out && one.time_at(value) >= kFaster * out->time_s;
+    std::erase_if(prospects, [](const Prospect& one) { return one.values.empty(); });
+    prospects.resize(std::min(prospects.size(), kMostTried));
+    std::vector<Party> parties;
+    for (const Prospect& one : prospects) add_candidates(one, headroom ? 18 : 6, parties);
+    std::optional<Candidate> best;
+    for (Party& party : parties) {
+      std::erase_if(party.candidates, [&](const Candidate& one) {
+        return best && one.time_s >= kFaster * best->time_s;
       });
-      if (one.values.empty() || ++tried > kMostTried) continue;
-      if (const std::optional<double> value = first_proved(one, headroom))
-        out = named(*one.lines.front(), *value, one.time_at(*value), one.rate_at(*value), headroom);
+      std::ranges::stable_sort(party.candidates, {}, &Candidate::time_s);
+      const auto has_groups = [](const auto& world) {
+        return !unlike_groups(world.scenario).empty();
+      };
+      // Most candidates fail in a worse world, and the others are quickly proved in their own.
+      if (!party.candidates.empty() && (headroom || std::ranges::any_of(party.worlds, has_groups)))
+        keep_with_headroom(party, headroom.value_or(1), judging_, effort_);
+      keep_proved(party, judging_, effort_);
+      if (!party.candidates.empty()) best = party.candidates.front();
     }
-    return out;
+    if (!best) return std::nullopt;
+    return named(*best->prospect->lines.front(), best->value, best->time_s,
+                 best->prospect->rate_at(best->value), headroom);
   }
 
   // A longer wait than that of the quietest setting in time. This needs no curve, so it also serves
@@ -295,43 +330,41 @@ class ValueSearch {
       places.at(one).first->values.push_back(places.at(one).second);
   }
 
-  std::optional<double> first_proved(const Prospect& prospect, std::optional<double> headroom) {
+  // Adds the first values of a prospect, and so many `others`, to the party of its worlds.
+  void add_candidates(const Prospect& prospect, std::size_t others, std::vector<Party>& parties) {
     constexpr std::size_t kNearest = 6;
-    const std::vector<std::size_t> spread = evenly(prospect.values.size(), headroom ? 24 : 6);
-    std::vector<double> values;
-    for (std::size_t i = 0; i < prospect.values.size(); ++i) {
-      if (i < kNearest || holds(spread, i)) values.push_back(prospect.values[i]);
-    }
+    Party own;
+    const std::vector<std::size_t> spread = evenly(prospect.values.size(), others);
     const sweep::ParameterColumn column =
         parameters_of(plan_)[prospect.lines.front()->dial.value()];
-    if (column.axis != nullptr && !where_of(plan_).empty())
-      std::erase_if(values,
-                    [&](double one) { return worlds_at(prospect.setting(), column, one).empty(); });
-    std::vector<LineDial> dials;
-    bool has_groups = false;
+    const bool has_where = column.axis != nullptr && !where_of(plan_).empty();
+    for (std::size_t i = 0; i < prospect.values.size(); ++i) {
+      const double value = prospect.values[i];
+      if ((i < kNearest || holds(spread, i)) &&
+          !(has_where && worlds_at(prospect.setting(), column, value).empty()))
+        own.candidates.push_back({&prospect, value, prospect.time_at(value)});
+    }
     for (const report::DialLine* line : prospect.lines) {
       const std::optional<LineDial> dial = LineDial::of(plan_, c_.grid, *line);
-      if (!dial) return std::nullopt;
-      const scenario::Scenario& scenario = dial->world().scenario;
-      has_groups = has_groups || !unlike_groups(scenario).empty();
-      if (c_.choice.best && c_.choice.best->outlasts && !rare::one_offs_in(scenario).empty())
-        std::erase_if(values, [&](double value) { return !outlasts_at(*line, value); });
-      values = proved_values(dials.emplace_back(*dial), values, judging_, effort_);
-      if (values.empty()) return std::nullopt;
+      if (!dial) return;
+      const bool must_outlast = c_.choice.best && c_.choice.best->outlasts &&
+                                !rare::one_offs_in(dial->world().scenario).empty();
+      std::erase_if(own.candidates, [&](const Candidate& one) {
+        return (must_outlast && !outlasts_at(*line, one.value)) || !dial->at(one.value) ||
+               !dial->at(kOffEdge * one.value);
+      });
+      for (Candidate& one : own.candidates) {
+        one.cells.push_back(dial->at(one.value).value());
+        one.lower_cells.push_back(dial->at(kOffEdge * one.value).value());
+      }
+      own.worlds.push_back(dial->world());
     }
-    if (!headroom && !has_groups) return values.front();
-    const auto worlds_of = [&](const Contest::Numbers& some) {
-      std::vector<double> own(some.size());
-      std::transform(some.begin(), some.end(), own.begin(),
-                     [&](std::size_t s) { return values[s]; });
-      std::vector<sweep::World> worlds(dials.size());
-      std::transform(dials.begin(), dials.end(), worlds.begin(),
-                     [&](const LineDial& dial) { return world_with(dial, own); });
-      return worlds;
-    };
-    const Contest contest{std::vector<Contest::Setting>(values.size()), worlds_of, std::identity()};
-    const auto best = best_with_headroom(contest, headroom.value_or(1), judging_, effort_);
-    return best ? std::optional(values[*best]) : std::nullopt;
+    const auto first_cell = &sweep::World::first_cell;
+    const auto same = std::ranges::find_if(parties, [&](const Party& one) {
+      return std::ranges::equal(one.worlds, own.worlds, {}, first_cell, first_cell);
+    });
+    if (same == parties.end()) return parties.push_back(std::move(own));
+    same->candidates.insert(same->candidates.end(), own.candidates.begin(), own.candidates.end());
   }
 
   // The world of a setting with another value, under each condition. Empty if the scenario or its
@@ -380,9 +413,9 @@ class ValueSearch {
           std::fmax(time_s, row_in_state(rows, c_.grid.time_state).of(c_.grid.time_measure).mean);
     }
     const Contest alone{{Contest::Setting{}}, [&](const auto&) { return worlds; }, std::identity()};
-    return best_with_headroom(alone, headroom.value_or(1), judging_, effort_)
-               ? std::optional(time_s)
-               : std::nullopt;
+    if (those_with_headroom(alone, headroom.value_or(1), judging_, effort_).empty())
+      return std::nullopt;
+    return time_s;
   }
 
   [[nodiscard]] Unlisted named(const report::DialLine& line, double value, double time_s,

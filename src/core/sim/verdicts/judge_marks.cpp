@@ -114,10 +114,12 @@ bool Judge::mark_by_bounds(const Curve& curve, std::size_t n) const {
 
 bool Judge::mark_steps(const Curve& curve, std::size_t n) const {
   JudgeScratch& room = *room_;
-  if (!room.has_all(curve.line) && !curve.guarded && mark_by_bounds(curve, n)) return true;
+  // A hold begins with a stall. Unless one is going on, a guard does nothing before the next.
+  const SimInstant begin{room.at[0].ns};
+  const bool may_hold = curve.guarded && (!plain_clock_ || defer(curve.rows[0], begin) != begin);
+  if (!room.has_all(curve.line) && !may_hold && mark_by_bounds(curve, n)) return true;
   room.write_all(curve.line);
-  if (curve.guarded) {
-    // A guard may hold a deadline back long after a stall, so every heartbeat is marked.
+  if (may_hold) {
     for (std::size_t t = 1; t <= n; ++t) room.step_at(t);
   } else if (plain_clock_) {
     mark_by_lines(curve, n);
