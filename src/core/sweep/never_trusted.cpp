@@ -56,6 +56,9 @@ World calm_trial(World world) {
                   ? std::clamp(scenario.duration.ns / beat.ns / 2, kFewestBeats, kBeats)
                   : kBeats);
   world.warm_up = std::max(scenario.duration, scenario.team ? world.warm_up : Duration{});
+  // No router becomes master before it has missed its adverts.
+  if (const auto* vrrp = std::get_if<protocol::VrrpSettings>(&scenario.watch))
+    world.warm_up = std::max(world.warm_up, beat * (vrrp->down_timer_adverts + 2));
   scenario.world.faults = {};
   scenario.down_to.reset();
   scenario.replications = 1;

@@ -242,6 +242,27 @@ void follow_sections(const HiddenSettings& hidden, const Text& text, const Way& 
   }
 }
 
+// Adds the blocks that are only a head, as a peer of BFD with all defaults is. A line outside the
+// blocks, such as "neighbor X bfd profile fast", may give them a section.
+void add_bare_heads(const Text& text, const Way& way, std::vector<Block>& blocks) {
+  const std::vector<Word>& words = text.words();
+  const std::string& section = way.sections.front();
+  const auto is_outside = [&](const Text::Match& match) { return !words[match.word].begins; };
+  for (const std::string& sign : way.signs) {
+    for (const Text::Match& match : text.find(sign)) {
+      const Word& head = words[match.word];
+      std::size_t next = match.word + 1;
+      while (next < words.size() && !words[next].begins) ++next;
+      if (!head.begins || head.name == section || next == match.word + 1 ||
+          (next < words.size() && words[next].scope > head.scope))
+        continue;
+      blocks.push_back({head.text + " " + words[match.word + 1].text, text.file(), head.line, {}});
+      if (std::ranges::any_of(text.find(section), is_outside))
+        blocks.back().set(unknown_block(text, head.line, "another line may give it a " + section));
+    }
+  }
+}
+
 // Adds the blocks that a variable fills in as a whole: "livenessProbe: {{ probe }}".
 void add_filled_in(const Text& text, const Way& way, std::vector<Block>& blocks) {
   constexpr std::size_t kMost = 100;
@@ -339,6 +360,7 @@ std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, co
     for (const Given& given : implied_at_top(text, way)) fill(block, given);
     out.push_back(std::move(block));
   }
+  if (!way.sections.empty()) add_bare_heads(text, way, out);
   add_filled_in(text, way, out);
   return out;
 }

@@ -116,6 +116,18 @@ class OverridingKeys(ProgramTest):
         told = self.checked(CANNOT_TELL, "frr.conf", bfd(quick, (peer, "profile lazy")), "--within=1m")
         self.assertIn("lacks profile lazy", told)
 
+    def test_a_peer_of_bfd_without_lines_has_the_defaults(self):
+        quick = ("profile quick", "transmit-interval 100", "receive-interval 100")
+        text = bfd(quick, ("peer 192.0.2.1", "profile quick"), ("peer 192.0.2.2",))
+        self.assertIn("in peer 192.0.2.2", self.checked(BROKEN, "frr.conf", text, "--within=500ms"))
+        text = "router bgp 1\n neighbor 192.0.2.2 bfd profile quick\nexit\n" + text
+        told = self.checked(CANNOT_TELL, "frr.conf", text, "--within=500ms")
+        self.assertIn("may give it a profile", told)
+        self.assertIn("without a profile or a peer", told)
+
+    def test_keepalived_may_wait_long_for_its_first_master(self):
+        self.checked(HELD, "keepalived.conf", keepalived("vrrp_down_timer_adverts 100"), "--survives=90s")
+
     def test_bfd_with_a_multiplier_of_one_sends_in_time(self):
         done = self.succeed("run", "bfd", "--set", "detect-multiplier=1", "--set", "/faults=[]", "--set", "duration=1h",
                             "--format", "json")
