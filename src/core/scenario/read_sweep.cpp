@@ -8,6 +8,7 @@
 #include "scenario/axis.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/shapes_scenario.hpp"
+#include "scenario/time_range.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -80,6 +81,17 @@ void read_range(Context& context, Draft& draft) {
 }
 
 void read_list(Context& context, Draft& draft) {
+  if (const Node& node = *draft.spot.node; node.kind == Kind::text) {
+    const std::string ends = is_time_range(node.text) ? node.text : "1s..5s";
+    const auto json = [](const std::string& end) {
+      return parse_number(end) ? end : in_quotes(end);
+    };
+    context.refuse(draft.spot, describe(node) + " is not a list",
+                   "values with commas in brackets, or a range such as {\"from\": " +
+                       json(ends.substr(0, ends.find(".."))) +
+                       ", \"to\": " + json(ends.substr(ends.rfind("..") + 2)) + ", \"points\": 5}");
+    return;
+  }
   if (!is_list(context, draft.spot, 1)) return;
   if (static_cast<std::int64_t>(draft.spot.node->members.size()) > kMostAxisValues) {
     context.refuse(draft.spot,

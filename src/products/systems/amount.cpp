@@ -50,8 +50,13 @@ Result<double> parse_time(const Fact& fact, std::string_view text) {
   }
   constexpr double kLongest = 366 * 86400e9;
   if (ns > kLongest) return beyond_simulation(text, "a time of at most a year");
-  if (ns < 0 || std::fmod(ns, fact.has_fractions ? kMs : step) != 0) return refusal(text, expected);
-  return ns;
+  const double finest = fact.has_fractions ? kMs : step;
+  if (ns >= 0 && std::fmod(ns, finest) == 0) return ns;
+  if (!lower_case(text).ends_with("hz")) return refusal(text, expected);
+  const double nearest = std::max(1.0, std::round(ns / finest)) * finest;
+  return refusal(text, expected + ". Its period is " + format_number(ns / kMs, 4) +
+                           " ms, and the nearest such time is " +
+                           format_duration({std::llround(nearest)}));
 }
 
 }  // namespace

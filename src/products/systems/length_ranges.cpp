@@ -32,7 +32,9 @@ Result<double> take_amount(const Fact& fact, const std::string& value, std::vect
   if (!is_length_of_fault(fact)) {
     Problem problem;
     problem.message = scenario::in_quotes(value) + " is a range, but this is one fixed time";
-    problem.expected = "one duration; only the length of a fault can be a range";
+    problem.expected = "one duration, or in an axis times with commas, such as " +
+                       std::string(value).replace(value.find(".."), 2, ",") +
+                       ", or from:to:step; only the length of a fault can be a range";
     return problem;
   }
   const Result<scenario::TimeRange> range = scenario::parse_time_range(value);

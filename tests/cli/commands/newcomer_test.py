@@ -65,7 +65,7 @@ class Reports(ProgramTest):
     def test_a_timeout_below_the_interval_is_counted_and_never_recommended(self):
         page = self.report(small(sweep={"interval": ["1s", "2s"], "timeout": ["1500ms", "3s", "5s"]}))
         self.assertNotIn("1.5\u00a0s", re.search("<h1>(.*)</h1>", page)[1])
-        self.assertIn("1 setting makes a false alarm nearly all the time, as a timeout below the", page)
+        self.assertIn("1 setting makes a false alarm too often: at more than one heartbeat in ten", page)
 
     def test_a_report_tells_what_makes_the_mistakes_and_what_heartbeats_do_not_show(self):
         page = self.report(small(duration="12h", faults=[

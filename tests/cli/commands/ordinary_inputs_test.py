@@ -3,7 +3,7 @@
 
 import json
 
-from program import ProgramTest, flowing, main
+from program import ProgramTest, flowing, main, small
 
 PUSH = {"nodes": {"worker": 3, "server": 1}, "watch": {"push": {"from": "worker", "to": "server", "interval": "1s"}},
         "link": {"delay": "40ms", "loss": 0.05}, "detectors": [{"fixed_timeout": {"timeout": "2.5s"}}],
@@ -42,6 +42,42 @@ class Refusals(ProgramTest):
 
     def test_a_range_is_refused_where_one_time_stands(self):
         self.refuse(3, ["validate", self.write("s.json", PUSH), "--set", "timeout=3s..5s"], "is not one time")
+
+    def test_a_range_as_an_axis_is_shown_in_a_form_that_works(self):
+        for key, text in ("timeout", "4s..6s"), ("loss", "0.1..0.2"), ("timeout", "4s:6s:1s"):
+            done = self.flatline("validate", self.write("s.json", small(sweep={key: text})))
+            shown = json.loads(done.err[done.err.index("{"):])
+            self.succeed("validate", self.write("s.json", small(sweep={key: shown})))
+        self.refuse(2, ["tune", "heartbeat", "--axis", "timeout=4s..6s"], "4s,6s")
+        self.refuse(2, ["sweep", "etcd", "--axis", "election-timeout=1000..2000"], "1000,2000")
+
+    def test_a_frequency_names_the_nearest_period_that_a_product_takes(self):
+        self.refuse(2, ["tune", "heartbeat", "--set", "interval=150Hz"], "6.667 ms", "7ms")
+        self.refuse(2, ["tune", "patroni", "--set", "loop_wait=0.3 Hz"], "is 3s")
+
+    def test_redial_keys_without_effect_get_a_remark(self):
+        after, pause = {"redial_after": "1s"}, {"redial_pause": "1s"}
+        pull = {"watch": {"pull": {"from": "monitor", "to": "worker", "interval": "1s"}}, "detectors": None}
+        for why, transport, tcp, more in (
+                ("over UDP", "udp", after, {}), ("with pull", "tcp", after, pull),
+                ("with pull", "tcp", {}, {**pull, "sweep": {"redial_after": ["1s", "1m"]}}),
+                ("without redial_after", "tcp", pause, {}),
+                ("without redial_after", "tcp", {"redial_least_age": "1s"}, {}),
+                ("without redial_after", "tcp", after, {"links": [{"from": "worker", "to": "monitor", "tcp": pause}]}),
+                ("", "tcp", after | pause, {}), ("", "tcp", pause, {"sweep": {"redial_after": ["1s", "1m"]}}),
+                ("", "udp", after, {"sweep": {"transport": ["udp", "tcp"]}})):
+            link = {"loss": 0.1, "transport": transport, "tcp": tcp} if transport == "tcp" else {"tcp": tcp}
+            scenario = {key: value for key, value in small(link=link, **more).items() if value}
+            said = flowing(self.succeed("validate", self.write("s.json", scenario)).err)
+            self.assertEqual(f"no effect {why}" in said, bool(why), (scenario, said))
+        for product in "zookeeper", "redis-sentinel":
+            self.assertNotIn("redial", self.succeed("validate", product).err)
+
+    def test_a_setting_that_errs_often_is_not_said_to_suspect_all_the_time(self):
+        scenario = small(link={"loss": 0.2}, sweep={"timeout": ["1.9s", "9s"]})
+        told = self.succeed("sweep", self.write("s.json", scenario), "--summary", "--no-margins").out
+        self.assertIn("too often", told)
+        self.assertNotIn("all the time", flowing(told))
 
     def test_endless_input_is_refused(self):
         for command in "run", "inspect":

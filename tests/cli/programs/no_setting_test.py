@@ -16,7 +16,7 @@ class NoSetting(WithPrograms):
     @slow
     def test_the_conclusion_names_it_and_does_not_count_it(self):
         text = flowing(self.sweep("--at-most", "30/h", "--summary").out)
-        for said in ("Never chosen: mine, which suspects healthy nodes all the time.", HINT):
+        for said in ("Never chosen: mine, which suspects healthy nodes too often.", HINT):
             self.assertIn(said, text)
         self.assertIn("2 of 3 settings meet", self.sweep("--at-most", "30/h").err)
         self.assertRegex(flowing(self.sweep("--summary").out), "mine: setting 0 0 s all the time")

@@ -110,7 +110,8 @@ void add_simulated_columns(const Advice& advice, const Candidates& rows, report:
     if (one.defect == Defect::no_trust) return "not known";
     if (!(one.monthly.mean > 0)) return is_always_suspecting(one) ? "all the time" : "none seen";
     if (!as_sweep) return rates.number(*one.monthly.mean);
-    return one.always_suspects ? "all the time" : cell(one.monthly);
+    if (is_always_suspecting(one)) return "all the time";
+    return one.always_suspects ? "too often" : cell(one.monthly);
   });
   add_column(rows, as_sweep ? "upper bound" : "95 % interval", table, [&](const Candidate& one) {
     if (!one.monthly.mean && is_always_suspecting(one)) return std::string("-");

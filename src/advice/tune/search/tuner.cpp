@@ -352,7 +352,7 @@ void fail_as_useless(const TuneRequest& request) {
                        " are never trusted, even without faults; expected links that let their "
                        "messages through in time");
   fail(kInvalid,
-       "every setting that was tried suspects healthy nodes all the time; expected a link that "
+       "every setting that was tried suspects healthy nodes too often; expected a link that "
        "lets more heartbeats through, or longer times allowed by --within");
 }
 

@@ -141,10 +141,9 @@ void add_useless_detectors(const Grid& grid, ConclusionWords& out) {
     }
   }
   if (!names.empty() && names.size() < grid.detectors.size())
-    out.cautions.add((facts_about(grid).is_run ? "Of no use: " : "Never chosen: ") +
-                     joined(names, " and ") +
-                     (names.size() == 1 ? ", which suspects" : ", which suspect") +
-                     " healthy nodes all the time.");
+    out.cautions.add(
+        (facts_about(grid).is_run ? "Of no use: " : "Never chosen: ") + joined(names, " and ") +
+        (names.size() == 1 ? ", which suspects" : ", which suspect") + " healthy nodes too often.");
 }
 
 std::string gray_caution(const Grid& grid) {
@@ -289,8 +288,8 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
   if (always_suspecting > 0 && always_suspecting < grid.points.size())
     out.details.add(plural(always_suspecting, "setting") +
                     (always_suspecting == 1 ? " makes" : " make") + " a " + alarm_word(grid) +
-                    " nearly all the time, as a timeout below the interval does. Such a setting "
-                    "is never chosen.");
+                    " too often: at more than one heartbeat in ten, or most of the time. Such a "
+                    "setting is never chosen.");
   add_basis(c, out);
 }
 

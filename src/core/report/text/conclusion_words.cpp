@@ -360,8 +360,8 @@ class ConclusionWriter {
       out_.answer.add("That state needs " + std::string(cure) + ". These results have only " +
                       joined(grid_.table.states, " and ") + ".");
     } else {
-      out_.headline = is_single() ? "The setting suspects healthy nodes all the time"
-                                  : "Every setting suspects healthy nodes all the time";
+      out_.headline = is_single() ? "The setting suspects healthy nodes too often"
+                                  : "Every setting suspects healthy nodes too often";
       out_.headline += under(grid_, "some");
       out_.answer.add("That is more than one " + alarm_word(grid_) +
                       " in ten heartbeats, or suspicion "

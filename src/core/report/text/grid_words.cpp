@@ -90,7 +90,7 @@ std::string missing_axis(const Parameter& parameter, const std::string& value) {
 
 std::string rate_cell(const Grid& grid, const GridPoint& point) {
   if (point.never_trusts) return std::isnan(point.no_leader_share) ? "never trusted" : "no leader";
-  if (point.always_suspects) return "all the time";
+  if (point.always_suspects) return point.time.mean > 0 ? "too often" : "all the time";
   if (!point.rate.has_mean() && point.rate.has_hi() && !point.is_estimated) return "none seen";
   return rate_figure(grid.is_per_hour, point.rate);
 }
