@@ -59,7 +59,7 @@ class Tune(Asking):
 
     def test_timeouts_far_below_the_interval_are_of_no_use(self):
         self.refuse(3, ["tune", self.scenario(sweep={"timeout": ["10ms", "20ms"]}), *TARGETS, "-q"],
-                    "suspects healthy nodes all the time")
+                    "suspects healthy nodes too often")
 
     @slow
     def test_a_recording_keeps_its_delays(self):
@@ -125,6 +125,9 @@ class Tune(Asking):
             done = self.flatline("tune", product, "--set", "loss=1", "--at-most", "1/month", "--format", "table")
             self.assertEqual(done.code, 10, done)
             self.assertIn("cannot work", done.out)
+
+    def test_a_product_that_cannot_work_is_a_no_without_targets_too(self):
+        self.assertEqual(self.flatline("tune", "haproxy", "--set", "loss=1").code, 10)
 
     def test_a_dead_link_misses_the_targets_and_names_its_nodes(self):
         dead = self.scenario(link={"delay": "1ms", "loss": 1})

@@ -363,7 +363,8 @@ Answer answer_of(const Advice& advice) {
   answer.remarks = advice.origin.remarks;
   const bool has_limit =
       !advice.targets.empty() || !advice.survives.empty() || advice.weighs_losses;
-  answer.targets_met = !has_limit || advice.standing == Standing::met;
+  const bool cannot_work = advice.chosen && advice.choice().defect == Defect::no_trust;
+  answer.targets_met = !(has_limit || cannot_work) || advice.standing == Standing::met;
   return answer;
 }
 

@@ -27,6 +27,7 @@ bool misses_only_rates(const Advice& advice) {
 
 Standing standing_of_answer(const TuneRequest& request, const Advice& advice, bool is_concluded) {
   const Candidate& one = advice.choice();
+  if (one.defect == Defect::no_trust) return Standing::missed;
   // A setting that suspects healthy nodes all the time detects nothing, however quick it is.
   if (!is_concluded && one.is_broken() && one.survives_s == 0.0 && !advice.judges_alarms())
     return Standing::missed;
