@@ -123,12 +123,12 @@ bool add_estimate(FolderTable& count, const std::string& csv) {
 FolderTable with_stored_estimate(FolderTable count) {
   const std::string path = count.folder + "/" + report::kEstimateFile;
   const std::string cache = results::read_cache(count.folder, results::kEstimateCache);
-  const Result<std::string> file = results::read_file(path);
+  const bool is_edited = results::origin_of(path) == results::Origin::changed;
+  const Result<std::string> file = is_edited ? Problem{} : results::read_file(path);
   if ((!file && cache.empty()) || !takes_estimate(count)) return count;
   const std::string cached = cache.substr(cache.find('\n') + 1);
   const bool is_own = cache.starts_with(count.manifest.plan_sha256) || belongs_to(count, cached);
-  if (!(is_own && add_estimate(count, cached)) && file &&
-      results::origin_of(path) != results::Origin::changed && belongs_to(count, file.value()))
+  if (!(is_own && add_estimate(count, cached)) && file && belongs_to(count, file.value()))
     add_estimate(count, file.value());
   return count;
 }

@@ -14,15 +14,18 @@
 #include "flatline/base/words.hpp"
 #include "flatline/recordings/replay.hpp"
 #include "flatline/report/rows.hpp"
+#include "flatline/results/sha256.hpp"
 #include "flatline/sim/last_heartbeat.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/input_file.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "report/input/facts.hpp"
 #include "report/input/judged_row.hpp"
 #include "report/input/recurring.hpp"
+#include "results/file_list.hpp"
 #include "study/folder_table.hpp"
 
 namespace flatline::study {
@@ -157,16 +160,27 @@ class PointReader {
     return otherwise;
   }
 
-  [[nodiscard]] report::DialLines lines_in(const PaperFolder& folder) const {
-    if (folder.manifest.down_to ||
-        !std::filesystem::exists(folder.path + "/" + report::kCurvesFile))
+  [[nodiscard]] report::DialLines lines_in(const PaperFolder& folder) {
+    const std::string path = folder.path + "/" + report::kCurvesFile;
+    if (folder.manifest.down_to) return {};
+    const auto remark = [&](const std::string& what) {
+      out_.remarks.push_back(path + what + "run: flatline report " + folder.path);
+    };
+    if (!std::filesystem::exists(path)) {
+      const results::FileList written = results::read_list(folder.path);
+      if (std::ranges::count(written, report::kCurvesFile, &results::ListedFile::name) > 0)
+        remark(" is missing, so only the listed settings are drawn; for the whole curves, ");
       return {};
+    }
     report::Asked asked;
     asked.dial_of = dial_of_kind;
     if (request_.asked_in) asked = request_.asked_in(folder.path);
-    return stored_lines(
-        folder.path,
-        value_or_fail(report::conclude(table_of_folder(folder.path).input, asked), kInputOutput));
+    const report::Conclusion c =
+        value_or_fail(report::conclude(table_of_folder(folder.path).input, asked), kInputOutput);
+    report::DialLines lines = stored_lines(folder.path, c);
+    if (results::sha256_hex(curves_csv(c.grid, lines)) != file_sha256(path))
+      remark(" cannot be used, so only the listed settings are drawn; delete it, and ");
+    return lines;
   }
 
   bool is_wanted(const report::Rows& rows, const report::Row& row) {

@@ -4,7 +4,7 @@
 import re
 
 from grids import GRIDS, grid
-from program import ProgramTest, main
+from program import ProgramTest, flowing, main, small
 from tiers import slow
 
 
@@ -23,6 +23,23 @@ class SameCurves(ProgramTest):
         for text in (choice, "what you asked for", "(estimated)"):
             self.assertIn(text, printed)
         self.assertRegex(printed, r'fill="#0B6BB8"[^>]*>every 500 ms<')
+
+    def test_figure_says_when_it_cannot_use_the_curves(self):
+        scenario = small(sweep={"timeout": ["2.5s", "4.5s"]})
+        del scenario["down_to"]
+        self.succeed("sweep", self.write("s.json", scenario), "--out", "r", "--summary", "--no-margins")
+        curves = self.folder / "r" / "curves.csv"
+
+        def said():
+            done = self.succeed("figure", "r")
+            return flowing(done.out + done.err)
+
+        curves.write_bytes(curves.read_bytes().replace(b"\n", b"\r\n"))
+        self.assertIn("curves.csv cannot be used", said())
+        curves.unlink()
+        self.assertIn("curves.csv is missing", said())
+        self.succeed("report", "r")
+        self.assertNotIn("only the listed settings", said())
 
     def test_pings_have_a_line_for_each_interval(self):
         scenario = grid("pings", duration="1h", link={"loss": 0.2, "transport": "tcp"},

@@ -138,8 +138,9 @@ std::string curves_csv(const Grid& grid, const DialLines& lines) {
 DialLines stored_lines(const std::string& folder, const Conclusion& c) {
   DialLines listed = listed_lines(c);
   const std::string path = folder + "/" + kCurvesFile;
+  if (results::origin_of(path) == results::Origin::changed) return listed;
   const Result<std::string> text = results::read_file(path);
-  if (!text || results::origin_of(path) == results::Origin::changed) return listed;
+  if (!text) return listed;
   const Result<results::Table> table = results::read_csv(text.value());
   const std::size_t named = kLeadingColumns + c.grid.values.size();
   if (!table || table.value().columns.size() != named + 5) return listed;
