@@ -199,7 +199,7 @@ TEST_CASE("ping -D: what cannot be read is named with its line") {
         std::string::npos);
   CHECK(second("[2.0] 64 bytes from 1.1.1.1: icmp_seq=2 ttl=3 time<1 ms").find("p:3: time: ") == 0);
   CHECK(second("[2.0] 64 bytes from 1.1.1.1: icmp_seq=2 time=1 s").find("p:3: time: \"1 s\"") == 0);
-  CHECK(second("[2.0] 64 bytes from 1.1.1.1: icmp_seq=2 time=-1 ms").find("p:3: time: ") == 0);
+  CHECK(second("[2.0] 64 bytes from 1.1.1.1: icmp_seq=2 time=-1 ms").empty());
   CHECK(second("[9000000000] 64 bytes from 1.1.1.1: icmp_seq=2 time=1 ms")
             .find("beyond the year 2112") != std::string::npos);
   CHECK(second("0 packets transmitted, 0 received").find("p:3: fewer were sent (0)") == 0);

@@ -28,6 +28,10 @@ bool is_hping(std::string_view line) {
   return line.starts_with("HPING ") || (line.starts_with("len=") && contains(line, " rtt="));
 }
 
+bool is_ping_object(std::string_view line) {
+  return contains(line, "\"seq\":") && contains(line, "\"ttl\":") && contains(line, "\"bytes\":");
+}
+
 bool is_description(std::string_view line) {
   return contains(line, "LastHeartbeatTime") && contains(line, "LastTransitionTime");
 }
@@ -49,6 +53,7 @@ constexpr std::array kKnown{
                "a table: influx query --raw QUERY, or one with the "
                "header time,node,seq"}},
     KnownForm{is_hping, {"the output of hping", "ping -D HOST, or fping -D -l HOST"}},
+    KnownForm{is_ping_object, {"the JSON of ping", "ping -D HOST, without -j"}},
     KnownForm{is_description,
               {"what kubectl describe says of one moment",
                "kubectl get events -A -o json, or kubectl get nodes -o json --watch", true}},

@@ -25,7 +25,8 @@ class PingParser : public EchoParser {
   std::optional<Problem> take_answer(const PingLine& line, const std::optional<Stamp>& stamp);
   std::optional<Problem> take_totals(const PingTotals& totals);
   std::optional<Problem> start(const PingLine& line);
-  [[nodiscard]] std::int64_t unwrapped(std::int64_t number) const;
+  [[nodiscard]] std::int64_t unwrapped(std::int64_t number,
+                                       std::int64_t cycle = kPingNumbers) const;
 
   struct Pinged {
     std::size_t run = 0;
@@ -65,8 +66,8 @@ TraceFacts PingParser::facts() const {
 
 std::optional<Problem> PingParser::take(std::string_view text, const std::optional<Stamp>& stamp) {
   text = trimmed(text);
-  // What a terminal shows of Ctrl-C, and of a state that was asked for.
-  while (text.starts_with("^C") || text.starts_with('\r'))
+  // What a terminal shows of Ctrl-C and of a state that was asked for, and the bell of ping -A.
+  while (text.starts_with("^C") || text.starts_with('\r') || text.starts_with('\a'))
     text.remove_prefix(text.front() == '^' ? 2 : 1);
   if (!text.empty() &&
       (totals_next_ || text.find(" packets transmitted") != std::string_view::npos)) {
@@ -87,13 +88,15 @@ std::optional<Problem> PingParser::take(std::string_view text, const std::option
     case Kind::damaged:
       add_repair(facts_.repairs, "damaged reply left out", lines_.line());
       return std::nullopt;
-    case Kind::unanswered:
+    case Kind::unanswered: {
       // Keeps the count of the 16 bits through an outage. A cut line may lack digits of the number.
       if (now_->has_ended || !lines_.ended()) return std::nullopt;
-      runs_[now_->run].highest = std::max(runs_[now_->run].highest, unwrapped(line.number));
-      runs_[now_->run].numbers_from =
-          std::min(runs_[now_->run].numbers_from, unwrapped(line.number));
+      // Some versions of iputils print only 8 bits of the number in an error.
+      const std::int64_t number = unwrapped(line.number, line.number < 256 ? 256 : kPingNumbers);
+      runs_[now_->run].highest = std::max(runs_[now_->run].highest, number);
+      runs_[now_->run].numbers_from = std::min(runs_[now_->run].numbers_from, number);
       return std::nullopt;
+    }
     case Kind::end_title:
       totals_next_ = true;
       if (runs_.empty() || runs_[now_->run].target == line.target) return std::nullopt;
@@ -181,13 +184,13 @@ std::optional<Problem> PingParser::take_totals(const PingTotals& totals) {
   return std::nullopt;
 }
 
-// Of all numbers with these 16 bits, the one nearest to the highest so far.
-std::int64_t PingParser::unwrapped(std::int64_t number) const {
+// Of all numbers with these low bits, the one nearest to the highest so far.
+std::int64_t PingParser::unwrapped(std::int64_t number, std::int64_t cycle) const {
   const std::int64_t highest = runs_[now_->run].highest;
   if (highest < 0) return number;
-  std::int64_t ahead = (number - highest) % kPingNumbers;
-  if (ahead < -kPingNumbers / 2) ahead += kPingNumbers;
-  if (ahead > kPingNumbers / 2) ahead -= kPingNumbers;
+  std::int64_t ahead = (number - highest) % cycle;
+  if (ahead < -cycle / 2) ahead += cycle;
+  if (ahead > cycle / 2) ahead -= cycle;
   return highest + ahead >= 0 ? highest + ahead : number;
 }
 

@@ -62,14 +62,14 @@ std::optional<Pair> time_pair(std::string_view text) {
     if (value.empty() || begins_with_any(key, {"ttl", "TTL", "hlim", "ident", "tos", "dst"}))
       continue;
     rest = trimmed(rest);
-    return Pair{key, value, rest.substr(0, rest.find_first_of(" (\t"))};
+    return Pair{key, value, rest.substr(0, rest.find_first_of(" (\t\a"))};
   }
   return std::nullopt;
 }
 
 PingLine read_answer(std::string_view text, PingLine line) {
-  // Two programs may have written into one line.
-  if (text.ends_with("(truncated)") || contains(text, "seq=") ||
+  // Two programs may have written into one line. A clock that is set back makes a time negative.
+  if (contains(text, "(truncated)") || contains(text, "seq=") || contains(text, "=-") ||
       contains(text, "(BAD CHECKSUM!)")) {
     line.kind = PingLine::Kind::damaged;
     return line;
@@ -100,7 +100,7 @@ PingLine read_answer(std::string_view text, PingLine line) {
 // "PING db.example (192.0.2.7): 56 data bytes"
 PingLine read_start(std::string_view text, PingLine line) {
   line.kind = PingLine::Kind::start;
-  if (text.starts_with("PING6")) {
+  if (text.starts_with("PING6") || text.starts_with("PING(")) {
     const std::size_t arrow = text.find("--> ");
     if (arrow != std::string_view::npos) line.target = shown(text.substr(arrow + 4));
     line.from_zero = true;
@@ -120,7 +120,7 @@ PingLine read_start(std::string_view text, PingLine line) {
 bool is_start_of_ping(std::string_view text) {
   // "PING 192.0.2.7 OK" comes from a shell loop. ping's own title has an address or a size.
   const bool has_size = text.find('(') != std::string_view::npos || contains(text, " data bytes");
-  return (text.starts_with("PING ") || text.starts_with("PING6(")) && has_size &&
+  return begins_with_any(text, {"PING ", "PING(", "PING6("}) && has_size &&
          text.find_first_of("0123456789") != std::string_view::npos;
 }
 
