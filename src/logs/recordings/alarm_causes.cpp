@@ -172,6 +172,7 @@ class CauseFinder {
     if (counts.empty() || log_.names_sessions) return;
     const auto& [node, count] = *most_frequent(counts);
     const bool is_outlier =
+        (log_.nodes != 1 || log_.is_of_lease) &&
         stands_out(count, all_, 1.0 / static_cast<double>(std::max<std::int64_t>(log_.nodes, 2)));
     json_["node"] = {{"name", node}, {"alarms", count}, {"stands_out", is_outlier}};
     blames_a_node_ = is_outlier && !log_.is_of_lease && !timeout_cannot_help_ &&
@@ -272,7 +273,11 @@ class CauseFinder {
       days[hour].insert(since_1970 / 24);
     }
     const auto& [hour, count] = *most_frequent(events);
-    if (days[hour].size() < kFewestDays || !stands_out(count, std::ssize(events_), 3.0 / 24))
+    // A record with holes may cover only some hours of each day.
+    const double reach = Duration{alarms_.back()->at_ns - log_.from_ns}.seconds();
+    const double by_chance =
+        3.0 / 24 * std::max(1.0, reach / std::max(1.0, Duration{log_.span_ns}.seconds()));
+    if (days[hour].size() < kFewestDays || !stands_out(count, std::ssize(events_), by_chance))
       return;
     json_["hour"] = {{"from", hour}, {"alarms", alarms[hour]}};
     sentences_.push_back(of_all(alarms[hour], all_) + " began between " + hour_text(hour) +

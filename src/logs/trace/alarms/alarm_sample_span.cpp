@@ -13,27 +13,11 @@ constexpr std::int64_t kSpanMinuteMs = 60'000, kSpanDayMs = 1440 * kSpanMinuteMs
 // The label `shows` of the marker series in the query of docs/guide/alarms.md.
 constexpr std::string_view kNodeCount = "node_count";
 
-// "3d", "5h", "20m"
-std::string rough_time(std::int64_t ms) {
-  const std::int64_t unit = ms >= 2 * kSpanDayMs        ? kSpanDayMs
-                            : ms >= 120 * kSpanMinuteMs ? 60 * kSpanMinuteMs
-                                                        : kSpanMinuteMs;
-  return format_duration(milliseconds((ms + unit / 2) / unit * unit));
-}
-
-struct SampleHoles {
-  std::int64_t count = 0, ms = 0;
-};
-
-// Times without any sample. REQUIRES: the runs are in order.
-SampleHoles holes_in(const SampleRuns& runs, const Samples& samples) {
-  SampleHoles out;
-  std::int64_t until = runs.front().first_ms;
+// Counts the times without any sample. REQUIRES: the runs are in order.
+std::int64_t holes_in(const SampleRuns& runs, const Samples& samples) {
+  std::int64_t out = 0, until = runs.front().first_ms;
   for (const SampleRun& run : runs) {
-    if (samples.is_gap(run.first_ms - until)) {
-      ++out.count;
-      out.ms += run.first_ms - until - samples.step_ms;
-    }
+    if (samples.is_gap(run.first_ms - until)) ++out;
     until = std::max(until, run.last_ms);
   }
   return out;
@@ -52,6 +36,20 @@ SampleRuns covered_by(const Samples& samples) {
   std::sort(out.begin(), out.end(),
             [](const SampleRun& a, const SampleRun& b) { return a.first_ms < b.first_ms; });
   return out;
+}
+
+// Whether most stretches of samples begin with a healthy node, as the runs of a poll do. A query
+// for the time around alarms begins each with an alarm.
+bool begin_healthy(const Samples& samples) {
+  std::int64_t lead = 0;
+  for (const auto& [key, runs] : samples.series) {
+    if (key.meaning != SampleMeaning::up && key.meaning != SampleMeaning::down) continue;
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+      if (i == 0 || samples.is_gap(runs[i].first_ms - runs[i - 1].last_ms))
+        lead += (runs[i].value != 0) == (key.meaning == SampleMeaning::up) ? 1 : -1;
+    }
+  }
+  return lead > 0;
 }
 
 // Whether a marker proves that the metric had data. The guide's marker counts the nodes, but
@@ -80,7 +78,7 @@ bool has_only_gaps(const Samples& samples, std::int64_t common_gaps) {
     if (key.meaning != SampleMeaning::up && key.meaning != SampleMeaning::ready) continue;
     if (std::ranges::any_of(runs, [](const SampleRun& run) { return run.value == 0; }))
       return false;
-    has_gaps = has_gaps || holes_in(runs, samples).count > common_gaps;
+    has_gaps = has_gaps || holes_in(runs, samples) > common_gaps;
   }
   return has_gaps;
 }
@@ -137,26 +135,25 @@ SampleSpan add_sample_span(const Samples& samples, SignCollector& out, AlarmLog&
   out.extend_span(samples.first_ms * 1'000'000);
   out.extend_span(samples.last_ms * 1'000'000);
   const std::int64_t span = samples.last_ms - samples.first_ms;
-  const SampleHoles holes = holes_in(covered_by(samples), samples);
-  if (is_continuous) out.missed(holes.ms * 1'000'000);
-  if (is_continuous && holes.ms * 20 > span && holes.ms >= kSpanMinuteMs)
-    log.doubts.push_back({"There are no samples for " + rough_time(holes.ms) + " of the " +
-                              rough_time(span) +
-                              ". That time is left out, and may have had alarms.",
-                          true, false});
+  const SampleRuns covered = covered_by(samples);
+  if (is_continuous || begin_healthy(samples)) {
+    for (const SampleRun& run : covered)
+      out.watched(run.first_ms * 1'000'000, (run.last_ms + samples.step_ms) * 1'000'000);
+  }
   const std::int64_t unproven = first_of_node - samples.first_ms;
   if (has_marker && !is_proven && !has_nodes) {
     log.repairs.push_back(
         {"A series without a node, such as vector(1), answers even if the metric does not exist.",
          0, 0});
   } else if (has_marker && !is_proven && unproven > kSpanDayMs && unproven * 10 > span) {
-    log.doubts.push_back({"The first " + rough_time(unproven) + " of the " + rough_time(span) +
+    log.doubts.push_back({"The first " + rough_span(milliseconds(unproven)) + " of the " +
+                              rough_span(milliseconds(span)) +
                               " show only vector(1), which also answers where Prometheus has no "
                               "data. It keeps 15 days by default. The query in "
                               "docs/guide/alarms.md shows which days have data.",
                           true, false});
   }
-  if (has_only_gaps(samples, holes.count))
+  if (has_only_gaps(samples, holes_in(covered, samples)))
     log.doubts.push_back(
         {"No sample shows a node that is down, but some series have gaps. A "
          "filter such as == 1 hides the alarms: ask without it.",

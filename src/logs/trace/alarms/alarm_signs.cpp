@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "flatline/base/text.hpp"
 #include "trace/alarms/alarm_merging.hpp"
 
 namespace flatline::trace {
@@ -13,6 +14,11 @@ Problem too_many_signs(const std::string& path) {
                       "the files tell of more than 1.8 million changes of nodes, or of more than a "
                       "million names, which would take too much memory",
                       "a shorter time, or a part of the cluster");
+}
+
+std::string rough_span(Duration time) {
+  const Duration unit = time >= hours(48) ? hours(24) : time >= hours(2) ? hours(1) : minutes(1);
+  return format_duration(unit * ((time.ns + unit.ns / 2) / unit.ns));
 }
 
 std::uint32_t Names::place_of(std::string_view name) {
@@ -77,16 +83,58 @@ void SignCollector::take(const SignCollector& other, std::uint32_t observer,
   is_full_ = is_full_ || other.is_full_;
   is_far_off_ = is_far_off_ || other.is_far_off_;
   for (const auto& [node, zone] : other.zones_) in_zone(node, zone);
+  for (const auto& [from, to] : other.watched_) watched(from + shift_ns, to + shift_ns);
   if (!other.any_) return;
   extend_span(other.first_ns_ + shift_ns);
   extend_span(other.last_ns_ + shift_ns);
+}
+
+void SignCollector::watch_polls() {
+  constexpr std::int64_t kHoleInGaps = 5;
+  constexpr std::size_t kFewestPolls = 10;
+  std::vector<const NodeSign*> rows, last(signs_.names.size());
+  for (const NodeSign& sign : signs_.all) rows.push_back(&sign);
+  std::ranges::stable_sort(rows, {}, &NodeSign::at_ns);
+  std::vector<std::int64_t> gaps;  // between two rows that say that a node is up
+  for (const NodeSign* row : rows) {
+    const NodeSign* before = std::exchange(last[row->node], row);
+    if (before && before->sign == Sign::up && row->sign == Sign::up && before->at_ns < row->at_ns)
+      gaps.push_back(row->at_ns - before->at_ns);
+  }
+  if (gaps.size() < kFewestPolls || gaps.size() * 2 < rows.size()) return;
+  std::ranges::sort(gaps);
+  const std::int64_t step = std::min(gaps[gaps.size() * 3 / 4], hours(24).ns);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (i == 0 || (rows[i]->at_ns - rows[i - 1]->at_ns) / kHoleInGaps > step)
+      watched(rows[i]->at_ns, 0);
+    watched_.back().second = rows[i]->at_ns + step;
+  }
+}
+
+// Gives the time between the samples, and adds a doubt if it is long.
+std::int64_t SignCollector::leave_out_holes(AlarmLog& log) {
+  std::ranges::sort(watched_);
+  std::int64_t holes = 0, until = watched_.empty() ? 0 : watched_.front().first;
+  for (const auto& [from, to] : watched_) {
+    holes += std::max<std::int64_t>(0, from - until);
+    until = std::max(until, to);
+  }
+  const std::int64_t all = last_ns_ - first_ns_;
+  if (holes > all / 20 && holes >= minutes(1).ns)
+    log.doubts.push_back({"There are no samples for " +
+                              (holes > all - all / 20 ? "all but " + rough_duration({all - holes})
+                                                      : rough_span({holes})) +
+                              " of the " + rough_span({all}) +
+                              ". That time is left out, and may have had alarms.",
+                          true, false});
+  return holes;
 }
 
 void SignCollector::write_to(AlarmLog& log) {
   // A reader that excludes gaps from the span has set the span already.
   if (log.span_ns == 0) {
     log.from_ns = first_ns_;
-    log.span_ns = last_ns_ - first_ns_ - missed_ns_;
+    log.span_ns = last_ns_ - first_ns_ - leave_out_holes(log);
   }
   build_alarms(std::move(signs_), last_ns_, log);
   for (Alarm& alarm : log.alarms) {

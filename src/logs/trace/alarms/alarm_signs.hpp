@@ -22,6 +22,8 @@ inline constexpr std::int64_t kEarliestSignNs = -1'000'000'000'000'000'000,
                               kLatestSignNs = 4'400'000'000'000'000'000;
 /// The error for files that exceed these limits.
 Problem too_many_signs(const std::string& path);
+/// "3d", "5h", "20m"
+std::string rough_span(Duration time);
 
 /// Gives each name a number. The empty name has 0.
 class Names {
@@ -96,8 +98,10 @@ class SignCollector {
                         std::string_view id = {});
   void in_zone(std::string_view node, std::string_view zone);
   void extend_span(std::int64_t at_ns);
-  /// Takes `ns` of unobserved time out of the span.
-  void missed(std::int64_t ns) { missed_ns_ += ns; }
+  /// Notes a time with samples. If there are any, the time between them is no part of the span.
+  void watched(std::int64_t from_ns, std::int64_t to_ns) { watched_.emplace_back(from_ns, to_ns); }
+  /// Calls watched() for each run of signs, if they repeat the states of the nodes at an interval.
+  void watch_polls();
 
   /// Set the file and line of the next signs, for `inspect --lines`.
   void in_file(const std::string& path) { file_ = signs_.names.place_of(path); }
@@ -122,6 +126,7 @@ class SignCollector {
 
  private:
   void note(NodeSign sign, std::string_view node, std::string_view id);
+  std::int64_t leave_out_holes(AlarmLog& log);
 
   Signs signs_;
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> taken_observers_;
@@ -129,7 +134,8 @@ class SignCollector {
   std::array<std::int64_t, kSigns> counts_{};
   std::uint32_t file_ = 0, line_ = 0;
   bool any_ = false, is_full_ = false, is_far_off_ = false;
-  std::int64_t first_ns_ = 0, last_ns_ = 0, missed_ns_ = 0;
+  std::int64_t first_ns_ = 0, last_ns_ = 0;
+  std::vector<std::pair<std::int64_t, std::int64_t>> watched_;
 };
 
 }  // namespace flatline::trace

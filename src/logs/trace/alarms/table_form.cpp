@@ -71,6 +71,7 @@ class TableForm : public AlarmForm {
   }
 
   Result<SignsRead> finish() override {
+    if (out_.log.product.empty() && out_.log.step.ns == 0) out_.signs.watch_polls();
     if (!out_.signs.is_empty()) return std::move(out_);
     if (!out_.log.product.empty()) return no_node_in(first_);
     const std::vector<Repair>& repairs = out_.log.repairs;
