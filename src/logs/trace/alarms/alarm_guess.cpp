@@ -10,6 +10,7 @@
 #include <tuple>
 #include <vector>
 
+#include "trace/heartbeats/heartbeat_rows.hpp"
 #include "trace/heartbeats/phrase.hpp"
 #include "trace/text/predicates.hpp"
 #include "trace/text/vocabulary.hpp"
@@ -234,11 +235,15 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
   std::optional<double> last;
   for (std::size_t i = 0; i < lines.size() && state_lines < kMostLines; ++i) {
     const std::string_view line = with_plain_blanks(lines[i], buffer);
-    const auto stamp = find_log_stamp(line);
+    auto stamp = find_log_stamp(line);
+    if (!stamp && line.find(' ') != line.rfind(' ')) stamp = stamp_of_event(line);
     const std::optional<double> now = stamp ? static_cast<double>(stamp->stamp.ns) : last;
     times.push_back(last ? times.back() + std::max(0.0, *now - *last) : 0);
     last = now;
-    const std::vector<Token> tokens = tokens_of(line, stamp ? stamp->end : 0);
+    std::vector<Token> tokens = tokens_of(line, stamp ? stamp->end : 0);
+    // The time may follow the sentence. Rows of a table and JSON have readers of their own.
+    if (stamp && !state_in(tokens) && line.find(' ') < stamp->begin && !line.starts_with('{'))
+      tokens = tokens_of(line.substr(0, stamp->begin), 0);
     const auto state = state_in(tokens);
     if (!state) {
       heartbeats += tells_of_heartbeat(line) ? 1U : 0U;

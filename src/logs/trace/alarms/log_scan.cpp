@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "trace/heartbeats/heartbeat_rows.hpp"
 #include "trace/text/encoding.hpp"
 #include "trace/text/vocabulary.hpp"
 #include "trace/text/wrappers.hpp"
@@ -46,6 +47,8 @@ LogScanner::LogScanner(std::vector<LogWords> products, const std::vector<LogWord
                        Names& names)
     : first_guest_(products.size()),
       of_failures_(first_guest_ + guests.size()),
+      unknown_(static_cast<std::size_t>(std::ranges::find(products, "", &LogWords::name) -
+                                        products.begin())),
       finder_(with_failures(std::move(products), guests)),
       names_(names) {}
 
@@ -65,6 +68,7 @@ void LogScanner::begin(const std::string& path) {
   file_ = names_.place_of(path);
   last_.reset();
   inherited_.reset();
+  stamps_late_ = false;
   waiting_.clear();
   recent_.clear();
 }
@@ -89,6 +93,13 @@ void LogScanner::take(std::string_view line, std::int64_t number) {
   }
   const Wrapping wrapping = wrapping_of(line);
   auto moment = log_.times.at(line, wrapping, message_at);
+  // The known products write the time first, but another program may write it anywhere.
+  const bool is_unknown = unknown_ < first_guest_ &&
+                          std::ranges::count(found, unknown_, &SignFinder::Found::product) > 0;
+  if (!moment && wrapping.stamp.empty() && (is_unknown || stamps_late_)) {
+    if (const auto late = stamp_of_event(line)) moment = log_.times.moment_of(late->stamp);
+    stamps_late_ = stamps_late_ || moment;
+  }
   if (const auto correction = log_.times.take_correction()) correct(*correction);
   // In a log with dates, a time of day without a date is part of the message.
   if (moment && last_ && moment->dating == Dating::clock && last_->dating != Dating::clock)

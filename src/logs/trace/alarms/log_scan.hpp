@@ -77,6 +77,7 @@ class LogScanner {
   // Indices into the finder's products. Guests follow the products, and the phrases of failure come
   // last.
   std::size_t first_guest_, of_failures_;
+  std::size_t unknown_;  // the given or guessed patterns, if there are any
   SignFinder finder_;
   Names& names_;
   std::map<std::string, std::string> zones_;
@@ -85,6 +86,7 @@ class LogScanner {
 
   ScannedLog log_;
   std::uint32_t file_ = 0;
+  bool stamps_late_ = false;         // an alarm had its time behind its message
   std::optional<Moment> last_;       // of the last line with a stamp
   std::optional<Moment> inherited_;  // the same, unless that line was years off
   // The time and number of the last three lines with a timestamp, the oldest first.

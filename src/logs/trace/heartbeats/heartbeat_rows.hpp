@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "trace/table/json_lines.hpp"
+#include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
 
@@ -17,6 +18,8 @@ Result<std::unique_ptr<FieldRows>> open_log_lines(LineReader lines);
 bool is_log_line(std::string_view line);
 /// Whether the lines are log messages with a timestamp after some text, and not a table of `shape`.
 bool has_times_within(std::span<const std::string_view> lines, const TableShape& shape);
+/// The time of a line's event, wherever it stands. "last seen at" counts only if there is no other.
+std::optional<StampAt> stamp_of_event(std::string_view line);
 /// Whether a line holds a time and nothing else, as date prints it.
 bool is_time_alone(std::string_view line);
 /// Whether such lines precede the lines that they date, as from `date; redis-cli ping`.

@@ -37,7 +37,7 @@ int cue_of(std::string_view before) {
   constexpr int kWords = 3;
   for (int count = 0; count < kWords; ++count) {
     before = before.substr(0, before.find_last_not_of(" \t_=:,;[(\"'") + 1);
-    const std::size_t begin = before.find_last_of(" \t_,;") + 1;
+    const std::size_t begin = before.find_last_of(" \t_,;([") + 1;
     const std::string_view word = before.substr(begin);
     if (kArrivalCues.has(word)) return 1;
     if (kOtherCues.has(word) || is_other_time(word)) return -1;
@@ -231,6 +231,16 @@ bool has_times_within(std::span<const std::string_view> lines, const TableShape&
   }
   const bool is_table = columns > 0 && !is_ragged && (columns == 1 || !shape.columns.empty());
   return !is_table && timed > 2 && (speaking * 2 > timed || timed * 2 > lines.size());
+}
+
+std::optional<StampAt> stamp_of_event(std::string_view line) {
+  const auto first = find_late_stamp(line, 0);
+  std::size_t from = 0;
+  for (auto found = first; found; found = find_late_stamp(line, from)) {
+    if (cue_of(line.substr(from, found->begin - from)) >= 0) return found;
+    from = found->end;
+  }
+  return first;
 }
 
 bool is_time_alone(std::string_view line) {

@@ -33,6 +33,8 @@ class LineTimes {
   /// begins, so that a date within the message is not taken; 0 if unknown.
   std::optional<Moment> at(std::string_view line, const Wrapping& wrapping,
                            std::size_t message_at = 0);
+  /// The time of a line whose timestamp the caller has found.
+  std::optional<Moment> moment_of(const Stamp& stamp);
 
   /// Lines above the program's first own timestamp got the wrapper's time. take_correction()
   /// returns that first line's time on both clocks, once, so that the caller can shift the earlier
@@ -51,7 +53,6 @@ class LineTimes {
   [[nodiscard]] static std::int64_t year_near(std::int64_t yearless_ns, std::int64_t dated_ns);
 
  private:
-  std::optional<Moment> moment_of(const Stamp& stamp);
   std::optional<Moment> of_wrapped(const Stamp& outer, std::optional<Stamp> own);
 
   std::array<StampClock, 3> clocks_;  // by Dating
