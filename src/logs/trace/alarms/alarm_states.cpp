@@ -77,6 +77,12 @@ bool has_state_columns(const Columns& all) {
     const std::size_t states = states_in(all, i);
     // A column with other numbers makes this a table of something else.
     if (all[i].numbers > states) return false;
+    // So does a column of round trips, or one that says "Success", whatever a coarse clock
+    // measured.
+    if ((all[i].numbers > 0 && unit_of_lengths(all.name(i)) &&
+         rank_of(all.name(i), Meaning::round_trip)) ||
+        (states * 2 < all[i].given() && all[i].half(all.count(i, says_success))))
+      return false;
     if (!is_state_column(all, i) || (states == 0 && !is_alert_series(all.name(i)))) continue;
     // All nodes may be up for long. But a single column of ones counts only if its name shows a
     // state.

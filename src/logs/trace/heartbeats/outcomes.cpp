@@ -89,6 +89,12 @@ bool OutcomeField::failed(std::string_view cell) const {
   return false;
 }
 
+bool OutcomeField::replied(std::string_view cell) const {
+  if (holds == Holds::success_flags) return kTrueCells.has(cell);
+  return cell == of_reply ||
+         (says_success(cell) && (holds == Holds::http_codes || !is_digit(cell.front())));
+}
+
 void OtherResults::add(const std::vector<OutcomeField>& outcomes,
                        std::span<const std::string_view> row) {
   constexpr std::size_t kMostResults = 20;
@@ -126,6 +132,16 @@ std::vector<OutcomeField> outcomes_of(const FieldRows& rows, const RowLayout& la
     if (holds && (layout.round_trips.empty() || holds != OutcomeField::Holds::round_trips))
       out.push_back({i, *holds});
   }
+  for (OutcomeField& one : out) {
+    const auto failed = [&](std::string_view cell) { return one.failed(cell); };
+    if (layout.round_trips.empty() || all.count(one.column, failed) == 0) continue;
+    const RoundTripField& trip = layout.round_trips.front();
+    const auto reply = std::ranges::find_if(rows.sample(), [&](const auto& row) {
+      return trip.in(row[trip.length.column]) > 0 && !failed(row[one.column]);
+    });
+    if (reply != rows.sample().end() && one.column != trip.length.column)
+      one.of_reply = (*reply)[one.column];
+  }
   return out;
 }
 
@@ -148,9 +164,13 @@ std::optional<std::size_t> failed_column(const std::vector<OutcomeField>& outcom
   for (const OutcomeField& one : outcomes) {
     if (one.failed(row[one.column])) return one.column;
   }
-  if (round_trip != nullptr && round_trip->is_lost(row[round_trip->length.column]))
-    return round_trip->length.column;
-  return std::nullopt;
+  if (round_trip == nullptr || !round_trip->is_lost(row[round_trip->length.column]))
+    return std::nullopt;
+  // A coarse clock measures 0 for a quick reply.
+  const auto replied = [&](const OutcomeField& one) { return one.replied(row[one.column]); };
+  if (round_trip->in(row[round_trip->length.column]) == 0 && std::ranges::any_of(outcomes, replied))
+    return std::nullopt;
+  return round_trip->length.column;
 }
 
 }  // namespace flatline::trace

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,8 +28,10 @@ struct OutcomeField {
   };
   std::size_t column = 0;
   Holds holds = Holds::anything;
+  std::optional<std::string> of_reply{};  ///< Beside a round trip, if the column shows failures.
 
   [[nodiscard]] bool failed(std::string_view cell) const;
+  [[nodiscard]] bool replied(std::string_view cell) const;
 };
 
 /// Counts the results of rows that did not fail. One of them may be an unknown word for a failure.

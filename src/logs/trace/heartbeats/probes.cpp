@@ -22,12 +22,12 @@ bool stamps_replies(const FieldRows& rows, const RowLayout& layout) {
     double at = 0, trip = 0;
   };
   const RoundTripField& field = layout.round_trips.front();
-  std::map<std::string_view, std::vector<Row>> senders;
+  std::map<RowLayout::Pair, std::vector<Row>> senders;
   std::array<double, 4> unexplained{};  // sent on a grid, sent by a loop, and the same of replies
   for (std::size_t k = 0; k < layout.times.size(); ++k) {
     const std::size_t i = layout.newest_first ? layout.times.size() - 1 - k : k;
     const std::vector<std::string>& cells = rows.sample()[i];
-    std::vector<Row>& run = senders[layout.sender ? std::string_view(cells[*layout.sender]) : ""];
+    std::vector<Row>& run = senders[layout.pair_in(cells)];
     const auto trip = field.in(cells[field.length.column]);
     if (!trip || !layout.times[i]) {
       run.clear();

@@ -30,7 +30,8 @@ RowArrivals::RowArrivals(std::unique_ptr<FieldRows> rows, RowLayout layout, Form
   facts_.of_probes = has_all_rows && shows_failures(*rows_, outcomes_, layout_);
   // The first failure may come behind the sample.
   if (facts_.round_trip || (has_all_rows && !outcomes_.empty())) probes_.emplace(*rows_, layout_);
-  if (probes_ && format != Format::log) rows_->keep_failures(layout_.sender);
+  if (probes_ && format != Format::log)
+    rows_->keep_failures(std::max(layout_.sender, layout_.receiver));
   facts_.numbered_by_rows = (layout_.sent || probes_) && !layout_.seq;
   facts_.newest_first = layout_.newest_first;
   if (layout_.sender) senders_.clear();
@@ -48,9 +49,11 @@ Result<std::int64_t> RowArrivals::time_of(Row row, const TimeField& field, Stamp
   const Result<RowInstant> read = read_instant(*rows_, row, field, clock);
   if (!read) return read.problems();
   const Stamp& stamp = read.value().stamp;
-  if (stamp.step_ns >= kMinuteNs) {
-    return rows_->problem(field.column.index, "the times are in whole minutes",
-                          "times with seconds, better with a part of them");
+  if (stamp.step_ns >= kMinuteNs && !layout_.allows_minutes) {
+    return rows_->problem(
+        field.column.index,
+        "the times are in whole minutes, which is too coarse for these heartbeats",
+        "times with seconds, better with a part of them");
   }
   step_ns_ = stamp.step_ns;
   is_local_ = !stamp.has_zone && (stamp.has_date || stamp.cycle_ns > kHour);
@@ -74,7 +77,7 @@ bool RowArrivals::looks_cut(Row row) const {
   if (layout_.at.is_stamp && row[layout_.at.column.index].size() < shortest_time_) return true;
   if (layout_.seq && row[layout_.seq->column].size() < last_number_length_) return true;
   if (!layout_.sender || !target_.empty()) return false;
-  return !names_.knows(names_.called(row[*layout_.sender]));
+  return !names_.knows(names_.called(layout_.pair_in(row)));
 }
 
 // Counts the row if it says that its heartbeat failed.
@@ -82,7 +85,7 @@ bool RowArrivals::note_failure(Row row) {
   auto failed_at = rows_->failure_text();
   if (!failed_at) failed_at = failed_column(outcomes_, round_trip_, row);
   if (!failed_at) return false;
-  if (!target_.empty() && names_.called(row[*layout_.sender]) != target_) return false;
+  if (!names_.is_wanted(layout_.pair_in(row))) return false;
   if (failed_++ == 0) {
     first_failure_ = rows_->name_of(*failed_at) + " is \"" + shown(row[*failed_at]) +
                      "\" in line " + std::to_string(rows_->line());
@@ -168,6 +171,8 @@ Result<std::optional<RawRow>> RowArrivals::read_row() {
       const std::optional<std::size_t> sender = names_.sender_of(row.value());
       if (!sender) continue;
       if (auto problem = names_.heard_by_others(*sender)) return *std::move(problem);
+      // Without dates, the next sender of a sorted table would begin on the next day.
+      if (layout_.is_sorted && !layout_.has_dates && *sender >= states_.size()) clock_ = {};
       Result<RawRow> raw = raw_of(row.value(), failed);
       if (raw) {
         raw.value().sender = *sender;
@@ -295,7 +300,8 @@ std::optional<Problem> RowArrivals::settle_time(std::int64_t& ns, Sender& sender
     return rows_->problem(
         column, "time goes backwards",
         layout_.at.is_stamp
-            ? "the heartbeats of each sender in the order of their receipt"
+            ? "the heartbeats of each sender in the order of their receipt" +
+                  (layout_.sender_hint.empty() ? "" : "; if " + layout_.sender_hint)
             : "no time before the one of the row above, by the receiver's monotonic clock" +
                   list_hint(*rows_));
   }
@@ -315,7 +321,7 @@ std::int64_t RowArrivals::first_number(std::size_t sender) const {
   std::int64_t before = 0;
   for (const std::vector<std::string>& row : rows_->sample()) {
     if (layout_.newest_first || layout_.round_trips.size() > 1) break;
-    if (layout_.sender && names_.called(row[*layout_.sender]) != senders_[sender]) continue;
+    if (layout_.sender && names_.called(layout_.pair_in(row)) != senders_[sender]) continue;
     const auto number = read_whole(row[layout_.seq->column], layout_.seq->style);
     if (number) return std::max<std::int64_t>(*number - before, 0);
     ++before;
@@ -383,6 +389,10 @@ void RowArrivals::number(const RawRow& raw, std::int64_t ns, Arrival& arrival) {
   if (!raw.at_ns) return;
   if (probes_) settled_ = failed_;
   if (sender.arrivals++ > 0) doubts_.add_gap(ns - sender.before_last_ns, missing, passed());
+  if (layout_.at.is_stamp && !layout_.has_dates && !layout_.sender && layout_.doubt.empty() &&
+      !layout_.sender_hint.empty() && ns - sender.before_last_ns > 2 * kHour)
+    layout_.doubt = "The time of day leaps in line " + std::to_string(line_) + ". If " +
+                    layout_.sender_hint + ".";
   doubts_.add_arrival(line_, passed());
 }
 

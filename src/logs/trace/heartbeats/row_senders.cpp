@@ -19,10 +19,23 @@ std::string_view RowSenders::called(std::string_view name) const {
   return known->second == name ? brief : name;
 }
 
+std::string_view RowSenders::called(RowLayout::Pair pair) const {
+  if (!layout_.receiver) return called(pair.first);
+  return pair_.assign(called(pair.first)).append(" -> ").append(pair.second);
+}
+
+bool RowSenders::is_wanted(RowLayout::Pair pair) const {
+  const auto is = [&](std::string_view name) {
+    return name == target_ || as_utf8(name) == target_;
+  };
+  return target_.empty() || is(called(pair.first)) || (layout_.receiver && is(called(pair)));
+}
+
 std::optional<std::size_t> RowSenders::sender_of(std::span<const std::string_view> row) {
   if (!layout_.sender) return 0;
-  const std::string_view name = called(row[*layout_.sender]);
-  if (!target_.empty() && name != target_ && as_utf8(name) != target_) {
+  const bool wanted = is_wanted(layout_.pair_in(row));
+  const std::string_view name = called(layout_.pair_in(row));
+  if (!wanted) {
     if (places_.size() < 20 && !places_.contains(name)) places_.emplace(name, senders_.size());
     return std::nullopt;
   }

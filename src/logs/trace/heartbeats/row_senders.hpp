@@ -17,6 +17,10 @@ class RowSenders {
   /// The sender's short name: an address without its port, or the one label that tells senders
   /// apart. A set of labels keeps its full text if another set has the same short name.
   [[nodiscard]] std::string_view called(std::string_view name) const;
+  /// The same, or "db-1 -> db-2" for a pair. Valid until the next call.
+  [[nodiscard]] std::string_view called(RowLayout::Pair pair) const;
+  /// Whether no target is named, or it is this pair or its sender.
+  [[nodiscard]] bool is_wanted(RowLayout::Pair pair) const;
   [[nodiscard]] bool knows(std::string_view name) const { return places_.contains(name); }
   /// The index of the row's sender; nothing if it is not the target.
   std::optional<std::size_t> sender_of(std::span<const std::string_view> row);
@@ -34,7 +38,8 @@ class RowSenders {
   std::vector<std::string>& senders_;
   std::map<std::string, std::size_t, std::less<>> places_;
   mutable std::map<std::string, std::string, std::less<>>
-      sets_;                                        // full sets of labels, by short name
+      sets_;  // full sets of labels, by short name
+  mutable std::string pair_;
   std::vector<std::vector<std::string>> heard_by_;  // containers, by sender
 };
 

@@ -35,7 +35,8 @@ std::string DamagedRows::doubt() const {
          std::to_string(first_.line) + ": " + first_.message + "). Each may leave a gap.";
 }
 
-UnusedLosses::UnusedLosses(const FieldRows& rows, const RowLayout& layout) {
+UnusedLosses::UnusedLosses(const FieldRows& rows, const RowLayout& layout)
+    : trips_(layout.unused_trips) {
   // Sequence numbers show the losses themselves.
   if (layout.sent || (layout.seq && !layout.seq->may_count_rows)) return;
   const Columns all(rows);
@@ -58,6 +59,9 @@ UnusedLosses::UnusedLosses(const FieldRows& rows, const RowLayout& layout) {
 }
 
 void UnusedLosses::add(std::span<const std::string_view> row) {
+  if (trips_ && trips_->is_lost(row[trips_->length.column]) &&
+      std::ranges::none_of(row, says_success) && marked_++ == 0)
+    first_mark_ = shown(row[trips_->length.column]);
   if (loss_) {
     const std::string_view cell = row[*loss_];
     if (begins_with_digit(cell) && cell.find_first_of("123456789") != std::string_view::npos)
@@ -69,6 +73,10 @@ void UnusedLosses::add(std::span<const std::string_view> row) {
 }
 
 std::string UnusedLosses::doubt() const {
+  if (marked_ > 0)
+    return "Rows with " + (first_mark_.empty() ? "nothing" : "\"" + first_mark_ + "\"") +
+           " in place of a round trip count as heartbeats (" + std::to_string(marked_) +
+           "). If these probes failed, name the column of round trips with --rtt.";
   if (lossy_ == 0) return "";
   return "The losses in " + names_ + " are not used: each row counts as one heartbeat, though " +
          std::to_string(lossy_) + (lossy_ == 1 ? " row shows" : " rows show") +

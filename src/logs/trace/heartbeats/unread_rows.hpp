@@ -26,7 +26,8 @@ class DamagedRows {
 };
 
 /// A row may sum up several probes, with a column for their loss, or two for the sent and the
-/// received ones. It still counts as one heartbeat.
+/// received ones. It still counts as one heartbeat. So does a row with "-1" in a column that only
+/// may hold round trips.
 class UnusedLosses {
  public:
   UnusedLosses(const FieldRows& rows, const RowLayout& layout);
@@ -40,6 +41,10 @@ class UnusedLosses {
   std::optional<std::size_t> loss_, sent_, back_;
   std::string names_;
   std::int64_t lossy_ = 0;
+  // A column that may hold round trips, and the rows that have none there.
+  std::optional<RoundTripField> trips_;
+  std::string first_mark_;
+  std::int64_t marked_ = 0;
 };
 
 }  // namespace flatline::trace

@@ -12,9 +12,12 @@
 #include "trace/table/columns.hpp"
 #include "trace/table/table_shape.hpp"
 #include "trace/text/labels.hpp"
+#include "trace/text/vocabulary.hpp"
 
 namespace flatline::trace {
 namespace {
+
+const WordList kReceivers("column receiver within");
 
 class LayoutChooser {
  public:
@@ -34,6 +37,8 @@ class LayoutChooser {
   void name_unused_columns();
   void choose_sender();
   void guess_named_sender();
+  [[nodiscard]] bool sorts_rows(std::size_t column) const;
+  void choose_receiver();
   [[nodiscard]] std::string doubt_on_sender() const;
   void choose_number();
   [[nodiscard]] double share_of_ones(std::size_t column, NumberStyle style) const;
@@ -48,7 +53,6 @@ class LayoutChooser {
   const FieldRows& rows_;
   const ArrivalOptions& options_;
   Columns contents_;
-  bool has_dates_ = false;
   std::int64_t step_ns_ = 0;  // of the coarsest stamp
   RowLayout out_;
 };
@@ -153,13 +157,12 @@ Result<TimeField> LayoutChooser::time_field(std::size_t column, const std::strin
 
 // The share of steps between a sender's numbers that are 1; -1 if there are no steps.
 double LayoutChooser::share_of_ones(std::size_t column, NumberStyle style) const {
-  std::map<std::string_view, std::int64_t> last;
+  std::map<RowLayout::Pair, std::int64_t> last;
   std::size_t steps = 0, ones = 0;
   for (const std::vector<std::string>& row : rows_.sample()) {
     const auto number = read_whole(row[column], style);
     if (!number) continue;
-    const std::string_view who = out_.sender ? std::string_view(row[*out_.sender]) : "";
-    const auto [before, is_first] = last.try_emplace(who, *number);
+    const auto [before, is_first] = last.try_emplace(out_.pair_in(row), *number);
     if (is_first) continue;
     ++steps;
     ones += *number == before->second + (out_.newest_first ? -1 : 1) ? 1U : 0U;
@@ -172,7 +175,7 @@ void LayoutChooser::choose_number() {
   constexpr double kCounts = 0.5, kSurelyCounts = 0.8;
   std::optional<int> best;
   for (std::size_t i = 0; i < contents_.size(); ++i) {
-    if (i == out_.at.column.index || i == out_.sender ||
+    if (i == out_.at.column.index || i == out_.sender || i == out_.receiver ||
         (out_.sent && i == out_.sent->column.index))
       continue;
     // Wireshark numbers the packets of all senders.
@@ -206,7 +209,7 @@ void LayoutChooser::read_times() {
     } else if (const auto stamp =
                    stamp_in(std::vector<std::string_view>(row.begin(), row.end()), out_.at)) {
       at = clock.at(*stamp);
-      has_dates_ = has_dates_ || stamp->has_date;
+      out_.has_dates = out_.has_dates || stamp->has_date;
       step_ns_ = std::max(step_ns_, stamp->step_ns);
     }
   }
@@ -221,6 +224,63 @@ bool LayoutChooser::is_crowded() const {
   if (!first || !last) return false;
   const double span_s = std::abs(static_cast<double>(*last) - static_cast<double>(*first)) / 1e9;
   return static_cast<double>(out_.times.size()) >= kLeastPerSecond * span_s;
+}
+
+bool are_regular(const std::vector<std::int64_t>& gaps) {
+  return !gaps.empty() && gaps[gaps.size() / 4] > 0 &&
+         gaps[gaps.size() * 3 / 4] / 3 * 2 <= gaps[gaps.size() / 4];
+}
+
+// Whether each value of the column has one block of rows, and the times begin anew with each. A
+// time of day that goes far back is read as one of the next day.
+bool LayoutChooser::sorts_rows(std::size_t column) const {
+  const std::size_t values = contents_[column].distinct;
+  if (values < 2 || values * 3 > out_.times.size() || contents_[column].days > 0) return false;
+  std::size_t blocks = 1;
+  for (std::size_t i = 1; i < out_.times.size(); ++i) {
+    if (rows_.sample()[i][column] == rows_.sample()[i - 1][column]) continue;
+    const auto &before = out_.times[i - 1], &at = out_.times[i];
+    const bool leaps = out_.at.is_stamp && !out_.has_dates && before && at > *before + hours(1).ns;
+    if (++blocks > values || (!leaps && (out_.newest_first ? at <= before : at >= before)))
+      return false;
+  }
+  return true;
+}
+
+// In a mesh, each receiver gets its own heartbeats of a sender. Merged, they would fill each
+// other's silences.
+void LayoutChooser::choose_receiver() {
+  const std::vector<std::int64_t> merged = sorted_gaps();
+  const std::vector<std::string_view>& senders = contents_[*out_.sender].cells;
+  for (std::size_t i = 0; i < contents_.size() && !merged.empty(); ++i) {
+    const Contents& found = contents_[i];
+    if (i == out_.sender || found.distinct < 2 || found.distinct * 2 > found.given() ||
+        found.is_stamp() || rank_of(name(i), Meaning::text))
+      continue;
+    const bool are_nodes = kReceivers.is_within(column_words(name(i))) ||
+                           rank_of(name(i), Meaning::sender) || sorts_rows(i) ||
+                           (found.numbers == 0 && std::ranges::count(senders, found.cells[0]) > 0);
+    if (!are_nodes && (are_regular(merged) || !tells_senders_apart(contents_, i))) continue;
+    out_.receiver = i;
+    const std::vector<std::int64_t> gaps = sorted_gaps();
+    const auto quartile = [](const auto& all, std::size_t k) { return all[all.size() * k / 4]; };
+    const auto grows = [&](std::size_t k) {
+      return quartile(gaps, k) / 3 * 2 > quartile(merged, k);
+    };
+    // The sample of a large mesh may end before a pair comes again.
+    if (gaps.empty() ? are_nodes
+                     : grows(1) && (are_regular(gaps) ||
+                                    (are_nodes && quartile(gaps, 3) / 3 < quartile(gaps, 1)))) {
+      out_.on_round_trips.append(out_.on_round_trips.empty() ? "" : " ") +=
+          "Each pair of " + rows_.name_of(*out_.sender) + " and " + rows_.name_of(i) +
+          " counts as a sender of its own.";
+      return;
+    }
+    out_.receiver.reset();
+    if (are_nodes && grows(3) && out_.doubt.empty())
+      out_.doubt = "The heartbeats of a sender count together, though \"" + rows_.name_of(i) +
+                   "\" may name several receivers. A silence at one of them would not show.";
+  }
 }
 
 void LayoutChooser::choose_sender() {
@@ -260,20 +320,17 @@ void LayoutChooser::choose_sender() {
 
 // Under a heading that is not known, values that take turns are senders if the rows of each come
 // regularly. Either the heading is that of an identifier, or the rows together are not regular.
+// Values by which the rows are sorted are senders too.
 void LayoutChooser::guess_named_sender() {
-  const auto is_regular = [&] {
-    const std::vector<std::int64_t> gaps = sorted_gaps();
-    return !gaps.empty() && gaps[gaps.size() / 4] > 0 &&
-           gaps[gaps.size() * 3 / 4] / 3 * 2 <= gaps[gaps.size() / 4];
-  };
-  const bool is_one_stream = is_regular();
+  const bool is_one_stream = are_regular(sorted_gaps());
   for (std::size_t i = 0; i < contents_.size(); ++i) {
-    if (i == out_.at.column.index || rank_of(name(i), Meaning::text) ||
-        (is_one_stream && !is_identifier(name(i))) || !tells_senders_apart(contents_, i))
+    if (i == out_.at.column.index || rank_of(name(i), Meaning::text)) continue;
+    if (!sorts_rows(i) &&
+        ((is_one_stream && !is_identifier(name(i))) || !tells_senders_apart(contents_, i)))
       continue;
     out_.sender = i;
     // Events that recur daily under a few titles are no heartbeats.
-    if (is_regular() && sorted_gaps().front() < hours(1).ns) return;
+    if (are_regular(sorted_gaps()) && sorted_gaps().front() < hours(1).ns) return;
     out_.sender.reset();
   }
 }
@@ -304,7 +361,7 @@ std::string LayoutChooser::doubt_on_sender() const {
 
 void LayoutChooser::look_at_order() {
   // Times of day wrap around, so a step back may be the next day.
-  if (out_.at.is_stamp && !has_dates_) return;
+  if (out_.at.is_stamp && !out_.has_dates) return;
   std::vector<std::int64_t> all;
   std::size_t up = 0, down = 0;
   for (const std::optional<std::int64_t>& at : out_.times) {
@@ -313,7 +370,7 @@ void LayoutChooser::look_at_order() {
   }
   out_.newest_first = down >= 3 && down > 9 * up;
   constexpr std::size_t kFewest = 8, kFirstRows = 99;
-  if (!has_dates_ || all.size() < kFewest || out_.newest_first) return;
+  if (!out_.has_dates || all.size() < kFewest || out_.newest_first) return;
   all.resize(std::min(all.size(), kFirstRows));
   std::sort(all.begin(), all.end());
   const std::size_t middle = all.size() / 2;
@@ -322,20 +379,18 @@ void LayoutChooser::look_at_order() {
 
 // The gaps between the rows of each sender in the sample.
 std::vector<std::int64_t> LayoutChooser::sorted_gaps() const {
-  std::map<std::string_view, std::int64_t> last;
-  std::vector<std::int64_t> gaps;
+  std::vector<std::pair<RowLayout::Pair, std::int64_t>> rows;
   for (std::size_t i = 0; i < out_.times.size(); ++i) {
-    const std::optional<std::int64_t>& at = out_.times[i];
-    if (!at) continue;
-    const std::string_view who =
-        out_.sender ? std::string_view(rows_.sample()[i][*out_.sender]) : "";
-    const auto [before, is_first] = last.emplace(who, *at);
+    if (const auto& at = out_.times[i]) rows.emplace_back(out_.pair_in(rows_.sample()[i]), *at);
+  }
+  std::sort(rows.begin(), rows.end());
+  std::vector<std::int64_t> gaps;
+  for (std::size_t i = 1; i < rows.size(); ++i) {
     // Unsigned: bare numbers may lie more than 63 bits apart.
-    const std::uint64_t gap = static_cast<std::uint64_t>(std::max(*at, before->second)) -
-                              static_cast<std::uint64_t>(std::min(*at, before->second));
-    if (!is_first)
+    const std::uint64_t gap =
+        static_cast<std::uint64_t>(rows[i].second) - static_cast<std::uint64_t>(rows[i - 1].second);
+    if (rows[i].first == rows[i - 1].first)
       gaps.push_back(static_cast<std::int64_t>(std::min<std::uint64_t>(gap, kLongestTime.ns)));
-    before->second = *at;
   }
   std::sort(gaps.begin(), gaps.end());
   return gaps;
@@ -353,7 +408,7 @@ bool LayoutChooser::may_be_sorted_list() const {
 // stricter if the rows were only guessed to be heartbeats.
 std::optional<Problem> LayoutChooser::irregular() const {
   const bool is_guess = !rows_.guess().why.empty();
-  if (!out_.at.is_stamp || out_.seq || !options_.column.empty() || (!has_dates_ && !is_guess))
+  if (!out_.at.is_stamp || out_.seq || !options_.column.empty() || (!out_.has_dates && !is_guess))
     return std::nullopt;
   const std::vector<std::int64_t> gaps = sorted_gaps();
   const std::size_t enough = is_guess ? 3 : 6;
@@ -412,7 +467,12 @@ void LayoutChooser::name_unused_columns() {
   std::vector<std::size_t> taken{out_.at.column.index, out_.sender.value_or(rows_.width())};
   if (out_.seq) taken.push_back(out_.seq->column);
   for (const RoundTripField& field : out_.round_trips) taken.push_back(field.length.column);
-  const std::string unused = unused_round_trips(rows_, contents_, taken);
+  if (out_.receiver) taken.push_back(*out_.receiver);
+  const auto [fields, takes_unit, unused] = unused_round_trips(rows_, contents_, taken);
+  // A column that is mostly empty belongs to other rows than probes.
+  if (out_.round_trips.empty() && !fields.empty() &&
+      contents_[fields[0].length.column].given() * 2 > rows_.sample().size())
+    out_.unused_trips = fields[0];
   out_.on_round_trips += (out_.on_round_trips.empty() || unused.empty() ? "" : " ") + unused;
 }
 
@@ -453,6 +513,21 @@ Result<RowLayout> LayoutChooser::run(bool is_log) {
   read_times();
   look_at_order();
   if (out_.round_trips.size() < 2) choose_sender();
+  if (out_.sender) choose_receiver();
+  out_.is_sorted = out_.sender && sorts_rows(*out_.sender);
+  // The sample of a long sorted table shows only its first sender.
+  for (std::size_t i = 0; i < contents_.size() && out_.sender_hint.empty(); ++i) {
+    const Contents& found = contents_[i];
+    if (i != column && i != out_.sender && i != out_.receiver && found.given() > 0 &&
+        (found.distinct == 1 || sorts_rows(i)) && found.days == 0 &&
+        (found.numbers == 0 || is_identifier(name(i))) && !says_success(found.cells[0]) &&
+        !rank_of(name(i), Meaning::text))
+      out_.sender_hint = "the rows are sorted by \"" + rows_.name_of(i) + "\", sort them by time";
+  }
+  if (step_ns_ >= minutes(1).ns) {
+    const std::vector<std::int64_t> gaps = sorted_gaps();
+    out_.allows_minutes = !gaps.empty() && gaps[gaps.size() / 4] >= 2 * step_ns_;
+  }
   if (options_.seq_column.empty()) {
     choose_number();
   } else {

@@ -24,6 +24,11 @@ struct RowLayout {
   std::optional<TimeField> sent;
   std::optional<NumberField> seq;
   std::optional<std::size_t> sender;
+  std::optional<std::size_t> receiver;  ///< If set, each pair counts as a sender of its own.
+  bool is_sorted = false;               ///< By sender, so the times begin anew with each.
+  std::string sender_hint;              ///< Names a column that may hold senders; or empty.
+  bool has_dates = false;
+  bool allows_minutes = false;  ///< The heartbeats are slow enough for whole minutes.
   bool guesses_sender = false;  ///< No name of a column says who the sender is.
   std::string doubt;            ///< Whole sentences, if the rows speak against this layout.
   bool drops_port = false;      ///< Senders are "host:port", and the port changes.
@@ -34,7 +39,15 @@ struct RowLayout {
   std::vector<std::optional<std::int64_t>> times;  ///< Of the rows of the sample.
   /// If there are several, `sender` is a field behind the row's own, for the name of each in turn.
   std::vector<RoundTripField> round_trips;
-  std::string on_round_trips;  ///< Sentences on the columns that hold them, or may.
+  std::string on_round_trips;                  ///< Sentences on the columns that hold them, or may.
+  std::optional<RoundTripField> unused_trips;  ///< The likeliest column, if none is used.
+
+  /// The cells that tell whose heartbeat the row is: those of its sender and its receiver.
+  using Pair = std::pair<std::string_view, std::string_view>;
+  [[nodiscard]] Pair pair_in(const auto& row) const {
+    return {sender ? std::string_view(row[*sender]) : "",
+            receiver ? std::string_view(row[*receiver]) : ""};
+  }
 };
 
 /// In a log of sentences, only the user can name the round trips.

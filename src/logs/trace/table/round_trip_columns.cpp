@@ -9,6 +9,7 @@
 #include <map>
 #include <numeric>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "flatline/base/text.hpp"
@@ -20,6 +21,7 @@ namespace {
 
 const WordList kTripWords("column round trip within"), kWeakTrips("column weak round trip");
 const WordList kOtherNumbers("column other number within"), kSummaries("column summary within");
+const WordList kMeans("column mean within"), kGauges("column gauge within");
 
 // A longer one marks a failure, as 4294967295 does.
 constexpr Duration kLongestTrip = hours(480);
@@ -34,7 +36,8 @@ TripHint hint_of(std::string_view name) {
   if (rank_of(name, Meaning::round_trip)) return TripHint::whole;
   if (kWeakTrips.has(words)) return TripHint::weak;
   const bool is_address = std::ranges::count(name, '.') == 3 && is_digit(name.front());
-  return is_address || kTripWords.is_within(words) ? TripHint::word : TripHint::open;
+  if (is_address || kTripWords.is_within(words)) return TripHint::word;
+  return kGauges.is_within(words) ? TripHint::other : TripHint::open;
 }
 
 // The lengths in the sample of one column. Numbers without a unit count as ms here.
@@ -277,10 +280,9 @@ Result<RoundTripColumns> round_trip_columns(const FieldRows& rows, const Columns
   return out;
 }
 
-std::string unused_round_trips(const FieldRows& rows, const Columns& all,
-                               const std::vector<std::size_t>& taken) {
+RoundTripColumns unused_round_trips(const FieldRows& rows, const Columns& all,
+                                    const std::vector<std::size_t>& taken) {
   std::vector<std::size_t> unused;
-  bool lacks_unit = false;
   for (std::size_t i = 0; i < all.size(); ++i) {
     const TripHint hint = hint_of(all.name(i));
     if (hint == TripHint::other || std::ranges::count(taken, i) > 0) continue;
@@ -290,15 +292,27 @@ std::string unused_round_trips(const FieldRows& rows, const Columns& all,
     if (!(sample.may_be_trips() || is_mute) || holds_http_codes(all, i) ||
         (hint <= TripHint::open && !sample.has_unit && !sample.wanders()))
       continue;
-    if (unused.empty()) lacks_unit = !sample.has_unit && !sample.field.length.unit;
     unused.push_back(i);
   }
-  if (unused.empty()) return "";
+  if (unused.empty()) return {};
+  std::ranges::stable_sort(unused, std::greater{}, [&](std::size_t i) {
+    const std::string words = column_words(all.name(i));
+    const TripHint hint = hint_of(all.name(i));
+    return std::tuple(hint > TripHint::weak || kTripWords.is_within(words),
+                      hint != TripHint::summary || kMeans.is_within(words),
+                      unit_of_lengths(all.name(i)).has_value(), hint != TripHint::open);
+  });
+  const TripSample first(all, unused[0]);
+  const bool lacks_unit = !first.has_unit && !first.field.length.unit;
+  RoundTripColumns out{{first.field}, false, {}};
+  if (lacks_unit) out.fields[0].length.unit = milliseconds(1);
   const std::string option = "--rtt " + in_option(rows, unused[0]);
-  return "Round trips may stand in " + names_of_columns(rows, unused) +
-         (unused.size() > 1 ? ", which are not used. To use the first"
-                            : ", which is not used. To use it") +
-         ", add " + option + (lacks_unit ? ":ms, " + option + ":s or another unit." : ".");
+  out.explanation = "Round trips may stand in " + names_of_columns(rows, unused) +
+                    (unused.size() > 1 ? ", which are not used. To use the first"
+                                       : ", which is not used. To use it") +
+                    ", add " + option +
+                    (lacks_unit ? ":ms, " + option + ":s or another unit." : ".");
+  return out;
 }
 
 std::string option_for_list(const FieldRows& rows, const std::string& unit) {

@@ -34,9 +34,10 @@ struct RoundTripColumns {
 /// `unit` counts for columns that state none; it may be empty.
 Result<RoundTripColumns> round_trip_columns(const FieldRows& rows, const Columns& all,
                                             const std::string& wanted, const std::string& unit);
-/// Sentences that name the columns beside those `taken` that may hold round trips; or empty.
-std::string unused_round_trips(const FieldRows& rows, const Columns& all,
-                               const std::vector<std::size_t>& taken);
+/// The columns beside those `taken` that may hold round trips, the likeliest first. Only that one
+/// is among the fields, and its bare numbers count as ms.
+RoundTripColumns unused_round_trips(const FieldRows& rows, const Columns& all,
+                                    const std::vector<std::size_t>& taken);
 /// The option that reads a table of one column as round trips. `unit` may be empty.
 std::string option_for_list(const FieldRows& rows, const std::string& unit);
 /// What to add to a refusal if the table may be a list of round trips; else empty.
