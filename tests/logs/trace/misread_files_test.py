@@ -43,7 +43,7 @@ class Senders(FileTest):
     def test_each_pair_of_a_mesh_is_judged(self):
         for header, row in [("time,sender,receiver,seq", "{t},{a},{b},{n}"), ("dst,src,ts", "{b},{a},{t}"),
                             ("time,node,peer", "{t},{b},{a}"), ("time,site,host", "{t},{b},{a}"),
-                            ("", "{t} {b} got heartbeat from {a} seq={n}"),
+                            ("", "{b}  | {t} heartbeat from {a}"), ("", "{t} {b} got heartbeat from {a} seq={n}"),
                             ("", '{{"ts":"{t}","msg":"heartbeat","from":"{a}","to":"{b}"}}')]:
             for apart in (0.004, 0.5):
                 with self.subTest(row=row, apart=apart):
@@ -189,6 +189,11 @@ class Alarms(FileTest):
             found = json.loads(self.succeed("inspect", *files, "--format", "json").out)
             self.assertEqual(found["span_s"], 10790, header)
             self.assertEqual(self.found([header, *self.polls(row, [0], words=words)])["doubts"], [])
+
+    def test_polls_of_a_node_that_is_mostly_down(self):
+        found = self.found(["time,node,state", *(f"{stamp(DAY * day + 10 * n)},api,{'down' if n > 30 else 'up'}"
+                                                 for day in (0, 20) for n in range(100))])
+        self.assertAlmostEqual(found["span_s"], 1990)
 
     def test_neither_the_only_hour_nor_the_only_node_is_blamed(self):
         said = self.said(["time,node,state", *self.polls("{t},api,{state}", range(19))])

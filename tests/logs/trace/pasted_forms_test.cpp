@@ -176,9 +176,12 @@ TEST_CASE("a time may stand above what was told then, as date writes it in a loo
 TEST_CASE("what several containers have heard does not count twice") {
   std::string text;
   for (int second = 0; second < 4; ++second) {
-    for (const std::string monitor : {"mon-a", "mon-b"})
+    for (const std::string monitor : {"mon-a", "mon-b"}) {
+      // With regular heartbeats at both, each pair would be read by itself.
+      if (monitor == "mon-b" && second != 1) continue;
       text += monitor + "  | 2026-12-01T23:54:4" + std::to_string(second) +
               ".000Z heartbeat from w-1 seq=" + std::to_string(second) + "\n";
+    }
   }
   const TemporaryFolder folder;
   write_plain(folder / "p", text);

@@ -17,6 +17,7 @@ Problem too_many_signs(const std::string& path) {
 }
 
 std::string rough_span(Duration time) {
+  if (time < minutes(1)) return rough_duration(time);
   const Duration unit = time >= hours(48) ? hours(24) : time >= hours(2) ? hours(1) : minutes(1);
   return format_duration(unit * ((time.ns + unit.ns / 2) / unit.ns));
 }
@@ -96,12 +97,15 @@ void SignCollector::watch_polls() {
   for (const NodeSign& sign : signs_.all) rows.push_back(&sign);
   std::ranges::stable_sort(rows, {}, &NodeSign::at_ns);
   std::vector<std::int64_t> gaps;  // between two rows that say that a node is up
+  std::size_t repeats = 0;
   for (const NodeSign* row : rows) {
     const NodeSign* before = std::exchange(last[row->node], row);
-    if (before && before->sign == Sign::up && row->sign == Sign::up && before->at_ns < row->at_ns)
+    if (!before || before->sign != row->sign) continue;
+    ++repeats;
+    if (row->sign == Sign::up && before->at_ns < row->at_ns)
       gaps.push_back(row->at_ns - before->at_ns);
   }
-  if (gaps.size() < kFewestPolls || gaps.size() * 2 < rows.size()) return;
+  if (gaps.size() < kFewestPolls || repeats * 2 < rows.size()) return;
   std::ranges::sort(gaps);
   const std::int64_t step = std::min(gaps[gaps.size() * 3 / 4], hours(24).ns);
   for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -122,7 +126,7 @@ std::int64_t SignCollector::leave_out_holes(AlarmLog& log) {
   const std::int64_t all = last_ns_ - first_ns_;
   if (holes > all / 20 && holes >= minutes(1).ns)
     log.doubts.push_back({"There are no samples for " +
-                              (holes > all - all / 20 ? "all but " + rough_duration({all - holes})
+                              (holes > all - all / 20 ? "all but " + rough_span({all - holes})
                                                       : rough_span({holes})) +
                               " of the " + rough_span({all}) +
                               ". That time is left out, and may have had alarms.",
