@@ -68,7 +68,8 @@ Cost cost_of(const sweep::Plan& plan, std::size_t world, sweep::Engine engine) {
       const double set_up = std::max(0.0, time - slope * slice.heartbeats) / slice.pairs;
       return {set_up + least_seconds([&] { sweep::tabulate(plan, slice); }), slope};
     }
-    // Each slice pays for the set-up again, so slices grow faster while a long set-up hides the rest.
+    // Each slice pays for the set-up again, so slices grow faster while a long set-up hides the
+    // rest.
     const bool is_all_set_up = time > 2 * kEnough && more < time / kGrowth;
     beats_before = slice.heartbeats;
     time_before = time;
@@ -111,14 +112,15 @@ double seconds_per_planned_ns(const sweep::Plan& plan) {
       done = share;
       return is_cheap ? used < hard : core_seconds() - begin < kTrialSeconds;
     };
-    const bool is_whole = sweep::Estimated::of(world, {}, {go_on, nullptr, &used}, HUGE_VAL).has_value();
+    const bool is_whole =
+        sweep::Estimated::of(world, {}, {go_on, nullptr, &used}, HUGE_VAL).has_value();
     const double seconds = core_seconds() - begin, usual = planned * kAsPlanned;
     affordable_ns -= used;
     all_planned += planned;
     all_seconds += is_whole               ? seconds
                    : is_cheap && used > 0 ? seconds * std::sqrt(rare::kMostWork / used)
-                   : done > 0             ? std::clamp(seconds / done, usual / kMostOff, usual * kMostOff)
-                                          : usual;
+                   : done > 0 ? std::clamp(seconds / done, usual / kMostOff, usual * kMostOff)
+                              : usual;
   }
   return all_planned > 0 ? all_seconds / all_planned : kAsPlanned;
 }
@@ -135,8 +137,8 @@ double share_before_margins(const sweep::Plan& plan, const View& view) {
   const sweep::Plan whole = as_concluded(plan, view);
   const double runs = sweep::expected_ns(plan);
   return (runs + price_of(plan).estimate_ns) /
-         std::max(1.0, runs + price_of(whole).estimate_ns + study::planned_robustness_ns(whole) +
-                           study::planned_margins_ns(whole));
+         std::max(1.0, runs + price_of(whole).estimate_ns +
+                           study::planned_conclusion(whole, view.has_margins).all());
 }
 
 std::size_t busiest_world(const sweep::Plan& plan) {
@@ -176,7 +178,8 @@ bool allows_trial(const sweep::WorkSize& size) {
   return size.trial_ns <= kMostNs;
 }
 
-double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const View& view, Forecasting how) {
+double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const View& view,
+                         Forecasting how) {
   constexpr double kLargeTrialNs = 1e7;
   const sweep::WorkSize size = how.size ? *how.size : size_of(plan);
   if (!allows_trial(size)) return guessed_ns(plan, size) * 1e-9;
@@ -201,9 +204,9 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const Vi
   // The trials above must not keep distributions, because each world of the sweep compiles its own.
   const random::KeptLaws kept;
   const sweep::Plan whole = as_concluded(plan, view);
+  const study::PlannedConclusion later = study::planned_conclusion(whole, view.has_margins);
   const double further_ns = price_of(whole).crashes_ns + price_of(whole).estimate_ns +
-                study::planned_robustness_ns(whole) +
-                (view.summary && view.has_margins ? study::planned_margins_ns(whole) : 0);
+                            (view.summary ? later.all() : later.choice);
   return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(whole)) +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
 }

@@ -101,7 +101,7 @@ void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan&
   double most_ns = guessed_ns(plan, size);
   const auto is_small = [&] { return most_ns * 1e-9 < kLongSeconds && !needs_much_memory(size); };
   if (is_small() && view.summary && view.has_margins && allows_trial(size))
-    most_ns += study::planned_robustness_ns(plan) + study::planned_margins_ns(plan);
+    most_ns += study::planned_conclusion(plan, true).all();
   if (is_small()) return;
   const double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/true, size});
   const std::string hint = fleet_hint(loaded, plan, seconds);

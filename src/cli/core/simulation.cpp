@@ -10,7 +10,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/unread_clock_step.hpp"
-#include "scenario/unused_redial.hpp"
+#include "scenario/unused_keys.hpp"
 
 namespace flatline::cli {
 
@@ -88,7 +88,8 @@ void add_set_option(po::options_description& options) {
 void print_remarks(const LoadedScenario& loaded) {
   if (has_cut_tail(loaded.scenario.world))
     print_remark("a distribution has so heavy a tail that it is cut off at 36 years");
-  for (const auto remark_on : {scenario::unread_clock_step, scenario::unused_redial}) {
+  for (const auto remark_on :
+       {scenario::unread_clock_step, scenario::unused_redial, scenario::unused_questions}) {
     if (const std::string said = remark_on(loaded.scenario); !said.empty()) print_remark(said);
   }
   if (varies_hashicorp_heartbeats(loaded.scenario))

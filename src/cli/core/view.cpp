@@ -9,6 +9,7 @@
 
 #include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
+#include "cli/core/estimate.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/pictures.hpp"
@@ -99,7 +100,7 @@ void take_headroom(const std::string& given, std::optional<double>& headroom) {
 
 study::FolderTable table_to_show(const std::string& folder, std::optional<sweep::Plan> plan,
                                  const study::Judging& judging, const View& view) {
-  constexpr double kShareOfWait = 0.7, kShareOfCrashes = 0.5;
+  constexpr double kShareOfWait = 0.3, kShareOfCrashes = 0.5;
   ProgressMeter own(view.quiet);
   ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
   const auto announce = [&](const std::string& down_to) {
@@ -149,7 +150,11 @@ report::Conclusion whole_conclusion(const study::FolderTable& table, const study
                        view.has_margins};
   std::optional<study::KeptFindings> kept;
   if (plan) effort.findings = &kept.emplace(folder, *plan, judging).findings();
-  meter.enter(0.3, "looking for headroom");
+  // Only the progress line needs these shares.
+  study::PlannedConclusion work{1, 1, 1};
+  if (plan && !view.quiet && !table.input.source.replayed)
+    work = study::planned_conclusion(as_concluded(*plan, view), view.has_margins);
+  meter.enter(work.choice / std::max(1.0, work.all()), "looking for headroom");
   report::Conclusion conclusion = study::conclude(table, judging, &effort);
   meter.finish();
   if (!plan || interrupted()) return conclusion;
@@ -158,18 +163,22 @@ report::Conclusion whole_conclusion(const study::FolderTable& table, const study
   view.story = story::story_for_page(folder, *plan, conclusion, view.jobs, &interrupted());
   if (!view.prints_rows() && view.story.is_of_run)
     print_as("table", report::story_text(view.story, terminal_width(Stream::out)) + "\n");
-  if (!view.prints_rows() && is_terminal(Stream::out)) {
-    view.width_of_choice = terminal_width(Stream::out);
-    const std::string lead = report::screen_lead(conclusion, *view.width_of_choice, view.earlier);
-    view.printed = lead.size();
-    print_as("table", lead);
+  // A terminal gets each part of the screen as soon as it is known.
+  const auto show = [&](auto text_of) {
+    if (view.prints_rows() || !is_terminal(Stream::out) || interrupted()) return;
+    meter.finish();
+    if (!view.width_of_choice) view.width_of_choice = terminal_width(Stream::out);
+    const std::string text = text_of(conclusion, *view.width_of_choice, view.earlier);
+    print_as("table", text.substr(std::exchange(view.printed, text.size())));
     std::cout.flush();
-  }
-  meter.enter(view.has_margins ? 0.6 : 1, "measuring the curves");
+  };
+  show(report::screen_lead);
+  meter.enter(work.curves / std::max(1.0, work.curves + work.margins), "measuring the curves");
   add_curves(conclusion, table, judging, effort);
   meter.enter(1, "trying worse faults");
-  study::add_doubts(conclusion, *plan, judging, effort);
+  study::add_doubts(conclusion, *plan, judging, effort, [&] { show(report::screen_text); });
   meter.finish();
+  show(report::screen_text);
   if (!interrupted()) kept->keep();
   return conclusion;
 }

@@ -99,26 +99,33 @@ double side_budget_ns(const sweep::Plan& plan) {
 
 }  // namespace
 
-double planned_margins_ns(const sweep::Plan& plan) {
-  constexpr double kProbesOfMargin = 1.5;
+PlannedConclusion planned_conclusion(const sweep::Plan& plan, bool has_margins) {
+  // These factors are the usual ones in bench/tail.py.
+  constexpr double kProbesOfMargin = 1.5, kFailures = 4, kPasses = 2, kProbesOfValue = 3;
+  constexpr double kCurvesInEstimates = 0.8, kIncidentsNs = 2e8;
   const sweep::World world = middle_setting(plan);
+  const scenario::Scenario& scenario = world.scenario;
   const double probe = planned_probe_ns(plan, world);
-  const double budget = probe > 0 ? kShareOfMargins * side_budget_ns(plan) : 0;
-  const auto margins = static_cast<double>(worsenings_of(world.scenario).size());
-  return 2 * probe > budget ? 0 : std::min(budget, kProbesOfMargin * margins * probe);
-}
-
-double planned_robustness_ns(const sweep::Plan& plan) {
-  constexpr std::size_t kFailures = 4, kPasses = 2;
-  const sweep::World world = middle_setting(plan);
-  std::size_t probes = unlike_groups(world.scenario).size();
-  if (plan.base.headroom)
-    probes += kFailures + kPasses * count_stresses(world, with_usual_limit({}));
-  return probes > 0 ? static_cast<double>(probes) * planned_probe_ns(plan, world) : 0;
+  const auto stresses =
+      static_cast<double>(plan.base.headroom ? count_stresses(world, with_usual_limit({})) : 0);
+  PlannedConclusion out;
+  out.choice = probe * (static_cast<double>(unlike_groups(scenario).size()) +
+                        (stresses > 0 ? kFailures + kPasses * stresses : 0));
+  if (are_pairs_independent(scenario)) {
+    if (!scenario.world.faults.random_partitions.empty()) out.choice += kIncidentsNs;
+    out.curves = kProbesOfValue * (1 + stresses) * probe +
+                 (plan.base.down_to ? kCurvesInEstimates * price_of(plan).estimate_ns
+                                    : sweep::expected_ns(plan));
+  }
+  const double budget = probe > 0 && has_margins ? kShareOfMargins * side_budget_ns(plan) : 0;
+  const auto margins = static_cast<double>(worsenings_of(scenario).size());
+  out.margins = (2 * probe > budget ? 0 : std::min(budget, kProbesOfMargin * margins * probe)) +
+                (stresses > 0 ? probe : 0);
+  return out;
 }
 
 void add_doubts(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
-                const Effort& effort) {
+                const Effort& effort, const std::function<void()>& on_screen) {
   report::Doubts& doubts = c.doubts;
   const report::Source& source = c.input.source;
   if (source.replayed || !c.choice.best) return;
@@ -127,6 +134,8 @@ void add_doubts(report::Conclusion& c, const sweep::Plan& plan, const Judging& j
   const std::vector<sweep::World> worlds = worlds_of_choice(c, plan);
   if (worlds.empty()) return;
   add_examples(worlds, doubts);
+  // The screen has the headroom in place of the margins.
+  if (c.asked.preferred) on_screen();
   const bool is_proved = c.choice.ground == report::Ground::met ||
                          (c.choice.ground == report::Ground::surely_quiet && c.choice.settings > 1);
   const double whole_ns = side_budget_ns(plan);

@@ -32,17 +32,23 @@ struct Effort {
       nullptr;  ///< What the remarks have left. Each rerun draws on it. May be null.
 };
 
-/// About how many nanoseconds of a core with 2 GHz the margins of a plan's choice will take. The
-/// choice is not known yet, so a setting from the middle of the plan stands in for it.
-double planned_margins_ns(const sweep::Plan& plan);
+/// About how many nanoseconds of a core with 2 GHz each step of a conclusion will take. The choice
+/// is not known yet, so a setting from the middle of the plan stands in for it.
+struct PlannedConclusion {
+  double choice = 0;   ///< Its headroom, its groups and its incidents.
+  double curves = 0;   ///< With the values that are not listed.
+  double margins = 0;  ///< With the faint line.
 
-/// The same for its headroom and its groups.
-double planned_robustness_ns(const sweep::Plan& plan);
+  [[nodiscard]] double all() const { return choice + curves + margins; }
+};
+PlannedConclusion planned_conclusion(const sweep::Plan& plan, bool has_margins);
 
 /// Adds the doubts to a conclusion whose rows come from `plan`. Their simulations share one budget.
 /// The margins come first, and leave a fixed part for the faint line of a worse world.
-void add_doubts(report::Conclusion& conclusion, const sweep::Plan& plan, const Judging& judging,
-                const Effort& effort);
+/// `on_screen` may be called early, once only the page needs more.
+void add_doubts(
+    report::Conclusion& conclusion, const sweep::Plan& plan, const Judging& judging,
+    const Effort& effort, const std::function<void()>& on_screen = [] {});
 
 /// How much worse each fault may be before the choice misses its targets, tightest first.
 /// `worlds`: one for each condition, with the choice as its only cell. The effort must have a

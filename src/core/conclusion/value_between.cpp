@@ -222,7 +222,13 @@ class ValueSearch {
         effort_{.jobs = effort.jobs,
                 .stop = effort.stop,
                 .decides_close_rates = false,
-                .budget_ns = &budget_ns_} {}
+                .budget_ns = &budget_ns_} {
+    constexpr double kShareOfRest = 0.25;
+    if (!effort.on_progress) return;
+    effort_.on_progress = [&effort, done = kShareOfLines](double) mutable {
+      effort.on_progress(done += kShareOfRest * (1 - done));
+    };
+  }
 
   // The best value on the curves. It must have `headroom`, and be clearly better than `rival`.
   std::optional<Unlisted> on_curves(Preference prefer, std::optional<double> headroom,

@@ -238,7 +238,7 @@ void measure_lines(const sweep::Plan& plan, const report::Grid& grid, report::Di
     measure_world(grid, std::next(by_world.begin(), static_cast<std::ptrdiff_t>(w))->second,
                   kMostCurvesNs / worlds, effort, cores);
     const std::lock_guard lock(telling);
-    if (effort.on_progress) effort.on_progress(++done / worlds);
+    if (effort.on_progress) effort.on_progress(kShareOfLines * ++done / worlds);
   });
 }
 

@@ -15,6 +15,10 @@ namespace flatline::study {
 void add_curves(report::Conclusion& conclusion, const FolderTable& table, const Judging& judging,
                 const Effort& effort);
 
+/// The part of that work's progress that the lines get. The values that are not listed get the
+/// rest.
+inline constexpr double kShareOfLines = 0.5;
+
 /// Gives a detector any value of a line's dial.
 class LineDial {
  public:

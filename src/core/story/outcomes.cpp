@@ -9,6 +9,7 @@
 #include "flatline/base/holds.hpp"
 #include "story/retelling.hpp"
 #include "world/link_rules.hpp"
+#include "world/stand_ins.hpp"
 
 namespace flatline::story {
 namespace {
@@ -99,6 +100,9 @@ std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInst
     return std::tuple(std::min(incident.end, at), at - incident.start, incident.kind);
   };
   std::vector nodes{alarm.node, alarm.by};
+  if (const auto& stand_ins = world.world.stand_ins;
+      stand_ins && alarm.cause == qos::Cause::partition)
+    nodes.push_back(stand_ins->peer(alarm.node, alarm.by).value_or(alarm.by));
   // The fault may have struck the members that the node needs: voters, grantors or servers.
   if (world.team && world.team->whom() != protocol::TeamSettings::Watched::each_other) {
     std::ranges::copy_if(world.team->members, std::back_inserter(nodes),

@@ -5,6 +5,7 @@
 
 #include "flatline/world/clock.hpp"
 #include "world/process.hpp"
+#include "world/stand_ins.hpp"
 
 namespace flatline::world {
 namespace {
@@ -27,7 +28,11 @@ std::vector<NodeId> FaultTrack::struck() const {
 
 FaultHistory::FaultHistory(const Model& model, const random::StreamFactory& streams,
                            const Truth& truth, SimInstant from, SimInstant to, std::size_t most)
-    : from_(from), to_(to), room_(most), of_node_(model.cluster.size()) {
+    : stand_ins_(model.stand_ins.get()),
+      from_(from),
+      to_(to),
+      room_(most),
+      of_node_(model.cluster.size()) {
   for (std::uint32_t node = 0; node < model.cluster.size(); ++node) add_node(truth, {node});
   add_links(model.faults, model.cluster, streams, truth.begin());
   for (const auto& fault : list_of(model.faults)) {
@@ -132,7 +137,11 @@ bool FaultHistory::separates(std::uint32_t track, NodeId one, NodeId other) cons
     return (side[a.value] & 1U) != 0 && (side[b.value] & 2U) != 0 &&
            tracks_[track].node.value_or(a) == a;
   };
-  return faces(one, other) || faces(other, one);
+  const auto is_cut = [&](const auto& way) {
+    return faces(way.first, way.second) || faces(way.second, way.first);
+  };
+  return stand_ins_ != nullptr ? std::ranges::any_of(stand_ins_->ways(one, other), is_cut)
+                               : is_cut(std::pair(one, other));
 }
 
 }  // namespace flatline::world

@@ -46,7 +46,7 @@ class FaultHistory {
   [[nodiscard]] std::span<const std::uint32_t> tracks_of(NodeId node) const {
     return of_node_[node.value];
   }
-  /// Whether the two nodes are on different sides of the track's fault.
+  /// Whether the two nodes, or those that they stand for, are on different sides of the fault.
   [[nodiscard]] bool separates(std::uint32_t track, NodeId one, NodeId other) const;
 
  private:
@@ -57,6 +57,7 @@ class FaultHistory {
                  SimInstant begin);
   void mark_scripted(const FaultIn<const Faults>& fault);
 
+  const StandIns* stand_ins_;
   SimInstant from_, to_;
   std::size_t room_;
   std::vector<FaultTrack> tracks_;

@@ -14,8 +14,20 @@ Fate fate_of(const Transmission& transmission) {
 Duration Link::Extras::extra_delay(SimInstant t) {
   Duration sum{};
   if (!detours) return sum;
-  for (RouteShift& shift : detours->shifts) sum += shift.at(t);
-  for (Backlog& backlog : detours->backlogs) sum += backlog.at(t);
+  auto& [shifts, backlogs, awake, next_waking] = *detours;
+  for (RouteShift& shift : shifts) sum += shift.at(t);
+  if (t >= next_waking) {
+    awake = 0;
+    next_waking = SimInstant::never();
+    for (Backlog& backlog : backlogs) {
+      if (backlog.at(t).ns == 0 && backlog.steady_until(t) > t) {
+        next_waking = std::min(next_waking, backlog.steady_until(t));
+      } else if (Backlog& place = backlogs[awake++]; &place != &backlog) {
+        std::swap(place, backlog);
+      }
+    }
+  }
+  for (std::size_t b = 0; b < awake; ++b) sum += backlogs[b].at(t);
   return std::min(sum, kLongestTime);
 }
 

@@ -91,7 +91,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "report/text/traffic_words.hpp", "results/counted_mark.hpp", "results/one_off_columns.hpp",
           "results/outside_kind.hpp", "scenario/connected.hpp", "scenario/node_sample.hpp", "scenario/pair_traits.hpp",
           "scenario/places.hpp", "scenario/target_period.hpp", "scenario/time_range.hpp",
-          "scenario/unread_clock_step.hpp", "scenario/unused_redial.hpp", "results/file_list.hpp",
+          "scenario/unread_clock_step.hpp", "scenario/unused_keys.hpp", "results/file_list.hpp",
           "sim/external/dialogue.hpp",
           "sim/external/programs.hpp", "sim/uncertainty/duration_statistics.hpp", "sim/uncertainty/phases.hpp",
           "detect/own_clock.hpp", "sim/question_steering.hpp", "world/asked_connections.hpp", "world/stand_ins.hpp",

@@ -11,7 +11,7 @@
 #include "report/choice/robustness.hpp"
 #include "report/text/traffic_words.hpp"
 #include "scenario/unread_clock_step.hpp"
-#include "scenario/unused_redial.hpp"
+#include "scenario/unused_keys.hpp"
 #include "sweep/axes.hpp"
 #include "tune/output/views.hpp"
 #include "tune/request/prepared.hpp"

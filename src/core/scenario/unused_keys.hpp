@@ -1,4 +1,4 @@
-// The keys redial_* of "tcp" are accepted in any scenario, but only some senders dial again.
+// Remarks on keys of connections that any scenario accepts, although only some can use them.
 #pragma once
 
 #include <algorithm>
@@ -40,6 +40,15 @@ inline std::string unused_redial(const Scenario& scenario) {
   if (is_swept("redial_after") || (has_quorum && is_swept("redial_least_age"))) return "";
   const bool lacks = world::any_link_rule(model, is_idle) || !world::any_link_rule(model, has_key);
   return lacks ? start + R"(without redial_after in the same "tcp".)" : "";
+}
+
+/// The same on the key `questions`.
+inline std::string unused_questions(const Scenario& scenario) {
+  const bool has_key =
+      scenario.push.questions.value_or(protocol::Questions::none) != protocol::Questions::none;
+  return has_key && !world::has_tcp(scenario.world)
+             ? "Over UDP, the key questions loses no question. The protocol pull does."
+             : "";
 }
 
 }  // namespace flatline::scenario
