@@ -6,11 +6,15 @@
 #include <cmath>
 #include <set>
 
+#include "base/time_units.hpp"
+#include "flatline/base/holds.hpp"
+#include "flatline/qos/scaled.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/run.hpp"
 #include "rare/doubts.hpp"
 #include "rare/group_estimate.hpp"
+#include "rare/model_queries.hpp"
 #include "rare/subset.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "rare/unforced.hpp"
@@ -183,6 +187,43 @@ class WorldEstimate {
   double last_work_ = *work_ + task_.most_work;
 };
 
+// Whether the monitors of a node are alike, and share nothing that could make them err together.
+bool are_monitors_independent(const Scenario& steady) {
+  const world::Model& model = steady.world;
+  const protocol::PushSettings& push = steady.push;
+  const auto is_watched = [&](NodeId node) { return holds(push.from, node); };
+  return list_of(model.faults).empty() && model.links.empty() && !model.zones &&
+         model.clocks.empty() && !model.default_link.queue && !has_bursts(model.default_link) &&
+         push.jitter_of == protocol::JitterOf::none && !push.asks && push.hearers.empty() &&
+         std::ranges::none_of(push.to, is_watched);
+}
+
+// Two such monitors stand for all, if nobody reads how often they agree. Empty if that does not
+// hold, or if the false alarms are so frequent that they overlap.
+std::optional<std::vector<VouchedRate>> estimate_by_two_monitors(
+    Scenario steady, const std::vector<JudgedSetting>& settings, Task task) {
+  constexpr double kIntervalsApart = 1000;
+  const double times = static_cast<double>(steady.push.to.size()) / 2;
+  if (times <= 1 || task.goals.empty() || !are_monitors_independent(steady)) return std::nullopt;
+  const std::vector<sim::JudgedRow> rows = sim::rows_of(settings, true);
+  for (const auto& [setting, state, row] : rows) {
+    if (state == State::first) task.goals[row].limit /= times;
+    if ((state == State::majority || state == State::all) && task.goals[row].is_read)
+      return std::nullopt;
+  }
+  steady.push.to.resize(2);
+  task.down_to /= times;
+  auto rates = WorldEstimate(steady, classes_of(steady), settings, task).run();
+  for (const auto& [setting, state, row] : rows) {
+    if (!rates || state != State::first) continue;
+    qos::Estimate& monthly = (*rates)[row].rate.monthly;
+    monthly = qos::times(monthly, times);
+    if (monthly.mean > units::kSecondsPerMonth / steady.push.interval.seconds() / kIntervalsApart)
+      return std::nullopt;
+  }
+  return rates;
+}
+
 }  // namespace
 
 bool is_tight(const qos::Estimate& monthly, double down_to) {
@@ -199,6 +240,7 @@ std::optional<std::vector<VouchedRate>> estimate_with_doubts(
   if (classes.empty() || settings.empty() || !doubt.empty())
     return std::vector<VouchedRate>(
         sim::rows_of(settings, sim::has_several_monitors(steady.push)).size(), {{}, doubt});
+  if (auto rates = estimate_by_two_monitors(steady, settings, task)) return rates;
   return WorldEstimate(steady, classes, settings, task).run();
 }
 

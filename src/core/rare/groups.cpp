@@ -199,6 +199,25 @@ std::vector<double> frequent_alarms(Scenario steady, const std::vector<JudgedSet
   return out;
 }
 
+// How often in a month a message of one link takes longer than this.
+double monthly_later_than(const Scenario& scenario, Duration late) {
+  double share = 0;
+  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
+    if (rule.delay)
+      share = std::max(share, Tails(random::compile(*rule.delay).value()).above(late).share);
+  });
+  return share * units::kSecondsPerMonth / scenario.push.interval.seconds();
+}
+
+// Steering aims at a wait only with delays, and with pauses that are shorter than the interval.
+// Where neither can fail a check, settings with other waits can share the episodes.
+Wait steered_wait(const Scenario& scenario, const JudgedSetting& judged, double negligible) {
+  Wait wait = wait_of(scenario.push, judged);
+  if (wait.needs_runs && wait.length >= scenario.push.interval && !scenario.world.zones)
+    wait.needs_runs = monthly_later_than(scenario, wait.length / 2) > negligible;
+  return wait;
+}
+
 // On a link that keeps the order, one very late heartbeat holds up many others, and they arrive at
 // once. If they fill much of a detector's window, false alarms follow for as long as it remembers.
 bool remembers_late_heartbeats(const Scenario& scenario, const JudgedSetting& judged,
@@ -210,14 +229,9 @@ bool remembers_late_heartbeats(const Scenario& scenario, const JudgedSetting& ju
   if (samples == 0) return false;
   const double interval_s = scenario.push.interval.seconds();
   const Duration late = time_of(static_cast<double>(samples) / kPartOfWindow * interval_s);
-  bool keeps_order = has_tcp(scenario.world);
-  double share = 0;
-  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
-    keeps_order = keeps_order || rule.order == world::Order::fifo;
-    if (rule.delay)
-      share = std::max(share, Tails(random::compile(*rule.delay).value()).above(late).share);
-  });
-  return keeps_order && share * units::kSecondsPerMonth / interval_s > negligible;
+  const auto is_fifo = [](const world::LinkRule& rule) { return rule.order == world::Order::fifo; };
+  return (has_tcp(scenario.world) || any_link_rule(scenario.world, is_fifo)) &&
+         monthly_later_than(scenario, late) > negligible;
 }
 
 }  // namespace
@@ -308,7 +322,7 @@ Grouping::Grouping(const Scenario& steady, const std::vector<JudgedSetting>& set
                            !sim::needs_events(steady) && !steady.push.asks && !judged.guard &&
                            judged.trust_after <= 1 && can_forget(steady, judged);
     needs_.push_back({lead_s, std::max(memory, of_backoff), patience[s],
-                      wait_of(steady.push, judged), alarms_per_s[s], may_share,
+                      steered_wait(steady, judged, negligible), alarms_per_s[s], may_share,
                       std::max(may_share ? memory / kEpisodesOfSharedPast : memory, of_backoff)});
   }
 }
