@@ -46,6 +46,16 @@ class Questions(program.ProgramTest):
         self.assertEqual(marks(CUT), 6 * (9 + 9))
         self.assertEqual(marks({"partition": {**CUT["partition"], "a": "observer/0"}}), 6 * 10)
 
+    def test_a_timeline_blames_the_cut_for_all_marks(self):
+        fault = {"partition": {"a": "member/0", "b": "member/1", "at": "1m", "length": "20s"}}
+        done = self.succeed("timeline", "akka", "--set", "nodes=3", "--set", "monitored-by-nr-of-members=2", "--set",
+                            "duration=3m", "--set", "/faults=" + json.dumps([fault]), "--format", "table")
+        self.assertRegex(done.out, r"(?s)member/1\s+false suspicions +2\n.*rest of the run\s+false suspicions +none")
+
+    def test_questions_over_udp_get_a_remark(self):
+        scenario = {**world("mutual", 0.1), "link": {"loss": 0.1}}
+        self.assertIn("loses no question", self.succeed("validate", self.write("s.json", scenario)).err)
+
     @slow
     def test_the_estimate_overlaps_the_count(self):
         for questions in "from_monitors", "mutual":

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Episodes that share a past with faults give the rates of long counts."""
+"""Episodes that share a past with faults, or that several waits share, give the rates of long counts."""
 
 import json
 import statistics
@@ -56,6 +56,21 @@ class SharedPast(program.ProgramTest):
     def test_long_pauses_and_cuts(self):
         for name in "long pauses", "cuts of tcp":
             self.compare(name, 8)
+
+    @slow
+    def test_waits_of_pings_share_their_episodes(self):
+        self.write("s.json", {
+            "nodes": {"node": 4, "monitor": 1}, "link": {"delay": "5ms..15ms", "transport": "tcp", "loss": 0.05},
+            "faults": [pauses("node", {"lognormal": {"median": "1s", "sigma": 0.8}})],
+            "watch": {"pull": {"from": "monitor", "to": "node", "interval": "1s", "timeout": "1s", "fall": 3}},
+            "sweep": {"timeout": ["1s", "2s", "4s", "6s"]}})
+        counts, estimates = (
+            json.loads(self.succeed("sweep", "s.json", "--set", f"duration={duration}", "--down-to", down_to,
+                                    "--out", duration, "--format", "json", "-q", "-j1").out)
+            for duration, down_to in (("60d", "none"), ("1m", "1/year")))
+        for count, estimate in zip(counts, estimates):  # Tolerance: the 95 % intervals overlap.
+            self.assertLess(max(count[RATE + "_lo"], estimate[RATE + "_lo"]),
+                            min(count[RATE + "_hi"], estimate[RATE + "_hi"]))
 
     @exhaustive
     def test_all_worlds(self):
