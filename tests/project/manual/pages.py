@@ -99,9 +99,8 @@ class Runner:
 
     def __init__(self, flatline, folder):
         self.folder = Path(folder, "reader")
-        (self.folder / "tests").mkdir(parents=True)
+        self.folder.mkdir()
         (self.folder / "scenarios").symlink_to(SOURCE / "scenarios")
-        (self.folder / "tests/data").symlink_to(SOURCE / "tests/data")
         programs = Path(folder, "programs")
         programs.mkdir()
         (programs / "flatline").symlink_to(Path(flatline).resolve())
