@@ -110,7 +110,7 @@ def redis_sentinel(reader):
     yield f"5000 takes {usual['5000'][0]} s: less than 8", usual["5000"][0] < 7
 
 
-def first_answer(reader):
+def known_product(reader):
     answer = reader.data("--survives azure-maintenance")
     yield f"it keeps {answer['setting']}", answer["setting"]["sessionTimeout"] == "30000"
     yield f"that survives {answer['survives_s']} s: more than the 10 s of the maintenance", answer["survives_s"] > 10
@@ -184,6 +184,6 @@ def ci(reader):
 
 
 CLAIMS = {"RESULTS": results_page, "RECORDING": recording, "kubernetes": kubernetes, "cassandra": cassandra,
-          "consul": consul, "elections": elections, "redis-sentinel": redis_sentinel, "first-answer": first_answer,
+          "consul": consul, "elections": elections, "redis-sentinel": redis_sentinel, "known-product": known_product,
           "alarms": flapping, "who-watches": who_watches, "research": research, "ci": ci,
           "your-own-cluster": own_cluster}
