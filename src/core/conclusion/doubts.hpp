@@ -26,7 +26,7 @@ struct Effort {
   Findings* findings = nullptr;  ///< Caches the further simulations. May be null.
   /// The work after which the estimate of a further simulation is given up.
   double rerun_ns = 1.5e10;
-  /// Otherwise a rate that lies close to its limit stays undecided, which saves most of the work.
+  /// If false, a rate that lies close to its limit stays undecided, which saves most of the work.
   bool decides_close_rates = true;
   double* budget_ns =
       nullptr;  ///< What the remarks have left. Each rerun draws on it. May be null.
@@ -36,8 +36,8 @@ struct Effort {
 /// is not known yet, so a setting from the middle of the plan stands in for it.
 struct PlannedConclusion {
   double choice = 0;   ///< Its headroom, its groups and its incidents.
-  double curves = 0;   ///< With the values that are not listed.
-  double margins = 0;  ///< With the faint line.
+  double curves = 0;   ///< Its curves, and the values that are not listed.
+  double margins = 0;  ///< Its margins, and the faint line of its headroom.
 
   [[nodiscard]] double all() const { return choice + curves + margins; }
 };

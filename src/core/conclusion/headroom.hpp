@@ -65,7 +65,7 @@ void describe_stresses(const std::vector<sweep::World>& worlds, const Judging& j
 HeadroomChoice choose_with_headroom(const Contest& contest, double asked, const Judging& judging,
                                     const Effort& effort);
 
-/// The best setting that has this headroom, if any, and those that have shown it on the way.
+/// The settings that are found to have this headroom. The search ends once the best is known.
 Contest::Numbers those_with_headroom(const Contest& contest, double factor, const Judging& judging,
                                      const Effort& effort);
 

@@ -154,7 +154,8 @@ struct CompressedFault {
 
 // Empty if the occurrences are too frequent to be told apart.
 std::optional<CompressedFault> compress_gaps(sweep::World& world, double detection_s) {
-  constexpr double kRestInWaits = 6, kLongestInWaits = 10, kSpareIntervals = 2, kShorter = 1.25;
+  constexpr double kRestInWaits = 6, kLongestInWaits = 10, kShorter = 1.25;
+  constexpr std::int64_t kSpareIntervals = 2;
   scenario::Scenario& scenario = world.scenario;
   CompressedFault out{worsenings_of(scenario).front()};
   if (!out.kind.silence) return std::nullopt;
@@ -163,13 +164,16 @@ std::optional<CompressedFault> compress_gaps(sweep::World& world, double detecti
   out.cycle_s = 1 / (out.kind.monthly * report::kOnceAMonth) + (fault.at ? 0 : whole_s);
   const sim::JudgedSetting& judged = world.cells.front().judged;
   const Duration interval = scenario.push.interval;
-  // A much shorter cut or pause than the wait gives up no node. TCP can make it twice as long.
+  // A cut or pause much shorter than a fixed timeout gives up no node, although TCP can double the
+  // silence. Other detectors have no such bound.
   const bool is_plain =
-      fault.kind == world::FaultKind::stall || fault.kind == world::FaultKind::partition;
-  const double least_s = !is_plain || scenario.world.reconnect
-                             ? 0
-                             : (detection_s - kSpareIntervals * interval.seconds()) /
-                                   (has_tcp(scenario.world) ? 2 * kShorter : kShorter);
+      (fault.kind == world::FaultKind::stall || fault.kind == world::FaultKind::partition) &&
+      judged.info->name == "fixed_timeout" && !scenario.push.asks && !scenario.world.reconnect;
+  const double least_s =
+      is_plain
+          ? (std::get<Duration>(*judged.setting.front()) - interval * kSpareIntervals).seconds() /
+                (has_tcp(scenario.world) ? 2 * kShorter : kShorter)
+          : 0;
   out.share = narrow_lengths(fault, least_s, kLongestInWaits * detection_s);
   const double length_s = fault.length != nullptr ? sim::DurationStatistics(*fault.length).mean_s()
                                                   : fault.set_length->seconds();

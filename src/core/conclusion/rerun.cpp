@@ -29,7 +29,7 @@ namespace {
 constexpr double kMostRerunNs = 6e10;
 // So many heartbeats give the detection time of a detector without memory.
 constexpr double kHeartbeatsForTimes = 1e5;
-// So many times the planned work shows a rate that is clearly below its limit.
+// Twice the planned work shows a rate that is clearly below its limit.
 constexpr double kPlansForClearRates = 2;
 
 // Where rates are estimated, the ordinary run only has to give the detection time.

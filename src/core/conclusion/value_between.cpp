@@ -122,7 +122,7 @@ std::vector<Prospect> prospects_in(const report::Conclusion& c, double most) {
   return out;
 }
 
-// A value of a prospect, with its setting under each condition and with that of a little less.
+// A value of a prospect, with its setting under each condition and that of a slightly lower value.
 struct Candidate {
   const Prospect* prospect = nullptr;
   double value = 0, time_s = 0;
@@ -130,7 +130,7 @@ struct Candidate {
 };
 
 // The candidates that share their simulations, whatever their detectors.
-struct Party {
+struct CandidateBatch {
   std::vector<sweep::World> worlds;  // one for each condition
   std::vector<Candidate> candidates;
 };
@@ -148,37 +148,39 @@ RowsOfCells proved_rows(sweep::World world, const Judging& judging, const Effort
   return std::move(found->cells);
 }
 
-// Keeps the candidates that surely meet the targets under each condition, also with a little less.
-void keep_proved(Party& party, const Judging& judging, const Effort& effort) {
-  for (std::size_t w = 0; w < party.worlds.size() && !party.candidates.empty(); ++w) {
-    sweep::World world = party.worlds[w];
+// Keeps the candidates that surely meet the targets under each condition, also with a slightly
+// lower value.
+void keep_proved(CandidateBatch& batch, const Judging& judging, const Effort& effort) {
+  for (std::size_t w = 0; w < batch.worlds.size() && !batch.candidates.empty(); ++w) {
+    sweep::World world = batch.worlds[w];
     world.cells.clear();
-    for (const Candidate& one : party.candidates)
+    for (const Candidate& one : batch.candidates)
       world.cells.insert(world.cells.end(), {one.cells[w], one.lower_cells[w]});
     const RowsOfCells rows = proved_rows(std::move(world), judging, effort);
     std::vector<Candidate> proved;
-    for (std::size_t i = 0; i < party.candidates.size(); ++i) {
-      if (!rows[2 * i].empty() && !rows[2 * i + 1].empty()) proved.push_back(party.candidates[i]);
+    for (std::size_t i = 0; i < batch.candidates.size(); ++i) {
+      if (!rows[2 * i].empty() && !rows[2 * i + 1].empty()) proved.push_back(batch.candidates[i]);
     }
-    party.candidates = std::move(proved);
+    batch.candidates = std::move(proved);
   }
 }
 
-void keep_with_headroom(Party& party, double factor, const Judging& judging, const Effort& effort) {
+void keep_with_headroom(CandidateBatch& batch, double factor, const Judging& judging,
+                        const Effort& effort) {
   const auto worlds_of = [&](const Contest::Numbers& some) {
-    std::vector<sweep::World> worlds = party.worlds;
+    std::vector<sweep::World> worlds = batch.worlds;
     for (std::size_t w = 0; w < worlds.size(); ++w) {
       worlds[w].cells.clear();
-      for (const std::size_t s : some) worlds[w].cells.push_back(party.candidates[s].cells[w]);
+      for (const std::size_t s : some) worlds[w].cells.push_back(batch.candidates[s].cells[w]);
     }
     return worlds;
   };
-  const Contest contest{std::vector<Contest::Setting>(party.candidates.size()), worlds_of,
+  const Contest contest{std::vector<Contest::Setting>(batch.candidates.size()), worlds_of,
                         std::identity()};
   std::vector<Candidate> holding;
   for (const std::size_t s : those_with_headroom(contest, factor, judging, effort))
-    holding.push_back(party.candidates[s]);
-  party.candidates = std::move(holding);
+    holding.push_back(batch.candidates[s]);
+  batch.candidates = std::move(holding);
 }
 
 // A rerun omits one-off faults, so only a lower listed value shows that a value outlasts them.
@@ -239,22 +241,22 @@ class ValueSearch {
     keep_finalists(prospects, prefer, rival);
     std::erase_if(prospects, [](const Prospect& one) { return one.values.empty(); });
     prospects.resize(std::min(prospects.size(), kMostTried));
-    std::vector<Party> parties;
-    for (const Prospect& one : prospects) add_candidates(one, headroom ? 18 : 6, parties);
+    std::vector<CandidateBatch> batches;
+    for (const Prospect& one : prospects) add_candidates(one, headroom ? 18 : 6, batches);
     std::optional<Candidate> best;
-    for (Party& party : parties) {
-      std::erase_if(party.candidates, [&](const Candidate& one) {
+    for (CandidateBatch& batch : batches) {
+      std::erase_if(batch.candidates, [&](const Candidate& one) {
         return best && one.time_s >= kFaster * best->time_s;
       });
-      std::ranges::stable_sort(party.candidates, {}, &Candidate::time_s);
+      std::ranges::stable_sort(batch.candidates, {}, &Candidate::time_s);
       const auto has_groups = [](const auto& world) {
         return !unlike_groups(world.scenario).empty();
       };
       // Most candidates fail in a worse world, and the others are quickly proved in their own.
-      if (!party.candidates.empty() && (headroom || std::ranges::any_of(party.worlds, has_groups)))
-        keep_with_headroom(party, headroom.value_or(1), judging_, effort_);
-      keep_proved(party, judging_, effort_);
-      if (!party.candidates.empty()) best = party.candidates.front();
+      if (!batch.candidates.empty() && (headroom || std::ranges::any_of(batch.worlds, has_groups)))
+        keep_with_headroom(batch, headroom.value_or(1), judging_, effort_);
+      keep_proved(batch, judging_, effort_);
+      if (!batch.candidates.empty()) best = batch.candidates.front();
     }
     if (!best) return std::nullopt;
     return named(*best->prospect->lines.front(), best->value, best->time_s,
@@ -336,10 +338,11 @@ class ValueSearch {
       places.at(one).first->values.push_back(places.at(one).second);
   }
 
-  // Adds the first values of a prospect, and so many `others`, to the party of its worlds.
-  void add_candidates(const Prospect& prospect, std::size_t others, std::vector<Party>& parties) {
+  // Adds the first values of a prospect, and so many `others`, to the batch of its worlds.
+  void add_candidates(const Prospect& prospect, std::size_t others,
+                      std::vector<CandidateBatch>& batches) {
     constexpr std::size_t kNearest = 6;
-    Party own;
+    CandidateBatch own;
     const std::vector<std::size_t> spread = evenly(prospect.values.size(), others);
     const sweep::ParameterColumn column =
         parameters_of(plan_)[prospect.lines.front()->dial.value()];
@@ -366,10 +369,10 @@ class ValueSearch {
       own.worlds.push_back(dial->world());
     }
     const auto first_cell = &sweep::World::first_cell;
-    const auto same = std::ranges::find_if(parties, [&](const Party& one) {
+    const auto same = std::ranges::find_if(batches, [&](const CandidateBatch& one) {
       return std::ranges::equal(one.worlds, own.worlds, {}, first_cell, first_cell);
     });
-    if (same == parties.end()) return parties.push_back(std::move(own));
+    if (same == batches.end()) return batches.push_back(std::move(own));
     same->candidates.insert(same->candidates.end(), own.candidates.begin(), own.candidates.end());
   }
 

@@ -65,8 +65,8 @@ void FaultProposal::begin_episode() {
   }
 }
 
-// An occurrence is moved so far ahead that its gap has ended within the renewal, also if TCP waits
-// as long again. Its place in a long window does not matter.
+// A late occurrence is moved earlier, so that its gap ends within the renewal even if TCP waits as
+// long again. Its place in a long window does not matter. The rare longer ones are cut short.
 void FaultProposal::add_renewal(std::size_t fault) {
   const Span span{episodes_->renewal_begin(episode_), span_.from - episodes_->interval * 2};
   const world::OnWake on_wake = sources_->faults[fault].forced->recurrence.process.on_wake;

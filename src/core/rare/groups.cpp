@@ -34,9 +34,6 @@ constexpr double kHeartbeatsOfRun = 2e5, kMostAlarmsOfRun = 1.5e6, kMostFaultsOf
 // In episodes. Longer runs share the cost of setting up, and shorter ones give more samples for the
 // variance.
 constexpr double kShortestRun = 4, kLongestRun = 125;
-// So many episodes renew a shared past. A rare false alarm of phi can rest on a rare window, and
-// the fewest episodes of a group then still meet 200 windows that have no gap in common.
-constexpr double kEpisodesOfSharedPast = 16;
 
 // A length that only one sample in 10,000 exceeds, in seconds.
 double longest_s(const random::Distribution& distribution) {
@@ -209,8 +206,8 @@ double monthly_later_than(const Scenario& scenario, Duration late) {
   return share * units::kSecondsPerMonth / scenario.push.interval.seconds();
 }
 
-// Steering aims at a wait only with delays, and with pauses that are shorter than the interval.
-// Where neither can fail a check, settings with other waits can share the episodes.
+// Steering needs to know the wait only to force late replies, and pauses that are shorter than the
+// interval. Where neither can fail a check, settings with different waits can share the episodes.
 Wait steered_wait(const Scenario& scenario, const JudgedSetting& judged, double negligible) {
   Wait wait = wait_of(scenario.push, judged);
   if (wait.needs_runs && wait.length >= scenario.push.interval && !scenario.world.zones)

@@ -1,5 +1,5 @@
-// A shared past is right if its faults do not depend on those of the episode. It pays if no rare
-// past carries the rate, because a run meets few pasts and cannot force one.
+// A shared past is right only if its faults do not depend on those of the episode. A run meets few
+// pasts and cannot force one, so the false alarms must not come from rare pasts either.
 #include "rare/shared_past.hpp"
 
 #include <algorithm>
@@ -16,13 +16,16 @@
 namespace flatline::rare {
 namespace {
 
-// A window without a long gap can have a far shorter wait. With so many gaps in the mean, one
-// window in seven has none.
+// A window without a long gap can have a far shorter wait. If a window has 2 such gaps on average,
+// one window in seven has none.
 constexpr double kMostLongGaps = 2;
-// Heartbeats that were held up arrive at once, and stay in the window longer than the gap before
-// them. So many false alarms may follow if they are a third of it, or three quarters for a patient
-// setting. Over TCP that takes a fault of half that length.
-constexpr double kAlarmsOfBunch = 100, kPartOfWindow = 1. / 6, kPartIfPatient = 3. / 8;
+// The share of windows that may hold a fault which does not fit into a renewal, and is cut short.
+constexpr double kMostCutShort = 0.01;
+// Heartbeats that a fault has held up arrive at once. When the long gap before them has left the
+// window, they shorten the wait, and may cause 100 false alarms. For that, they have to fill a
+// third of the window, or three quarters for a patient setting. TCP can double the length of a
+// fault, so the constants are half of those shares.
+constexpr double kAlarmsOfBacklog = 100, kPartOfWindow = 1. / 6, kPartIfPatient = 3. / 8;
 
 bool is_poisson(const world::FaultIn<const world::Faults>& fault) {
   const bool is_known =
@@ -44,10 +47,11 @@ bool may_share_past(const scenario::Scenario& steady, double memory_s, bool is_p
       !has_no_memory(model.default_link) || !std::ranges::all_of(model.links, has_no_memory))
     return false;
   const Duration harmful = time_of(memory_s * (is_patient ? kPartIfPatient : kPartOfWindow));
-  double long_gaps = 0, bunches = 0;  // in a second
+  double long_gaps = 0, cut_short = 0, backlogs = 0;  // in a second
   const auto add = [&](Duration between, bool holds_up, const auto& share_above) {
     long_gaps += share_above(steady.push.interval) / between.seconds();
-    if (holds_up) bunches += share_above(harmful) / between.seconds();
+    cut_short += share_above(time_of(memory_s / kEpisodesOfSharedPast / 2)) / between.seconds();
+    if (holds_up) backlogs += share_above(harmful) / between.seconds();
   };
   const auto share_in = [](const random::Distribution& length) {
     return [tails = Tails(random::compile(length).value())](Duration least) {
@@ -69,8 +73,8 @@ bool may_share_past(const scenario::Scenario& steady, double memory_s, bool is_p
     add(bursts.good_mean, has_tcp(model),
         [&](Duration least) { return plain_exp(-least.seconds() / bursts.bad_mean.seconds()); });
   });
-  return long_gaps * memory_s <= kMostLongGaps &&
-         bunches * units::kSecondsPerMonth * kAlarmsOfBunch <= negligible;
+  return long_gaps * memory_s <= kMostLongGaps && cut_short * memory_s <= kMostCutShort &&
+         backlogs * units::kSecondsPerMonth * kAlarmsOfBacklog <= negligible;
 }
 
 }  // namespace flatline::rare

@@ -11,5 +11,8 @@ bool may_share_past(const scenario::Scenario& steady, double memory_s, bool is_p
                     double negligible);
 
 inline constexpr std::int64_t kIntervalsOfPatient = 8;
+/// The episodes that renew a shared past. A rare false alarm of phi can rest on a rare window, and
+/// the fewest episodes of a group then still meet 200 windows that have no gap in common.
+inline constexpr double kEpisodesOfSharedPast = 16;
 
 }  // namespace flatline::rare

@@ -27,6 +27,7 @@ WORLDS = {"long pauses": ({"loss": 0.002}, [pauses("node", "5s..30s")], "phi_nor
           "cuts of tcp, normal": ({"transport": "tcp"}, [cuts("30m")], "phi_normal", [8, 16]),
           "pauses of the monitor": ({"loss": 0.01}, [pauses("monitor", "2s..20s")], "phi_normal", [8, 16]),
           "bursts": ({"loss": BURSTS}, [pauses("node", "1s..4s")], "phi_exponential", [1.5, 3]),
+          "pauses that fit no renewal": ({"loss": 0.05}, [pauses("node", "5m..10m")], "phi_exponential", [1]),
           "pauses at set times": ({}, [pauses("node", "5s", at="30s", every="20m")], "phi_normal", [8])}
 
 
@@ -54,7 +55,7 @@ class SharedPast(program.ProgramTest):
 
     @slow
     def test_long_pauses_and_cuts(self):
-        for name in "long pauses", "cuts of tcp":
+        for name in "long pauses", "cuts of tcp", "pauses that fit no renewal":
             self.compare(name, 8)
 
     @slow

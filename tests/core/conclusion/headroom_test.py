@@ -92,6 +92,20 @@ class Headroom(Deciding):
                **({"mean_time_between": every} if "at" not in changes else {"at": changes.pop("at"), "every": every})}
         return self.ask(world(**{**GRID, "sweep": None, **changes}, faults=[{"partition": cut}])).json["incidents"]
 
+    def test_a_cut_that_only_swallows_a_ping_makes_an_incident(self):
+        pull = {"pull": {"from": "boss", "to": "db", "next": "on_grid", "interval": "5s", "timeout": "20s", "fall": 1}}
+        found = self.incidents("6s..30s", every="10d", nodes={"db": 20, "boss": 1}, watch=pull, detectors=None)
+        self.assertAlmostEqual(found["per_month"], 3, delta=0.3)
+
+    def test_a_hold_after_a_pause_between_two_heartbeats_delays_detection(self):
+        self.write("s.json", world(
+            watch={"push": {**PUSH["push"], "interval": "5s"}}, sweep=None, duration="3d",
+            faults=[{"stall": {"nodes": "boss", "mean_time_between": "20m", "length": "1s..2s"}}],
+            detectors=[timeout("12s", guard={"pause": "500ms", "hold": "60s"})]))
+        event, stream = (self.succeed("run", "s.json", "--engine", engine, "--out", engine, "--format", "csv").out
+                         for engine in ("event", "stream"))
+        self.assertEqual(event, stream)
+
     @slow
     def test_an_incident_weighs_each_group(self):
         # UDP is back within 13 s. TCP backs off, so only its ten nodes can exceed the timeout.

@@ -115,8 +115,9 @@ bool Judge::mark_by_bounds(const Curve& curve, std::size_t n) const {
 bool Judge::mark_steps(const Curve& curve, std::size_t n) const {
   JudgeScratch& room = *room_;
   // A hold begins with a stall. Unless one is going on, a guard does nothing before the next.
-  const SimInstant begin{room.at[0].ns};
-  const bool may_hold = curve.guarded && (!plain_clock_ || defer(curve.rows[0], begin) != begin);
+  const auto is_held = [&](LocalInstant t) { return defer(curve.rows[0], {t.ns}).ns != t.ns; };
+  const bool may_hold =
+      curve.guarded && (!plain_clock_ || is_held(room.at[0]) || is_held(room.at[1]));
   if (!room.has_all(curve.line) && !may_hold && mark_by_bounds(curve, n)) return true;
   room.write_all(curve.line);
   if (may_hold) {
