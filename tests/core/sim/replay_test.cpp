@@ -64,7 +64,9 @@ void check_same(const qos::RowBatch& a, const qos::RowBatch& b) {
 
 TEST_CASE("replaying a recorded pair gives the tallies of the simulation", "[slow]") {
   for (std::uint64_t seed = 1; seed <= kReplayedWorlds; ++seed) {
-    const auto scenario = world_to_record(seed);
+    auto scenario = world_to_record(seed);
+    scenario.push.phase =
+        protocol::Phase::synchronised;  // Otherwise a session's ticks have random phases.
     const auto settings = settings_of(scenario);
     const Duration warm_up = scenario.push.interval * 20;
     const PreparedWorld world(scenario, warm_up);
