@@ -34,9 +34,9 @@ std::vector<sweep::WantedRate> wanted_rates(const TrialOptions& options, bool is
   const Precision of_limit = options.is_patient                        ? Precision::side_at_length
                              : is_brief || needs_only_verdict(options) ? Precision::side
                                                                        : Precision::tight_if_cheap;
-  std::vector<sweep::WantedRate> out{
-      {options.state_of_rates(), is_brief ? Precision::rough : Precision::tight, 0,
-       !options.is_of_product || is_coupled}};
+  std::vector<sweep::WantedRate> out{{options.state_of_rates(),
+                                      is_brief ? Precision::rough : Precision::tight, 0,
+                                      !options.is_of_product || is_coupled}};
   for (const scenario::Target& target : *options.targets) {
     if (!target.is_rate()) continue;
     const double limit = target.most * monthly_per(target, static_cast<std::size_t>(options.nodes));
