@@ -52,6 +52,16 @@ def real(record):
     return record["counts"][PRODUCTS[record["program"]][1]]
 
 
+def counted(flatline, product, settings, state):
+    """The false alarms of a state in a run of the product."""
+    options = [f"--set={key}={value if isinstance(value, str) else json.dumps(value)}"
+               for key, value in settings.items()]
+    with tempfile.TemporaryDirectory() as out:
+        done = subprocess.run([flatline, "run", product, *options, "--out", out + "/r", "--format", "json", "-q",
+                               "-j1"], capture_output=True, text=True, check=True)
+    return next(row["mistakes"] for row in json.loads(done.stdout) if row["state"] == state)
+
+
 def expected(flatline, record):
     """The count that the simulation has in the time of the trial."""
     program = record["program"]
@@ -61,16 +71,15 @@ def expected(flatline, record):
     settings |= {"duration": "20m", "replications": 3 * hours}
     settings |= {"sentinel-alone": {"quorum": SENTINELS}, "zookeeper": {"nodes": 1}, "bird": {"nodes": 1},
                  "etcd": {"heartbeat-interval": settings.get("election-timeout", 0) // 10}}.get(program, {})
-    options = [f"--set={key}={value if isinstance(value, str) else json.dumps(value)}"
-               for key, value in settings.items()]
-    with tempfile.TemporaryDirectory() as out:
-        done = subprocess.run([flatline, "run", product, *options, "--out", out + "/r", "--format", "json", "-q",
-                               "-j1"], capture_output=True, text=True, check=True)
-    alarms = next(row["mistakes"] for row in json.loads(done.stdout) if row["state"] == state)
+    alarms = counted(flatline, product, settings, state)
     return alarms / (SENTINELS if program == "sentinel-alone" else 1) * record["cluster_seconds"] / 3600 / hours
 
 
-def agrees(record, count):
-    """Tolerance: the count is within a factor of 1.5, or within two standard deviations of independent events."""
-    low, high = sorted((real(record), count))
+def are_near(one, other):
+    """Tolerance: two counts are within a factor of 1.5, or within two standard deviations of independent events."""
+    low, high = sorted((one, other))
     return high <= 1.5 * low or math.sqrt(high + 3 / 8) - math.sqrt(low + 3 / 8) <= 1
+
+
+def agrees(record, count):
+    return are_near(real(record), count)

@@ -3,9 +3,8 @@
 import gzip
 import json
 import math
-import subprocess
-import tempfile
 
+from cut_links import are_near, counted
 from program import DATA
 
 
@@ -26,16 +25,8 @@ def expected(flatline, record, pair_hours=300):
                 "duration": f"{round(3600 * record['hours'])}s", "warm_up": "45s", "replications": runs}
     if is_cluster:
         settings["monitored-by-nr-of-members"] = nodes - 1
-    options = [f"--set={key}={value if isinstance(value, str) else json.dumps(value)}"
-               for key, value in settings.items()]
-    with tempfile.TemporaryDirectory() as out:
-        done = subprocess.run([flatline, "run", record["product"], *options, "--out", out + "/r", "--format", "json",
-                               "-q", "-j1"], capture_output=True, text=True, check=True)
-    marks = next(row["mistakes"] for row in json.loads(done.stdout) if row["state"] == "suspected")
-    return marks * record["pairs"] / pairs / runs
+    return counted(flatline, record["product"], settings, "suspected") * record["pairs"] / pairs / runs
 
 
 def agrees(record, marks):
-    """Tolerance: the marks are within a factor of 1.5, or within two standard deviations of independent events."""
-    low, high = sorted((record["marks"], marks))
-    return high <= 1.5 * low or math.sqrt(high + 3 / 8) - math.sqrt(low + 3 / 8) <= 1
+    return are_near(record["marks"], marks)
