@@ -100,7 +100,7 @@ double side_budget_ns(const sweep::Plan& plan) {
 }  // namespace
 
 PlannedConclusion planned_conclusion(const sweep::Plan& plan, bool has_margins) {
-  // These factors are the usual ones in bench/tail.py.
+  // These factors are rough. bench/tail.py shows how far the forecast is off.
   constexpr double kProbesOfMargin = 1.5, kFailures = 4, kPasses = 2, kProbesOfValue = 3;
   constexpr double kCurvesInEstimates = 0.8, kIncidentsNs = 2e8;
   const sweep::World world = middle_setting(plan);

@@ -201,16 +201,17 @@ bool are_monitors_independent(const Scenario& steady) {
 // Two such monitors stand for all, if nobody reads how often they agree. Empty if that does not
 // hold, or if the false alarms are so frequent that they overlap.
 std::optional<std::vector<VouchedRate>> estimate_by_two_monitors(
-    Scenario steady, const std::vector<JudgedSetting>& settings, Task task) {
+    const Scenario& whole, const std::vector<JudgedSetting>& settings, Task task) {
   constexpr double kIntervalsApart = 1000;
-  const double times = static_cast<double>(steady.push.to.size()) / 2;
-  if (times <= 1 || task.goals.empty() || !are_monitors_independent(steady)) return std::nullopt;
+  const double times = static_cast<double>(whole.push.to.size()) / 2;
+  if (times <= 1 || task.goals.empty() || !are_monitors_independent(whole)) return std::nullopt;
   const std::vector<sim::JudgedRow> rows = sim::rows_of(settings, true);
   for (const auto& [setting, state, row] : rows) {
     if (state == State::first) task.goals[row].limit /= times;
     if ((state == State::majority || state == State::all) && task.goals[row].is_read)
       return std::nullopt;
   }
+  Scenario steady = whole;
   steady.push.to.resize(2);
   task.down_to /= times;
   auto rates = WorldEstimate(steady, classes_of(steady), settings, task).run();

@@ -39,12 +39,11 @@ bool is_poisson(const world::FaultIn<const world::Faults>& fault) {
 bool may_share_past(const scenario::Scenario& steady, double memory_s, bool is_patient,
                     double negligible) {
   const world::Model& model = steady.world;
-  const auto has_no_memory = [](const world::LinkRule& rule) {
-    return rule.correlation_time.value_or(Duration{}).ns == 0 &&
-           !(has_bursts(rule) && rule.loss->bursts->laws);
+  const auto has_memory = [](const world::LinkRule& rule) {
+    return rule.correlation_time.value_or(Duration{}).ns != 0 ||
+           (has_bursts(rule) && rule.loss->bursts->laws);
   };
-  if (!std::ranges::all_of(list_of(model.faults), is_poisson) ||
-      !has_no_memory(model.default_link) || !std::ranges::all_of(model.links, has_no_memory))
+  if (!std::ranges::all_of(list_of(model.faults), is_poisson) || any_link_rule(model, has_memory))
     return false;
   const Duration harmful = time_of(memory_s * (is_patient ? kPartIfPatient : kPartOfWindow));
   double long_gaps = 0, cut_short = 0, backlogs = 0;  // in a second

@@ -1,8 +1,6 @@
 // Chooses the columns of a table that name the sender and the receiver of each heartbeat.
 
 #include <algorithm>
-#include <map>
-#include <set>
 
 #include "flatline/base/text.hpp"
 #include "trace/table/cells.hpp"
