@@ -122,7 +122,8 @@ std::string watch_table(const Scoreboard& board, const WatchContext& context, st
   if (!summary.has_limit)
     sentences.emplace_back(
         "Add --at-most 1/month to learn when a setting can promise so few false alarms.");
-  for (const std::string& note : context.notes) sentences.push_back(harmless(capital(note)) + ".");
+  for (const std::string& note : context.notes)
+    sentences.push_back(harmless(capital(note)) + (note.ends_with('.') ? "" : "."));
   page.tables.push_back(table_of(board, summary));
   return report::plain_text(page, width);
 }

@@ -67,6 +67,22 @@ class Senders(FileTest):
                                                           for n in range(150) for a in NODES)])
             self.assertEqual(([one["name"] for one in found["senders"]], found["doubts"]), (NODES, []), heading)
 
+    def test_two_receivers_under_any_name(self):
+        draw = random.Random(5)
+        rows = sorted((10 * n + i + draw.random() / 10, f"a{i},{gateway}") for n in range(100) for i in range(3)
+                      for gateway in ("east", "west") if (i, gateway) != (1, "west") or not 50 < n < 60)
+        found = self.found(["time,device,gateway", *(f"{stamp(at)},{pair}" for at, pair in rows)])
+        self.assertEqual(self.silences(found), {"a1 -> west": [100]})
+
+    def test_a_mesh_of_numbered_nodes(self):
+        rows = [row.replace("db-3", "0").replace("db-", "") for row in self.mesh("{t},{a},{b},{n}")]
+        self.assertEqual(self.silences(self.found(["time,from,to,seq", *rows])), {"2 -> 0": [40]})
+
+    def test_hourly_rows_that_are_sorted_by_sender(self):
+        self.assertEqual(self.counts(["pump,time", *(f"{pump},{stamp(3600 * n, '%Y-%m-%d %H:%M')}"
+                                                     for pump in ("north", "south") for n in range(48))]),
+                         [(48, None)] * 2)
+
     def test_a_mesh_with_jitter(self):
         draw = random.Random(1)
         rows = sorted(f"{stamp(5 * n + draw.uniform(0, 4))},{a},{b}"
@@ -118,9 +134,17 @@ class Probes(FileTest):
                     self.assertIn("count as heartbeats (12). If these probes failed", self.said(lines))
                     self.assertEqual(list(self.silences(self.found(lines, "--rtt", "3:ms")).values()), [[65]])
 
+    def test_other_marks_and_other_columns(self):
+        for header, row, mark in [("time,value", "{t},{v}", "9999"), ("time,load_time", "{t},{v}", "-1"),
+                                  ("time,google,cloudflare", "{t},{w},{v}", "-1")]:
+            lines = [row.format(t=stamp(5 * n), w=8 + n * n % 5, v=mark if 40 <= n < 52 else 20 + n * n % 7)
+                     for n in range(150)]
+            self.assertIn(f'"{mark}" in place of a round trip count as heartbeats (12)', self.said([header, *lines]))
+
     def test_a_missing_measurement_is_no_failure(self):
-        self.assertEqual(self.found(["time,device,temperature", *(
-            f"{stamp(n)},a,{'NaN' if n == 9 else 20 + n * n % 7}" for n in range(60))])["doubts"], [])
+        for name, mark in ("temperature", "NaN"), ("level", ""), ("level", "0"):
+            self.assertEqual(self.found([f"time,device,{name}", *(
+                f"{stamp(n)},a,{mark if n == 9 else 20 + n * n % 7}" for n in range(60))])["doubts"], [])
 
     def test_the_status_decides_on_a_round_trip_of_zero(self):
         draw = random.Random(3)
@@ -131,6 +155,17 @@ class Probes(FileTest):
                     self.assertEqual(self.counts([f"Time,Host,{heading},RTT (ms)", *(
                         f"{stamp(2 * n)},gw," + (f"{bad},0.0" if 40 <= n < 45 else f"{good},{draw.choice(trips)}")
                         for n in range(150))]), [(145, 5)])
+
+    def test_a_coarse_clock_without_a_unit_or_without_failures(self):
+        draw = random.Random(6)
+        for heading, good, bad in [("status", "OK", "Timeout"), ("status", "up", "down"), ("success", "1", "0")]:
+            for trips in (("0", "0", "16", "31"), ("0.0",), ("0.0", "1.0")):
+                for lost in 0, 5:
+                    with self.subTest(good=good, trips=trips, lost=lost):
+                        (arrived, missing), = self.counts([f"time,host,{heading},rtt", *(
+                            f"{stamp(2 * n)},gw," + (f"{bad},0" if 40 <= n < 40 + lost else
+                                                     f"{good},{draw.choice(trips)}") for n in range(150))])
+                        self.assertEqual((arrived, missing or 0), (150 - lost, lost))
 
     def test_the_best_name_is_proposed_for_round_trips(self):
         draw = random.Random(4)
@@ -146,8 +181,20 @@ class Pings(FileTest):
         return f"64 bytes from 192.0.2.7: icmp_seq={n} ttl=57 time={time} ms"
 
     def test_a_negative_time(self):
-        self.assertEqual(self.counts([self.LINUX, *(self.reply(n, "-412.118" if n == 9 else "20.9")
-                                                    for n in range(1, 61))]), [(59, 1)])
+        for time in "-412.118", "4294555.178":
+            self.assertEqual(self.counts([self.LINUX, *(self.reply(n, time if n == 9 else "20.9")
+                                                        for n in range(1, 61))]), [(59, 1)])
+        self.assertEqual(self.counts([f"db : [{n}], 64 bytes, {-412 if n == 9 else 11.5} ms (12.0 avg, 0% loss)"
+                                      for n in range(60)]), [(59, 1)])
+        self.assertEqual(self.counts([self.LINUX, *(self.reply(n) + " rssi=-60" for n in range(1, 61))]), [(60, 0)])
+
+    def test_stamps_that_step_back_with_a_negative_time(self):
+        for step in 30, 3600:
+            found = self.found([self.LINUX, *(
+                f"[{BEGIN + n - step * (n >= 40)}.000000] " + self.reply(n, 20 - 1000 * step * (n == 40))
+                for n in range(1, 101))])
+            self.assertEqual([(one["arrived"], one["lost"]) for one in found["senders"]], [(99, 1)])
+            self.assertAlmostEqual(found["span_s"], 99, delta=2)  # The step hides the time of two pings.
 
     def test_bells(self):
         self.assertEqual(self.counts([self.LINUX, *(self.reply(n) + "\a" for n in range(1, 61) if n != 9)]), [(59, 1)])
@@ -179,11 +226,13 @@ class Alarms(FileTest):
         for header, row, words in [("time,node,state", "{t},api,{state}", ("up", "down")),
                                    ("host,status,ts", "api,{state},{t}\ndb,{up},{t}", ("online", "offline")),
                                    ("time,node,value", "{t},api,{state}", "10"),
+                                   ("time,host,up", "{t},api,{state}\n{t},db,{up}", "10"),
                                    ("Time,api,db", "{t},{state},{up}", "10")]:
             for count in (360, 40):
                 with self.subTest(header=header, count=count):
                     found = self.found([header, *self.polls(row, count=count, words=words)])
                     self.assertEqual((found["false_alarms"], found["span_s"]), (3, 30 * count - 10))
+                    self.assertEqual(found["lengths_s"], [20] * 3)
                     self.assertIn("That time is left out", " ".join(found["doubts"]))
             files = [self.file([header, *self.polls(row, [day], words=words)], f"{day}.csv") for day in (0, 20, 40)]
             found = json.loads(self.succeed("inspect", *files, "--format", "json").out)
@@ -201,15 +250,18 @@ class Alarms(FileTest):
         self.assertNotIn("Mend or replace", said)
 
     def test_time_between_changes_is_watched(self):
-        found = self.found(["time,node,state", *(f"{stamp(DAY * n * n + 9 * k)},api,{state}"
-                                                 for n in range(12) for k, state in enumerate(("down", "up")))])
-        self.assertEqual(found["span_s"], 121 * DAY + 9)
+        for observers in 1, 3, 8:
+            found = self.found(["time,node,state", *(
+                f"{stamp(DAY * n * n + 9 * k + late)},api,{state}" for n in range(12)
+                for k, state in enumerate(("down", "up")) for late in range(observers))])
+            self.assertEqual(found["span_s"], 121 * DAY + 8 + observers)
 
     def test_the_time_may_follow_the_sentence(self):
         lengths = [8, 12, 25, 6, 40, 9]
         for form in ("%Y-%m-%d %H:%M:%S", "%a %b %d %H:%M:%S UTC %Y", "%H:%M:%S", ""):
             for end, other in [(" at {t}", "checked 3 nodes at {t}"), (" [{t}]", "{t} checked 3 nodes"),
-                               (" (last seen {old}) at {t}", "")]:
+                               (" (last seen {old}) at {t}", ""), (" since {old}, now {t}", ""),
+                               (", {t}", "checked 3 nodes, {t}"), ("\t{t}", "")]:
                 lines = [text.format(t=stamp(700 * n + at, form), old=stamp(700 * n - 30, form))
                          for n, length in enumerate(lengths)
                          for text, at in [(other, 0), (f"web-{n % 2} is offline{end}", 10),

@@ -141,15 +141,22 @@ bool AlarmColumnFinder::find_changes(std::size_t time) {
   out_.at = all_.instants(time);
   const auto is_other = [&](std::size_t i) { return i != time && i != out_.node; };
   out_.state = all_.named(Meaning::state, [&](std::size_t i) {
-    return is_other(i) && (holds_states(i) || (!are_objects_ && rows() == 0));
+    // In a mesh, "to" holds the numbers of nodes.
+    const bool has_nodes = column_words(all_.name(i)) == "to" &&
+                           all_[i].numbers > rows_with(i, Sign::up) + rows_with(i, Sign::down);
+    return is_other(i) && !has_nodes && (holds_states(i) || (!are_objects_ && rows() == 0));
   });
   if (!out_.state && !are_objects_) {
+    const auto flag = all_.named(Meaning::success, [&](std::size_t i) {
+      return is_other(i) && holds_states(i) && rows_with(i, Sign::down) > 0;
+    });
     // If no header names the state, any numeric column makes this a table of measurements.
     const auto has_numbers = [&](std::size_t i) { return is_other(i) && all_[i].numbers > 0; };
     for (std::size_t i = 0; i < all_.size(); ++i) {
-      if (has_numbers(i)) return false;
+      if (has_numbers(i) && i != flag) return false;
     }
     out_.state = all_.only([&](std::size_t i) { return is_other(i) && holds_state_words(i); });
+    if (!out_.state) out_.state = flag;
   }
   if (!out_.state) return false;
   // Beside the values of a metric, a state that never changes is one of its labels.

@@ -242,8 +242,9 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
     last = now;
     std::vector<Token> tokens = tokens_of(line, stamp ? stamp->end : 0);
     // The time may follow the sentence. Rows of a table and JSON have readers of their own.
+    // A stamp takes any word before its digits for a weekday.
     if (stamp && !state_in(tokens) && line.find(' ') < stamp->begin && !line.starts_with('{'))
-      tokens = tokens_of(line.substr(0, stamp->begin), 0);
+      tokens = tokens_of(line.substr(0, line.find_first_of("0123456789", stamp->begin)), 0);
     const auto state = state_in(tokens);
     if (!state) {
       heartbeats += tells_of_heartbeat(line) ? 1U : 0U;

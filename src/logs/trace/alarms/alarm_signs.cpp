@@ -108,9 +108,21 @@ void SignCollector::watch_polls() {
   if (gaps.size() < kFewestPolls || repeats * 2 < rows.size()) return;
   std::ranges::sort(gaps);
   const std::int64_t step = std::min(gaps[gaps.size() * 3 / 4], hours(24).ns);
+  const auto begins_run = [&](std::size_t i) {
+    return i == 0 || (rows[i]->at_ns - rows[i - 1]->at_ns) / kHoleInGaps > step;
+  };
+  // Several observers repeat each change too. Their rows come only when a node changes its state.
+  std::size_t runs = 0, changes = 0;
+  last.assign(last.size(), nullptr);
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    if (i == 0 || (rows[i]->at_ns - rows[i - 1]->at_ns) / kHoleInGaps > step)
-      watched(rows[i]->at_ns, 0);
+    const NodeSign* before = std::exchange(last[rows[i]->node], rows[i]);
+    if (!begins_run(i)) continue;
+    ++runs;
+    changes += (before ? before->sign : Sign::up) != rows[i]->sign ? 1U : 0U;
+  }
+  if (changes * 4 > runs * 3) return;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (begins_run(i)) watched(rows[i]->at_ns, 0);
     watched_.back().second = rows[i]->at_ns + step;
   }
 }

@@ -2,6 +2,7 @@
 
 #include "trace/alarms/alarm_documents.hpp"
 #include "trace/alarms/alarm_rows.hpp"
+#include "trace/table/round_trip_columns.hpp"
 #include "trace/text/labels.hpp"
 #include "trace/text/predicates.hpp"
 
@@ -79,8 +80,8 @@ bool has_state_columns(const Columns& all) {
     if (all[i].numbers > states) return false;
     // So does a column of round trips, or one that says "Success", whatever a coarse clock
     // measured.
-    if ((all[i].numbers > 0 && unit_of_lengths(all.name(i)) &&
-         rank_of(all.name(i), Meaning::round_trip)) ||
+    if ((all[i].numbers > 0 && rank_of(all.name(i), Meaning::round_trip) &&
+         (unit_of_lengths(all.name(i)) || names_outcomes(all))) ||
         (states * 2 < all[i].given() && all[i].half(all.count(i, says_success))))
       return false;
     if (!is_state_column(all, i) || (states == 0 && !is_alert_series(all.name(i)))) continue;

@@ -32,6 +32,7 @@ struct EchoRun {
   std::optional<Duration> interval;     ///< Between pings, if the file gives it.
   std::optional<std::int64_t> date_ns;  ///< What `date` printed above the run.
   std::int64_t step_ns = 0;             ///< The resolution of the timestamps; 0: there are none.
+  bool is_set_back = false;             ///< A negative round trip shows a step of the clock.
   std::int64_t answers = 0;
   std::uint64_t seen = 0;  ///< A bit for each answer with a number below 64.
   Echo first, last;

@@ -348,9 +348,10 @@ std::int64_t EchoSource::instant_of(const Echo& echo, std::int64_t seq) {
   if (!target.last) return own;
   const std::int64_t last = target.last->at.ns;
   const __int128 ns = __int128{own} + plan.shift_ns;
-  const bool is_stray = run.step_ns > 0 && (ns > last + kStrayStep || ns < last - kStrayStep);
+  const bool is_far = ns > last + kStrayStep || ns < last - kStrayStep;
+  const bool is_stray = run.step_ns > 0 && (is_far || (run.is_set_back && ns < last));
   if (!is_stray && (!begins || keeps_time)) return static_cast<std::int64_t>(ns);
-  if (!begins && !std::exchange(has_strays_, true))
+  if (!begins && is_far && !std::exchange(has_strays_, true))
     facts_.doubts.push_back({"The stamp of line " + std::to_string(echo.line) +
                              " lies more than a month from the one before it. The numbers of the "
                              "pings tell the time there."});

@@ -153,7 +153,11 @@ std::optional<Problem> Fping::take_ping(const FpingLine& line, std::size_t run,
                                         const std::optional<Stamp>& stamp) {
   const Result<std::int64_t> number = parse_count(line.number);
   if (!number || number.value() > hours(1).ns) return bad(line.result);
-  if (line.result.starts_with("timed out")) {
+  // A clock that is set back makes a time negative.
+  const bool is_negative = line.result.starts_with('-') || contains(line.result, " bytes, -");
+  if (is_negative) add_repair(facts_.repairs, "damaged reply left out", lines_.line());
+  if (is_negative || line.result.starts_with("timed out")) {
+    runs_[run].is_set_back = runs_[run].is_set_back || is_negative;
     runs_[run].highest = std::max(runs_[run].highest, number.value());
     return std::nullopt;
   }

@@ -13,6 +13,7 @@ namespace {
 
 const WordList kTrueCells("cell true"), kFalseCells("cell false"), kNoLengths("cell no length");
 const WordList kBadResultParts("cell bad result within"), kDenials("cell denial");
+const WordList kUpResults("state up");
 
 std::optional<OutcomeField::Holds> outcome_in(const Columns& all, std::size_t column,
                                               bool has_round_trips) {
@@ -91,7 +92,8 @@ bool OutcomeField::failed(std::string_view cell) const {
 
 bool OutcomeField::replied(std::string_view cell) const {
   if (holds == Holds::success_flags) return kTrueCells.has(cell);
-  return cell == of_reply ||
+  if (holds == Holds::exit_codes) return cell == "0";
+  return cell == of_reply || (holds == Holds::results && kUpResults.has(cell)) ||
          (says_success(cell) && (holds == Holds::http_codes || !is_digit(cell.front())));
 }
 

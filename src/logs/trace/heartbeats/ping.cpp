@@ -87,6 +87,7 @@ std::optional<Problem> PingParser::take(std::string_view text, const std::option
       return take_answer(line, stamp);
     case Kind::damaged:
       add_repair(facts_.repairs, "damaged reply left out", lines_.line());
+      if (line.is_set_back && !now_->has_ended) runs_[now_->run].is_set_back = true;
       return std::nullopt;
     case Kind::unanswered: {
       // Keeps the count of the 16 bits through an outage. A cut line may lack digits of the number.

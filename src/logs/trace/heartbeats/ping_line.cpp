@@ -68,13 +68,16 @@ std::optional<Pair> time_pair(std::string_view text) {
 }
 
 PingLine read_answer(std::string_view text, PingLine line) {
-  // Two programs may have written into one line. A clock that is set back makes a time negative.
-  if (contains(text, "(truncated)") || contains(text, "seq=") || contains(text, "=-") ||
+  const std::optional<Pair> time = time_pair(text);
+  // A clock that is set back makes a time negative. BusyBox then prints 2^32 us more.
+  line.is_set_back =
+      time ? time->value.starts_with("429") && time->value.find('.') == 7 : contains(text, "=-");
+  // Two programs may have written into one line.
+  if (line.is_set_back || contains(text, "(truncated)") || contains(text, "seq=") ||
       contains(text, "(BAD CHECKSUM!)")) {
     line.kind = PingLine::Kind::damaged;
     return line;
   }
-  const std::optional<Pair> time = time_pair(text);
   if (!time) {
     const std::size_t field = text.find("time");
     if (field != std::string_view::npos && text.substr(field + 4).starts_with('='))

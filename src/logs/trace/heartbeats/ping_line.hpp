@@ -33,6 +33,7 @@ struct PingLine {
   std::int64_t time_ns = 0;  ///< Round trip.
   std::string_view address;  ///< Of a start or an answer.
   bool is_copy = false;      ///< "(DUP!)"
+  bool is_set_back = false;  ///< For a damaged reply: its time is negative.
   std::string target;        ///< Of a start or an end.
   bool from_zero = false;    ///< For a start: this ping counts from 0.
   Wrong wrong;

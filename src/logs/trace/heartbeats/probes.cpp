@@ -123,7 +123,7 @@ void Probes::finish(std::span<const std::string> senders, std::vector<Doubt>& do
     doubts.push_back({"The last probes of " + flatline::joined(mute, " and ") +
                           " failed. Such a silence has no end, and is not counted.",
                       true});
-  if (as_long_ > 1 && longest_ns_ >= milliseconds(900).ns)
+  if (as_long_ > 1 && longest_ns_ >= kShortestTimeout.ns)
     doubts.push_back(
         {"The longest round trip, " + rough_duration(Duration{longest_ns_}) + ", stands in " +
              std::to_string(as_long_) +

@@ -2,6 +2,8 @@
 
 #include "trace/heartbeats/unread_rows.hpp"
 
+#include <utility>
+
 #include "trace/text/vocabulary.hpp"
 
 namespace flatline::trace {
@@ -35,8 +37,8 @@ std::string DamagedRows::doubt() const {
          std::to_string(first_.line) + ": " + first_.message + "). Each may leave a gap.";
 }
 
-UnusedLosses::UnusedLosses(const FieldRows& rows, const RowLayout& layout)
-    : trips_(layout.unused_trips) {
+UnusedLosses::UnusedLosses(const FieldRows& rows, const RowLayout& layout) {
+  for (const RoundTripField& field : layout.unused_trips) candidates_.push_back({field});
   // Sequence numbers show the losses themselves.
   if (layout.sent || (layout.seq && !layout.seq->may_count_rows)) return;
   const Columns all(rows);
@@ -59,9 +61,22 @@ UnusedLosses::UnusedLosses(const FieldRows& rows, const RowLayout& layout)
 }
 
 void UnusedLosses::add(std::span<const std::string_view> row) {
-  if (trips_ && trips_->is_lost(row[trips_->length.column]) &&
-      std::ranges::none_of(row, says_success) && marked_++ == 0)
-    first_mark_ = shown(row[trips_->length.column]);
+  for (Candidate& one : candidates_) {
+    const std::string_view cell = row[one.field.length.column];
+    const std::int64_t ns = one.field.in(cell).value_or(0);
+    if (ns <= 0 || ns > kLongestTrip.ns) {
+      if (one.field.is_lost(cell) && std::ranges::none_of(row, says_success) &&
+          one.lacking.rows++ == 0)
+        one.lacking.text = shown(cell);
+    } else if (ns > one.highest_ns) {
+      one.second_ns = std::exchange(one.highest_ns, ns);
+      one.highest = {shown(cell), 1};
+    } else if (ns == one.highest_ns) {
+      ++one.highest.rows;
+    } else {
+      one.second_ns = std::max(one.second_ns, ns);
+    }
+  }
   if (loss_) {
     const std::string_view cell = row[*loss_];
     if (begins_with_digit(cell) && cell.find_first_of("123456789") != std::string_view::npos)
@@ -73,10 +88,19 @@ void UnusedLosses::add(std::span<const std::string_view> row) {
 }
 
 std::string UnusedLosses::doubt() const {
-  if (marked_ > 0)
-    return "Rows with " + (first_mark_.empty() ? "nothing" : "\"" + first_mark_ + "\"") +
-           " in place of a round trip count as heartbeats (" + std::to_string(marked_) +
-           "). If these probes failed, name the column of round trips with --rtt.";
+  for (const Candidate& one : candidates_) {
+    // Any measurement may be missing or 0 once or twice.
+    const bool lacks =
+        one.lacking.rows > (one.lacking.text.empty() || one.lacking.text == "0" ? 2 : 0);
+    const bool is_capped = one.highest.rows > 1 && one.highest_ns >= kShortestTimeout.ns &&
+                           one.highest_ns / 2 > one.second_ns;
+    if (!lacks && !is_capped) continue;
+    const auto& [text, rows] = lacks ? one.lacking : one.highest;
+    return "Rows with " + (text.empty() ? "nothing" : "\"" + text + "\"") +
+           " in place of a round trip count as heartbeats (" + std::to_string(rows) +
+           "). If these probes failed, " + (lacks ? "" : "empty these cells and ") +
+           "name the column of round trips with --rtt.";
+  }
   if (lossy_ == 0) return "";
   return "The losses in " + names_ + " are not used: each row counts as one heartbeat, though " +
          std::to_string(lossy_) + (lossy_ == 1 ? " row shows" : " rows show") +

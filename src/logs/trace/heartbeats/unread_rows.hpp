@@ -41,10 +41,18 @@ class UnusedLosses {
   std::optional<std::size_t> loss_, sent_, back_;
   std::string names_;
   std::int64_t lossy_ = 0;
-  // A column that may hold round trips, and the rows that have none there.
-  std::optional<RoundTripField> trips_;
-  std::string first_mark_;
-  std::int64_t marked_ = 0;
+  // The rows that have one mark of a failure, and the text of the first.
+  struct Marked {
+    std::string text;
+    std::int64_t rows = 0;
+  };
+  // A column that may hold round trips. Its highest value may stand for a timeout, as 9999 does.
+  struct Candidate {
+    RoundTripField field;
+    Marked lacking{}, highest{};
+    std::int64_t highest_ns = 0, second_ns = 0;
+  };
+  std::vector<Candidate> candidates_;
 };
 
 }  // namespace flatline::trace

@@ -296,9 +296,11 @@ void LayoutChooser::name_unused_columns() {
   if (out_.receiver) taken.push_back(*out_.receiver);
   const auto [fields, takes_unit, unused] = unused_round_trips(rows_, contents_, taken);
   // A column that is mostly empty belongs to other rows than probes.
-  if (out_.round_trips.empty() && !fields.empty() &&
-      contents_[fields[0].length.column].given() * 2 > rows_.sample().size())
-    out_.unused_trips = fields[0];
+  for (const RoundTripField& field : fields) {
+    if (out_.round_trips.empty() &&
+        contents_[field.length.column].given() * 2 > rows_.sample().size())
+      out_.unused_trips.push_back(field);
+  }
   out_.on_round_trips += (out_.on_round_trips.empty() || unused.empty() ? "" : " ") + unused;
 }
 

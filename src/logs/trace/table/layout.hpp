@@ -39,8 +39,8 @@ struct RowLayout {
   std::vector<std::optional<std::int64_t>> times;  ///< Of the rows of the sample.
   /// If there are several, `sender` is a field behind the row's own, for the name of each in turn.
   std::vector<RoundTripField> round_trips;
-  std::string on_round_trips;                  ///< Sentences on the columns that hold them, or may.
-  std::optional<RoundTripField> unused_trips;  ///< The likeliest column, if none is used.
+  std::string on_round_trips;                ///< Sentences on the columns that hold them, or may.
+  std::vector<RoundTripField> unused_trips;  ///< The possible columns, if none is used.
 
   /// The cells that tell whose heartbeat the row is: those of its sender and its receiver.
   using Pair = std::pair<std::string_view, std::string_view>;

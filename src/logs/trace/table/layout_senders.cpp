@@ -50,7 +50,8 @@ void LayoutChooser::choose_receiver() {
     const bool are_nodes = kReceivers.is_within(column_words(name(i))) ||
                            rank_of(name(i), Meaning::sender) || sorts_rows(i) ||
                            (found.numbers == 0 && std::ranges::count(senders, found.cells[0]) > 0);
-    if (!are_nodes && (are_regular(merged) || !tells_senders_apart(contents_, i))) continue;
+    const bool are_names = is_identifier(name(i)) || !found.half(found.numbers);
+    if (!are_nodes && (are_regular(merged) || !are_names)) continue;
     out_.receiver = i;
     const std::vector<std::int64_t> gaps = sorted_gaps();
     const auto quartile = [](const auto& all, std::size_t k) { return all[all.size() * k / 4]; };
@@ -120,7 +121,8 @@ void LayoutChooser::guess_named_sender() {
       continue;
     out_.sender = i;
     // Events that recur daily under a few titles are no heartbeats.
-    if (are_regular(sorted_gaps()) && sorted_gaps().front() < hours(1).ns) return;
+    if (are_regular(sorted_gaps()) && sorted_gaps().front() < hours(sorts_rows(i) ? 12 : 1).ns)
+      return;
     out_.sender.reset();
   }
 }

@@ -23,9 +23,6 @@ const WordList kTripWords("column round trip within"), kWeakTrips("column weak r
 const WordList kOtherNumbers("column other number within"), kSummaries("column summary within");
 const WordList kMeans("column mean within"), kGauges("column gauge within");
 
-// A longer one marks a failure, as 4294967295 does.
-constexpr Duration kLongestTrip = hours(480);
-
 // What the name of a column says about round trips, from "none" to "surely".
 enum class TripHint : std::uint8_t { other, summary, open, weak, word, whole };
 
@@ -37,7 +34,8 @@ TripHint hint_of(std::string_view name) {
   if (kWeakTrips.has(words)) return TripHint::weak;
   const bool is_address = std::ranges::count(name, '.') == 3 && is_digit(name.front());
   if (is_address || kTripWords.is_within(words)) return TripHint::word;
-  return kGauges.is_within(words) ? TripHint::other : TripHint::open;
+  const bool is_time = words.find("time") != std::string::npos || unit_of_lengths(name);
+  return kGauges.is_within(words) && !is_time ? TripHint::other : TripHint::open;
 }
 
 // The lengths in the sample of one column. Numbers without a unit count as ms here.
@@ -298,14 +296,19 @@ RoundTripColumns unused_round_trips(const FieldRows& rows, const Columns& all,
   std::ranges::stable_sort(unused, std::greater{}, [&](std::size_t i) {
     const std::string words = column_words(all.name(i));
     const TripHint hint = hint_of(all.name(i));
+    const auto has_point = [](std::string_view cell) { return cell.find('.') != cell.npos; };
     return std::tuple(hint > TripHint::weak || kTripWords.is_within(words),
                       hint != TripHint::summary || kMeans.is_within(words),
-                      unit_of_lengths(all.name(i)).has_value(), hint != TripHint::open);
+                      unit_of_lengths(all.name(i)).has_value(), hint != TripHint::open,
+                      all.count(i, has_point) > 0);
   });
   const TripSample first(all, unused[0]);
   const bool lacks_unit = !first.has_unit && !first.field.length.unit;
-  RoundTripColumns out{{first.field}, false, {}};
-  if (lacks_unit) out.fields[0].length.unit = milliseconds(1);
+  RoundTripColumns out;
+  for (const std::size_t column : unused) {
+    LengthField& length = out.fields.emplace_back(TripSample(all, column).field).length;
+    length.unit = length.unit.value_or(milliseconds(1));
+  }
   const std::string option = "--rtt " + in_option(rows, unused[0]);
   out.explanation = "Round trips may stand in " + names_of_columns(rows, unused) +
                     (unused.size() > 1 ? ", which are not used. To use the first"
@@ -346,15 +349,26 @@ bool goes_up_and_down(const Columns& all, std::size_t column) {
   return TripSample(all, column).wanders();
 }
 
+bool names_outcomes(const Columns& all) {
+  const auto any = [](std::size_t) { return true; };
+  return all.named(Meaning::result, any) || all.named(Meaning::success, any);
+}
+
 bool holds_probes(const Columns& all) {
   if (all.sample().empty())
     return all.named(Meaning::round_trip, [](auto) { return true; }).has_value();
-  const std::vector<std::size_t> found = named_round_trips(all);
+  std::vector<std::size_t> found = named_round_trips(all);
+  // A coarse clock may measure nothing but 0 and 1.
+  const auto coarse =
+      all.named(Meaning::round_trip, [&](std::size_t i) { return all[i].numbers > 0; });
+  if (found.empty() && coarse && names_outcomes(all)) found = {*coarse};
   if (found.empty() || all.named(Meaning::end, [&](std::size_t i) { return all[i].is_stamp(); }))
     return false;
   const TripSample sample(all, found[0]);
-  // Columns of 0 and 1 hold states.
-  if (!sample.has_unit && !sample.fits_ms && sample.median == milliseconds(1)) return false;
+  // Columns of 0 and 1 hold states, unless another column does.
+  if (!sample.has_unit && !sample.fits_ms && sample.median == milliseconds(1) &&
+      !names_outcomes(all))
+    return false;
   if (hint_of(all.name(found[0])) <= TripHint::weak &&
       !(sample.has_unit && sample.median < seconds(1)))
     return false;

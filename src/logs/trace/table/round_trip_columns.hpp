@@ -10,6 +10,11 @@
 
 namespace flatline::trace {
 
+/// A longer round trip marks a failure, as 4294967295 does.
+inline constexpr Duration kLongestTrip = hours(480);
+/// From this length on, the longest round trip may mark a timeout if it stands in several rows.
+inline constexpr Duration kShortestTimeout = milliseconds(900);
+
 struct RoundTripField {
   LengthField length;
   bool zero_is_lost = false;  ///< The other round trips are too long to round to 0.
@@ -34,8 +39,8 @@ struct RoundTripColumns {
 /// `unit` counts for columns that state none; it may be empty.
 Result<RoundTripColumns> round_trip_columns(const FieldRows& rows, const Columns& all,
                                             const std::string& wanted, const std::string& unit);
-/// The columns beside those `taken` that may hold round trips, the likeliest first. Only that one
-/// is among the fields, and its bare numbers count as ms.
+/// The columns beside those `taken` that may hold round trips, the likeliest first. Their bare
+/// numbers count as ms.
 RoundTripColumns unused_round_trips(const FieldRows& rows, const Columns& all,
                                     const std::vector<std::size_t>& taken);
 /// The option that reads a table of one column as round trips. `unit` may be empty.
@@ -49,6 +54,8 @@ FailureMarks failure_marks_of(const Columns& all, std::size_t column);
 
 /// Whether the numbers of a column go up and down, as times do not.
 bool goes_up_and_down(const Columns& all, std::size_t column);
+/// Whether a column is named for the outcome of a probe, as "status" and "success" are.
+bool names_outcomes(const Columns& all);
 /// Whether each row is a probe with a round trip, so that a state in it is no alarm.
 bool holds_probes(const Columns& all);
 /// Whether the table has no times beside the round trips that `wanted` names.
