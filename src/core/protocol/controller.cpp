@@ -37,7 +37,7 @@ class Worker final : public NodeProgram {
     copies_.try_again(context);
     const double width = static_cast<double>(settings_.interval.ns) * settings_.jitter;
     context.set_timer(kNextLook, context.now() + settings_.interval +
-                                 up_to(context, static_cast<std::int64_t>(width)));
+                                     up_to(context, static_cast<std::int64_t>(width)));
   }
   void on_message(Context& context, NodeId from, std::span<const std::byte> payload) override {
     copies_.on_order(context, from, settings_.controller.front(), read_as<Order>(payload));
@@ -88,7 +88,10 @@ class Controller final : public NodeProgram {
     for (std::uint32_t i = 0; i < subjects_.size(); ++i) look_at(context, i, now);
     reaction_->look(context, now);
     keep(context);
-    context.set_timer(kNextLook, now + team_.settings.check_every);
+    // Real looks drift against the heartbeats, so that a long run meets all phases. An early look
+    // would lengthen the grace period by a whole look, so each 64th comes 1.618 % late.
+    const Duration every = team_.settings.check_every, late = every / 50'000 * 809;
+    context.set_timer(kNextLook, now + every + (++looks_ % 64 == 0 ? late : Duration{}));
   }
 
   void on_message(Context& context, NodeId from, std::span<const std::byte> payload) override {
@@ -133,6 +136,7 @@ class Controller final : public NodeProgram {
   const Controlled& team_;
   std::vector<Subject> subjects_;
   std::unique_ptr<Reaction> reaction_;
+  std::uint32_t looks_ = 0;
 };
 
 std::unique_ptr<NodeProgram> Controlled::start(NodeId member) {
