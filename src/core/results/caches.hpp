@@ -25,8 +25,8 @@ inline void remove_caches(const std::string& folder) {
 /// Empty if the file is missing or damaged.
 inline std::string read_cache(const std::string& folder, const std::string& name) {
   const std::string path = folder + "/" + name;
-  Result<std::string> bytes = read_file(path);
-  return bytes && origin_of(path) == Origin::own ? std::move(bytes).value() : "";
+  Result<std::string> bytes = origin_of(path) == Origin::own ? read_file(path) : Problem{};
+  return bytes ? std::move(bytes).value() : "";
 }
 
 /// A folder that cannot be written only loses time, so that is no error.

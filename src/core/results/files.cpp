@@ -198,10 +198,14 @@ Result<std::monostate> read_pieces(const std::string& path,
 }
 
 Result<std::string> read_file(const std::string& path) {
-  std::string bytes;
-  const auto done = read_pieces(path, [&](std::string_view piece) { bytes += piece; });
-  if (!done) return done.problems();
-  return bytes;
+  try {
+    std::string bytes;
+    const auto done = read_pieces(path, [&](std::string_view piece) { bytes += piece; });
+    if (!done) return done.problems();
+    return bytes;
+  } catch (const std::bad_alloc&) {
+    return system_problem(path, "is too large to read", ENOMEM);
+  }
 }
 
 std::string sha256_of_file(const std::string& path) {

@@ -83,6 +83,18 @@ class LargeJobs(ProgramTest):
             said = self.succeed("sweep", "s.json", "--dry-run").out
             self.assertRegex(said, r"about (1?\d(\.\d+)? min|\d{2,3} s) on one core")
 
+    @slow
+    def test_files_that_are_too_large_for_the_memory_are_passed_over(self):
+        answer = self.succeed("sweep", self.write("s.json", small(sweep={"timeout": ["3s", "9s"]})), "--summary",
+                              "--out", "o").out
+        for name in "curves.csv", ".flatline-estimate":
+            with open(self.folder / "o" / name, "ab") as file:
+                file.truncate(300 * 10**6)
+        done = subprocess.run([program.FLATLINE, "report", "o", "--summary", "-j1"], cwd=self.folder, text=True,
+                              capture_output=True, check=False,
+                              preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (250 * 10**6,) * 2))
+        self.assertEqual((done.returncode, done.stdout.split("\n")[0]), (0, answer.split("\n")[0]), done)
+
     def test_a_small_job_gets_no_remark(self):
         said, code = self.first_words(small())
         self.assertEqual(code, 0)
