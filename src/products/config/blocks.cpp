@@ -206,9 +206,12 @@ void follow_sections(const HiddenSettings& hidden, const Text& text, const Way& 
   const std::vector<Word>& words = text.words();
   std::map<std::string, std::size_t> bodies, uses;  // by name; the body of an empty section is 0
   std::map<std::size_t, std::string> named;         // by the block that names it
+  std::vector<const Word*> subjects;                // the X of each "neighbor X bfd profile fast"
   for (const Text::Match& match : text.find(way.sections.front())) {
     const std::size_t at = match.word, scope = words[at].scope;
     if (at + 1 == words.size()) continue;
+    if (at >= 3 && !words[at].begins && words[at - 3].begins && !words[at - 2].begins)
+      subjects.push_back(&words[at - 2]);
     const std::string& name = words[at + 1].text;
     if (!words[at].begins || blocks.contains(scope)) {
       ++uses[name];
@@ -216,6 +219,14 @@ void follow_sections(const HiddenSettings& hidden, const Text& text, const Way& 
     } else if (!bodies[name] && at + 2 < words.size() && words[at + 2].scope > scope) {
       bodies[name] = words[at + 2].scope;
     }
+  }
+  for (auto& [scope, block] : blocks) {
+    const auto is_in_head = [&, &head = block.name](const Word* word) {
+      return head.ends_with(" " + word->text) || head.find(" " + word->text + " ") != head.npos;
+    };
+    if (!named.contains(scope) && std::ranges::any_of(subjects, is_in_head))
+      block.set(
+          unknown_block(text, block.line, "another line may give it a " + way.sections.front()));
   }
   for (const auto& [scope, name] : named) {
     std::vector<Hit>& own = hits[scope];
