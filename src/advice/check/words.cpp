@@ -71,6 +71,9 @@ std::string why_unsure(const Finding& finding) {
   if (!target.is_rate() && !advice.choice().detection_p99.mean)
     return advice.choice().survives_s == 0.0 ? "Is the unit right?"
                                              : "The detection time is unknown.";
+  const qos::Estimate& rate = advice.choice().monthly;
+  if (target.is_rate() && !advice.record && rate.hi > 2 * rate.lo.value_or(0))
+    return "The simulation only shows a range of " + RateWords(advice).interval(rate) + ".";
   if (!target.is_rate() || !advice.record) return "That is too close to tell.";
   const Record& record = *advice.record;
   const Count& count = *advice.choice().count;

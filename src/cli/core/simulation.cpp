@@ -7,10 +7,8 @@
 #include "cli/core/terminal.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/world/fault_list.hpp"
 #include "scenario/axis_places.hpp"
-#include "scenario/unread_clock_step.hpp"
-#include "scenario/unused_keys.hpp"
+#include "scenario/remarks.hpp"
 
 namespace flatline::cli {
 
@@ -19,35 +17,6 @@ namespace po = boost::program_options;
 namespace {
 
 constexpr const char* kEngines = "auto|event|stream";
-
-bool varies_hashicorp_heartbeats(const scenario::Scenario& scenario) {
-  const auto* raft = std::get_if<protocol::RaftSettings>(&scenario.watch);
-  const auto is_it = [](const scenario::Axis& axis) { return axis.name.ends_with("interval"); };
-  return raft != nullptr && raft->product == protocol::RaftSettings::Product::hashicorp &&
-         (raft->beats_every() != raft->election_timeout / 10 ||
-          std::ranges::any_of(scenario.sweep.axes, is_it));
-}
-
-bool is_cut(const random::Distribution& law) {
-  if (law.family == random::Family::mixture)
-    return std::ranges::any_of(law.mixture, [](const auto& part) { return is_cut(part.of); });
-  if (law.family == random::Family::constant || law.family == random::Family::empirical)
-    return false;
-  const Result<random::Sampler> sampler = random::compile(law);
-  return sampler && sampler.value().max_ns() >= kLongestTime.ns;
-}
-
-bool has_cut_tail(const world::Model& model) {
-  const auto of_link = [](const world::LinkRule& link) {
-    return link.delay && is_cut(*link.delay);
-  };
-  const auto of_fault = [](const auto& fault) { return fault.length && is_cut(*fault.length); };
-  const auto of_crash = [](const auto& crashes) { return is_cut(crashes.down); };
-  return of_link(model.default_link) || std::ranges::any_of(model.links, of_link) ||
-         std::ranges::any_of(world::list_of(model.faults), of_fault) ||
-         std::ranges::any_of(model.faults.random_crashes, of_crash) ||
-         (model.reconnect && is_cut(model.reconnect->takes));
-}
 
 }  // namespace
 
@@ -86,16 +55,7 @@ void add_set_option(po::options_description& options) {
 }
 
 void print_remarks(const LoadedScenario& loaded) {
-  if (has_cut_tail(loaded.scenario.world))
-    print_remark("a distribution has so heavy a tail that it is cut off at 36 years");
-  for (const auto remark_on :
-       {scenario::unread_clock_step, scenario::unused_redial, scenario::unused_questions}) {
-    if (const std::string said = remark_on(loaded.scenario); !said.empty()) print_remark(said);
-  }
-  if (varies_hashicorp_heartbeats(loaded.scenario))
-    print_remark(
-        "hashicorp/raft has no setting for heartbeat_interval: it is a tenth of the election "
-        "timeout. The leader also sends every 50 to 100 ms (CommitTimeout), which is fixed here.");
+  for (const std::string& remark : scenario::remarks_on_keys(loaded.scenario)) print_remark(remark);
   if (!loaded.product) return;
   for (const std::string& remark : loaded.product->remarks()) print_remark(remark);
   if (const std::string gaps = loaded.product->gaps_in(loaded.scenario); !gaps.empty())

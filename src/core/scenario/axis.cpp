@@ -286,12 +286,15 @@ Result<AxisText> read_axis_text(std::string_view text) {
         return bad("the axis " + in_quotes(axis.name) + " has an empty value",
                    "a value between commas");
       // Times may be the range of a delay or of a fault's length, but numbers never are.
-      const std::size_t dots = value.find("..");
-      if (dots != std::string::npos && parse_share(value.substr(0, dots)) &&
-          parse_share(value.substr(dots + 2)))
+      for (const std::string_view mark : {"..", "-"}) {
+        const std::size_t at = value.find(mark);
+        if (at == std::string::npos || !parse_share(value.substr(0, at)) ||
+            !parse_share(value.substr(at + mark.size())))
+          continue;
         return bad(in_quotes(value) + " is a range without steps",
-                   "values with commas, such as " + std::string(value).replace(dots, 2, ",") +
-                       ", or from:to:step");
+                   "values with commas, such as " +
+                       std::string(value).replace(at, mark.size(), ",") + ", or from:to:step");
+      }
     }
     return axis;
   }

@@ -83,13 +83,17 @@ void read_range(Context& context, Draft& draft) {
 void read_list(Context& context, Draft& draft) {
   if (const Node& node = *draft.spot.node; node.kind == Kind::text) {
     const std::string ends = is_time_range(node.text) ? node.text : "1s..5s";
+    const std::size_t dots = ends.find("..");
+    std::string from = ends.substr(0, dots);
+    const std::string to = ends.substr(dots + 2, ends.find("..", dots + 2) - dots - 2);
+    // In "4..6s", both ends have the unit.
+    if (parse_number(from)) from += to.substr(to.find_last_of("0123456789") + 1);
     const auto json = [](const std::string& end) {
       return parse_number(end) ? end : in_quotes(end);
     };
     context.refuse(draft.spot, describe(node) + " is not a list",
-                   "values with commas in brackets, or a range such as {\"from\": " +
-                       json(ends.substr(0, ends.find(".."))) +
-                       ", \"to\": " + json(ends.substr(ends.rfind("..") + 2)) + ", \"points\": 5}");
+                   "values with commas in brackets, or a range such as {\"from\": " + json(from) +
+                       ", \"to\": " + json(to) + ", \"points\": 5}");
     return;
   }
   if (!is_list(context, draft.spot, 1)) return;

@@ -338,7 +338,8 @@ std::string scenario_axis(const systems::System& system, const std::string& text
   const bool is_release = name == "version" && !system.release().empty();
   const auto places = is_release ? std::vector<systems::Place>{} : places_at(values.back());
   if (!is_release && name != "machines" && places.empty())
-    fail(kUsage, source + ": " + name + " matters only after the verdict; expected flatline tune " +
+    fail(kUsage, source + ": " + name +
+                     " changes nothing that a sweep simulates; expected flatline tune " +
                      system.name() + " --axis " + name + "=... without a target");
   if (places.size() != 1 || places.front().value.starts_with('['))
     fail(kUsage, source + ": " + name + " changes more than one thing in the scenario; expected " +
@@ -372,8 +373,9 @@ std::string left_behind_by(const systems::System& system, const std::string& axi
     for (const std::string& other : setting_names(system)) {
       if (other == name || values_of(at, other) == values_of(system, other)) continue;
       return "With " + name + " " + value + ", what follows from " + other +
-             " would change too. A sweep leaves it as it is; flatline tune " + system.name() +
-             " --axis " + axis + " changes it.";
+             " would change too. A sweep leaves it as it is, so that row may be wrong; flatline "
+             "tune " +
+             system.name() + " --axis " + axis + " changes it.";
     }
   }
   return "";

@@ -125,6 +125,13 @@ class OverridingKeys(ProgramTest):
         self.assertIn("may give it a profile", told)
         self.assertIn("without a profile or a peer", told)
 
+    def test_a_peer_of_bfd_may_get_its_profile_from_bgp(self):
+        text = bfd(("profile quick", "transmit-interval 100", "receive-interval 100"),
+                   ("peer 192.0.2.2", "detect-multiplier 5"))
+        for neighbor, code in ("192.0.2.2", CANNOT_TELL), ("192.0.2.20", BROKEN):
+            self.checked(code, "frr.conf", f"router bgp 1\n neighbor {neighbor} bfd profile quick\nexit\n" + text,
+                         "--within=600ms")
+
     def test_keepalived_may_wait_long_for_its_first_master(self):
         self.checked(HELD, "keepalived.conf", keepalived("vrrp_down_timer_adverts 100"), "--survives=90s")
 
@@ -168,6 +175,8 @@ class OverridingKeys(ProgramTest):
         self.assertNotIn("CommitTimeout", self.succeed("run", file).err)
         self.assertIn("CommitTimeout", self.succeed("run", file, "--set", "heartbeat_interval=300ms").err)
         self.assertIn("CommitTimeout", self.succeed("sweep", file, "--axis", "heartbeat_interval=100ms,300ms").err)
+        tuned = self.flatline("tune", file, "--axis", "heartbeat_interval=100ms,300ms", "--within=1m", "--why")
+        self.assertIn("CommitTimeout", tuned.out)
 
     @slow
     def test_routers_need_one_version(self):

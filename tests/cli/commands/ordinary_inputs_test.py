@@ -44,12 +44,13 @@ class Refusals(ProgramTest):
         self.refuse(3, ["validate", self.write("s.json", PUSH), "--set", "timeout=3s..5s"], "is not one time")
 
     def test_a_range_as_an_axis_is_shown_in_a_form_that_works(self):
-        for key, text in ("timeout", "4s..6s"), ("loss", "0.1..0.2"), ("timeout", "4s:6s:1s"):
+        for key, text in ("timeout", "4s..6s"), ("loss", "0.1..0.2"), ("timeout", "4s:6s:1s"), ("timeout", "4..6s"):
             done = self.flatline("validate", self.write("s.json", small(sweep={key: text})))
             shown = json.loads(done.err[done.err.index("{"):])
             self.succeed("validate", self.write("s.json", small(sweep={key: shown})))
         self.refuse(2, ["tune", "heartbeat", "--axis", "timeout=4s..6s"], "4s,6s")
-        self.refuse(2, ["sweep", "etcd", "--axis", "election-timeout=1000..2000"], "1000,2000")
+        for mark in "..", "-":
+            self.refuse(2, ["sweep", "etcd", "--axis", f"election-timeout=1000{mark}2000"], "1000,2000")
 
     def test_a_frequency_names_the_nearest_period_that_a_product_takes(self):
         self.refuse(2, ["tune", "heartbeat", "--set", "interval=150Hz"], "6.667 ms", "7ms")
@@ -72,6 +73,7 @@ class Refusals(ProgramTest):
             self.assertEqual(f"no effect {why}" in said, bool(why), (scenario, said))
         for product in "zookeeper", "redis-sentinel":
             self.assertNotIn("redial", self.succeed("validate", product).err)
+        self.assertIn("no effect over UDP", self.succeed("tune", "heartbeat", "--set", "redial_after=1s").out)
 
     def test_a_setting_that_errs_often_is_not_said_to_suspect_all_the_time(self):
         scenario = small(link={"loss": 0.2}, sweep={"timeout": ["1.9s", "9s"]})

@@ -50,6 +50,22 @@ class Phases(ProgramTest):
             for seed in "123":
                 self.check_rate(self.rows(pushed(detector, 0.02, duration="3d"), "--seed", seed)["suspected"], truth)
 
+    @slow
+    def test_the_looks_of_a_controller_meet_all_phases(self):
+        # A look falls between a heartbeat's due time and its arrival in 0.49 s / 6 of each 5 s.
+        truth = MONTH_S / 10 * (0.005 * 0.49 / 6 / 5 + 0.005 ** 2)
+        watch = {"controller": "server", "nodes": "agent", "interval": "10s", "grace": "20s", "check_every": "5s",
+                 "evict": {}}
+        scenario = {"nodes": {"agent": 1, "server": 1}, "link": {"delay": "10ms..500ms", "loss": 0.005},
+                    "watch": {"controller": watch}, "duration": "200d"}
+        for seed in "12":
+            self.check_rate(self.rows(scenario, "--seed", seed)["dead"], truth)
+
+    def test_a_count_that_keeps_a_phase_gets_a_remark(self):
+        for more, is_kept in ({"check_every": "100ms"}, True), ({}, False):
+            done = self.succeed("validate", self.write("s.json", pushed(ticking("1.9s") | more, 0.02)))
+            self.assertEqual("may be far too low" in flowing(done.err), is_kept, done)
+
     def test_an_estimate_finds_the_few_phases_that_carry_the_rate(self):
         # One lost heartbeat is overdue for a sixth of the jitter, on average. That is 77 % of the rate.
         truth = MONTH_S * 1e-4 * (JITTER_S / 6 + 1e-4)

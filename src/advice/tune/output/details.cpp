@@ -17,6 +17,7 @@
 #include "flatline/world/fault_list.hpp"
 #include "product_study/store_outage.hpp"
 #include "report/text/traffic_words.hpp"
+#include "scenario/remarks.hpp"
 #include "sweep/axes.hpp"
 #include "tune/settings/setting.hpp"
 #include "tune/settings/setting_rules.hpp"
@@ -87,8 +88,10 @@ void add_cautions(const TuneRequest& request, Advice& advice) {
     if (world::loses_or_cuts(world) || std::ranges::any_of(request.set_besides, is_fault))
       all.back() = with_failsafe_gap(*request.system, all.back());
   }
-  if (advice.basis == Basis::assumed || advice.basis == Basis::scenario)
+  if (advice.basis == Basis::assumed || advice.basis == Basis::scenario) {
     all.push_back(caution_on_transport(request));
+    for (const std::string& one : scenario::remarks_on_keys(request.base())) all.push_back(one);
+  }
   for (const systems::Silence& silence : request.survives) {
     if (!silence.is_of_timers) continue;
     all.push_back(capital(silence.what) +

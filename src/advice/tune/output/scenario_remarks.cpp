@@ -10,8 +10,6 @@
 #include "flatline/tune/advice_words.hpp"
 #include "report/choice/robustness.hpp"
 #include "report/text/traffic_words.hpp"
-#include "scenario/unread_clock_step.hpp"
-#include "scenario/unused_keys.hpp"
 #include "sweep/axes.hpp"
 #include "tune/output/views.hpp"
 #include "tune/request/prepared.hpp"
@@ -134,8 +132,6 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
     all.emplace_back(
         "Some entries of watch share nodes, so all are compared as alternatives. The answer leaves "
         "out the nodes that only other entries watch.");
-  all.push_back(scenario::unread_clock_step(request.base()));
-  all.push_back(scenario::unused_redial(request.base()));
   all.push_back(report::idle_sentence(figures.interval.seconds(), !has_tcp(model)));
   if (searched.unlisted) all.push_back(remark_on_unlisted(*searched.unlisted, advice));
   std::erase(all, "");
