@@ -158,7 +158,8 @@ class Probes(FileTest):
 
     def test_a_coarse_clock_without_a_unit_or_without_failures(self):
         draw = random.Random(6)
-        for heading, good, bad in [("status", "OK", "Timeout"), ("status", "up", "down"), ("success", "1", "0")]:
+        for heading, good, bad in [("status", "OK", "Timeout"), ("status", "up", "down"), ("success", "1", "0"),
+                                   ("lost", "false", "true")]:
             for trips in (("0", "0", "16", "31"), ("0.0",), ("0.0", "1.0")):
                 for lost in 0, 5:
                     with self.subTest(good=good, trips=trips, lost=lost):
@@ -166,6 +167,10 @@ class Probes(FileTest):
                             f"{stamp(2 * n)},gw," + (f"{bad},0" if 40 <= n < 40 + lost else
                                                      f"{good},{draw.choice(trips)}") for n in range(150))])
                         self.assertEqual((arrived, missing or 0), (150 - lost, lost))
+
+    def test_a_label_does_not_decide_on_a_round_trip_of_zero(self):
+        self.assertEqual(self.counts(["time,state,rtt_ms", *(
+            f"{stamp(10 * n)},running,{0 if 40 <= n < 49 else 20 + n * n % 7}" for n in range(100))]), [(91, 9)])
 
     def test_the_best_name_is_proposed_for_round_trips(self):
         draw = random.Random(4)
@@ -239,6 +244,16 @@ class Alarms(FileTest):
             self.assertEqual(found["span_s"], 10790, header)
             self.assertEqual(self.found([header, *self.polls(row, [0], words=words)])["doubts"], [])
 
+    def test_polls_that_begin_with_an_alarm(self):
+        found = self.found(["time,node,state", *(f"{stamp(DAY * day + 10 * n)},api,{'down' if n < 2 else 'up'}"
+                                                 for day in (0, 10, 20) for n in range(360))])
+        self.assertAlmostEqual(found["span_s"], 10790)
+
+    def test_states_that_no_probe_has_stay_alarms(self):
+        self.assertEqual(self.found(["time,node,state,ping", *(
+            f"{stamp(10 * n)},api," + ("unhealthy,0" if 40 <= n < 49 else "healthy,1")
+            for n in range(100))])["lengths_s"], [90])
+
     def test_polls_of_a_node_that_is_mostly_down(self):
         found = self.found(["time,node,state", *(f"{stamp(DAY * day + 10 * n)},api,{'down' if n > 30 else 'up'}"
                                                  for day in (0, 20) for n in range(100))])
@@ -261,6 +276,7 @@ class Alarms(FileTest):
         for form in ("%Y-%m-%d %H:%M:%S", "%a %b %d %H:%M:%S UTC %Y", "%H:%M:%S", ""):
             for end, other in [(" at {t}", "checked 3 nodes at {t}"), (" [{t}]", "{t} checked 3 nodes"),
                                (" (last seen {old}) at {t}", ""), (" since {old}, now {t}", ""),
+                               (" since {t} (installed {old})", ""),
                                (", {t}", "checked 3 nodes, {t}"), ("\t{t}", "")]:
                 lines = [text.format(t=stamp(700 * n + at, form), old=stamp(700 * n - 30, form))
                          for n, length in enumerate(lengths)

@@ -92,7 +92,7 @@ void SignCollector::take(const SignCollector& other, std::uint32_t observer,
 
 void SignCollector::watch_polls() {
   constexpr std::int64_t kHoleInGaps = 5;
-  constexpr std::size_t kFewestPolls = 10;
+  constexpr std::size_t kFewestPolls = 10, kMostRowsOfChange = 30;
   std::vector<const NodeSign*> rows, last(signs_.names.size());
   for (const NodeSign& sign : signs_.all) rows.push_back(&sign);
   std::ranges::stable_sort(rows, {}, &NodeSign::at_ns);
@@ -120,7 +120,7 @@ void SignCollector::watch_polls() {
     ++runs;
     changes += (before ? before->sign : Sign::up) != rows[i]->sign ? 1U : 0U;
   }
-  if (changes * 4 > runs * 3) return;
+  if (changes * 4 > runs * 3 && rows.size() < kMostRowsOfChange * runs) return;
   for (std::size_t i = 0; i < rows.size(); ++i) {
     if (begins_run(i)) watched(rows[i]->at_ns, 0);
     watched_.back().second = rows[i]->at_ns + step;

@@ -237,10 +237,12 @@ std::optional<StampAt> stamp_of_event(std::string_view line) {
   const auto first = find_late_stamp(line, 0);
   std::size_t from = 0;
   for (auto found = first; found; found = find_late_stamp(line, from)) {
-    // A stamp takes any word before its digits for a weekday, also "since".
-    const std::size_t digits = line.find_first_of("0123456789", found->begin);
-    const auto cue = [&](std::size_t end) { return cue_of(line.substr(from, end - from)); };
-    if (cue(found->begin) >= 0 && cue(digits) >= 0) return found;
+    // "since" dates the event, unless a later time follows. A stamp may take it for a weekday.
+    const auto next = find_late_stamp(line, found->end);
+    if (line.substr(from, found->end - from).find("since") != std::string_view::npos
+            ? next && next->stamp.ns < found->stamp.ns
+            : cue_of(line.substr(from, found->begin - from)) >= 0)
+      return found;
     from = found->end;
   }
   return first;

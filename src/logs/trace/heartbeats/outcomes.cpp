@@ -13,7 +13,7 @@ namespace {
 
 const WordList kTrueCells("cell true"), kFalseCells("cell false"), kNoLengths("cell no length");
 const WordList kBadResultParts("cell bad result within"), kDenials("cell denial");
-const WordList kUpResults("state up");
+const WordList kUpResults("cell reply");
 
 std::optional<OutcomeField::Holds> outcome_in(const Columns& all, std::size_t column,
                                               bool has_round_trips) {
@@ -92,7 +92,7 @@ bool OutcomeField::failed(std::string_view cell) const {
 
 bool OutcomeField::replied(std::string_view cell) const {
   if (holds == Holds::success_flags) return kTrueCells.has(cell);
-  if (holds == Holds::exit_codes) return cell == "0";
+  if (holds == Holds::failure_flags) return kFalseCells.has(cell);
   return cell == of_reply || (holds == Holds::results && kUpResults.has(cell)) ||
          (says_success(cell) && (holds == Holds::http_codes || !is_digit(cell.front())));
 }

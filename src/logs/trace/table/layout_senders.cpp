@@ -59,16 +59,19 @@ void LayoutChooser::choose_receiver() {
       return quartile(gaps, k) / 3 * 2 > quartile(merged, k);
     };
     // The sample of a large mesh may end before a pair comes again.
-    if (gaps.empty() ? are_nodes
+    const bool are_pairs =
+        gaps.empty() ? are_nodes
                      : grows(1) && (are_regular(gaps) ||
-                                    (are_nodes && quartile(gaps, 3) / 3 < quartile(gaps, 1)))) {
+                                    (are_nodes && quartile(gaps, 3) / 3 < quartile(gaps, 1)));
+    // Other values may just take turns, unless their rows come at nearly the same time.
+    if (are_pairs && (are_nodes || quartile(gaps, 1) / 10 > quartile(merged, 1))) {
       out_.on_round_trips.append(out_.on_round_trips.empty() ? "" : " ") +=
           "Each pair of " + rows_.name_of(*out_.sender) + " and " + rows_.name_of(i) +
           " counts as a sender of its own.";
       return;
     }
     out_.receiver.reset();
-    if (are_nodes && grows(3) && out_.doubt.empty())
+    if ((are_pairs || (are_nodes && grows(3))) && out_.doubt.empty())
       out_.doubt = "The heartbeats of a sender count together, though \"" + rows_.name_of(i) +
                    "\" may name several receivers. A silence at one of them would not show.";
   }
@@ -121,7 +124,7 @@ void LayoutChooser::guess_named_sender() {
       continue;
     out_.sender = i;
     // Events that recur daily under a few titles are no heartbeats.
-    if (are_regular(sorted_gaps()) && sorted_gaps().front() < hours(sorts_rows(i) ? 12 : 1).ns)
+    if (are_regular(sorted_gaps()) && (sorts_rows(i) || sorted_gaps().front() < hours(1).ns))
       return;
     out_.sender.reset();
   }

@@ -22,6 +22,7 @@ namespace {
 const WordList kTripWords("column round trip within"), kWeakTrips("column weak round trip");
 const WordList kOtherNumbers("column other number within"), kSummaries("column summary within");
 const WordList kMeans("column mean within"), kGauges("column gauge within");
+const WordList kNodeDown("state down");
 
 // What the name of a column says about round trips, from "none" to "surely".
 enum class TripHint : std::uint8_t { other, summary, open, weak, word, whole };
@@ -350,8 +351,11 @@ bool goes_up_and_down(const Columns& all, std::size_t column) {
 }
 
 bool names_outcomes(const Columns& all) {
-  const auto any = [](std::size_t) { return true; };
-  return all.named(Meaning::result, any) || all.named(Meaning::success, any);
+  // "unhealthy" is the state of a node, and would count as a reply.
+  const auto is_state = [](auto cell) { return kNodeDown.has(cell) && !is_bad_result(cell); };
+  const auto fits = [&](std::size_t i) { return all.count(i, is_state) == 0; };
+  return all.named(Meaning::result, fits) || all.named(Meaning::success, fits) ||
+         all.named(Meaning::failure, fits);
 }
 
 bool holds_probes(const Columns& all) {
