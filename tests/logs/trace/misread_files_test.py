@@ -6,6 +6,7 @@ import random
 from datetime import datetime, timezone
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 BEGIN = 1_778_576_400  # 09:00 UTC
 NODES = ["db-1", "db-2", "db-3"]
@@ -120,6 +121,7 @@ class Senders(FileTest):
 
 
 class Probes(FileTest):
+    @slow
     def test_failures_in_a_column_that_may_hold_round_trips(self):
         draw = random.Random(2)
         for header in ("", "time,host,wert"):
@@ -156,6 +158,7 @@ class Probes(FileTest):
                         f"{stamp(2 * n)},gw," + (f"{bad},0.0" if 40 <= n < 45 else f"{good},{draw.choice(trips)}")
                         for n in range(150))]), [(145, 5)])
 
+    @slow
     def test_a_coarse_clock_without_a_unit_or_without_failures(self):
         draw = random.Random(6)
         for heading, good, bad in [("status", "OK", "Timeout"), ("status", "up", "down"), ("success", "1", "0"),
@@ -271,6 +274,7 @@ class Alarms(FileTest):
                 for k, state in enumerate(("down", "up")) for late in range(observers))])
             self.assertEqual(found["span_s"], 121 * DAY + 8 + observers)
 
+    @slow
     def test_the_time_may_follow_the_sentence(self):
         lengths = [8, 12, 25, 6, 40, 9]
         for form in ("%Y-%m-%d %H:%M:%S", "%a %b %d %H:%M:%S UTC %Y", "%H:%M:%S", ""):
