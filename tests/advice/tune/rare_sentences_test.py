@@ -126,6 +126,7 @@ class Tune(Asking):
             self.assertEqual(done.code, 10, done)
             self.assertIn("cannot work", done.out)
 
+    @slow
     def test_a_product_that_cannot_work_is_a_no_without_targets_too(self):
         self.assertEqual(self.flatline("tune", "haproxy", "--set", "loss=1").code, 10)
 

@@ -88,6 +88,7 @@ class Phases(ProgramTest):
         done = self.flatline("run", self.write("s.json", scenario), "--down-to", "1/year")
         self.assertIn("a session that stays closed", flowing(done.err))
 
+    @slow
     def test_each_monitor_has_its_own_phase(self):
         rows = self.rows(pushed(checked("2s"), 1e-4, monitors=3), "--down-to", "1/year")
         self.check_rate(rows["first"], 3 * MONTH_S * 1e-4 * (JITTER_S / 6 + 1e-4))
@@ -108,6 +109,7 @@ class Phases(ProgramTest):
             row = self.rows(two_checkers("1200ms"), "--down-to", "1/year", "--seed", seed)["all"]
             self.check_rate(row, by_pause + by_loss + mixed)
 
+    @slow
     def test_a_count_of_two_checkers_allows_for_other_phases_and_says_so(self):
         scenario = two_checkers("1200ms") | {"duration": "1000d"}
         rows = self.rows(scenario)

@@ -5,6 +5,7 @@ import json
 import random
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 
 def ping_log(seed, loss, outages=(), count=3600):
@@ -51,6 +52,7 @@ class Outages(ProgramTest):
         self.assertIn('"loss": 0\n', (self.folder / "f/scenario.json").read_text())
         self.assertTrue(numbers["against_replay"]["agrees"], said)
 
+    @slow
     def test_independent_loss_rarely_gets_an_outage(self):
         # The rule allows one of 20. Three or more of 12 then have a chance of 2 %.
         invented = ["outages" in self.fit(ping_log(seed, 0.01 * (1 + seed % 4), count=600), f"f{seed}")[1]

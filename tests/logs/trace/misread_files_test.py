@@ -41,6 +41,7 @@ class Senders(FileTest):
                 for n in range(150) for i, a in enumerate(NODES) for k, b in enumerate(x for x in NODES if x != a)
                 if (a, b) != ("db-2", "db-3") or not 50 < n < 90]
 
+    @slow
     def test_each_pair_of_a_mesh_is_judged(self):
         for header, row in [("time,sender,receiver,seq", "{t},{a},{b},{n}"), ("dst,src,ts", "{b},{a},{t}"),
                             ("time,node,peer", "{t},{b},{a}"), ("time,site,host", "{t},{b},{a}"),
@@ -99,6 +100,7 @@ class Senders(FileTest):
         return ["turbine,time", *(f"{name},{stamp(10 * n, form)}" for name in names for n in range(count)
                                   if name != names[1] or not 20 < n < 26)]
 
+    @slow
     def test_a_table_sorted_by_sender(self):
         for form in ("%Y-%m-%d %H:%M:%S", "%H:%M:%S", ""):
             for names in (("north", "south", "west"), ("7", "8", "9")):
@@ -148,6 +150,7 @@ class Probes(FileTest):
             self.assertEqual(self.found([f"time,device,{name}", *(
                 f"{stamp(n)},a,{mark if n == 9 else 20 + n * n % 7}" for n in range(60))])["doubts"], [])
 
+    @slow
     def test_the_status_decides_on_a_round_trip_of_zero(self):
         draw = random.Random(3)
         for heading, good, bad in [("Status", "Success", "Timeout"), ("result", "Reply", "TimedOut"),
@@ -230,6 +233,7 @@ class Alarms(FileTest):
         return [row.format(t=stamp(DAY * day + 10 * n), state=words[20 <= n < 22], up=words[0])
                 for day in days for n in range(count)]
 
+    @slow
     def test_time_between_polls_is_left_out(self):
         for header, row, words in [("time,node,state", "{t},api,{state}", ("up", "down")),
                                    ("host,status,ts", "api,{state},{t}\ndb,{up},{t}", ("online", "offline")),
