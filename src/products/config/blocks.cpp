@@ -222,7 +222,8 @@ void follow_sections(const HiddenSettings& hidden, const Text& text, const Way& 
   }
   for (auto& [scope, block] : blocks) {
     const auto is_in_head = [&, &head = block.name](const Word* word) {
-      return head.ends_with(" " + word->text) || head.find(" " + word->text + " ") != head.npos;
+      return head.ends_with(" " + word->text) ||
+             head.find(" " + word->text + " ") != std::string::npos;
     };
     if (!named.contains(scope) && std::ranges::any_of(subjects, is_in_head))
       block.set(

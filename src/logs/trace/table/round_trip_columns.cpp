@@ -297,7 +297,9 @@ RoundTripColumns unused_round_trips(const FieldRows& rows, const Columns& all,
   std::ranges::stable_sort(unused, std::greater{}, [&](std::size_t i) {
     const std::string words = column_words(all.name(i));
     const TripHint hint = hint_of(all.name(i));
-    const auto has_point = [](std::string_view cell) { return cell.find('.') != cell.npos; };
+    const auto has_point = [](std::string_view cell) {
+      return cell.find('.') != std::string_view::npos;
+    };
     return std::tuple(hint > TripHint::weak || kTripWords.is_within(words),
                       hint != TripHint::summary || kMeans.is_within(words),
                       unit_of_lengths(all.name(i)).has_value(), hint != TripHint::open,
