@@ -162,7 +162,7 @@ class TreeBuilder {
   }
 
   [[nodiscard]] std::string_view text_of_line(int line) const {
-    std::string_view rest(cursor_.begin, cursor_.end);
+    std::string_view rest(cursor_.begin, static_cast<std::size_t>(cursor_.end - cursor_.begin));
     for (; line > 1; --line) rest.remove_prefix(rest.find('\n') + 1);
     return rest.substr(0, rest.find('\n'));
   }
