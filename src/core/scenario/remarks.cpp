@@ -5,6 +5,7 @@
 #include "detect/own_clock.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/world/fault_list.hpp"
+#include "protocol/timer_jitter.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::scenario {
@@ -27,7 +28,7 @@ bool has_cut_tail(const world::Model& model) {
   };
   const auto of_fault = [](const auto& fault) { return fault.length && is_cut_off(*fault.length); };
   const auto of_crash = [](const auto& crashes) { return is_cut_off(crashes.down); };
-  return of_link(model.default_link) || std::ranges::any_of(model.links, of_link) ||
+  return world::any_link_rule(model, of_link) ||
          std::ranges::any_of(world::list_of(model.faults), of_fault) ||
          std::ranges::any_of(model.faults.random_crashes, of_crash) ||
          (model.reconnect && is_cut_off(model.reconnect->takes));
@@ -110,7 +111,9 @@ std::string kept_ticks(const Scenario& scenario) {
   const auto has_two_timers = [](const JudgedSetting& one) {
     return one.check_every && detect::own_clock_of(*one.info, one.setting);
   };
-  if (scenario.down_to || std::ranges::none_of(scenario.detectors, has_two_timers)) return "";
+  if (scenario.down_to || !has_drawn_phases(scenario.push) ||
+      std::ranges::none_of(scenario.detectors, has_two_timers))
+    return "";
   return "With check_every, the ticks of a detector keep one phase against the heartbeats, so a "
          "count of false alarms may be far too low. --down-to estimates them over all phases.";
 }

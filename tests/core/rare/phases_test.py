@@ -62,8 +62,11 @@ class Phases(ProgramTest):
             self.check_rate(self.rows(scenario, "--seed", seed)["dead"], truth)
 
     def test_a_count_that_keeps_a_phase_gets_a_remark(self):
-        for more, is_kept in ({"check_every": "100ms"}, True), ({}, False):
-            done = self.succeed("validate", self.write("s.json", pushed(ticking("1.9s") | more, 0.02)))
+        checks = {"check_every": "100ms"}
+        for more, phase, is_kept in (checks, "spread", True), ({}, "spread", False), (checks, "synchronised", False):
+            scenario = pushed(ticking("1.9s") | more, 0.02)
+            scenario["watch"]["push"]["phase"] = phase
+            done = self.succeed("validate", self.write("s.json", scenario))
             self.assertEqual("may be far too low" in flowing(done.err), is_kept, done)
 
     def test_an_estimate_finds_the_few_phases_that_carry_the_rate(self):
