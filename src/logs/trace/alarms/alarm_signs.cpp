@@ -97,9 +97,11 @@ void SignCollector::watch_polls() {
   for (const NodeSign& sign : signs_.all) rows.push_back(&sign);
   std::ranges::stable_sort(rows, {}, &NodeSign::at_ns);
   std::vector<std::int64_t> gaps;  // between two rows that say that a node is up
+  std::vector<bool> is_change;     // for each row
   std::size_t repeats = 0;
   for (const NodeSign* row : rows) {
     const NodeSign* before = std::exchange(last[row->node], row);
+    is_change.push_back((before ? before->sign : Sign::up) != row->sign);
     if (!before || before->sign != row->sign) continue;
     ++repeats;
     if (row->sign == Sign::up && before->at_ns < row->at_ns)
@@ -113,12 +115,10 @@ void SignCollector::watch_polls() {
   };
   // Several observers repeat each change too. Their rows come only when a node changes its state.
   std::size_t runs = 0, changes = 0;
-  last.assign(last.size(), nullptr);
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const NodeSign* before = std::exchange(last[rows[i]->node], rows[i]);
     if (!begins_run(i)) continue;
     ++runs;
-    changes += (before ? before->sign : Sign::up) != rows[i]->sign ? 1U : 0U;
+    changes += is_change[i] ? 1U : 0U;
   }
   if (changes * 4 > runs * 3 && rows.size() < kMostRowsOfChange * runs) return;
   for (std::size_t i = 0; i < rows.size(); ++i) {

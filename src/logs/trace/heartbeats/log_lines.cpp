@@ -236,7 +236,7 @@ bool has_times_within(std::span<const std::string_view> lines, const TableShape&
 std::optional<StampAt> stamp_of_event(std::string_view line) {
   const auto first = find_late_stamp(line, 0);
   std::size_t from = 0;
-  for (auto found = first; found; found = find_late_stamp(line, from)) {
+  for (auto found = first; found;) {
     // "since" dates the event, unless a later time follows. A stamp may take it for a weekday.
     const auto next = find_late_stamp(line, found->end);
     if (line.substr(from, found->end - from).find("since") != std::string_view::npos
@@ -244,6 +244,7 @@ std::optional<StampAt> stamp_of_event(std::string_view line) {
             : cue_of(line.substr(from, found->begin - from)) >= 0)
       return found;
     from = found->end;
+    found = next;
   }
   return first;
 }

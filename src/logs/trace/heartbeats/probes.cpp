@@ -90,9 +90,7 @@ void Probes::add(ArrivalAt row, std::optional<std::int64_t> round_trip_ns) {
   if (round_trip_ns) {
     if (!stamps_replies_) arrival.at = stamp + Duration{*round_trip_ns};
     arrival.sent = arrival.at - Duration{*round_trip_ns};
-    if (*round_trip_ns > longest_ns_) as_long_ = 0;
-    longest_ns_ = std::max(longest_ns_, *round_trip_ns);
-    as_long_ += *round_trip_ns == longest_ns_ ? 1 : 0;
+    longest_.add(*round_trip_ns);
   }
   const auto later = std::ranges::find_if(
       target.held, [&](const ArrivalAt& one) { return one.arrival.at > arrival.at; });
@@ -123,10 +121,10 @@ void Probes::finish(std::span<const std::string> senders, std::vector<Doubt>& do
     doubts.push_back({"The last probes of " + flatline::joined(mute, " and ") +
                           " failed. Such a silence has no end, and is not counted.",
                       true});
-  if (as_long_ > 1 && longest_ns_ >= kShortestTimeout.ns)
+  if (longest_.may_mark_timeout())
     doubts.push_back(
-        {"The longest round trip, " + rough_duration(Duration{longest_ns_}) + ", stands in " +
-             std::to_string(as_long_) +
+        {"The longest round trip, " + rough_duration(Duration{longest_.ns}) + ", stands in " +
+             std::to_string(longest_.rows) +
              " rows. If it marks a timeout, these probes were lost: empty their cells.",
          true});
   if (waits_ * 2 > failures_ && waits_ > 1)

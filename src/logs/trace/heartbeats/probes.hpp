@@ -45,9 +45,9 @@ class Probes {
   bool stamps_replies_;
   std::vector<Target> targets_;
   std::vector<ArrivalAt> ready_;
-  std::size_t taken_ = 0;                      // of those that are ready
-  std::int64_t longest_ns_ = 0, as_long_ = 0;  // the longest round trip, and how many have it
-  std::int64_t failures_ = 0, waits_ = 0;      // runs of failed rows, and those that took longer
+  std::size_t taken_ = 0;  // of those that are ready
+  LongestTrip longest_;
+  std::int64_t failures_ = 0, waits_ = 0;  // runs of failed rows, and those that took longer
 };
 
 }  // namespace flatline::trace

@@ -2,8 +2,6 @@
 
 #include "trace/heartbeats/unread_rows.hpp"
 
-#include <utility>
-
 #include "trace/text/vocabulary.hpp"
 
 namespace flatline::trace {
@@ -65,16 +63,10 @@ void UnusedLosses::add(std::span<const std::string_view> row) {
     const std::string_view cell = row[one.field.length.column];
     const std::int64_t ns = one.field.in(cell).value_or(0);
     if (ns <= 0 || ns > kLongestTrip.ns) {
-      if (one.field.is_lost(cell) && std::ranges::none_of(row, says_success) &&
-          one.lacking.rows++ == 0)
-        one.lacking.text = shown(cell);
-    } else if (ns > one.highest_ns) {
-      one.second_ns = std::exchange(one.highest_ns, ns);
-      one.highest = {shown(cell), 1};
-    } else if (ns == one.highest_ns) {
-      ++one.highest.rows;
-    } else {
-      one.second_ns = std::max(one.second_ns, ns);
+      if (one.field.is_lost(cell) && std::ranges::none_of(row, says_success) && one.lacking++ == 0)
+        one.first_lacking = shown(cell);
+    } else if (one.longest.add(ns)) {
+      one.longest_text = shown(cell);
     }
   }
   if (loss_) {
@@ -91,15 +83,15 @@ std::string UnusedLosses::doubt() const {
   for (const Candidate& one : candidates_) {
     // Any measurement may be missing or 0 once or twice.
     const bool lacks =
-        one.lacking.rows > (one.lacking.text.empty() || one.lacking.text == "0" ? 2 : 0);
-    const bool is_capped = one.highest.rows > 1 && one.highest_ns >= kShortestTimeout.ns &&
-                           one.highest_ns / 2 > one.second_ns;
+        one.lacking > (one.first_lacking.empty() || one.first_lacking == "0" ? 2 : 0);
+    const bool is_capped =
+        one.longest.may_mark_timeout() && one.longest.ns / 2 > one.longest.second_ns;
     if (!lacks && !is_capped) continue;
-    const auto& [text, rows] = lacks ? one.lacking : one.highest;
+    const std::string& text = lacks ? one.first_lacking : one.longest_text;
     return "Rows with " + (text.empty() ? "nothing" : "\"" + text + "\"") +
-           " in place of a round trip count as heartbeats (" + std::to_string(rows) +
-           "). If these probes failed, " + (lacks ? "" : "empty these cells and ") +
-           "name the column of round trips with --rtt.";
+           " in place of a round trip count as heartbeats (" +
+           std::to_string(lacks ? one.lacking : one.longest.rows) + "). If these probes failed, " +
+           (lacks ? "" : "empty these cells and ") + "name the column of round trips with --rtt.";
   }
   if (lossy_ == 0) return "";
   return "The losses in " + names_ + " are not used: each row counts as one heartbeat, though " +

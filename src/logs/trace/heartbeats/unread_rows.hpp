@@ -41,16 +41,12 @@ class UnusedLosses {
   std::optional<std::size_t> loss_, sent_, back_;
   std::string names_;
   std::int64_t lossy_ = 0;
-  // The rows that have one mark of a failure, and the text of the first.
-  struct Marked {
-    std::string text;
-    std::int64_t rows = 0;
-  };
-  // A column that may hold round trips. Its highest value may stand for a timeout, as 9999 does.
+  // A column that may hold round trips.
   struct Candidate {
     RoundTripField field;
-    Marked lacking{}, highest{};
-    std::int64_t highest_ns = 0, second_ns = 0;
+    std::int64_t lacking = 0;  // the rows without a round trip
+    LongestTrip longest{};
+    std::string first_lacking{}, longest_text{};
   };
   std::vector<Candidate> candidates_;
 };

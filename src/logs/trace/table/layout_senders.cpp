@@ -123,7 +123,7 @@ void LayoutChooser::guess_named_sender() {
         ((is_one_stream && !is_identifier(name(i))) || !tells_senders_apart(contents_, i)))
       continue;
     out_.sender = i;
-    // Events that recur daily under a few titles are no heartbeats.
+    // Daily events under a few titles are no heartbeats, unless the titles sort the rows.
     if (are_regular(sorted_gaps()) && (sorts_rows(i) || sorted_gaps().front() < hours(1).ns))
       return;
     out_.sender.reset();

@@ -279,6 +279,17 @@ Result<RoundTripColumns> round_trip_columns(const FieldRows& rows, const Columns
   return out;
 }
 
+bool LongestTrip::add(std::int64_t trip_ns) {
+  const bool is_longer = trip_ns > ns;
+  if (is_longer) *this = {trip_ns, 0, ns};
+  if (trip_ns == ns) {
+    ++rows;
+  } else {
+    second_ns = std::max(second_ns, trip_ns);
+  }
+  return is_longer;
+}
+
 RoundTripColumns unused_round_trips(const FieldRows& rows, const Columns& all,
                                     const std::vector<std::size_t>& taken) {
   std::vector<std::size_t> unused;
@@ -305,11 +316,12 @@ RoundTripColumns unused_round_trips(const FieldRows& rows, const Columns& all,
                       unit_of_lengths(all.name(i)).has_value(), hint != TripHint::open,
                       all.count(i, has_point) > 0);
   });
-  const TripSample first(all, unused[0]);
-  const bool lacks_unit = !first.has_unit && !first.field.length.unit;
   RoundTripColumns out;
+  bool lacks_unit = false;
   for (const std::size_t column : unused) {
-    LengthField& length = out.fields.emplace_back(TripSample(all, column).field).length;
+    const TripSample sample(all, column);
+    LengthField& length = out.fields.emplace_back(sample.field).length;
+    if (column == unused[0]) lacks_unit = !sample.has_unit && !length.unit;
     length.unit = length.unit.value_or(milliseconds(1));
   }
   const std::string option = "--rtt " + in_option(rows, unused[0]);
@@ -367,13 +379,13 @@ bool holds_probes(const Columns& all) {
   // A coarse clock may measure nothing but 0 and 1.
   const auto coarse =
       all.named(Meaning::round_trip, [&](std::size_t i) { return all[i].numbers > 0; });
-  if (found.empty() && coarse && names_outcomes(all)) found = {*coarse};
+  const bool has_outcomes = names_outcomes(all);
+  if (found.empty() && coarse && has_outcomes) found = {*coarse};
   if (found.empty() || all.named(Meaning::end, [&](std::size_t i) { return all[i].is_stamp(); }))
     return false;
   const TripSample sample(all, found[0]);
   // Columns of 0 and 1 hold states, unless another column does.
-  if (!sample.has_unit && !sample.fits_ms && sample.median == milliseconds(1) &&
-      !names_outcomes(all))
+  if (!sample.has_unit && !sample.fits_ms && sample.median == milliseconds(1) && !has_outcomes)
     return false;
   if (hint_of(all.name(found[0])) <= TripHint::weak &&
       !(sample.has_unit && sample.median < seconds(1)))

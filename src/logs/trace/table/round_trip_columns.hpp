@@ -12,8 +12,16 @@ namespace flatline::trace {
 
 /// A longer round trip marks a failure, as 4294967295 does.
 inline constexpr Duration kLongestTrip = hours(480);
-/// From this length on, the longest round trip may mark a timeout if it stands in several rows.
-inline constexpr Duration kShortestTimeout = milliseconds(900);
+
+/// The longest round trip of a column. Monitors write their timeout, or 9999, for a lost probe.
+struct LongestTrip {
+  std::int64_t ns = 0, rows = 0;
+  std::int64_t second_ns = 0;  ///< The longest among the other rows.
+
+  /// Returns whether the round trip is longer than all before.
+  bool add(std::int64_t trip_ns);
+  [[nodiscard]] bool may_mark_timeout() const { return rows > 1 && ns >= milliseconds(900).ns; }
+};
 
 struct RoundTripField {
   LengthField length;
