@@ -18,11 +18,6 @@ inline Duration jitter_offset(Duration reach, std::uint64_t bits) {
   return time_below(bits, reach * 2 + Duration{1}) - reach;
 }
 
-/// Whether each node keeps a phase that the seed has chosen.
-inline bool has_drawn_phases(const PushSettings& push) {
-  return push.phase == Phase::spread && push.jitter_of != JitterOf::interval;
-}
-
 /// What jitter adds to the gaps between the ticks of one timer.
 class TimerJitter {
  public:

@@ -5,7 +5,6 @@
 #include "detect/own_clock.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/world/fault_list.hpp"
-#include "protocol/timer_jitter.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::scenario {
@@ -107,11 +106,12 @@ std::string fixed_heartbeats(const Scenario& scenario) {
          "timeout. The leader also sends every 50 to 100 ms (CommitTimeout), which is fixed here.";
 }
 
+// Synchronised heartbeats keep their phase in the real system too.
 std::string kept_ticks(const Scenario& scenario) {
   const auto has_two_timers = [](const JudgedSetting& one) {
     return one.check_every && detect::own_clock_of(*one.info, one.setting);
   };
-  if (scenario.down_to || !has_drawn_phases(scenario.push) ||
+  if (scenario.down_to || scenario.push.phase != protocol::Phase::spread ||
       std::ranges::none_of(scenario.detectors, has_two_timers))
     return "";
   return "With check_every, the ticks of a detector keep one phase against the heartbeats, so a "

@@ -8,12 +8,19 @@
 #include "detect/own_clock.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/world/fault_list.hpp"
-#include "protocol/timer_jitter.hpp"
 #include "sim/verdicts/guard.hpp"
 
 namespace flatline::sim {
+namespace {
 
 using scenario::JudgedSetting;
+
+// Whether each node keeps a phase that the seed has chosen.
+bool has_drawn_phases(const protocol::PushSettings& push) {
+  return push.phase == protocol::Phase::spread && push.jitter_of != protocol::JitterOf::interval;
+}
+
+}  // namespace
 
 JudgedSetting with_ticks_as_checks(const protocol::PushSettings& push, JudgedSetting judged) {
   if (push.phase != protocol::Phase::spread || judged.check_every) return judged;
