@@ -95,6 +95,7 @@ class Neighbours(AnswerTest):
 class Phoenix(AnswerTest):
     FEW = sets("nodes=3")
 
+    @slow
     def test_only_a_longer_interval_outlasts_a_longer_cut(self):
         answer = self.tuned("phoenix", *self.FEW, "--survives", "spanning-tree")
         self.assertEqual([one["text"].splitlines()[-1] for one in answer["snippets"]],

@@ -55,6 +55,7 @@ class Recordings(ProgramTest):
 
 
 class Fit(Recordings):
+    @slow
     def test_the_answer_fits_one_screen_and_the_page_keeps_the_tables(self):
         traces = SOURCE / "scenarios/traces"
         for number, file in enumerate([self.write("ping.log", ping(1)), *sorted(traces.iterdir())]):
@@ -81,6 +82,7 @@ class Fit(Recordings):
 
 
 class SweepOfAFit(Recordings):
+    @slow
     def test_it_draws_the_end_of_the_record_and_proposes_a_tune_that_runs(self):
         self.succeed("fit", self.write("my ping.log", ping(1)), "--out", "f")
         for targets in [], ["--within", "30s", "--at-most", "1/day"]:
@@ -96,12 +98,14 @@ class SweepOfAFit(Recordings):
 
 
 class Tune(Recordings):
+    @slow
     def test_a_steady_delay_does_not_lengthen_the_survived_pause(self):
         for base_ms in 10, 280, 650, 1100:
             file = self.write("ping.log", ping(2, 1500, 0.2, base_ms, ()))
             # The pause begins up to one interval after a ping.
             self.assertRegex(self.text("tune", file, "--survives", "1s"), r"^Set timeout to 1\.[2-5] s")
 
+    @slow
     def test_a_job_that_skips_runs_is_replayed_also_beside_an_odd_sender(self):
         for others in {}, {"odd": [40] * 3}:
             file = self.write("job.csv", arrivals({"job": skipping_job(), **others}))
@@ -109,6 +113,7 @@ class Tune(Recordings):
             self.assertNotIn("No setting meets", text)
             self.assertNotIn("survives no pause", text)
 
+    @slow
     def test_a_fit_that_disagrees_says_so_where_it_gives_the_times(self):
         file = self.write("job.csv", arrivals({"job": skipping_job()}))
         self.assertIn("does not agree", self.text("fit", file))
@@ -124,6 +129,7 @@ class Tune(Recordings):
         self.assertEqual(done.code, 3, done)
         self.assertRegex(flowing(done.err), "slow in w.csv every 30s.*--set interval=")
 
+    @slow
     def test_a_log_with_holes_between_the_runs_of_its_monitor_proves_no_limit(self):
         def answer(gap_s, seconds=range(0, 300, 2)):
             words = {100: "a is offline", 130: "a is online"}
@@ -138,6 +144,7 @@ class Tune(Recordings):
         self.assertEqual(answer(300), (False, False))
         self.assertEqual(answer(20 * 86400, range(100, 131)), (True, False))  # lines only during the alarms
 
+    @slow
     def test_no_setting_is_called_quiet_enough_without_a_limit(self):
         outages = [(first, 30 + first // 40) for first in range(200, 8000, 900)]
         text = self.text("tune", self.write("ping.log", ping(4, 8200, outages=outages)), "--within", "20s")

@@ -4,6 +4,7 @@
 import json
 
 from program import ProgramTest, flowing, main, small
+from tiers import slow
 
 PUSH = {"nodes": {"worker": 3, "server": 1}, "watch": {"push": {"from": "worker", "to": "server", "interval": "1s"}},
         "link": {"delay": "40ms", "loss": 0.05}, "detectors": [{"fixed_timeout": {"timeout": "2.5s"}}],
@@ -117,6 +118,7 @@ class Answers(ProgramTest):
                                        "--format", "json").out)
         self.assertEqual({row["votes"] for row in rows}, {1, 2, 3})
 
+    @slow
     def test_a_rate_that_is_asked_per_hour_is_answered_per_hour(self):
         # Two heartbeats in a row are lost 3600 * 0.95 * 0.05^2 = 8.6 times an hour, and three 0.43 times.
         ask = "--axis", "timeout=2.5s,3.5s", "--why", "--no-margins", "--set", "duration=10d", "--at-most"

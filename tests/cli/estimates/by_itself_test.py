@@ -141,6 +141,7 @@ class ByItself(ProgramTest):
         (self.folder / "a/estimate.csv").unlink()
         self.assertNotIn(ESTIMATING, self.sweep("a", "--summary").err)
 
+    @slow
     def test_ctrl_c_leaves_the_count_whole(self):
         self.write("s.json", {**GRID, "link": {"loss": LOSS, "transport": "tcp"}})
         command = [program.FLATLINE, "sweep", "s.json", "--summary", "--no-margins", "--out", "a", "-j1"]
@@ -154,6 +155,7 @@ class ByItself(ProgramTest):
         self.succeed(*command[1:-2], "b")
         self.assertEqual(self.rows("a/estimate.csv"), self.rows("b/estimate.csv"))
 
+    @slow
     def test_without_an_estimate_the_headline_names_no_setting(self):
         costly = {**GRID, "sweep": {"interval": [f"{ms}ms" for ms in range(1000, 1400)], "timeout": ["8s", "9s"]}}
         for folder, options, scenario in (("a", ["--down-to", "none"], GRID), ("b", [], costly)):

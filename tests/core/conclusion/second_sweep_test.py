@@ -5,6 +5,7 @@ import shutil
 
 from decisions import PAUSES, TARGETS, world
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 LINK = {"round_trip": "4ms", "jitter": "1ms", "loss": 0.01}
 FIRST = world(link=LINK, duration="10d")
@@ -30,6 +31,7 @@ class SecondSweep(ProgramTest):
         self.assertEqual((self.folder / "alone/conclusion.json").read_text(),
                          (self.folder / "results/usual-2/conclusion.json").read_text())
 
+    @slow
     def test_edits_have_the_words_of_the_scenario(self):
         base = {**FIRST, "duration": "1d"}
         rarer = {"stall": {**PAUSES["stall"], "mean_time_between": "2h"}}

@@ -110,6 +110,7 @@ class Senders(FileTest):
                         self.assertEqual(self.silences(found), {names[1]: [60]})
                         self.assertAlmostEqual(found["span_s"], 10 * count - 10)
 
+    @slow
     def test_a_long_sorted_table_names_its_column(self):
         self.refuse(3, ["inspect", self.file(self.sorted_rows("%Y-%m-%d %H:%M:%S", count=6000))], '"turbine"')
         names = [name * 20 for name in "abc"]
