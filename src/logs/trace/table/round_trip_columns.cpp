@@ -379,13 +379,13 @@ bool holds_probes(const Columns& all) {
   // A coarse clock may measure nothing but 0 and 1.
   const auto coarse =
       all.named(Meaning::round_trip, [&](std::size_t i) { return all[i].numbers > 0; });
-  const bool has_outcomes = names_outcomes(all);
-  if (found.empty() && coarse && has_outcomes) found = {*coarse};
+  if (found.empty() && coarse && names_outcomes(all)) found = {*coarse};
   if (found.empty() || all.named(Meaning::end, [&](std::size_t i) { return all[i].is_stamp(); }))
     return false;
   const TripSample sample(all, found[0]);
   // Columns of 0 and 1 hold states, unless another column does.
-  if (!sample.has_unit && !sample.fits_ms && sample.median == milliseconds(1) && !has_outcomes)
+  if (!sample.has_unit && !sample.fits_ms && sample.median == milliseconds(1) &&
+      !names_outcomes(all))
     return false;
   if (hint_of(all.name(found[0])) <= TripHint::weak &&
       !(sample.has_unit && sample.median < seconds(1)))
