@@ -124,6 +124,9 @@ Entry bertier_entry() {
           .rule()};
   entry.info.initial = InitialOutput::suspect;
   entry.info.needs_interval = true;
+  entry.outgrows_jitter = [](const SettingReader& setting) {
+    return setting.number("variation_weight") > 0 && setting.duration("min_margin").ns == 0;
+  };
   return entry;
 }
 

@@ -33,12 +33,12 @@ class Chitchat {
       : prior_(static_cast<double>(setting.count("prior_weight"))),
         prior_sum_(prior_ * as_seconds(setting.duration("initial_interval").ns)),
         max_interval_(setting.duration("max_interval")),
-        gaps_(setting.count("sampling_window_size")) {}
+        gaps_(setting.count("sampling_window_size")),
+        ties_(setting.ties()) {}
   bool operator==(const Chitchat&) const = default;
 
-  /// A heartbeat at the very instant of death is in time.
-  [[nodiscard]] static bool suspected(LocalInstant deadline, LocalInstant now) {
-    return deadline < now;
+  [[nodiscard]] bool suspected(LocalInstant deadline, LocalInstant now) const {
+    return is_late(now, deadline, ties_);
   }
   void beat(LocalInstant now, const Observation& /*observation*/, bool suspected) {
     if (last_ != LocalInstant::before_all()) {
@@ -97,6 +97,7 @@ class Chitchat {
   LocalInstant last_ = LocalInstant::before_all();
   double sum_ = 0;  ///< s.
   SampleRing gaps_;
+  Ties ties_;
 };
 
 }  // namespace

@@ -154,12 +154,12 @@ class RandomPoll {
 template <typename Timer>
 class ElectionTimer {
  public:
-  explicit ElectionTimer(const SettingReader& setting) : timer_(setting), timeouts_(setting) {}
+  explicit ElectionTimer(const SettingReader& setting)
+      : timer_(setting), timeouts_(setting), ties_(setting.ties()) {}
 
   void beat(LocalInstant now, const Observation& observation) {
     if (!following_) timeouts_.start(observation.incarnation);
-    // A heartbeat at the very instant of the campaign is in time.
-    deadline_ = timer_.beat(now, !following_ || now > deadline_, timeouts_);
+    deadline_ = timer_.beat(now, !following_ || is_late(now, deadline_, ties_), timeouts_);
     following_ = true;
   }
   void reset() {
@@ -181,6 +181,7 @@ class ElectionTimer {
  private:
   Timer timer_;
   Timeouts timeouts_;
+  Ties ties_;
   bool following_ = false;
   LocalInstant deadline_{};
 };

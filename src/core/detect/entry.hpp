@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "detect/ties.hpp"
 #include "flatline/detect/detector.hpp"
 #include "flatline/detect/registry.hpp"
 
@@ -133,8 +134,9 @@ class Parameter {
 /// Reads a setting's values by parameter name.
 class SettingReader {
  public:
-  SettingReader(const DetectorInfo& info, const Setting& setting, const Surroundings& around = {})
-      : info_(info), setting_(setting), surroundings_(around) {}
+  SettingReader(const DetectorInfo& info, const Setting& setting, const Surroundings& around = {},
+                Ties ties = Ties::in_time)
+      : info_(info), setting_(setting), surroundings_(around), ties_(ties) {}
 
   [[nodiscard]] Duration duration(std::string_view name) const {
     return std::get<Duration>(required(name));
@@ -159,6 +161,7 @@ class SettingReader {
     return std::get<std::int64_t>(*value);
   }
   [[nodiscard]] const Surroundings& surroundings() const { return surroundings_; }
+  [[nodiscard]] Ties ties() const { return ties_; }
 
  private:
   [[nodiscard]] const std::optional<Value>& find(std::string_view name) const;
@@ -167,6 +170,7 @@ class SettingReader {
   const DetectorInfo& info_;
   const Setting& setting_;
   Surroundings surroundings_;
+  Ties ties_;
 };
 
 struct Entry;
@@ -176,6 +180,7 @@ struct Order {
   const Entry& entry;
   std::span<const Setting> settings;
   const Surroundings& surroundings;
+  Ties ties = Ties::in_time;
 
   [[nodiscard]] SettingReader reader(std::size_t i) const;
   /// What the parameters that shift, and the one that is a factor, come to for setting `i`.
@@ -193,6 +198,8 @@ struct Entry {
   std::function<std::optional<Problem>(const DetectorInfo& info, const Setting& setting,
                                        const Surroundings& surroundings)>
       check;
+  /// See outgrows_jitter(); null: no setting does. It may read no shift and no factor.
+  bool (*outgrows_jitter)(const SettingReader& setting) = nullptr;
 };
 
 /// Adds a row to the table (see plugin.hpp for when this may be done). Fails if the name is taken

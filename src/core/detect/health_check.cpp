@@ -22,6 +22,7 @@ struct CountingRule {
   Duration interval{};            ///< Between checks, or between awaited heartbeats.
   Duration timeout{};             ///< How much later than due a heartbeat is still in time.
   bool is_timed = false;          ///< Surroundings::times_checks.
+  Ties ties = Ties::in_time;
 };
 
 struct Product {
@@ -48,6 +49,7 @@ CountingRule rule_of(const SettingReader& setting) {
   rule.interval = setting.optional_duration("interval").value_or(rule.interval);
   rule.timeout = setting.optional_duration("timeout").value_or(rule.timeout);
   rule.is_timed = setting.surroundings().times_checks;
+  rule.ties = setting.ties();
   return rule;
 }
 
@@ -111,21 +113,11 @@ class ConsecutiveResults {
                                           : LocalInstant{static_cast<std::int64_t>(at)};
   }
 
-  /// Books the heartbeats that were due and missed before this one; one at the very limit is in
-  /// time.
+  /// Books the heartbeats that were due and missed before this one. One at the very end of its own
+  /// interval always counts as a success, or a node without jitter could never come up again.
   void count_missed(LocalInstant now) {
-    if (rule_.is_timed) {
-      if (now > deadline_) go_down();
-      return;
-    }
-    const std::int64_t beyond = (now - last_ - rule_.timeout).ns - 1;
-    const std::int64_t missed = beyond < 0 ? 0 : beyond / rule_.interval.ns;
-    if (missed == 0) return;
-    successes_ = 0;
-    if (up_ && missed >= rule_.fall) {
-      up_ = false;
-      down_since_ = deadline_;
-    }
+    if (is_late(now, deadline_, rule_.ties)) go_down();
+    if (!rule_.is_timed && now - last_ - rule_.timeout > rule_.interval) successes_ = 0;
   }
 
   void take_timed(LocalInstant now, const Observation& check) {
@@ -190,6 +182,7 @@ CountingRule missed_rule(const SettingReader& setting) {
   rule.rise = setting.count("up_after");
   rule.interval = setting.surroundings().heartbeat_interval;
   rule.timeout = setting.duration("tolerance");
+  rule.ties = setting.ties();
   return rule;
 }
 
@@ -332,7 +325,8 @@ Entry missed_beats_entry() {
       "in a row.";
   entry.info.notes =
       "It trusts the node again after a number of heartbeats without a miss between them. A "
-      "heartbeat at the very end of the last interval is in time.";
+      "heartbeat at the very end of the last interval is late in a simulation, and in time in a "
+      "replay.";
   entry.info.source =
       "Common practice; the simple timeout of k intervals, with a count of heartbeats for the way "
       "back";

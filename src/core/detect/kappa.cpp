@@ -144,6 +144,9 @@ Entry kappa_entry() {
           .by_default(Duration{0})
           .rule(),
       GapWindow::first_beat_estimate()};
+  entry.outgrows_jitter = [](const SettingReader& setting) {
+    return setting.choice("contribution") != "step";
+  };
   return entry;
 }
 

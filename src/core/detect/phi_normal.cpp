@@ -74,6 +74,7 @@ Entry phi_normal_entry() {
           "Whether the variance divides by the number of gaps (population) or one less (sample).")
           .by_default(std::string("population")),
       GapWindow::first_beat_estimate()};
+  entry.outgrows_jitter = [](const SettingReader& /*setting*/) { return true; };
   return entry;
 }
 

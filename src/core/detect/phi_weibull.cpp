@@ -125,6 +125,7 @@ Entry phi_weibull_entry() {
   entry.parameters = {Parameter::threshold().rule(),
                       Parameter::window("Number of latest gaps between arrivals that are kept."),
                       GapWindow::first_beat_estimate()};
+  entry.outgrows_jitter = [](const SettingReader& /*setting*/) { return true; };
   return entry;
 }
 

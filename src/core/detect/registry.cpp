@@ -183,7 +183,7 @@ const Value& SettingReader::required(std::string_view name) const {
 }
 
 SettingReader Order::reader(std::size_t i) const {
-  return {entry.info, settings[i], surroundings};
+  return {entry.info, settings[i], surroundings, ties};
 }
 
 Duration Order::shift(std::size_t i) const {
@@ -383,6 +383,11 @@ std::optional<Problem> check_setting(const DetectorInfo& info, const Setting& se
 
 std::unique_ptr<Family> make_family(const DetectorInfo& info, std::span<const Setting> settings,
                                     const Surroundings& surroundings) {
+  return make_family(info, settings, surroundings, Ties::in_time);
+}
+
+std::unique_ptr<Family> make_family(const DetectorInfo& info, std::span<const Setting> settings,
+                                    const Surroundings& surroundings, Ties ties) {
   FLATLINE_CHECK(!settings.empty(), "a family has at least one setting");
   const Entry& entry = entry_of(info);
   for (const Setting& setting : settings) {
@@ -390,7 +395,12 @@ std::unique_ptr<Family> make_family(const DetectorInfo& info, std::span<const Se
   }
   FLATLINE_CHECK(!info.needs_interval || surroundings.heartbeat_interval.ns > 0,
                  "this detector needs the heartbeat interval");
-  return entry.make({entry, settings, surroundings});
+  return entry.make({entry, settings, surroundings, ties});
+}
+
+bool outgrows_jitter(const DetectorInfo& info, const Setting& setting) {
+  const Entry& entry = entry_of(info);
+  return entry.outgrows_jitter != nullptr && entry.outgrows_jitter({info, setting});
 }
 
 }  // namespace flatline::detect

@@ -158,6 +158,7 @@ Entry satzger_histogram_entry() {
           .to(kLargestScale)
           .by_default(1.0)
           .rule()};
+  entry.outgrows_jitter = [](const SettingReader& setting) { return setting.number("scale") < 1; };
   return entry;
 }
 

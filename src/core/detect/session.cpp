@@ -71,15 +71,17 @@ class Session {
 /// A session that stays closed: a heartbeat counts only if it has not expired.
 class ClosingSession : public Session {
  public:
-  using Session::Session;
+  explicit ClosingSession(const SettingReader& setting) : Session(setting), ties_(setting.ties()) {}
 
-  /// A touch at the very instant of expiry is in time.
-  [[nodiscard]] static bool suspected(LocalInstant deadline, LocalInstant now) {
-    return deadline < now;
+  [[nodiscard]] bool suspected(LocalInstant deadline, LocalInstant now) const {
+    return is_late(now, deadline, ties_);
   }
   void beat(LocalInstant now, const Observation& observation, bool suspected) {
     if (!suspected) Session::beat(now, observation);
   }
+
+ private:
+  Ties ties_;
 };
 
 }  // namespace

@@ -23,6 +23,7 @@ class Sfd {
         step_{std::llround(static_cast<double>(setting.duration("step").ns) *
                            setting.number("gain"))},
         slot_(setting.count("slot")),
+        ties_(setting.ties()),
         margin_(first_margin_) {}
 
   /// Late and repeated heartbeats enter the window alone. REQUIRES: |seq| * interval <=
@@ -60,10 +61,9 @@ class Sfd {
     Wide detection = 0;  ///< Sum over its arrivals, nanoseconds.
   };
 
-  /// Counts the gap that ends now: its suspicion was a mistake. A heartbeat at the very deadline is
-  /// in time.
+  /// Counts the gap that ends now: its suspicion was a mistake.
   void take_in(LocalInstant now) {
-    if (now > deadline_) {
+    if (is_late(now, deadline_, ties_)) {
       if (deadline_ > last_) ++seen_.mistakes;  // else it was suspected all along
       seen_.suspected += now - std::max(deadline_, last_);
     }
@@ -89,6 +89,7 @@ class Sfd {
   Duration first_margin_;
   Duration step_;
   std::int64_t slot_;
+  Ties ties_;
   Duration margin_;
   SeqNo newest_ = kNoSeq;
   LocalInstant last_{};  ///< Arrival of the newest.

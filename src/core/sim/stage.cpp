@@ -102,7 +102,8 @@ Stage::Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& se
       panel(judging_in(prepared.scenario(), settings), prepared.scenario().push.interval,
             sample_every(prepared.scenario()), has_several_monitors(prepared.scenario().push),
             any_pauses(truth, prepared.scenario().push.to),
-            prepared.scenario().push.asks && prepared.scenario().push.asks->connects_anew()),
+            prepared.scenario().push.asks && prepared.scenario().push.asks->connects_anew(),
+            detect::Ties::late),
       judge_scratch(panel),
       addresses(prepared.scenario().world.cluster.size()) {
   for (std::uint32_t i = 0; i < addresses.size(); ++i)

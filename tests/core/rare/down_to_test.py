@@ -180,7 +180,8 @@ class DownTo(ProgramTest):
     def test_a_node_that_is_never_heard_has_no_rate(self):
         deaf = small(link={"loss": 0.1}, links=[{"from": "worker/0", "to": "monitor", "loss": 1}], down_to="1/year")
         row, = self.rows(deaf, "--out", "one")
-        self.assertAlmostEqual(row[RATE] / (30 * 86400 * 0.9 * 0.1 ** 2), 1, delta=0.15)
+        # The heartbeat after a single loss comes exactly on its deadline, and so is late.
+        self.assertAlmostEqual(row[RATE] / (30 * 86400 * 0.9 * 0.1), 1, delta=0.15)
         row, = self.rows(small(link={"loss": 1}, down_to="1/year"), "--out", "all")
         self.assertEqual((row[RATE], row[RATE + "_hi"], row["estimated"]), (None, None, "short of 1/year"))
         said = flowing(self.succeed("run", "s.json", "--out", "said").err)

@@ -301,7 +301,7 @@ TEST_CASE("a link that holds heartbeats up is blamed only where they come too la
       {{{sender_of(scenario)}, {monitor_of(scenario)}, world::Direction::a_to_b},
        "hold_up/worker>monitor#0",
        once(95, 30)});
-  const auto tally = run(scenario, {timeout("34999999ns"), timeout("35ms")}, kWarmUp);
+  const auto tally = run(scenario, {timeout("35ms"), timeout("35000001ns")}, kWarmUp);
   CHECK(blamed(tally, qos::Cause::hold_up) == 1);
   CHECK(counts(tally, 0).mistakes == 1);
   CHECK(counts(tally, 1).mistakes == 0);

@@ -18,9 +18,9 @@ void cut(scenario::Scenario& scenario, double at, double length,
 
 }  // namespace
 
-TEST_CASE("a beat that arrives exactly at the deadline is in time, one nanosecond less is not") {
+TEST_CASE("a beat that arrives exactly at the deadline is late, one nanosecond sooner is not") {
   const auto scenario = tiny_pair(ms(1000));
-  const auto tally = run(scenario, {timeout("10ms"), timeout("9999999ns")}, ms(100));
+  const auto tally = run(scenario, {timeout("10000001ns"), timeout("10ms")}, ms(100));
   CHECK(counts(tally, 0).mistakes == 0);
   CHECK(counts(tally, 0).suspected_ns == 0);
   // Every beat of the second: 1 ns of suspicion each.
@@ -50,7 +50,7 @@ TEST_CASE("what is in flight when a partition begins arrives") {
   scenario.world.default_link.delay = random::Distribution::constant(ms(8));
   cut(scenario, 101, 8);  // the beat of 100 is on its way, that of 110 leaves after
   CHECK(instants(scenario, {timeout("1s")}, ms(100), "lost").empty());
-  CHECK(counts(run(scenario, {timeout("10ms")}, ms(100)), 0).mistakes == 0);
+  CHECK(counts(run(scenario, {timeout("10000001ns")}, ms(100)), 0).mistakes == 0);
 }
 
 TEST_CASE("a one-way partition cuts its own direction only") {

@@ -93,6 +93,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "scenario/places.hpp", "scenario/target_period.hpp", "scenario/time_range.hpp",
           "scenario/remarks.hpp", "results/file_list.hpp", "sim/external/dialogue.hpp",
           "sim/external/programs.hpp", "sim/uncertainty/duration_statistics.hpp", "sim/uncertainty/phases.hpp",
+          "detect/ties.hpp",
           "detect/own_clock.hpp", "sim/question_steering.hpp", "world/asked_connections.hpp", "world/stand_ins.hpp",
           "sim/uncertainty/team_crashes.hpp", "study/add_ons.hpp", "study/loading.hpp", "study/older_folder.hpp",
           "study/plan_facts.hpp", "study/program_records.hpp", "study/small_cluster.hpp", "sweep/axes.hpp",

@@ -48,6 +48,7 @@ class WhatIf {
     const bool timers_first = judge_->timers_first() && at != flight.arrival;
     judge_->settle(verdicts_, timers_first ? at + nanoseconds(1) : at,
                    [](std::size_t, const Verdict&) {});
+    judge_->settle_ties(verdicts_, at, [](std::size_t, const Verdict&) {});
     judge_->observe(
         verdicts_, at,
         {detect::ObservationKind::heartbeat, flight.incarnation, flight.seq, flight.stamp, true},

@@ -87,17 +87,15 @@ void PairAccount::book_crashes(SimInstant until, SeqNo below) {
                     heard_.taken_in, std::max(heard_.sent, unbooked_since()), until, below);
 }
 
-// A new highest number closes the spans before it.
-void PairAccount::land(Flight& flight) {
+// A new highest number closes the spans before it. Returns the flight if it has one.
+std::optional<Flight> PairAccount::land(Flight& flight) {
   const Flight landed = flight;
   log_.flights.land(&flight);
   // Heartbeats that were overtaken tell nothing new; nor do those of a process that is known to be
   // gone, if the monitor has restarted and takes them in once more.
-  if (landed.incarnation < newest_known_ || landed.seq <= newest_seq_) return;
+  if (landed.incarnation < newest_known_ || landed.seq <= newest_seq_) return std::nullopt;
   book_crashes(landed.sent, landed.seq);
-  newest_seq_ = landed.seq;
-  has_seen_ = has_seen_ || (monitored_up_ && landed.incarnation == incarnation_);
-  heard_.sent = landed.sent;
+  return landed;
 }
 
 // What was sent before the newest heartbeat explains nothing any more.
@@ -122,8 +120,19 @@ void PairAccount::observe(SimInstant now, const detect::Observation& observation
     return;
   }
   const Duration gap = has_seen_ ? now - heard_.taken_in : Duration{INT64_MAX};
-  if (Flight* const flight = log_.flights.find(now, observation.incarnation, observation.seq))
-    land(*flight);
+  Flight* const flight = log_.flights.find(now, observation.incarnation, observation.seq);
+  const std::optional<Flight> newest = flight != nullptr ? land(*flight) : std::nullopt;
+  // Ties come after the crash experiments, in which this heartbeat was never sent.
+  if (may_tie(now)) {
+    judge_.settle_ties(verdicts_, now, [&](std::size_t row, Verdict& verdict) {
+      begin_suspicion(row, verdict, heard_);
+    });
+  }
+  if (newest) {
+    newest_seq_ = newest->seq;
+    has_seen_ = has_seen_ || (monitored_up_ && newest->incarnation == incarnation_);
+    heard_.sent = newest->sent;
+  }
   experiments_.take_in(newest_seq_, gap);
   log_.flights.forget_unread(now, oldest_read_);
   heard_.taken_in = now;

@@ -184,12 +184,14 @@ class PairAccount {
   // Crash experiments before this instant are booked, or do not count.
   [[nodiscard]] SimInstant unbooked_since() const { return std::max(mistakes_.since(), reported_); }
 
+  // The suspicion of a tie begins before `now`, so both nodes must have been at work by then.
+  [[nodiscard]] bool may_tie(SimInstant now) const { return mistakes_.since() < now; }
   void settle(SimInstant now);
   void begin_suspicion(std::size_t row, Verdict& verdict, const Heard& heard);
   void turn(std::size_t row, Verdict& verdict, SimInstant now, Output next);
   void chronicle_suspicion(std::size_t row, const Verdict& verdict, SimInstant since);
   void chronicle_first_verdicts();
-  void land(Flight& flight);
+  std::optional<Flight> land(Flight& flight);
   void open_segment(SimInstant now);
   void close_segment(SimInstant now);
   void settle_failure(NodeView::Death kind, SimInstant now, bool ended);

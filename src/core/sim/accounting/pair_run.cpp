@@ -170,11 +170,13 @@ void PairAccount::step(const Run& run, std::size_t c, std::size_t t) {
   const SimInstant now = run.at[t - 1];
   const Heard heard = heard_before(run, t);
   verdicts_.observed_at = heard.taken_in;
-  judge_.settle_curve(verdicts_, c, now, [&](std::size_t row, Verdict& verdict) {
+  const auto begin = [&](std::size_t row, Verdict& verdict) {
     begin_suspicion(row, verdict, heard);
-  });
+  };
+  const SimInstant due = judge_.settle_curve(verdicts_, c, now, begin);
   experiments_.book_curve(verdicts_, c, seq_before(run, t), t,
                           std::max(heard.sent, unbooked_since()), run.sent[t - 1]);
+  if (due <= now && may_tie(now)) judge_.settle_curve_ties(verdicts_, c, now, begin);
   SimInstant earliest = SimInstant::never();
   judge_.judge_curve(
       verdicts_, c, judge_.room().line(judge_.panel().curves()[c].line, t), now,

@@ -22,16 +22,17 @@ struct Sifted {
 // Moves the `places` at which the row errs to the front, and adds up their times. The loop does not
 // branch on whether the row errs.
 [[gnu::noinline]] Sifted sift(const Late* late, std::span<std::size_t> places, Duration shift,
-                              std::int64_t factor) {
+                              std::int64_t factor, Duration tie) {
   std::size_t* kept = places.data();
   std::int64_t after_loss = 0, suspected = 0, already = 0;
   for (const std::size_t place : places) {
     const Late& one = late[place];
     const std::int64_t due = shift.ns + one.slope.rise(factor).ns;
+    const std::int64_t start = due == one.at.ns ? due - tie.ns : due;
     *kept = place;
-    kept += due < one.at.ns ? 1 : 0;
-    after_loss += ((one.lost.ns - due) & (due - one.at.ns)) < 0 ? 1 : 0;
-    suspected += std::max(due, one.at.ns) - due;
+    kept += start < one.at.ns ? 1 : 0;
+    after_loss += ((one.lost.ns - start) & (start - one.at.ns)) < 0 ? 1 : 0;
+    suspected += std::max(start, one.at.ns) - start;
     already += std::max(due, one.left_out_until.ns) - due;
   }
   return {static_cast<std::size_t>(kept - places.data()), after_loss, suspected, already};
@@ -100,7 +101,7 @@ void PairAccount::note_late(const Run& run, const Curve& curve, std::span<std::s
 std::size_t PairAccount::book_short_row(const Run& run, const Curve& curve, std::size_t k,
                                         std::span<std::size_t> places, bool only_losses) {
   const JudgeScratch& room = judge_.room();
-  const Sifted sums = sift(room.late.data(), places, {curve.shift[k]}, curve.factor[k]);
+  const Sifted sums = sift(room.late.data(), places, {curve.shift[k]}, curve.factor[k], curve.tie);
   const auto mistakes = static_cast<std::int64_t>(sums.mistakes);
   const std::uint32_t index = curve.rows[k];
   qos::RowTally& row = books_->row(index);
@@ -119,7 +120,8 @@ std::size_t PairAccount::book_short_row(const Run& run, const Curve& curve, std:
   for (const std::size_t place : places.first(sums.mistakes)) {
     const std::size_t t = room.late[place].t;
     const Heard heard = heard_before(run, t);
-    const SimInstant start = judge_.due_of(curve, room.line(curve.line, t - 1), k, {});
+    const SimInstant start = std::min(judge_.due_of(curve, room.line(curve.line, t - 1), k, {}),
+                                      run.at[t - 1] - curve.tie);
     const qos::Cause cause = cause_of(log_, overloads_, judge_, index, heard, heard.sent, start);
     ++row.causes[static_cast<std::size_t>(cause)];
     listed.add(index, {books_->replication(), start, run.at[t - 1], mistakes_.monitored(),

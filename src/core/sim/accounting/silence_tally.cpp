@@ -9,7 +9,8 @@ SilenceTally::SilenceTally(const Panel& panel, qos::Tally& tally)
     : panel_(&panel), tally_(&tally), noted_(panel.curves().size()) {}
 
 std::size_t SilenceTally::count(const Silence& silence) {
-  const std::vector<std::int64_t>& shift = panel_->curves()[silence.curve].shift;
+  const Curve& curve = panel_->curves()[silence.curve];
+  const std::vector<std::int64_t>& shift = curve.shift;
   Noted& noted = noted_[silence.curve];
   if (noted.last.empty()) {
     noted.last.resize(tally_->common.size());
@@ -29,7 +30,17 @@ std::size_t SilenceTally::count(const Silence& silence) {
     return rows;
   };
   note(silence.next_sent, &Last::before_next_sent);
-  return note(silence.mistake.end, &Last::before_end);
+  std::size_t rows = note(silence.mistake.end, &Last::before_end);
+  // Few rows tie with the end of the silence, so these are booked at once.
+  const Duration length = silence.mistake.end - silence.base;
+  for (; rows < shift.size() && shift[rows] < (length + curve.tie).ns; ++rows) {
+    qos::RowBatch& batch = tally_->rows[curve.rows[rows]].batches[silence.batch];
+    ++batch.mistakes;
+    ++batch.ended;
+    batch.ended_ns += curve.tie.ns;
+    batch.suspected_ns += curve.tie.ns;
+  }
+  return rows;
 }
 
 void SilenceTally::blame(const Silence& silence, std::size_t first, std::size_t end,
@@ -44,10 +55,10 @@ void SilenceTally::blame(const Silence& silence, std::size_t first, std::size_t 
   mistake.cause = cause;
   for (std::size_t k = first; k < end; ++k) {
     const Duration shift{curve.shift[k]};
-    mistake.start = silence.base + shift;
+    mistake.start = start_of(silence, curve, k);
     if (mistake.start <= listed.keeps_until(curve.rows[k])) listed.add(curve.rows[k], mistake);
     const SimInstant until = listed.keeps_until(curve.rows[k]);
-    noted.listed_until[k] = until == SimInstant::never() ? until : until - shift;
+    noted.listed_until[k] = until == SimInstant::never() ? until : until - shift + curve.tie;
     if (k > 0) noted.listed_until[k] = std::max(noted.listed_until[k], noted.listed_until[k - 1]);
   }
 }

@@ -3,6 +3,7 @@
 // differ only by the shifts of their rows, so the silence is recorded once, and booked for each row
 // at the end of the run.
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -30,10 +31,8 @@ class SilenceTally {
   /// REQUIRES: as `start` grows, cause_at() never returns to an earlier cause.
   template <typename CauseAt>
   void add(const Silence& silence, CauseAt&& cause_at) {
-    const std::vector<std::int64_t>& shift = panel_->curves()[silence.curve].shift;
-    const auto cause_of = [&](std::size_t k) {
-      return cause_at(silence.base + Duration{shift[k]});
-    };
+    const Curve& curve = panel_->curves()[silence.curve];
+    const auto cause_of = [&](std::size_t k) { return cause_at(start_of(silence, curve, k)); };
     const std::size_t rows = count(silence);
     for (std::size_t first = 0; first < rows;) {
       const qos::Cause cause = cause_of(first);
@@ -76,6 +75,10 @@ class SilenceTally {
     std::vector<SimInstant> listed_until;
   };
 
+  // When the mistake of row k begins. REQUIRES: the row errs.
+  static SimInstant start_of(const Silence& silence, const Curve& curve, std::size_t k) {
+    return std::min(silence.base + Duration{curve.shift[k]}, silence.mistake.end - curve.tie);
+  }
   // Returns how many rows err.
   std::size_t count(const Silence& silence);
   void blame(const Silence& silence, std::size_t first, std::size_t end, qos::Cause cause);

@@ -174,6 +174,26 @@ void Judge::settle_rows(Verdicts& verdicts, std::size_t c, SimInstant now,
   if (from < curve.rows.size()) earliest = std::min(earliest, due_of(verdicts, c, from));
 }
 
+void Judge::settle_tied_rows(Verdicts& verdicts, std::size_t c, SimInstant now) const {
+  const Curve& curve = panel_->curves()[c];
+  // A deadline that a heartbeat of this instant has set cannot have passed before it.
+  if (curve.tie.ns == 0 || verdicts.observed_at >= now) return;
+  std::size_t& from = verdicts.curves[c].from;
+  for (; from < curve.rows.size() && due_of(verdicts, c, from) == now; ++from)
+    verdicts.rows[curve.rows[from]].due = now;
+  const SimInstant since = now - curve.tie;
+  for (std::size_t k = 0; k < from; ++k) {
+    Verdict& verdict = verdicts.rows[curve.rows[k]];
+    // A monitor that has just woken reads the heartbeat first, whatever the jitter.
+    if (verdict.output != Output::trust || verdict.due != now ||
+        defer(curve.rows[k], since) != since)
+      continue;
+    verdict.output = Output::suspect;
+    verdict.since = since;
+    room_->changed.push_back(curve.rows[k]);
+  }
+}
+
 void Judge::find_earliest(Verdicts& verdicts) const {
   SimInstant earliest = SimInstant::never();
   for (std::size_t c = 0; c < verdicts.curves.size(); ++c) {

@@ -98,6 +98,17 @@ class Judge {
     for (const std::size_t row : room_->changed) changed(row, verdicts.rows[row]);
   }
 
+  /// A heartbeat comes at `now`, and is late for the rows that are due at that very instant
+  /// (Curve::tie). Their suspicion begins just before it, and no deadline moves. Calls changed(row,
+  /// verdict) for each. REQUIRES: settle() has been called for `now`, and observe() follows.
+  template <typename Changed>
+  void settle_ties(Verdicts& verdicts, SimInstant now, Changed&& changed) const {
+    if (verdicts.earliest_due > now) [[likely]]
+      return;
+    for (std::size_t c = 0; c < verdicts.curves.size(); ++c)
+      settle_curve_ties(verdicts, c, now, changed);
+  }
+
   /// Feeds an observation to the detectors and judges by their deadlines. settle() must have been
   /// called for `now`. Calls turning(row, verdict, next) for each row that turns to trust, or from
   /// unknown to suspect, before its verdict changes.
@@ -146,13 +157,22 @@ class Judge {
   /// show that all rows trust after each, and are due before the monitor's next stall. Else all of
   /// the curve's line is written.
   bool mark_steps(const Curve& curve, std::size_t n) const;
-  /// settle() for one curve; earliest_due is then to be found anew.
+  /// settle() for one curve. Returns what it has due first; earliest_due is to be found anew.
   template <typename Changed>
-  void settle_curve(Verdicts& verdicts, std::size_t curve, SimInstant now,
-                    Changed&& changed) const {
+  SimInstant settle_curve(Verdicts& verdicts, std::size_t curve, SimInstant now,
+                          Changed&& changed) const {
     room_->changed.clear();
     SimInstant earliest = SimInstant::never();
     settle_rows(verdicts, curve, now, earliest);
+    for (const std::size_t row : room_->changed) changed(row, verdicts.rows[row]);
+    return earliest;
+  }
+  /// settle_ties() for one curve.
+  template <typename Changed>
+  void settle_curve_ties(Verdicts& verdicts, std::size_t curve, SimInstant now,
+                         Changed&& changed) const {
+    room_->changed.clear();
+    settle_tied_rows(verdicts, curve, now);
     for (const std::size_t row : room_->changed) changed(row, verdicts.rows[row]);
   }
   /// Judges one curve by where its line lies now; `earliest` becomes what is due first.
@@ -272,6 +292,7 @@ class Judge {
   void settle_all(Verdicts& verdicts, SimInstant now) const;
   void settle_rows(Verdicts& verdicts, std::size_t curve, SimInstant now,
                    SimInstant& earliest) const;
+  void settle_tied_rows(Verdicts& verdicts, std::size_t curve, SimInstant now) const;
   template <typename Turning>
   void judge_row(Verdicts& verdicts, std::uint32_t row, SimInstant at, SimInstant now,
                  Turning& turning, SimInstant& earliest) const;

@@ -41,7 +41,7 @@ void Judge::mark_steps_by_clock(const Curve& curve, std::size_t n) const {
   const SimInstant next_stall = room.next_stall;
   for (std::size_t t = 1; t <= n; ++t) {
     const SimInstant now{at[t].ns};
-    if (first[t - 1] < now || first[t] <= now || first[t] == SimInstant::never() ||
+    if (first[t - 1] < now + curve.tie || first[t] <= now || first[t] == SimInstant::never() ||
         last[t - 1] >= next_stall)
       room.step_at(t);
   }

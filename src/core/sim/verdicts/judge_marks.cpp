@@ -47,6 +47,7 @@ void mark_gaps(JudgeScratch& room, std::size_t n, Duration wait) {
 // although mark_each() would mark nothing.
 bool all_calm(const JudgeScratch& room, const Curve& curve, std::size_t n) {
   const auto shift = static_cast<std::uint64_t>(curve.shift[0]);
+  const auto in_time = shift - static_cast<std::uint64_t>(curve.tie.ns);
   const LocalInstant* const base = room.base[curve.line].data();
   const LocalInstant* const at = room.at.data();
   return base[0].ns >= 0 && base[0] != LocalInstant::never() &&
@@ -55,21 +56,23 @@ bool all_calm(const JudgeScratch& room, const Curve& curve, std::size_t n) {
            const auto now = static_cast<std::uint64_t>(at[t + 1].ns);
            const auto before = static_cast<std::uint64_t>(base[t].ns);
            const auto after = static_cast<std::uint64_t>(base[t + 1].ns);
-           return static_cast<std::int64_t>((before + shift - now) | (after + shift - 1 - now) |
+           return static_cast<std::int64_t>((before + in_time - now) | (after + shift - 1 - now) |
                                             (after + 1));
          });
 }
 
-// Marks a heartbeat if a row's deadline passed before it came, if a row does not trust after it, or
-// if a row has no deadline before or after it.
+// Marks a heartbeat if it is late for a row, if a row does not trust after it, or if a row has
+// no deadline before or after it.
 template <bool kSloped>
 void mark_each(JudgeScratch& room, const Curve& curve, std::size_t n) {
   const Deadlines<kSloped> first(room, curve, 0);
   const LocalInstant* const at = room.at.data();
+  const std::int64_t tie = curve.tie.ns;
   std::int64_t due = first[0];
   for (std::size_t t = 1; t <= n; ++t) {
     const std::int64_t now = at[t].ns, next = first[t];
-    if (due < now || next <= now || std::max(due, next) == SimInstant::never().ns) room.step_at(t);
+    if (due < now + tie || next <= now || std::max(due, next) == SimInstant::never().ns)
+      room.step_at(t);
     due = next;
   }
 }
@@ -103,10 +106,10 @@ bool Judge::mark_by_bounds(const Curve& curve, std::size_t n) const {
   if (least.ns <= 0 || most > kLongestTime ||
       SimInstant{room.at[n].ns} + most + curve.check_every >= room.next_stall)
     return false;
-  if (room.longest_gap > least) mark_gaps(room, n, least);
+  if (room.longest_gap > least - curve.tie) mark_gaps(room, n, least - curve.tie);
   // The bounds do not cover the line from before the run.
   const detect::Line before = room.line(curve.line, 0);
-  if (unchecked_due(curve, before, 0, {}).ns < room.at[1].ns ||
+  if (unchecked_due(curve, before, 0, {}).ns < room.at[1].ns + curve.tie.ns ||
       due_of(curve, before, last, {}) >= room.next_stall)
     room.step_at(1);
   return true;

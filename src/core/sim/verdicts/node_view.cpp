@@ -43,7 +43,8 @@ void NodeView::merge(SimInstant until, SimInstant deaths) {
   // The changes are dealt out by row first. Within a row, those of each pair are in order already.
   const std::size_t rows = shared_.size();
   const auto place_of = [&](const Change& change) -> std::size_t {
-    if (change.at >= until) return 2 * rows + 1;
+    // A heartbeat at `until` that ties with a deadline still adds a change just before it.
+    if (change.at.ns >= until.ns - 1) return 2 * rows + 1;
     if (change.shared == kWatching) return 2 * rows;
     return (change.shared & kKnows) != 0 ? rows + (change.shared & ~kKnows) : change.shared;
   };

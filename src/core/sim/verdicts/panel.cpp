@@ -68,8 +68,8 @@ bool Panel::Group::takes(const JudgedSetting& judged) const {
 
 Panel::Panel(const std::vector<JudgedSetting>& settings, Duration interval,
              std::int64_t sample_every, bool several_monitors, bool monitors_pause,
-             bool times_checks)
-    : sample_every_(sample_every), interval_(interval) {
+             bool times_checks, detect::Ties ties)
+    : sample_every_(sample_every), interval_(interval), ties_(ties) {
   // Where each setting's deadline ends up: its group, and its place in it.
   std::vector<std::pair<std::size_t, std::size_t>> place;
   for (const JudgedSetting& judged : settings) {
@@ -105,7 +105,7 @@ Panel::Panel(const std::vector<JudgedSetting>& settings, Duration interval,
     group.is_timed =
         times_checks && group.info->name == "health_check" && group.clock == world::Face::monotonic;
     fresh_.push_back(detect::make_family(*group.info, group.settings,
-                                         {interval, nullptr, true, group.is_timed}));
+                                         {interval, nullptr, true, group.is_timed}, ties));
     family_clocks_.push_back(group.clock);
   }
   place_rows();
@@ -176,6 +176,10 @@ void Panel::add_to_curve(const Placed& placed, std::map<CurveKey, std::size_t>& 
     curve.slow_to_trust = source.trust_after > 1;
     curve.follows_suspicion = source.follows_suspicion;
     curve.clock = source.clock;
+    const Group& group = groups_[source.family];
+    if (ties_ == detect::Ties::late &&
+        !detect::outgrows_jitter(*group.info, group.settings[source.member]))
+      curve.tie = nanoseconds(1);
   }
   Curve& curve = curves_[entry->second];
   curve.rows.push_back(placed.row);
@@ -227,7 +231,7 @@ std::vector<std::unique_ptr<detect::Family>> Panel::make_families(const Draws* d
     const Group& group = groups_[f];
     families.push_back(
         group.info->needs_draws && draws != nullptr
-            ? detect::make_family(*group.info, group.settings, {interval_, draws, true})
+            ? detect::make_family(*group.info, group.settings, {interval_, draws, true}, ties_)
             : fresh_[f]->clone());
   }
   return families;

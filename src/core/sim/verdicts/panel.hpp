@@ -9,6 +9,7 @@
 #include <tuple>
 #include <vector>
 
+#include "detect/ties.hpp"
 #include "flatline/detect/detector.hpp"
 #include "flatline/qos/tally.hpp"
 #include "flatline/sim/run.hpp"
@@ -45,6 +46,8 @@ struct Curve {
   world::Face clock = world::Face::monotonic;  ///< That its deadlines are on.
   std::int64_t unsettled = 0;  ///< For so many heartbeats it may remember a long silence.
   bool sampled = false;  ///< Calm crash experiments may come from a sample (sample.hpp).
+  /// A heartbeat exactly on a deadline is late by so much: 1 ns, or 0 if it is in time.
+  Duration tie{};
   std::vector<std::uint32_t> rows;
   std::vector<std::int64_t> shift;   ///< ns; dead_after included.
   std::vector<std::int64_t> factor;  ///< 2^-32.
@@ -55,7 +58,8 @@ class Panel {
   /// `sample_every`: rows of a shared curve with a slope book every so manyth crash experiment one
   /// by one. A guard against pauses of a monitor has nothing to do where no monitor ever pauses.
   Panel(const std::vector<JudgedSetting>& settings, Duration interval, std::int64_t sample_every,
-        bool several_monitors, bool monitors_pause = true, bool times_checks = false);
+        bool several_monitors, bool monitors_pause = true, bool times_checks = false,
+        detect::Ties ties = detect::Ties::in_time);
 
   [[nodiscard]] const std::vector<Row>& rows() const { return rows_; }
   /// Number of lines of all families.
@@ -125,6 +129,7 @@ class Panel {
   std::int64_t sample_every_;
   bool has_linked_curves_ = false;
   Duration interval_;
+  detect::Ties ties_;
   std::vector<Group> groups_;
   std::vector<world::Face> family_clocks_;
   std::vector<std::unique_ptr<detect::Family>> fresh_;  // nothing observed
