@@ -105,7 +105,7 @@ class RingMember final : public NodeProgram {
       case kMerge.value:
         return call_outsiders(context);
       case kJoin.value:
-        suspect(context, members_ & told_ & ~(agreed_ | failed_ | suspects_));
+        suspect_the_silent(context);
         return join(context);
       case kConsensus.value:
         failed_ |= known_ & ~agreed_;
@@ -139,6 +139,8 @@ class RingMember final : public NodeProgram {
       case TotemLetter::Kind::join:
         // What came in while it was stalled says how things were.
         if (woke_at_ == context.now()) return;
+        // Members that set off each other repeat their joins in step. Such a tie is late.
+        if (phase_ == Phase::gathers && joins_at_ == context.now()) suspect_the_silent(context);
         return take_join(context, sender, letter);
       case TotemLetter::Kind::commit:
         return take_commit(context, letter);
@@ -217,11 +219,13 @@ class RingMember final : public NodeProgram {
 
   void join(Context& context) {
     send_to(context, all_others(), {TotemLetter::Kind::join, 0, {newest_, self_}, known_, failed_});
-    context.set_timer(kJoin, context.now() + kJoinsEvery);
+    joins_at_ = context.now() + kJoinsEvery;
+    context.set_timer(kJoin, joins_at_);
   }
 
   // Who was in the ring and has not agreed by now: silent, or of another view.
-  void suspect(Context& context, Set silent) {
+  void suspect_the_silent(Context& context) {
+    Set silent = members_ & told_ & ~(agreed_ | failed_ | suspects_);
     suspects_ |= silent;
     for (; silent != 0; silent &= silent - 1)
       context.announce(
@@ -380,6 +384,7 @@ class RingMember final : public NodeProgram {
   std::uint64_t token_hops_ = 0, commit_hops_ = 0;
   TotemLetter passed_on_{};
   bool calls_ = false;  // outsiders, soon
+  LocalInstant joins_at_{};  // next, while it gathers
   LocalInstant looked_at_{}, woke_at_ = LocalInstant::never();
   // Without pings, only a pause takes links down. Until then it hears and reaches nobody.
   LocalInstant linked_at_ = LocalInstant::before_all();
