@@ -51,6 +51,8 @@ struct World {
     if (*inaccuracy != 0) CHECK_PRINTED(qos.mistakes.one_minus_query_accuracy, inaccuracy);
     if (*detection != 0) CHECK_PRINTED(qos.detection_time.value(), detection);
     const bool edge = timeout.ns % eta.ns == 0;
+    // The formula takes a heartbeat on its deadline as in time, and the simulation as late.
+    if (edge && law.is_constant()) timeout += nanoseconds(1);
     const char* rule = restart == Restart::any ? "any" : "newest";
     return {name + " " + rule,
             test::judged("fixed_timeout",

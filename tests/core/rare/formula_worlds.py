@@ -14,8 +14,8 @@ def time(seconds):
 
 
 def losses_needed(timeout, interval):
-    """So many heartbeats in a row must stay away. One that comes exactly at the deadline is in time."""
-    return math.floor(timeout / interval + 1e-9)
+    """So many heartbeats in a row must stay away. One that comes exactly at the deadline is late."""
+    return math.ceil(timeout / interval - 1e-9) - 1
 
 
 def lognormal(median, sigma):
