@@ -8,6 +8,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "flatline/base/preference.hpp"
@@ -43,17 +44,14 @@ struct Limit {
 /// A setting's standing against the limit that it misses most, or meets most narrowly.
 struct Fit {
   Standing standing = Standing::met;
-  std::uint32_t limit = 0;  ///< Index in Asked::limits.
-  double excess = 0;        ///< The measured value divided by the limit.
-  Estimate measured = {};   ///< In the unit of the limit.
-  double rarest = kAbsent;  ///< The lowest rate that the record can tell, in that unit.
-};
+  std::uint32_t limit = 0;             ///< Index in Asked::limits.
+  double excess = 0;                   ///< The measured value divided by the limit.
+  Estimate measured = {};              ///< In the unit of the limit.
+  double rarest = kAbsent;             ///< The lowest rate that the record can tell, in that unit.
+  Standing recurring = Standing::met;  ///< Against all limits, if no one-off fault tripped it.
 
-/// Watched nodes whose links or faults differ. The rate of one node is their average.
-struct UnlikeNodes {
-  std::size_t count = 0;  ///< 0 if all are alike.
-  /// An option that watches only the rarest kind of node. Empty if there is none.
-  std::string option;
+  /// From the best fit to the worst.
+  [[nodiscard]] auto rank() const { return std::tuple(standing, recurring, excess); }
 };
 
 using flatline::Preference;
@@ -70,7 +68,9 @@ struct Asked {
   /// Why the run cannot tell how soon a crash is noticed; empty if it can.
   std::string no_crashes;
   bool can_estimate = false;  ///< --down-to supports this scenario, so advice may suggest it.
-  UnlikeNodes unlike;
+  /// The watched nodes, if their links or faults differ. Before edition 15 a table has their
+  /// average.
+  std::size_t unlike_nodes = 0;
   /// The upper bound on a row's false alarms per hour if there were no one-off faults. It applies
   /// to a row whose false alarms, if any, all come from such faults. NaN if unknown. May be unset.
   /// Only tables up to edition 5 need it.
@@ -79,7 +79,7 @@ struct Asked {
   std::function<std::string(std::int64_t)> survives;
   /// The cell that headroom has chosen. It wins if it meets the targets.
   std::optional<std::int64_t> preferred = {};
-  /// Nothing: fast, or quiet if only the time has a limit.
+  /// Nothing: quiet if the time has a limit, and otherwise fast.
   std::optional<Preference> prefer = {};
 };
 

@@ -3,21 +3,24 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "flatline/report/asked.hpp"
 #include "flatline/report/grid.hpp"
+#include "flatline/report/headroom.hpp"
 
 namespace flatline::report {
 
 /// Why a setting was chosen.
 enum class Ground : std::uint8_t {
-  // With targets, and without the false alarms of one-off faults:
-  met,       ///< It surely meets them.
+  // With targets:
+  met,       ///< It surely meets them. Only this gives exit code 0.
   open,      ///< It may meet them, and no other setting surely does.
   unproven,  ///< The record behind the scenario is too short to promise them.
+  tripped,   ///< All settings miss them, and this one only because a one-off fault trips it.
   nearest,   ///< All settings miss them, and this one comes nearest.
   // Without targets:
   surely_quiet,  ///< The fastest that surely makes at most one false alarm a node and month.
@@ -33,21 +36,12 @@ enum class Ground : std::uint8_t {
 struct Choice {
   Ground ground = Ground::nothing;
   std::size_t settings = 0;
-  std::size_t meeting = 0;  ///< Settings that meet the targets, if one-off faults are ignored.
+  std::size_t meeting = 0;  ///< Usable settings that meet all targets under every condition.
   std::optional<GridPoint> best;
   /// The best is a fixed timeout, although another detector is up to 10 % faster.
   bool is_simpler = false;
   /// The fastest setting with the same Ground, if it lost a tie against the best.
   std::optional<GridPoint> faster;
-  /// The best setting with the same Ground and clearly fewer messages.
-  std::optional<GridPoint> cheaper;
-  /// The next best setting with the same Ground. A setting that beats the best in time, rate or
-  /// messages is preferred.
-  std::optional<GridPoint> second;
-  /// If no setting with the same Ground beats the best in anything: the best of the other settings
-  /// that do.
-  std::optional<GridPoint> runner_up;
-  std::vector<GridPoint> rivals;  ///< The best of each other detector with the same Ground.
   /// If no setting meets both limits: the quietest that is fast enough, and the fastest that is
   /// quiet enough.
   std::optional<GridPoint> in_time, quiet_enough;
@@ -55,7 +49,6 @@ struct Choice {
   std::vector<GridPoint> trade_offs;
   /// If a one-off fault trips the best: the fastest setting that none trips.
   std::optional<GridPoint> survivor = {};
-  std::vector<GridPoint> programs = {};  ///< The best setting of each program.
   /// The KEY=VALUE that give the best setting with `flatline run --set`. Empty if they are unknown.
   std::optional<std::vector<std::string>> set = {};
 };
@@ -87,7 +80,54 @@ struct Doubts {
   std::string tune_command;  ///< Asks the recording behind a fitted scenario. May be empty.
 };
 
-struct Robustness;  // Internal.
+struct DialPoint {
+  /// A listed setting, or a copy of its neighbour with this point's time and rate.
+  GridPoint at;
+  bool is_listed = false;
+  double value = kAbsent;  ///< Of the dial. A time is in seconds.
+  double mean_s = kAbsent, p99_s = kAbsent;
+  Estimate monthly = {};
+};
+
+/// The settings under one condition that differ in one dial, and what was measured between them.
+struct DialLine {
+  std::optional<std::size_t> dial;  ///< In Rows::parameters. Empty for a setting on no line.
+  std::string state;
+  std::vector<DialPoint> points;  ///< By rising value.
+
+  /// Whether straight pieces between its points follow the true curve.
+  [[nodiscard]] bool is_measured() const;
+  [[nodiscard]] std::vector<DialPoint> listed() const;
+};
+using DialLines = std::vector<DialLine>;
+
+/// Whether a setting has the headroom of the choice.
+enum class RivalHeadroom : std::uint8_t { same, less, unknown };
+
+/// A round value on a measured line that surely meets the targets, and is better than the choice.
+struct Unlisted {
+  std::string setting, label;
+  std::vector<std::string> set;  ///< As Choice::set.
+  std::string axis;              ///< The value of --axis that lists it.
+  std::int64_t beside = 0;       ///< The cell of a listed setting on its line.
+  double time_s = 0;
+  Estimate rate;                   ///< As GridPoint::rate.
+  std::optional<double> headroom;  ///< As Headroom::promised().
+};
+
+/// Options that change the outcome of the same command.
+struct NextStep {
+  enum class Kind : std::uint8_t {
+    unlisted_value,  ///< Lists a value that meets the targets.
+    headroom_value,  ///< Lists a value that has the headroom.
+    estimate,
+    longer_run,
+    nearest_limit
+  };
+  Kind kind = Kind::nearest_limit;
+  std::vector<std::string> add;
+  double seconds = 0;  ///< About how long one core takes for it, if that is known.
+};
 
 struct Conclusion {
   GridInput input;
@@ -98,11 +138,47 @@ struct Conclusion {
   Choice choice;
   /// The choices under at most 12 evenly spaced conditions. Empty if no condition varies.
   std::vector<ConditionChoice> by_condition;
-  /// Usable settings that meet all targets under every condition, with one-off faults. The exit
-  /// code depends on this.
-  std::size_t meeting = 0;
-  Doubts doubts = {};                                 ///< conclude() leaves them empty.
-  std::shared_ptr<const Robustness> robustness = {};  ///< May be null.
+
+  // The rest needs further simulations, or the plan. conclude() leaves it empty.
+  Doubts doubts = {};
+  std::optional<Headroom> headroom = {};  ///< Empty if none was asked for.
+  std::vector<GroupRate> groups = {};     ///< The worst first. Empty if they are alike or unknown.
+  std::optional<Incident> incident = {};
+  DialLines lines = {};
+  std::optional<Unlisted> between = {};  ///< It is clearly better by the preference.
+  /// It meets the targets, or has the headroom, where no listed setting does. If only the time has
+  /// a limit, it is much quieter.
+  std::optional<Unlisted> safer = {};
+  std::optional<NextStep> next = {};
+  std::optional<std::int64_t> lost_in_a_row =
+      {};  ///< The heartbeats that a fixed timeout can miss.
+  std::vector<std::string> without_margin =
+      {};  ///< The recurring faults that cannot be made worse.
+  std::optional<GridPoint> without_headroom =
+      {};                          ///< The choice without headroom, if that is another.
+  bool counts_loss = false;        ///< The estimate of its team cannot force loss.
+  bool omits_restarts = false;     ///< The estimate leaves out crashes that can cause false alarms.
+  std::string lost_majority = {};  ///< Why some crashes have no failover, if that is plain.
+  /// The groups that the first setting with GridPoint::never_trusts never trusts.
+  std::vector<std::string> never_trusted = {};
+  std::vector<GridPoint> worse_line = {};  ///< The choice and its neighbours in a worse world.
+  /// By cell: the settings that headroom has picked for the contenders that lost.
+  std::map<std::int64_t, RivalHeadroom> rivals = {};
+  std::map<Preference, std::int64_t> picks =
+      {};  ///< The cell that headroom picks by each preference.
+  std::map<std::int64_t, bool> has_headroom =
+      {};  ///< By cell, if it was tried with all that was asked.
+  /// By cell: what Choice::set would be for each contender, and for each row of the shortlist.
+  std::map<std::int64_t, std::optional<std::vector<std::string>>> sets = {};
+
+  [[nodiscard]] const std::optional<Unlisted>& unlisted() const {
+    return between ? between : safer;
+  }
+  /// Whether a setting is known to lack the headroom that the choice has.
+  [[nodiscard]] bool lacks_headroom(std::int64_t cell) const {
+    return (has_headroom.contains(cell) && !has_headroom.at(cell)) ||
+           (rivals.contains(cell) && rivals.at(cell) == RivalHeadroom::less);
+  }
 };
 
 /// Fails as read_grid() does. To write a page later, the tables of `input` must stay readable.

@@ -7,13 +7,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "flatline/qos/cause.hpp"
 #include "flatline/report/asked.hpp"
+#include "flatline/report/facts.hpp"
 #include "flatline/report/rows.hpp"
 #include "flatline/report/source.hpp"
 #include "flatline/report/text.hpp"
@@ -29,19 +29,22 @@ struct GridPoint {
   std::uint32_t condition = 0;  ///< In Grid::conditions.
   std::uint32_t tripped = 0;    ///< In Grid::trips.
   Estimate time;                ///< Seconds until a crash is noticed, by Grid::time_measure.
-  /// False alarms per second, without those of one-off faults. It has no mean if none was seen.
+  /// False alarms per second, without those of one-off faults: `node_rate`, or `cluster_rate` if
+  /// the limit is on that. It has no mean if none was seen.
   Estimate rate;
   double messages = kAbsent;  ///< Per second, of all nodes together.
   double watched = kAbsent;   ///< The cluster's rate divided by the rate of one node or pair.
-  Fit counted;                ///< With all false alarms, as in the table and the exit code.
-  Fit apart;                  ///< Without the false alarms of one-off faults.
-  float cause_share = 0;      ///< Of the most frequent cause; 0 if none is known.
-  std::uint16_t cause = 0;    ///< In Rows::causes.
-  bool is_of_pair = false;    ///< The rate is for one of several monitors of a node.
-  bool is_assumed = false;    ///< See Row::assumed.
+  Fit verdict;
+  float cause_share = 0;    ///< Of the most frequent cause; 0 if none is known.
+  std::uint16_t cause = 0;  ///< In Rows::causes.
+  bool is_of_pair = false;  ///< The rate is for one of several monitors of a node.
+  bool is_assumed = false;  ///< See Row::assumed.
   bool always_suspects = false;
   bool misses_crashes = false;
   Estimate cluster_rate = {};  ///< As `rate`, of all nodes together.
+  Estimate node_rate = {};     ///< As `rate`, of a node of the worst group.
+  std::uint32_t group = 0;     ///< That group, in Grid::groups.
+  double average = kAbsent;    ///< The rate of an average node of its own row.
   double bytes = kAbsent;      ///< Per second, of all nodes together.
   /// If `time` and `rate` are of different states: the time in the state of the rate.
   double time_in_rate_state = kAbsent;
@@ -52,21 +55,14 @@ struct GridPoint {
   std::array<std::uint8_t, qos::kCauses> cause_percents = {};
   bool is_fast_enough = true;  ///< The measured times are within all limits on them.
   bool seems_quiet = true, is_surely_quiet = true;  ///< So are the rates, and their upper bounds.
-  bool outlasts = true;  ///< It is known that no one-off fault trips it. Restarts do not count.
-  bool splits = false;   ///< See Row::splits(). One-off faults count too.
+  bool outlasts = true;                             ///< It is known that no one-off fault trips it.
+  bool splits = false;                  ///< See Row::splits(). One-off faults count too.
   bool has_unforeseen_crashes = false;  ///< So `time` is that of the run's own crashes.
   double no_leader_share = kAbsent;     ///< Of the run, if one member leads.
   double busiest = kAbsent;   ///< Messages a second that the busiest node sends and receives.
   bool never_trusts = false;  ///< See Row::never_trusts().
   /// Its timers let two nodes hold a lease. That rules it out if another setting is usable.
   bool has_two_holders = false, is_ruled_out = false;
-};
-
-/// A value of a parameter.
-struct GridValue {
-  std::string text;  ///< As in the table; empty where a row has none.
-  double number = kAbsent;
-  std::string said;  ///< Rounded, with its unit: "920 ms".
 };
 
 /// The roles of one detector's parameters, as indices in Rows::parameters.
@@ -79,9 +75,6 @@ struct GridDetector {
   std::vector<std::size_t> panels;  ///< Each combination of their values has a panel.
   std::vector<std::size_t> named;   ///< The parameters in a setting's name, the dial first.
 };
-
-struct Facts;  // Internal.
-using Situation = Facts;
 
 struct Grid {
   Rows table;  ///< Parameters, labels, states and causes. It has no rows.
@@ -108,11 +101,10 @@ struct Grid {
   std::vector<std::vector<GridValue>> values;
   std::deque<std::uint32_t> value_ids;  ///< Point by point, one for each parameter.
 
-  /// What the words take from the scenario. May be null.
-  std::shared_ptr<const Situation> situation = {};
-  /// Of the settings that are left out because nobody asked for them, so many meet the targets.
-  std::size_t unasked_meeting = 0;
-  std::string time_state = {};  ///< The state that the detection times refer to.
+  Facts facts = {};
+  std::vector<std::string> groups = {};  ///< Each Row::worst_group once. The first is empty.
+  bool has_worst_groups = false;         ///< The table has those columns.
+  std::string time_state = {};           ///< The state that the detection times refer to.
   /// Each Row::counted_because once. The first is empty.
   std::vector<std::string> reasons_to_count = {};
   bool is_per_hour = false;  ///< Sentences and tables give rates per hour, as they were asked.
@@ -133,8 +125,12 @@ struct GridInput {
   /// The watched nodes that were simulated, and those that they stand for. Both are equal without a
   /// sample, and 0 if they are unknown.
   std::uint64_t simulated_nodes = 0, watched_nodes = 0;
-  std::shared_ptr<const Facts> facts = {};  ///< Null: they are read from Source::scenario.
+  std::optional<Facts> facts = {};  ///< Empty: they are read from Source::scenario.
 };
+
+/// The facts of `input` if they fit these parameters, which they then correct. Otherwise those of
+/// the adapter.
+Facts facts_for(const GridInput& input, std::vector<Parameter>& parameters);
 /// Fails if manifest.json or scenario.json cannot be read.
 Result<GridInput> grid_input(const std::string& folder);
 
@@ -158,6 +154,9 @@ struct GridPanel {
 /// The panels of one condition. If the grid has a single setting, condition 0 gets the points of
 /// all conditions, and the others get none. REQUIRES: the grid outlives the result.
 std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition);
+
+/// The settings that were tried under every condition, each with its worst figures.
+std::deque<GridPoint> settings_of(const Grid& grid);
 
 /// Whether any detector has a dial.
 bool has_lines(const Grid& grid);

@@ -31,11 +31,7 @@ std::vector<GridPoint> episode_settings(const Conclusion& conclusion);
 /// writes report.html and one .svg per chart beside them; each file appears whole or not at all.
 /// A chart that the results do not allow is left out, and the page says why. Fails on: a file that
 /// is missing or cannot be read or written, or does not have the columns of its kind.
-/// This page has no targets and no episodes; study::write_report adds them.
+/// This page has no targets and no episodes.
 Result<WrittenPage> write_report(const std::string& folder);
-
-/// The same with a conclusion of that folder.
-Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
-                                 const std::vector<Episode>& episodes);
 
 }  // namespace flatline::report

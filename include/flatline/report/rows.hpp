@@ -5,7 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -101,9 +101,17 @@ struct Parameter {
   bool is_condition = false;  ///< How the world was: no operator sets it.
 };
 
-struct Recurring;
+/// The column that has the verdict without one-off faults, as "targets" has it with them.
+inline constexpr const char* kRecurringTargets = "targets_recurring";
 
 struct Row {
+  /// The columns of the run without one-off faults.
+  struct Recurring {
+    double one_off_mistakes = 0;
+    std::vector<std::pair<Measure, Estimate>> measures;
+    std::vector<double> causes;
+  };
+
   std::int64_t cell = 0;
   std::string kind;
   std::string label;
@@ -125,14 +133,19 @@ struct Row {
   std::string tripped_by = {};  ///< "partition at 1h; restart": what the rates leave out.
   /// Why the estimate cannot vouch for this row, whose rates are thus counted; else empty.
   std::string counted_because = {};
-  std::shared_ptr<const Recurring> recurring = {};  ///< Internal: the columns of one-off faults.
+  std::optional<Recurring> recurring = {};
+  std::string recurring_targets = {};  ///< As `targets`, if no one-off fault tripped it.
+  Estimate counted = {};               ///< With an estimate: Measure::alarms_of_node of the count.
+  std::string worst_group = {};        ///< Empty if no group of nodes is worse than the average.
+  std::optional<Estimate> worst = {};  ///< Measure::alarms_of_node of that group, if groups differ.
 
   // read_rows() parses `estimated` and `tripped_by` into these members.
   bool is_short_of_goal = false;  ///< The rate is less precise than --down-to asked for.
+  bool is_counted = false;        ///< It has the counted rate, also if that is precise enough.
   bool is_tripped_by_restarts = false;
   std::vector<std::string> tripping_faults = {};  ///< "the partition at 1 h"
 
-  [[nodiscard]] bool is_estimated() const { return !estimated.empty() && counted_because.empty(); }
+  [[nodiscard]] bool is_estimated() const { return !estimated.empty() && !is_counted; }
 
   /// The share of each of Rows::causes in the false alarms. All are 0 if there are none.
   [[nodiscard]] std::vector<double> cause_shares() const;
@@ -145,6 +158,10 @@ struct Row {
   }
   [[nodiscard]] const Estimate& of(Measure m) const {
     return measures[static_cast<std::size_t>(m)];
+  }
+  /// The figure that a limit holds for: that of the worst group in place of an average node's.
+  [[nodiscard]] const Estimate& judged(Measure m) const {
+    return m == Measure::alarms_of_node && worst ? *worst : of(m);
   }
   /// The same as the measures have it: empty where the results hold nothing.
   [[nodiscard]] qos::Estimate measured(Measure m) const;
@@ -168,13 +185,10 @@ struct Row {
   [[nodiscard]] bool always_suspects() const {
     return of(Measure::mistakes_per_heartbeat).mean > 0.1 || mostly_suspects() || never_trusts();
   }
-  /// More than one false alarm per node and day: no setting to recommend, whatever else it does.
-  [[nodiscard]] bool is_unfit() const { return always_suspects() || monthly().mean > 30; }
 };
 
-/// What is said of such a row.
-inline constexpr std::string_view kUnfitWords =
-    "calls a healthy node dead more than once a day, which nobody would run";
+/// The row with the false alarms of the run without one-off faults. Every view shows this row.
+Row without_one_offs(Row row);
 
 struct Rows {
   std::vector<Parameter> parameters;

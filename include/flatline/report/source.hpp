@@ -47,7 +47,11 @@ struct Source {
   std::vector<OneOffs> one_offs;
   double nodes = 0;                         ///< Of all groups together.
   std::optional<std::string> product = {};  ///< As in the manifest.
+  std::string rows_file = "cells.csv";      ///< Editions 12 to 14 kept an estimate beside that.
 };
+
+/// The part of a Source that the manifest has. `scenario` is only kept as text.
+Source source_of(const results::Manifest& manifest, const std::string& scenario);
 
 /// Fails if the scenario is not a JSON object.
 Result<Source> read_source(const results::Manifest& manifest, const std::string& scenario);

@@ -19,10 +19,9 @@ struct Begun {
   std::string engine;   ///< "event" or "stream"; the rows are the same.
   std::uint64_t edition = kEdition;  ///< Whose numbers the work gives.
   bool with_detection = true;        ///< Whether the command asks for detection.csv.
-  std::string product = {};          ///< As in the manifest, like these four.
+  std::string product = {};          ///< As in the manifest, like these three.
   std::string input = {};
   std::vector<std::string> set = {}, axes = {};
-  bool only_counts = false;
 };
 
 /// Notes in a folder that is ours what was begun there; gone when the run is finished.

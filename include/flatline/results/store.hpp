@@ -92,7 +92,7 @@ struct Manifest {
   std::optional<std::vector<std::string>> set = {}, axes = {};
   /// "none" if false alarms are only to be counted, so that no estimate comes by itself.
   std::optional<std::string> down_to = {};
-  /// Of the estimate that came by itself. It ties estimate.csv to these tables.
+  /// Only in editions 12 to 14. It ties estimate.csv to these tables.
   std::optional<std::string> estimate_sha256 = {};
 
   [[nodiscard]] bool has_detection() const { return !detection_sha256.empty(); }
@@ -158,9 +158,9 @@ class ResultsFolder {
   /// their digests).
   [[nodiscard]] bool complete() const;
 
-  /// Makes a finished run an unfinished one of which nothing is done. Its tables stay until they
-  /// are replaced.
-  [[nodiscard]] Result<std::monostate> reopen() const;
+  /// Makes a finished run an unfinished one of the plan with this digest, of which nothing is done.
+  /// Its tables stay until they are replaced.
+  [[nodiscard]] Result<std::monostate> reopen(const std::string& for_plan) const;
 
   enum class Taken : std::uint8_t { ours, complete, delivered };
   /// Creates the folder and keeps other processes out until finish(), or until the last copy of

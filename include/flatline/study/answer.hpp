@@ -41,6 +41,9 @@ inline constexpr const char* kResults = "results";
 /// none.
 std::string latest_results();
 
+/// The digest of a plan, as folders of this edition (results/edition.hpp) know it.
+using DigestOf = std::function<std::string(std::uint64_t edition)>;
+
 /// Where results go.
 struct Claimed {
   results::ResultsFolder folder;
@@ -50,12 +53,7 @@ struct Claimed {
 /// which moves on to a name that fits the plan, so that an edited scenario can be run again without
 /// losing what it gave before. A shard joins the others there, and does not move on from shards of
 /// another plan. Throws Failure(kInputOutput), also if another process is at work there.
-Claimed claim_folder(const std::string& out, const sweep::Plan& plan, const std::string& sha256,
-                     const std::optional<results::Shard>& shard = std::nullopt);
-
-/// The digest of a plan, as folders of this edition (results/edition.hpp) know it.
-using DigestOf = std::function<std::string(std::uint64_t edition)>;
-/// The same, and folders of earlier editions are known again. What is finished there is complete as
+/// Folders of earlier editions are known again. What is finished there is complete as
 /// it stands, if `out` names it. What is not begins anew; its rows are kept in a folder inside.
 Claimed claim_folder(const std::string& out, const sweep::Plan& plan, const DigestOf& digest,
                      const std::optional<results::Shard>& shard = std::nullopt);
@@ -85,10 +83,9 @@ struct MadeBy {
   std::vector<std::size_t> missing = {};  ///< Worlds that are not done yet, ascending.
   /// SHA-256 by name: of the plug-ins, and of the files that are not among those of the plan.
   std::map<std::string, std::string> plugins = {}, inputs = {};
-  std::optional<std::string> product = {};  ///< As in the manifest, like these four.
+  std::optional<std::string> product = {};  ///< As in the manifest, like these three.
   std::string input = {};
   std::vector<std::string> set = {}, axes = {};
-  bool only_counts = false;
 };
 /// Whether the axes of its scenario were used: `run` leaves them out.
 bool was_swept(const results::Manifest& manifest);

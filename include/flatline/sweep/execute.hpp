@@ -65,9 +65,6 @@ struct Executed {
   std::optional<std::string> timeline = {};
 };
 
-/// Why execute() refuses the plan; nothing if it does not.
-std::optional<Problem> refusal_of(const Plan& plan);
-
 /// Puts the scenario and the files that it names into a folder that is ours, or joined.
 Result<std::monostate> keep_inputs(const Plan& plan, const results::ResultsFolder& folder);
 
@@ -81,20 +78,20 @@ Result<Executed> execute(const Plan& plan, const results::ResultsFolder& folder,
 /// The worlds that nobody has finished, alone or together. REQUIRES: the folder is ours.
 std::vector<std::size_t> missing_worlds(const Plan& plan, const results::ResultsFolder& folder);
 
-/// Makes whole parts of the worlds that several have done together, all but the `missing` ones.
-Result<std::monostate> combine(const Plan& plan, const results::ResultsFolder& folder,
-                               const std::vector<std::size_t>& missing);
-/// The same with threads, progress and a way to stop: such worlds may still have to be estimated.
+/// Makes whole parts of the worlds that several have done together, all but the `missing` ones. Such
+/// worlds may still have to be estimated.
 Result<Executed> combine(const Plan& plan, const results::ResultsFolder& folder,
                          const std::vector<std::size_t>& missing, const ExecuteOptions& options);
 
 /// Takes what world `world` of plan number `plan` added up to.
 using UseTally = std::function<void(std::size_t plan, const World& world, const qos::Tally& tally)>;
 
-/// Keeps a world that execute_in_memory has simulated with `lists_mistakes`, as execute() does.
-/// REQUIRES: the folder is ours.
-Result<std::monostate> keep_world(const Plan& plan, const results::ResultsFolder& folder,
-                                  std::size_t w, const qos::Tally& tally);
+/// The rows of each world as execute() would keep them, without a folder. Nothing if it is stopped.
+std::optional<std::vector<results::TablePiece>> pieces_in_memory(const Plan& plan,
+                                                                 const ExecuteOptions& options);
+/// Keeps the rows of world `w`. REQUIRES: the folder is ours.
+Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
+                                  std::size_t w, results::TablePiece rows);
 
 /// Runs several plans over the same threads and keeps nothing on disk: each world goes to `use` as
 /// it is done, from worker threads, one at a time, in any order.

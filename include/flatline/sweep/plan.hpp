@@ -33,6 +33,8 @@ struct World {
   std::vector<Cell> cells;
   std::size_t first_cell = 0;   ///< The number of its first cell in the whole plan.
   bool times_detection = true;  ///< See sim::PreparedWorld.
+  /// Why its scenario has no "down_to" although the plan has, as a clause.
+  std::string counted_because = {};
 };
 
 /// What a plan keeps of a world, so that a million worlds have room: World is made of it when it
@@ -48,7 +50,7 @@ struct WorldOutline {
   bool coupled = false;       ///< Only the event engine takes it (sim::needs_events).
   std::uint64_t strands = 0;  ///< Into which it can be cut (strands.hpp).
   double heartbeats = 0;      ///< To be simulated, warm-up included.
-  double estimate_ns = 0;     ///< About what its estimate takes, if the scenario says "down_to".
+  double estimate_ns = 0;     ///< About what its estimate takes. 0 if it is only counted.
 };
 
 /// Cells of one world at most: rows take memory while they are judged (PERFORMANCE.md). A
@@ -64,7 +66,7 @@ struct NamedFile {
 class Planner;
 
 struct Plan {
-  scenario::Scenario base;  ///< The scenario as given, sweep included.
+  scenario::Scenario base;  ///< The scenario as given, sweep included, with the plan's "down_to".
   std::string resolved;     ///< Its resolved JSON, as a results folder keeps it beside `files`.
   std::vector<NamedFile> files;
   std::vector<std::string> world_axes;  ///< Names of the axes that change the world.
@@ -80,8 +82,11 @@ struct Plan {
   std::function<World(const Plan&, const WorldOutline&)> how;  ///< Makes the worlds.
   bool with_detection = true;  ///< Whether its results have detection.csv; sha256() is the same.
 
-  /// Why some world cannot be estimated as its "down_to" asks; empty if all can.
+  /// Why some world is only counted although the plan has a "down_to"; empty if none is.
   std::string not_estimable = {};
+  /// The question has brought the "down_to", so `resolved` lacks it, and the work has a limit.
+  bool estimates_by_itself = false;
+  bool has_groups = false;  ///< The watched nodes of some world differ in their links or faults.
   std::shared_ptr<const Planner> planner =
       {};  ///< Internal. Null unless make_plan() made the plan.
 

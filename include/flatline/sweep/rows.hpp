@@ -58,11 +58,6 @@ results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFold
 /// The same after execute(), which may have recorded the timeline.
 results::FinishedFiles executed_files(const Plan& plan, const results::ResultsFolder& folder,
                                       const Executed& executed);
-/// The same of worlds that an earlier edition has done: nothing is simulated, so there is no
-/// timeline. Writing them fails if their rows have other columns than today's.
-results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFolder& folder,
-                                     const std::vector<std::size_t>& missing);
-
 /// Whether a world was finished there without its rows of detection.csv. REQUIRES: the folder was
 /// taken, or joined.
 bool lacks_detection(const Plan& plan, const results::ResultsFolder& folder);

@@ -14,13 +14,10 @@
 #include "flatline/qos/tally.hpp"
 #include "flatline/recordings/alarm_causes.hpp"
 #include "flatline/recordings/record.hpp"
+#include "flatline/report/headroom.hpp"
 #include "flatline/study/survival.hpp"
 #include "flatline/systems/layers.hpp"
 #include "flatline/tune/tune.hpp"
-
-namespace flatline::report {
-struct Robustness;  // Internal.
-}  // namespace flatline::report
 
 namespace flatline::study {
 
@@ -195,7 +192,12 @@ struct Advice {
   std::vector<std::string> reasons;   ///< What is wrong with a setting, and what held the search.
   bool calls_base_broken = false;     ///< One of the reasons says that `base` is broken.
   std::optional<Losses> losses = {};  ///< As in TuneRequest.
-  std::shared_ptr<const report::Robustness> robustness = {};  ///< Of a scenario's choice, or null.
+  // Of a scenario's choice.
+  std::optional<report::Headroom> headroom = {};  ///< Empty if none was asked for.
+  bool is_fragile = false;                        ///< Only without `headroom`.
+  std::vector<report::GroupRate> groups = {};     ///< The worst first.
+  std::optional<report::Incident> incident = {};
+  std::optional<std::string> conditions = {};  ///< The axes whose worst case the figures are.
   std::optional<UnexplainedCount> unexplained = {};
   std::string sweep_headline = {};  ///< How `sweep` words the choice. Empty off the grid.
   std::string protocol = {};        ///< "raft", if all settings are of one protocol that judges.

@@ -15,15 +15,9 @@ namespace flatline::study {
 /// target on the same measure. Throws Failure if the folder cannot be read.
 Judging judging_in(const std::string& folder, const std::vector<scenario::Target>& given = {});
 
-/// The conclusion of a results folder. Conclusion::meeting equals Outcome::meeting. Throws Failure.
-report::Conclusion conclude(const std::string& folder, const Judging& judging);
-
 /// The conclusion of rows that are not in a folder. `scenario` is the text of their scenario.json.
 report::Conclusion conclude(const report::TableLots& cells, const results::Manifest& manifest,
                             const std::string& scenario, const Judging& judging);
-
-/// Writes report.html and its charts into the conclusion's results folder. Throws Failure.
-report::WrittenPage write_report(const std::string& folder, const report::Conclusion& conclusion);
 
 /// Converts the targets to the form that the report takes.
 report::Asked asked_by(const Judging& given);

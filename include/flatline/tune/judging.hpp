@@ -3,12 +3,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "flatline/report/asked.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/scenario/target.hpp"
@@ -23,10 +25,6 @@ std::vector<scenario::Target> given_targets(const std::vector<std::string>& with
 /// The targets of a scenario, but on a measure that is among those given beside it only these.
 std::vector<scenario::Target> with_given(std::vector<scenario::Target> of_scenario,
                                          const std::vector<scenario::Target>& given);
-
-/// Which of the states that a setting has a target judges (results::judged_state).
-std::optional<std::size_t> judged_state(const scenario::Target& target,
-                                        const std::vector<std::string>& states);
 
 /// "Nobody crashes here ...", with what to do; empty unless that is so where members act on what
 /// they find: only crashes that happen tell there how soon one is noticed.
@@ -44,21 +42,22 @@ struct Judging {
   std::shared_ptr<const scenario::Scenario> scenario = {};  ///< Null for a trace.
   std::optional<double> headroom = {};                      ///< As Scenario::headroom.
   std::optional<report::Preference> prefer = {};            ///< As --prefer.
+  /// Where several entries of `watch` make one system, a limit per cluster holds for their sum. This
+  /// has it by the target's state and by cell, for a week.
+  std::shared_ptr<const std::map<std::pair<std::string, std::int64_t>, report::Estimate>>
+      of_system = {};
+  double nodes_of_system = 0;  ///< The watched nodes of all those entries.
 };
+
+/// The same with the sums of these rows, if they are those of such a system. Throws Failure.
+Judging for_rows(Judging judging, const report::GridInput& input);
 /// By the targets of a scenario; `simulated`: it was, and no trace replayed.
 Judging judging_of(const scenario::Scenario& scenario, bool simulated);
 
 /// The same rows with one more column, "targets": how each stands to those that judge its state, as
-/// name_of(Standing) says it; empty where none does.
+/// name_of(Standing) says it; empty where none does. If one-off faults may trip a row,
+/// "targets_recurring" stands before it.
 report::TableLots judged(const report::TableLots& rows, const Judging& judging);
-
-/// How the settings of a table stand together.
-struct Outcome {
-  std::size_t settings = 0;
-  std::size_t meeting = 0;  ///< All targets.
-  std::string sentence;     ///< Who they are, or why there is none and what to do next.
-};
-Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging);
 
 /// About how many times as long one would have to simulate until every target is met or missed; 1
 /// if each is, or if no simulation could tell.

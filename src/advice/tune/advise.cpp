@@ -450,8 +450,7 @@ class Adviser {
       if (figures.method >= Method::count && !figures.is_swept && figures.tripped_by.empty())
         figures.tripped_by =
             tripping_one_offs(*setting.setup, setting.range->judged, figures.rate_state);
-      advice_.robustness = std::make_shared<const report::Robustness>(
-          robustness_for(request_, options_, {setting, figures}, searched_, advice_.standing));
+      add_robustness(request_, options_, {setting, figures}, searched_, advice_);
       add_condition_remarks(request_, options_, searched_, advice_);
       add_scenario_remarks(request_, figures, searched_, advice_);
     }

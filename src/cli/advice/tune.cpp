@@ -176,7 +176,7 @@ void take_scenario(const std::string& input, study::Overrides overrides,
     }
   }
   study::Loaded loaded = study::load(input, overrides);
-  require_programs(loaded.scenario, {});
+  require_programs(loaded.scenario);
   request.plans = {study::plan_of(loaded, true)};
   request.targets = study::with_given(loaded.scenario.targets, given);
   if (request.choices.empty()) remark_on_search(overrides.set, loaded, request);

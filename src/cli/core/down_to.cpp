@@ -2,19 +2,14 @@
 #include "cli/core/down_to.hpp"
 
 #include <map>
-#include <tuple>
 
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/rows.hpp"
 #include "flatline/report/text.hpp"
-#include "flatline/results/store.hpp"
 #include "flatline/results/table.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "results/one_off_columns.hpp"
-#include "sweep/estimated_plan.hpp"
+#include "study/question_plan.hpp"
 
 namespace flatline::cli {
 
@@ -24,7 +19,7 @@ void add_down_to_option(po::options_description& options) {
   options.add_options()(
       kDownTo, takes("RATE"),
       "estimate false alarms down to this rate of one node, however short the run is: 1/year; "
-      "none: only count them, also for a conclusion (default: as the scenario says)");
+      "none: only count them (default: as the scenario says, or else as the targets need)");
 }
 
 std::optional<std::string> down_to_of(const po::variables_map& values) {
@@ -33,39 +28,15 @@ std::optional<std::string> down_to_of(const po::variables_map& values) {
 }
 
 sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet) {
-  sweep::Plan plan = study::plan_of(loaded, axes);
-  if (const auto refusal = sweep::refusal_of(plan)) {
-    const std::string from_record =
-        plan.base.evidence ? ". For a setting beyond the record, marked as assumed, run flatline "
-                             "tune RECORD --at-most " +
-                                 for_shell(plan.base.down_to.value_or("RATE"))
-                           : "";
-    fail(kInvalid, refusal->text() + ". To count false alarms in an ordinary run, use --down-to " +
-                       std::string(scenario::kNoEstimate) + " and a long duration" + from_record);
-  }
-  const std::optional<Duration> shorter = sweep::shorter_duration(plan);
-  if (!shorter) return plan;
-  if (!quiet) {
-    print_remark("The run lasts " + format_duration(*shorter) + ", not " +
-                 format_duration(plan.base.duration) +
+  const Duration given = loaded.scenario.duration;
+  sweep::Plan plan = study::plan_for(loaded, axes);
+  if (!quiet && plan.base.duration != given) {
+    print_remark("The run lasts " + format_duration(plan.base.duration) + ", not " +
+                 format_duration(given) +
                  ": false alarms are estimated, and detection times need no more. To simulate all "
                  "of it, add --set detection_times=sample");
   }
-  loaded.document = value_or_fail(
-      loaded.document.with("/duration", format_duration(*shorter), "--down-to"), kFailed);
-  loaded.scenario.duration = *shorter;
-  return study::plan_of(loaded, axes);
-}
-
-void note_only_counts(const std::string& folder, bool only_counts) {
-  Result<results::Manifest> read = results::read_manifest(folder);
-  if (!read) return;
-  results::Manifest& manifest = read.value();
-  if (manifest.edition < results::kFirstWithEstimate || manifest.down_to.has_value() == only_counts)
-    return;
-  manifest.down_to = only_counts ? std::optional<std::string>(scenario::kNoEstimate) : std::nullopt;
-  // The rows of a folder that cannot be written are none the worse.
-  std::ignore = results::write_file(folder + "/manifest.json", to_json(manifest));
+  return plan;
 }
 
 void count_only(scenario::Document& document, scenario::Scenario& scenario, const std::string& who,

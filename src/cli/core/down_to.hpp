@@ -16,12 +16,8 @@ inline constexpr const char* kDownTo = "down-to";
 void add_down_to_option(boost::program_options::options_description& options);
 std::optional<std::string> down_to_of(const boost::program_options::variables_map& values);
 
-/// The plan of a run or sweep. With "down_to" it refuses what cannot be estimated, and shortens a
-/// run that is far longer than detection times need. Throws Failure(kInvalid).
+/// study::plan_for(), with a remark if that shortens the run. Throws Failure(kInvalid).
 sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet);
-
-/// Lets the manifest of a finished folder say what the latest command has asked for.
-void note_only_counts(const std::string& folder, bool only_counts);
 
 /// Takes "down_to" out of the scenario, and says that `who` does not use it.
 void count_only(scenario::Document& document, scenario::Scenario& scenario, const std::string& who,

@@ -11,6 +11,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/report/units.hpp"
 #include "scenario/node_sample.hpp"
+#include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
 
@@ -46,9 +47,9 @@ void print_plan(const study::LoadedScenario& loaded, const sweep::Plan& plan, sw
             << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
             << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
             << "\nengine: " << name_of(engine) << "\n";
-  if (const auto down_to = as_concluded(plan, view).base.down_to; down_to && !plan.base.down_to)
-    print_text("That time includes an estimate down to " + *down_to +
-               ", which comes by itself if the count is too short to choose.");
+  if (plan.estimates_by_itself && has_estimate(plan))
+    print_text("That time includes an estimate down to " + *plan.base.down_to +
+               ". With --down-to none, false alarms are only counted.");
   if (const scenario::NodeSample* sample = plan.base.node_sample.get()) {
     std::cout << "sample: " << report::readable_count(static_cast<double>(sample->simulated))
               << " of " << report::readable_count(static_cast<double>(sample->watched))

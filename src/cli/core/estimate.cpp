@@ -11,6 +11,7 @@
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/sweep/slice.hpp"
+#include "sweep/estimated_plan.hpp"
 #include "sweep/measure.hpp"
 
 namespace flatline::cli {
@@ -98,10 +99,17 @@ std::vector<std::size_t> samples_of(const sweep::Plan& plan, std::size_t most) {
 double seconds_per_planned_ns(const sweep::Plan& plan) {
   constexpr double kTrialSeconds = 0.3, kAsPlanned = 1e-9, kMostOff = 3;
   constexpr std::size_t kMostWorlds = 3;
-  if (!plan.base.down_to) return kAsPlanned;
+  if (!has_estimate(plan)) return kAsPlanned;
   double all_planned = 0, all_seconds = 0, affordable_ns = 3.5e9;
   for (const std::size_t w : evenly(plan.worlds.size(), kMostWorlds)) {
-    const sweep::World world = plan.world(w);
+    if (plan.worlds[w].estimate_ns == 0) continue;
+    // A short count shows which rows need no estimate.
+    constexpr double kHeartbeats = 1e5;
+    sweep::World world = plan.world(w);
+    Duration& duration = world.scenario.duration;
+    const double part = kHeartbeats * std::exchange(world.scenario.replications, 1) / plan.worlds[w].heartbeats;
+    duration = std::min(duration, std::max(nanoseconds(std::llround(std::min(1.0, part) * static_cast<double>(duration.ns))), world.scenario.push.interval * 8));
+    sweep::Measured sample{{{}, count_world(world).value()}};
     const double planned = estimate_ns(world), begin = core_seconds();
     // A cheap estimate is tried until it proves to be hard. It then ends anywhere between that and
     // its limit of work, so the geometric mean of the two is least wrong.
@@ -112,8 +120,7 @@ double seconds_per_planned_ns(const sweep::Plan& plan) {
       done = share;
       return is_cheap ? used < hard : core_seconds() - begin < kTrialSeconds;
     };
-    const bool is_whole =
-        sweep::Estimated::of(world, {}, {go_on, nullptr, &used}, HUGE_VAL).has_value();
+    const bool is_whole = measure(world, {.times = false, .one_offs = false}, sample, {go_on, nullptr, &used});
     const double seconds = core_seconds() - begin, usual = planned * kAsPlanned;
     affordable_ns -= used;
     all_planned += planned;
@@ -127,18 +134,12 @@ double seconds_per_planned_ns(const sweep::Plan& plan) {
 
 }  // namespace
 
-sweep::Plan as_concluded(const sweep::Plan& plan, const View& view) {
-  if (!view.may_estimate) return plan;
-  return study::plan_of_own_estimate(plan, study::judging_of(plan.base, true)).value_or(plan);
-}
-
 double share_before_margins(const sweep::Plan& plan, const View& view) {
   const random::KeptLaws kept;
-  const sweep::Plan whole = as_concluded(plan, view);
   const double runs = sweep::expected_ns(plan);
   return (runs + price_of(plan).estimate_ns) /
-         std::max(1.0, runs + price_of(whole).estimate_ns +
-                           study::planned_conclusion(whole, view.has_margins).all());
+         std::max(1.0, runs + price_of(plan).estimate_ns +
+                           study::planned_conclusion(plan, view.has_margins).all());
 }
 
 std::size_t busiest_world(const sweep::Plan& plan) {
@@ -166,9 +167,8 @@ sweep::WorkSize size_of(const sweep::Plan& plan) {
 }
 
 double guessed_ns(const sweep::Plan& plan, const sweep::WorkSize& size) {
-  sweep::Plan counted = plan;  // The price of an estimate needs trials, which may be large too.
-  counted.base.down_to.reset();
-  double further_ns = price_of(counted).crashes_ns;
+  // The price of an estimate needs trials, which may be large too.
+  double further_ns = price_of(with_estimate(plan, std::nullopt)).crashes_ns;
   for (const sweep::WorldOutline& world : plan.worlds) further_ns += world.estimate_ns;
   return size.ns + further_ns;
 }
@@ -203,11 +203,10 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const Vi
   const auto count = static_cast<double>(samples.size());
   // The trials above must not keep distributions, because each world of the sweep compiles its own.
   const random::KeptLaws kept;
-  const sweep::Plan whole = as_concluded(plan, view);
-  const study::PlannedConclusion later = study::planned_conclusion(whole, view.has_margins);
-  const double further_ns = price_of(whole).crashes_ns + price_of(whole).estimate_ns +
+  const study::PlannedConclusion later = study::planned_conclusion(plan, view.has_margins);
+  const double further_ns = price_of(plan).crashes_ns + price_of(plan).estimate_ns +
                             (view.summary ? later.all() : later.choice);
-  return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(whole)) +
+  return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(plan)) +
          (once * static_cast<double>(plan.worlds.size()) + running * all) / count;
 }
 

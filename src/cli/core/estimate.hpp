@@ -31,9 +31,6 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const Vi
 /// About which share of the time goes into the rows, if margins follow.
 double share_before_margins(const sweep::Plan& plan, const View& view);
 
-/// The plan with the estimate that may come by itself; else the same plan.
-sweep::Plan as_concluded(const sweep::Plan& plan, const View& view);
-
 /// "about 12 s on one core", "about 11 h on one core".
 std::string time_on_one_core(double seconds);
 

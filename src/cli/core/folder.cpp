@@ -14,7 +14,6 @@
 #include "report/text/conclusion_json.hpp"
 #include "study/older_folder.hpp"
 #include "study/plan_facts.hpp"
-#include "sweep/kept_counts.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -23,13 +22,20 @@ std::string comparison(const View& view, const results::ResultsFolder& folder) {
   return "flatline compare " + path_for_shell(view.last_sweep) + " " + path_for_shell(folder.path());
 }
 
+// A conclusion for other targets or rows must not pass for the choice of this sweep.
+void remove_conclusion(const results::ResultsFolder& folder) {
+  const std::string path = folder.path() + "/" + report::kConclusionFile;
+  std::error_code error;
+  if (results::origin_of(path) == results::Origin::own) std::filesystem::remove(path, error);
+}
+
 // The rows of a finished folder, judged by the targets of the plan.
 int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, View view) {
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
   study::Judging judging = study::judging_of(plan.base, manifest.engine != study::kReplay);
   if (view.prefer) judging.prefer = view.prefer;
   const study::FolderTable table = table_to_show(folder.path(), plan, judging, view);
-  const std::string wide = (plan.base.down_to || !table.estimate.empty()) && !view.quiet
+  const std::string wide = table.plan->base.down_to && !view.quiet
                                ? remark_on_estimates(table.input.cells, view.prints_rows())
                                : "";
   if (!wide.empty() && !view.summary) print_remark(wide);
@@ -88,16 +94,12 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, c
   // earlier flatline stays as it is, so that that can read it.
   const auto before = results::read_file(folder.path() + "/scenario.json");
   if (remark.empty()) (void)folder.renew_texts(plan.base.name, plan.resolved);
-  // A conclusion for other targets must not pass for the choice of this sweep.
-  const std::string conclusion = folder.path() + "/" + report::kConclusionFile;
-  std::error_code error;
-  if (remark.empty() && before && before.value() != plan.resolved &&
-      results::origin_of(conclusion) == results::Origin::own)
-    std::filesystem::remove(conclusion, error);
+  if (remark.empty() && before && before.value() != plan.resolved) remove_conclusion(folder);
   if (!view.quiet) remark_on_defaults(folder.path());
   if (!view.quiet) print_status(folder.path() + " already contains this result");
   if (!view.quiet && !remark.empty()) print_remark(remark);
   // From now on it is the latest; where nothing may be written it is not, and no harm is done.
+  std::error_code error;
   std::filesystem::last_write_time(folder.path(), std::filesystem::file_time_type::clock::now(),
                                    error);
   return print_stored(folder, plan, view);
@@ -106,8 +108,7 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, c
 int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
                   const results::FinishedFiles& files, const study::MadeBy& made_by,
                   const View& view) {
-  if (made_by.missing.empty() && made_by.engine != study::kReplay && !made_by.only_counts)
-    keep_counts(plan, folder);
+  remove_conclusion(folder);
   study::finish_folder(folder, plan, files, made_by);
   return show_new(folder, plan, view);
 }

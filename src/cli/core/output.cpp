@@ -10,8 +10,8 @@
 #include "flatline/base/layout.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/results/store.hpp"
-#include "report/input/facts.hpp"
 #include "report/text/fitted_rows.hpp"
 #include "report/text/traffic_words.hpp"
 
@@ -84,9 +84,9 @@ std::string format_of(const po::variables_map& values) {
 
 void print_cells(const study::FolderTable& table, const study::Judging& judging,
                  const std::string& format, bool quiet) {
-  const std::string path = table.folder + "/cells.csv";
+  const std::string path = table.folder + "/" + table.input.source.rows_file;
   const auto survival = format == "csv" ? std::nullopt : study::add_on::survival_in(table.folder);
-  if (format != "csv" || !judging.targets.empty() || !table.estimate.empty())
+  if (format != "csv" || !judging.targets.empty())
     return print_cells(table.input, judging, format, quiet,
                        survival ? &*survival : nullptr);
   value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
@@ -118,7 +118,7 @@ void print_cells(report::GridInput input, const study::Judging& judging, const s
     });
   };
   const report::TableLots judged =
-      judging.targets.empty() ? looked_at : study::judged(looked_at, judging);
+      judging.targets.empty() ? looked_at : study::judged(looked_at, study::for_rows(judging, input));
   input.cells = survival != nullptr ? survival->beside(judged) : judged;
   const report::Facts facts = print_lots(input, format);
   if (!quiet && (facts.has_tcp || facts.has_udp))
@@ -185,12 +185,6 @@ void ProgressMeter::enter(double share, std::string what) {
   span_ = share * (1 - shown_);
   of_phase_ = 0;
   what_ = std::move(what);
-}
-
-void ProgressMeter::restart_clock() {
-  begin_ = Clock::now();
-  left_ = {};
-  done_at_begin_ = shown_;
 }
 
 void ProgressMeter::begin(const std::string& what) {

@@ -78,8 +78,6 @@ class ProgressMeter {
   explicit ProgressMeter(bool quiet);
   /// The next phase takes this share of the work that is left.
   void enter(double share, std::string what);
-  /// The time left follows from the work from now on, because the earlier work says little of it.
-  void restart_clock();
   /// `done`: the share of the phase.
   void advance(double done);
   /// A step of a search, whose length nobody knows. Each simulation then takes a part of what is

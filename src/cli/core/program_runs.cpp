@@ -35,15 +35,10 @@ void ask_for_sample(sweep::World world, const std::vector<sim::JudgedSetting>& s
 
 }  // namespace
 
-void require_programs(const scenario::Scenario& scenario, const Overrides& overrides) {
+void require_programs(const scenario::Scenario& scenario) {
   for (const scenario::DetectorEntry& entry : scenario.detectors) {
     if (!detect::is_program(*entry.info)) continue;
     if (!is_named_program(entry.label)) fail(kUsage, detect::missing_program(*entry.info));
-    if (overrides.down_to && *overrides.down_to != scenario::kNoEstimate)
-      fail(kUsage,
-           "--down-to cannot serve a --program: the estimate steers its runs by the verdicts so "
-           "far, and a program answers only afterwards. Count the false alarms of a long run, as "
-           "with --set duration=30d");
   }
 }
 

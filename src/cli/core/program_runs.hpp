@@ -13,7 +13,7 @@ namespace flatline::cli {
 
 /// Throws Failure(kUsage) if the scenario has a program that --program has not named, or if
 /// --down-to is asked of one.
-void require_programs(const scenario::Scenario& scenario, const Overrides& overrides);
+void require_programs(const scenario::Scenario& scenario);
 
 /// Asks each program for a sample of the plan's heartbeats. Its answers tell it from another
 /// program, before any folder is chosen. The run itself has this `share` of the plan to do.

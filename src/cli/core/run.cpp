@@ -19,7 +19,7 @@
 #include "cli/core/shard.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
-#include "cli/core/until_decided.hpp"
+#include "conclusion/until_decided.hpp"
 #include "flatline/base/shell.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/page_of_charts.hpp"
@@ -28,11 +28,9 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/timeline.hpp"
-#include "sim/uncertainty/phases.hpp"
 #include "story/story.hpp"
 #include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
-#include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
 
@@ -59,7 +57,6 @@ struct RunRequest {
   bool dry_run = false;
   bool axes = false;
   bool until_decided = false;
-  bool only_counts = false;  // once it is planned
   bool with_detection = true;
 };
 
@@ -85,7 +82,6 @@ void add_options(po::options_description& options, bool sweep) {
     options.add_options()("axis", takes_many("KEY=VALUES"),
                           "try every value: timeout=3s,5s,10s, timeout=1s:10s:500ms (steps) or "
                           "timeout=log:1s:1m:64 (points); repeatable")(
-        "estimate", "estimate rare false alarms as for a conclusion, also in a pipe")(
         "dry-run",
         "list the simulations and their cost, which a short trial measures; save nothing");
   }
@@ -139,8 +135,7 @@ study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
           request.product,
           is_piped(request.scenario) ? "" : request.scenario,
           request.simulation.overrides.set,
-          request.simulation.overrides.axes,
-          request.only_counts};
+          request.simulation.overrides.axes};
 }
 
 void write_recording(const std::string& path, const sweep::World& world, bool quiet) {
@@ -195,40 +190,25 @@ void print_notes(const RunRequest& request, const LoadedScenario& loaded) {
                         loaded.product->chain_text(terminal_width()));
 }
 
-// The scenario as it was loaded, with its targets, and so many replications.
-sweep::Plan with_replications(const LoadedScenario& loaded, std::uint32_t replications) {
-  LoadedScenario more = loaded;
-  more.document = value_or_fail(
-      loaded.document.with("/replications", std::to_string(replications), "--until-decided"),
-      kFailed);
-  more.scenario = value_or_fail(
-      scenario::read_scenario(more.document, loaded.folder, loaded.options), kInvalid);
-  more.scenario.targets = loaded.scenario.targets;
-  more.scenario.headroom = loaded.scenario.headroom;
-  more.scenario.prefer = loaded.scenario.prefer;
-  return study::plan_of(more, false);
-}
-
 int show_finished(const RunRequest& request, const results::ResultsFolder& folder,
                   const sweep::Plan& plan) {
   require_same_rows(folder.path(), plan, request.simulation, request.view.quiet);
-  note_only_counts(folder.path(), request.only_counts);
   return show_stored(folder, plan, request.view);
 }
 
 // Shows what --out already holds of the same question, however long that was simulated. Refuses a
 // folder that could not take the result.
-std::optional<int> decided_before(const RunRequest& request, const PlanOf& plan_of,
+std::optional<int> decided_before(const RunRequest& request, const LoadedScenario& loaded,
                                   const sweep::Plan& first) {
   if (request.out.empty()) return std::nullopt;
   const auto manifest = results::read_manifest(request.out);
   const sweep::Plan plan =
-      manifest ? plan_of(static_cast<std::uint32_t>(manifest.value().replications)) : first;
+      manifest ? with_replications(loaded, first, static_cast<std::uint32_t>(manifest.value().replications)) : first;
   const auto folder =
       study::open_folder(request.out, plan, digest_of(plan, request.simulation.plugins));
   if (!folder) study::refuse_folder(request.out, folder.problems(), plan);
   if (!folder.value().complete()) return std::nullopt;
-  if (!is_decided(request.out, first, plan)) {
+  if (!study::is_decided(request.out, first, plan)) {
     fail(kInputOutput, request.out +
                            ": this folder holds a shorter run of the same scenario, which decides "
                            "nothing; expected another folder");
@@ -242,16 +222,18 @@ int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
   if (first.base.targets.empty())
     fail(kUsage, "--until-decided: nothing is asked; expected --within or --at-most");
   if (request.shard) fail(kUsage, "--until-decided: one process does it all; expected no --shard");
-  const PlanOf plan_of = [&](std::uint32_t replications) {
-    sweep::Plan plan = with_replications(loaded, replications);
-    plan.with_detection = request.with_detection;
-    return plan;
-  };
-  if (const auto code = decided_before(request, plan_of, first)) return *code;
+  if (const auto code = decided_before(request, loaded, first)) return *code;
+
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
-  const SimulatedPlan done = simulate_until_decided(plan_of, first, request.simulation, meter);
+  // Shares of the rest of the bar. Nobody knows whether a further round will follow.
+  constexpr double kOfFirstRound = 0.5, kOfLaterRound = 0.8;
+  study::SimulatedPlan done = simulate_until_decided(loaded, first, [&](const sweep::Plan& plan) {
+    meter.enter(plan.base.replications == first.base.replications ? kOfFirstRound : kOfLaterRound, "");
+    return execute_options(request.simulation, engine_of(request.simulation, plan), meter);
+  });
+  meter.finish();
   const auto [folder, taken] =
       study::claim_folder(request.out, done.plan, digest_of(done.plan, request.simulation.plugins));
   if (taken == results::ResultsFolder::Taken::complete)
@@ -259,17 +241,9 @@ int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
   keep_programs(folder, request.programs);
   value_or_fail(sweep::keep_inputs(done.plan, folder), kInputOutput);
   for (std::size_t w = 0; w < done.worlds.size(); ++w)
-    value_or_fail(sweep::keep_world(done.plan, folder, w, done.worlds[w]), kInputOutput);
+    value_or_fail(sweep::store_part(folder, done.plan, w, std::move(done.worlds[w])), kInputOutput);
   return finish_folder(folder, done.plan, sweep::stored_files(done.plan, folder),
                        made_by(request, done.plan), view);
-}
-
-void lengthen_runs(LoadedScenario& loaded) {
-  const std::optional<Duration> longer = longer_runs(study::plan_of(loaded, false));
-  if (!longer) return;
-  loaded.document = value_or_fail(
-      loaded.document.with("/duration", format_duration(*longer), "--until-decided"), kFailed);
-  loaded.scenario.duration = *longer;
 }
 
 LoadedScenario load_with_any_detector(const RunRequest& request) {
@@ -315,7 +289,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
           folder.path(), {plan.worlds.size(), command_to_go_on(request, folder.path()),
                           FLATLINE_VERSION, name_of(engine), results::kEdition, plan.with_detection,
                           request.product, is_piped(request.scenario) ? "" : request.scenario,
-                          request.simulation.overrides.set, request.simulation.overrides.axes, request.only_counts}),
+                          request.simulation.overrides.set, request.simulation.overrides.axes}),
       kInputOutput);
   keep_programs(folder, request.programs);
   if (const std::string earlier = study::earlier_rows(folder.path());
@@ -329,7 +303,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
-  if (!view.quiet && !request.shard && view.summary && (view.has_margins || view.may_estimate))
+  if (!view.quiet && !request.shard && view.summary && view.has_margins)
     meter.enter(share_before_margins(plan, view), "");
   auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
   meter.finish();
@@ -359,39 +333,14 @@ int simulate(RunRequest request, LoadedScenario loaded) {
                                                                        : request.scenario;
   if (request.view.prefer) loaded.scenario.prefer = request.view.prefer;
   take_headroom(request.headroom, loaded.scenario.headroom);
-  require_programs(loaded.scenario, request.simulation.overrides);
-  if (request.until_decided && loaded.scenario.down_to) {
-    if (request.simulation.overrides.down_to)
-      fail(kUsage,
-           "--until-decided counts false alarms, and --down-to estimates them; expected one of "
-           "both");
-    count_only(loaded.document, loaded.scenario, "--until-decided", request.view.quiet);
-  }
+  require_programs(loaded.scenario);
   if (request.until_decided) lengthen_runs(loaded);
-  request.view.may_estimate =
-      request.axes && !request.shard &&
-      (request.view.chooses || std::ranges::any_of(study::with_given(loaded.scenario.targets, request.targets),
-                                                   &scenario::Target::is_rate));
   if (!request.view.quiet) {
     print_remarks(loaded);
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
     if (request.axes) remark_on_large_grid(loaded.scenario);
     if (request.axes && request.scenario.ends_with("/scenario.json"))
       remark_on_defaults(loaded.folder);
-    constexpr std::size_t kManyPhases = 100;
-    // A conclusion says itself if its count is too short.
-    const bool is_mended =
-        request.view.may_estimate ||
-        (request.until_decided && sim::fair_duration(loaded.scenario) == loaded.scenario.duration);
-    const std::string rare =
-        is_mended || loaded.scenario.down_to ? "" : sim::too_short(loaded.scenario);
-    if (!rare.empty())
-      print_remark("This run is too short to say how often false alarms come: " + rare + ".");
-    if (!is_mended && !loaded.scenario.down_to && sim::may_fail_pings_together(loaded.scenario) &&
-        loaded.scenario.push.from.size() * loaded.scenario.replications < kManyPhases)
-      print_remark(
-          "A run keeps the phases of each node's monitors, so it can miss the false alarms on which "
-          "they agree. To estimate the mean over all phases, add --down-to 1/year.");
   }
   // A scheduler's signal may come while much is planned: it ends the run as one that comes later.
   if (!request.dry_run && request.record.empty()) catch_signals();
@@ -400,7 +349,9 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     study::set_default_state(loaded.scenario.targets, loaded.product->verdict_state());
   sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
-  request.only_counts = request.axes ? sweep::declines_estimate(plan) : !plan.base.down_to;
+  if (const std::string rare = request.view.quiet || plan.base.down_to ? "" : sim::too_short(plan.base);
+      !rare.empty())
+    print_remark("This run is too short to say how often false alarms come: " + rare + ".");
   if (request.dry_run) {
     print_plan(loaded, plan, engine_of(request.simulation, plan), request.view);
     return kOk;
@@ -478,8 +429,8 @@ const Command commands::run{
 const Command commands::sweep{
     "sweep", "simulate every combination of a scenario's axes, and draw the curves",
     "sweep SCENARIO|SYSTEM [options]",
-    "  flatline sweep scenario.json --within 10s --at-most 1/month --prefer quiet\n"
-    "  flatline sweep timeout-multiples-lan --down-to 1/year\n"
+    "  flatline sweep scenario.json --within 10s --at-most 1/month\n"
+    "  flatline sweep timeout-multiples-lan --down-to none\n"
     "  flatline sweep scenario.json --axis timeout=1s:10s:500ms --axis interval=500ms,1s,2s\n"
     "  flatline sweep scenario.json --program 'mine=python3 mine.py' --axis mine.setting=1,2,4\n"
     "  flatline sweep scenario.json --axis timeout=log:1s:1m:64 --dry-run\n",

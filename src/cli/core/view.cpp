@@ -1,30 +1,23 @@
 // Shows finished results as a conclusion with a page, and derives the exit code from the targets.
 #include "cli/core/view.hpp"
 
-#include <unistd.h>
-
-#include <filesystem>
 #include <iostream>
 #include <utility>
 
 #include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
-#include "cli/core/estimate.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/pictures.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "conclusion/decision.hpp"
-#include "conclusion/findings.hpp"
 #include "conclusion/further_crashes.hpp"
 #include "conclusion/two_sweeps.hpp"
-#include "conclusion/whole_curves.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
-#include "flatline/results/sha256.hpp"
-#include "report/input/facts.hpp"
 #include "story/story.hpp"
 #include "study/listed_alarm.hpp"
 
@@ -35,9 +28,11 @@ namespace po = boost::program_options;
 constexpr const char* kPreferenceWords = "fast|quiet|cheap";
 
 void add_prefer_option(po::options_description& options) {
-  options.add_options()("prefer", takes(kPreferenceWords),
-                        "which of the suitable settings to recommend: fast (detects crashes "
-                        "soonest), quiet (fewest false alarms) or cheap (fewest messages)");
+  options.add_options()(
+      "prefer", takes(kPreferenceWords),
+      "which of the suitable settings to recommend: fast (detects crashes "
+      "soonest), quiet (fewest false alarms) or cheap (fewest messages) (default: "
+      "quiet with a time limit, else fast)");
 }
 
 std::optional<Preference> preference_of(const po::variables_map& values) {
@@ -72,7 +67,6 @@ View view_of(const po::variables_map& values) {
   View view{format_of(values), values.contains("quiet"), summary || is_for_reader,
             jobs_of(values),   preference_of(values),    !values.contains("no-margins")};
   view.tells_why = values.contains("why");
-  view.chooses = view.summary || values.contains("estimate");
   return view;
 }
 
@@ -100,21 +94,10 @@ void take_headroom(const std::string& given, std::optional<double>& headroom) {
 
 study::FolderTable table_to_show(const std::string& folder, std::optional<sweep::Plan> plan,
                                  const study::Judging& judging, const View& view) {
-  constexpr double kShareOfWait = 0.3, kShareOfCrashes = 0.5;
+  constexpr double kShareOfCrashes = 0.5;
   ProgressMeter own(view.quiet);
   ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
-  const auto announce = [&](const std::string& down_to) {
-    if (!view.quiet)
-      print_remark("Some alarms are too rare to count. Estimating down to " + down_to +
-                   "; Ctrl-C is safe.");
-    catch_signals();
-    meter.restart_clock();
-    meter.enter(view.summary ? kShareOfWait : 1, "estimating rare false alarms");
-  };
-  study::FolderTable table = with_needed_estimate(
-      study::counted_table(folder, std::move(plan)), judging, view.chooses,
-      {view.jobs, &interrupted(), [&](double done) { meter.advance(done); }}, announce);
-  meter.finish();
+  study::FolderTable table = study::table_of_folder(folder, std::move(plan));
   bool has_begun = false;
   add_further_crashes(table, judging, {view.jobs, &interrupted(), [&](double done) {
                                          if (!std::exchange(has_begun, true))
@@ -122,49 +105,15 @@ study::FolderTable table_to_show(const std::string& folder, std::optional<sweep:
                                          meter.advance(done);
                                        }});
   meter.finish();
-  // Scripts take estimate.csv where it exists, so it must not outlive the estimate.
-  const results::OwnFiles files(folder, "estimate");
-  const std::string path = folder + "/" + report::kEstimateFile;
-  if (table.estimate.empty()) {
-    std::error_code error;
-    if (results::origin_of(path) == results::Origin::own) std::filesystem::remove(path, error);
-  } else if (const auto written = files.add({{report::kEstimateFile, table.estimate, true}})) {
-    tell_of(written.value(), view.quiet);
-    // An earlier flatline must still be able to read the manifest of its own edition.
-    table.manifest.estimate_sha256 = results::sha256_hex(table.estimate);
-    if (table.manifest.edition == results::kEdition)
-      std::ignore = results::write_file(folder + "/manifest.json", to_json(table.manifest));
-  } else if (::access(folder.c_str(), W_OK) == 0) {
-    fail(kInputOutput, written.problems());
-  }
   return table;
 }
 
 report::Conclusion whole_conclusion(const study::FolderTable& table, const study::Judging& judging,
                                     View& view) {
-  const std::string& folder = table.folder;
-  const std::optional<sweep::Plan>& plan = table.plan;
   ProgressMeter own(view.quiet);
   ProgressMeter& meter = view.meter != nullptr ? *view.meter : own;
-  study::Effort effort{view.jobs, &interrupted(), [&](double done) { meter.advance(done); },
-                       view.has_margins};
-  std::optional<study::KeptFindings> kept;
-  if (plan) effort.findings = &kept.emplace(folder, *plan, judging).findings();
-  // Only the progress line needs these shares.
-  study::PlannedConclusion work{1, 1, 1};
-  if (plan && !view.quiet && !table.input.source.replayed)
-    work = study::planned_conclusion(as_concluded(*plan, view), view.has_margins);
-  meter.enter(work.choice / std::max(1.0, work.all()), "looking for headroom");
-  report::Conclusion conclusion = study::conclude(table, judging, &effort);
-  meter.finish();
-  if (!plan || interrupted()) return conclusion;
-  if (!view.last_sweep.empty())
-    view.earlier = study::earlier_sweep(view.last_sweep, conclusion, {view.jobs, &interrupted()});
-  view.story = story::story_for_page(folder, *plan, conclusion, view.jobs, &interrupted());
-  if (!view.prints_rows() && view.story.is_of_run)
-    print_as("table", report::story_text(view.story, terminal_width(Stream::out)) + "\n");
   // A terminal gets each part of the screen as soon as it is known.
-  const auto show = [&](auto text_of) {
+  const auto show = [&](const report::Conclusion& conclusion, auto text_of) {
     if (view.prints_rows() || !is_terminal(Stream::out) || interrupted()) return;
     meter.finish();
     if (!view.width_of_choice) view.width_of_choice = terminal_width(Stream::out);
@@ -172,14 +121,27 @@ report::Conclusion whole_conclusion(const study::FolderTable& table, const study
     print_as("table", text.substr(std::exchange(view.printed, text.size())));
     std::cout.flush();
   };
-  show(report::screen_lead);
-  meter.enter(work.curves / std::max(1.0, work.curves + work.margins), "measuring the curves");
-  add_curves(conclusion, table, judging, effort);
-  meter.enter(1, "trying worse faults");
-  study::add_doubts(conclusion, *plan, judging, effort, [&] { show(report::screen_text); });
+  study::Onlooker onlooker;
+  if (!view.quiet)
+    onlooker.on_step = [&](double share, const std::string& what) { meter.enter(share, what); };
+  onlooker.on_choice = [&](const report::Conclusion& conclusion) {
+    meter.finish();
+    if (!view.last_sweep.empty())
+      view.earlier = study::earlier_sweep(view.last_sweep, conclusion, {view.jobs, &interrupted()});
+    view.story =
+        story::story_for_page(table.folder, *table.plan, conclusion, view.jobs, &interrupted());
+    if (!view.prints_rows() && view.story.is_of_run)
+      print_as("table", report::story_text(view.story, terminal_width(Stream::out)) + "\n");
+    show(conclusion, report::screen_lead);
+  };
+  onlooker.on_screen = [&](const report::Conclusion& conclusion) {
+    show(conclusion, report::screen_text);
+  };
+  report::Conclusion conclusion = study::whole_conclusion(
+      table, judging,
+      {view.jobs, &interrupted(), [&](double done) { meter.advance(done); }, view.has_margins},
+      onlooker);
   meter.finish();
-  show(report::screen_text);
-  if (!interrupted()) kept->keep();
   return conclusion;
 }
 
@@ -201,8 +163,8 @@ void print_conclusion(const report::Conclusion& conclusion, const std::string& l
 
 int finish_with(const report::Conclusion& conclusion, const View& view) {
   if (conclusion.asked.limits.empty()) return kOk;
-  if (!view.summary && !view.quiet) print_remark(study::outcome_of(conclusion).sentence);
-  return conclusion.meeting > 0 ? kOk : kTargetsNotMet;
+  if (!view.summary && !view.quiet) print_remark(printable(report::verdict_sentences(conclusion)));
+  return conclusion.choice.ground == report::Ground::met ? kOk : kTargetsNotMet;
 }
 
 report::WrittenPage write_page(const std::string& folder, const report::Conclusion& conclusion,

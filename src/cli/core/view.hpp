@@ -5,9 +5,10 @@
 #include <boost/program_options.hpp>
 #include <string>
 
-#include "conclusion/folder_estimate.hpp"
+#include "flatline/tune/judging.hpp"
 #include "report/story/story_view.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "study/folder_table.hpp"
 
 namespace flatline::cli {
 
@@ -23,8 +24,6 @@ struct View {
   ProgressMeter* meter = nullptr;                   ///< Of the simulation that came before, if any.
   std::optional<std::size_t> width_of_choice = {};  ///< Set once the choice has been printed.
   std::size_t printed = 0;      ///< The bytes of the summary that the terminal has already.
-  bool chooses = true;          ///< Rare false alarms are estimated, even if no target is open.
-  bool may_estimate = false;    ///< For forecasts: an estimate may come by itself.
   bool tells_why = false;       ///< The details follow the conclusion.
   std::string last_sweep = {};  ///< The folder of the same scenario before it was edited, if any.
   std::optional<report::Earlier> earlier = {};  ///< whole_conclusion() takes it from `last_sweep`.
@@ -51,8 +50,8 @@ void add_headroom_option(boost::program_options::options_description& options);
 /// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
 void take_headroom(const std::string& given, std::optional<double>& headroom);
 
-/// The table of a folder, with the estimate and the crash experiments that it needs. The terminal
-/// shows their progress. Throws Failure.
+/// The table of a folder, with the further crash experiments that it needs. The terminal shows
+/// their progress. Throws Failure.
 study::FolderTable table_to_show(const std::string& folder, std::optional<sweep::Plan> plan,
                                  const study::Judging& judging, const View& view);
 

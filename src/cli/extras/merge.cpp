@@ -15,6 +15,7 @@
 #include "flatline/sweep/rows.hpp"
 #include "study/add_ons.hpp"
 #include "study/older_folder.hpp"
+#include "study/question_plan.hpp"
 
 namespace flatline::cli {
 
@@ -37,7 +38,7 @@ Planned planned_in(const std::string& path, const std::vector<LoadedPlugin>& plu
   std::optional<sweep::Plan> swept;
   Problems problems;
   for (const bool axes : {true, false}) {
-    sweep::Plan plan = study::plan_of(loaded, axes);
+    sweep::Plan plan = study::with_needed_estimate(study::plan_of(loaded, axes));
     auto folder = study::open_folder(path, plan, digest_of(plan, plugins));
     if (folder.ok()) return {std::move(plan), std::move(folder).value()};
     if (swept) continue;
@@ -68,11 +69,9 @@ std::string shard_to_begin_with(const std::string& path) {
   return shards == 0 ? "" : " --shard 1/" + std::to_string(shards);
 }
 
-// Worlds that several shards shared are put together, and estimated if the scenario asks for it.
+// Worlds that several shards shared are put together, and then measured as the plan says.
 void combine(const sweep::Plan& plan, const results::ResultsFolder& folder,
              const std::vector<std::size_t>& missing, const View& view) {
-  if (!plan.base.down_to)
-    return void(value_or_fail(sweep::combine(plan, folder, missing), kInputOutput));
   Simulation simulation;
   simulation.jobs = view.jobs;
   ProgressMeter meter(view.quiet);
@@ -132,8 +131,7 @@ int merge_command(const Command& command, const Arguments& arguments) {
                                   begun->product,
                                   begun->input,
                                   begun->set,
-                                  begun->axes,
-                                  begun->only_counts},
+                                  begun->axes},
                                  view);
   if (!quiet && was_left_out && !values.contains(kNoDetection))
     print_remark("there is no detection.csv: the work was done with --" +

@@ -228,7 +228,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   const std::optional<Duration> time = time_of(values);
   const std::vector<LoadedPlugin> plugins = load_plugins(values);
   LoadedScenario loaded = study::add_on::load(scenario, overrides, option_or(values, "out"));
-  require_programs(loaded.scenario, overrides);
+  require_programs(loaded.scenario);
   print_remarks(loaded);
   work.plan = plan_to_run(loaded, true, false);
   work.plan.with_detection = !values.contains(kNoDetection);

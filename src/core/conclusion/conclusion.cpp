@@ -8,7 +8,6 @@
 #include <memory>
 
 #include "conclusion/conclusion_world.hpp"
-#include "conclusion/deadline_ties.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/findings.hpp"
 #include "conclusion/further_crashes.hpp"
@@ -21,6 +20,7 @@
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/rare/estimate.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/report/report.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/dial.hpp"
@@ -31,7 +31,6 @@
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/shortlist.hpp"
-#include "report/input/facts.hpp"
 #include "report/text/conclusion_json.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "scenario/fault_facts.hpp"
@@ -74,16 +73,19 @@ void restore_digits(const sweep::Plan& plan, std::size_t cell, report::Conclusio
 }
 
 // Chooses, and then adds what only the world of the choice can tell.
-report::Conclusion decide(report::GridInput input, report::Asked asked, const sweep::Plan* plan,
-                          const results::Manifest& manifest, const Judging& judging,
-                          const Effort* effort) {
+report::Conclusion decide(report::GridInput input, const add_on::Survival* survival,
+                          const sweep::Plan* plan, const results::Manifest& manifest,
+                          const Judging& given, const Effort* effort) {
+  const Judging judging = for_rows(given, input);
+  report::Asked asked = asked_by(judging);
+  if (survival != nullptr) asked.survives = survival->text;
   report::Conclusion c =
       value_or_fail(report::conclude(std::move(input), std::move(asked)), kInputOutput);
   const auto is_planned = [&](const report::GridPoint& point) {
     return static_cast<std::size_t>(point.cell) < plan->cells;
   };
   if (plan != nullptr &&
-      (c.grid.situation != c.input.facts || !std::ranges::all_of(c.grid.points, is_planned)))
+      (!c.grid.facts.is_planned || !std::ranges::all_of(c.grid.points, is_planned)))
     plan = nullptr;
   if (effort != nullptr) add_robustness(c, plan, judging, *effort);
   const auto cell = static_cast<std::size_t>(c.choice.best ? c.choice.best->cell : 0);
@@ -94,27 +96,22 @@ report::Conclusion decide(report::GridInput input, report::Asked asked, const sw
   }
   const scenario::Scenario world = sweep::world_of_cell(*plan, cell).scenario;
   describe_faults(world, c.input.source);
-  c.asked.unlike = unlike_nodes_of(world);
+  c.asked.unlike_nodes = unlike_nodes_of(world);
   c.asked.no_crashes = missing_crashes(world);
   if (const auto deaf = std::ranges::find_if(c.grid.points, &report::GridPoint::never_trusts);
       deaf != c.grid.points.end()) {
-    report::Robustness found = robustness_of(c);
-    found.never_trusted = never_trusted_names(
+    c.never_trusted = never_trusted_names(
         sweep::world_of_cell(*plan, static_cast<std::size_t>(deaf->cell)), c.grid.state);
-    c.robustness = std::make_shared<const report::Robustness>(std::move(found));
   }
   if (!c.choice.best) return c;
   c.choice.set = set_arguments_of(*plan, cell, manifest);
   restore_digits(*plan, cell, c);
-  report::Robustness found = robustness_of(c);
-  found.lost_majority = scenario::lost_majority(world);
+  c.lost_majority = scenario::lost_majority(world);
   const auto add_set = [&](const report::GridPoint& point) {
-    found.sets[point.cell] =
-        set_arguments_of(*plan, static_cast<std::size_t>(point.cell), manifest);
+    c.sets[point.cell] = set_arguments_of(*plan, static_cast<std::size_t>(point.cell), manifest);
   };
   for (const report::Contender& one : contenders_of(c)) add_set(one.best);
   for (const report::ShortRow& row : shortlist_of(c)) add_set(row.at);
-  c.robustness = std::make_shared<const report::Robustness>(std::move(found));
   if (effort != nullptr) add_next_step(c, plan, judging);
   return c;
 }
@@ -136,7 +133,8 @@ report::Asked asked_by(const Judging& given) {
         worst.excess,
         {worst.measured.mean.value_or(report::kAbsent), worst.measured.lo.value_or(report::kAbsent),
          worst.measured.hi.value_or(report::kAbsent)},
-        worst.rarest.value_or(report::kAbsent)};
+        worst.rarest.value_or(report::kAbsent),
+        worst.recurring};
   };
   out.to_decide = [judging](std::size_t target, const report::Estimate& measured) {
     const auto known = [](double value) {
@@ -150,7 +148,7 @@ report::Asked asked_by(const Judging& given) {
   out.no_crashes = given.missing;
   out.can_estimate = given.can_estimate;
   if (given.scenario) {
-    out.unlike = unlike_nodes_of(*given.scenario);
+    out.unlike_nodes = unlike_nodes_of(*given.scenario);
     out.bound_without_one_offs = bound_without_one_offs(*given.scenario);
   }
   return out;
@@ -176,10 +174,38 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
 
 report::Conclusion conclude(const FolderTable& table, const Judging& judging,
                             const Effort* effort) {
-  report::Asked asked = asked_by(judging);
-  if (const auto survival = add_on::survival_in(table.folder)) asked.survives = survival->text;
-  return decide(table.input, std::move(asked), table.plan ? &*table.plan : nullptr, table.manifest,
-                judging, effort);
+  const auto survival = add_on::survival_in(table.folder);
+  return decide(table.input, survival ? &*survival : nullptr, table.plan ? &*table.plan : nullptr,
+                table.manifest, judging, effort);
+}
+
+report::Conclusion whole_conclusion(const FolderTable& table, const Judging& given, Effort effort,
+                                    const Onlooker& onlooker) {
+  const Judging judging = for_rows(given, table.input);
+  const std::optional<sweep::Plan>& plan = table.plan;
+  std::optional<KeptFindings> kept;
+  if (plan) effort.findings = &kept.emplace(table.folder, *plan, judging).findings();
+  // Only a progress line needs these shares.
+  PlannedConclusion work{1, 1, 1};
+  if (plan && onlooker.on_step && !table.input.source.replayed)
+    work = planned_conclusion(*plan, effort.has_margins);
+  const auto tell = [](const auto& listener, const auto&... news) {
+    if (listener) listener(news...);
+  };
+  const auto is_stopped = [&] { return effort.stop != nullptr && *effort.stop; };
+
+  tell(onlooker.on_step, work.choice / std::max(1.0, work.all()), "looking for headroom");
+  report::Conclusion c = conclude(table, judging, &effort);
+  if (!plan || is_stopped()) return c;
+  tell(onlooker.on_choice, c);
+  tell(onlooker.on_step, work.curves / std::max(1.0, work.curves + work.margins),
+       "measuring the curves");
+  add_curves(c, table, judging, effort);
+  tell(onlooker.on_step, 1, "trying worse faults");
+  add_doubts(c, *plan, judging, effort, [&] { tell(onlooker.on_screen, c); });
+  tell(onlooker.on_screen, c);
+  if (!is_stopped()) kept->keep();
+  return c;
 }
 
 report::Conclusion choice_in(FolderTable table, Effort effort) {
@@ -191,23 +217,12 @@ report::Conclusion choice_in(FolderTable table, Effort effort) {
   return conclude(table, judging, &effort);
 }
 
-report::Conclusion conclude(const std::string& folder, const Judging& judging) {
-  FolderTable table = table_of_folder(folder);
-  Findings findings;
-  const Effort effort{.findings = &findings};
-  add_further_crashes(table, judging, effort);
-  report::Conclusion c = conclude(table, judging, &effort);
-  add_curves(c, table, judging, effort);
-  if (table.plan) add_worse_line(c, *table.plan, effort);
-  return c;
-}
-
 report::Conclusion conclude(const sweep::Plan& plan, const report::TableLots& cells,
                             const Judging& judging, const Effort& effort) {
   results::Manifest manifest = manifest_for(plan, {});
   manifest.complete = true;
   report::Conclusion c =
-      decide(input_of(plan, manifest, cells), asked_by(judging), &plan, manifest, judging, &effort);
+      decide(input_of(plan, manifest, cells), nullptr, &plan, manifest, judging, &effort);
   if (effort.has_details) add_worse_line(c, plan, effort);
   return c;
 }
@@ -219,42 +234,15 @@ report::Conclusion conclude(const report::TableLots& cells, const results::Manif
   input.source.complete = true;
   report::Conclusion c =
       value_or_fail(report::conclude(std::move(input), asked_by(judging)), kInvalid);
-  report::Robustness found;
-  if (c.choice.best) found.deadline_ties = count_ties_as_late(c, nullptr, judging, {});
-  c.robustness = std::make_shared<const report::Robustness>(std::move(found));
   add_next_step(c, nullptr, judging);
   return c;
 }
 
 std::optional<std::int64_t> preferred_in(const std::string& folder, const Judging& judging) {
   if (const auto shown = report::stored_choice(folder)) return static_cast<std::int64_t>(*shown);
+  if (!judging.headroom) return std::nullopt;
   const FolderTable table = table_of_folder(folder);
-  const std::optional<sweep::Plan>& plan = table.plan;
-  bool may_move = judging.headroom.has_value();
-  for (std::size_t w = 0; plan && !may_move && w < plan->worlds.size(); ++w)
-    may_move = has_ties(plan->world(w));
-  if (!plan || !may_move) return std::nullopt;
-  const report::Conclusion c = choice_in(table);
-  return robustness_of(c).deadline_ties.choice_of_tables ? c.choice.best.value().cell
-                                                         : c.asked.preferred;
-}
-
-Outcome outcome_of(const report::Conclusion& conclusion) {
-  return {conclusion.choice.settings, conclusion.meeting,
-          conclusion.asked.limits.empty() ? "" : printable(report::verdict_sentences(conclusion))};
-}
-
-Result<Outcome> outcome_of(const report::TableLots& rows, const Judging& judging) {
-  const Result<report::Conclusion> conclusion = report::conclude({rows, {}, {}}, asked_by(judging));
-  if (!conclusion) return conclusion.problems();
-  return outcome_of(conclusion.value());
-}
-
-report::WrittenPage write_report(const std::string& folder, const report::Conclusion& conclusion) {
-  const std::optional<sweep::Plan> plan = plan_in(folder);
-  const report::Story story =
-      plan ? story::story_for_page(folder, *plan, conclusion) : report::Story{};
-  return value_or_fail(write_page_with_beats(folder, conclusion, story), kInputOutput);
+  return table.plan ? choice_in(table).asked.preferred : std::nullopt;
 }
 
 // A product has its own names and units, so

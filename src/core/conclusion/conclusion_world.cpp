@@ -6,7 +6,6 @@
 #include <cmath>
 #include <memory>
 #include <set>
-#include <variant>
 
 #include "conclusion/node_groups.hpp"
 #include "flatline/qos/troubles.hpp"
@@ -106,20 +105,8 @@ double times_to_bound(const scenario::Scenario* scenario, const scenario::Target
   return kFarLonger;
 }
 
-report::UnlikeNodes unlike_nodes_of(const scenario::Scenario& scenario) {
-  const auto kinds = unlike_groups(scenario);
-  report::UnlikeNodes out;
-  if (kinds.empty()) return out;
-  for (const std::vector<NodeId>& kind : kinds) out.count += kind.size();
-  if (scenario.node_sample) out.count = scenario.node_sample->watched;
-  const auto is_rarer = [&](const auto& a, const auto& b) {
-    return count_in_fleet(scenario, a) < count_in_fleet(scenario, b);
-  };
-  if (std::holds_alternative<protocol::PushSettings>(scenario.watch))
-    out.option = "--set /watch/push/from=" +
-                 name_of_nodes(scenario.world.cluster,
-                               *std::min_element(kinds.begin(), kinds.end(), is_rarer));
-  return out;
+std::size_t unlike_nodes_of(const scenario::Scenario& scenario) {
+  return unlike_groups(scenario).empty() ? 0 : watched_in_all(scenario);
 }
 
 std::function<double(const report::Row&)> bound_without_one_offs(

@@ -18,6 +18,7 @@
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/holds.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/estimated_plan.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::study {
@@ -82,7 +83,7 @@ double planned_probe_ns(const sweep::Plan& plan, const sweep::World& world) {
   std::size_t conditions = 1;
   for (const sweep::PlacedAxis& axis : sweep::axes_of(plan))
     conditions *= axis.is_setting ? 1 : axis.axis.values.size();
-  const bool may_prove = !plan.base.targets.empty() || (plan.base.down_to && plan.cells > 1);
+  const bool may_prove = !plan.base.targets.empty() || (has_estimate(plan) && plan.cells > 1);
   if (!may_prove || conditions > kMostConditions || is_too_costly(world)) return 0;
   Judging judging;
   judging.targets = plan.base.targets;
@@ -114,8 +115,8 @@ PlannedConclusion planned_conclusion(const sweep::Plan& plan, bool has_margins) 
   if (are_pairs_independent(scenario)) {
     if (!scenario.world.faults.random_partitions.empty()) out.choice += kIncidentsNs;
     out.curves = kProbesOfValue * (1 + stresses) * probe +
-                 (plan.base.down_to ? kCurvesInEstimates * price_of(plan).estimate_ns
-                                    : sweep::expected_ns(plan));
+                 (has_estimate(plan) ? kCurvesInEstimates * price_of(plan).estimate_ns
+                                     : sweep::expected_ns(plan));
   }
   const double budget = probe > 0 && has_margins ? kShareOfMargins * side_budget_ns(plan) : 0;
   const auto margins = static_cast<double>(worsenings_of(scenario).size());

@@ -38,8 +38,8 @@ auto fields_of(HeadroomChoice& all) {
   return std::tie(headroom, setting, hardest, rivals, picks, tried);
 }
 auto fields_of(report::GroupRate& all) {
-  auto& [names, monthly, standing, is_too_slow] = all;
-  return std::tie(names, monthly, standing, is_too_slow);
+  auto& [names, monthly, is_too_slow] = all;
+  return std::tie(names, monthly, is_too_slow);
 }
 auto fields_of(report::Incident& all) {
   auto& [faults, per_second, nodes, has_all_nodes] = all;

@@ -16,7 +16,7 @@ namespace flatline::study {
 /// Each part is empty until it has been worked out.
 struct Findings {
   std::optional<HeadroomChoice> headroom;
-  /// The cells of Robustness::worse_line, each with its false alarms a second.
+  /// The cells of Conclusion::worse_line, each with its false alarms a second.
   std::optional<std::vector<std::pair<std::int64_t, double>>> worse_rates;
   std::optional<std::vector<report::GroupRate>> groups;
   std::optional<std::optional<report::Incident>> incident;

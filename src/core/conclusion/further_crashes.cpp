@@ -66,8 +66,8 @@ std::vector<std::vector<results::Cell>> timed_rows(const sweep::Plan& plan, std:
 std::set<std::int64_t> open_cells(const report::Grid& grid, const report::Asked& asked,
                                   const std::map<std::int64_t, std::size_t>& rounds) {
   const auto is_open = [&](const GridPoint& point) {
-    return point.apart.standing == Standing::undecided && point.is_surely_quiet &&
-           !asked.limits[point.apart.limit].is_rate() && is_usable(point) &&
+    return point.verdict.standing == Standing::undecided && point.is_surely_quiet &&
+           !asked.limits[point.verdict.limit].is_rate() && is_usable(point) &&
            !point.has_unforeseen_crashes && std::isfinite(point.time.mean);
   };
   // A setting that seems too slow after one round gets no other.

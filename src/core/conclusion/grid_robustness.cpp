@@ -9,7 +9,6 @@
 #include <span>
 #include <utility>
 
-#include "conclusion/deadline_ties.hpp"
 #include "conclusion/findings.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/incidents.hpp"
@@ -57,9 +56,10 @@ std::vector<std::pair<std::int64_t, double>> worse_rates(const report::Conclusio
     const auto rows = rerun(world, {{grid.state, rare::Precision::rough}}, effort);
     for (std::size_t i = 0; rows && i < points.size(); ++i) {
       const report::Row& row = row_in_state(rows->cells[i], grid.state);
-      const double rate = grid.is_of_cluster
-                              ? row.of(report::Measure::alarms_of_cluster).mean * report::kOnceAWeek
-                              : row.of(report::Measure::alarms_of_node).mean * report::kOnceAMonth;
+      const double rate =
+          grid.is_of_cluster
+              ? row.of(report::Measure::alarms_of_cluster).mean * report::kOnceAWeek
+              : row.judged(report::Measure::alarms_of_node).mean * report::kOnceAMonth;
       if (!std::isnan(rate)) rates.emplace_back(points[i].cell, rate);
     }
   }
@@ -86,7 +86,7 @@ Contest::Rule rule_for(const report::Conclusion& c, Preference prefer,
 }
 
 void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
-                         const Effort& effort, report::Robustness& out) {
+                         const Effort& effort) {
   const std::deque<GridPoint> settings = settings_of(c.grid);
   report::Candidates all, meeting;
   std::vector<std::vector<std::size_t>> cells;
@@ -119,7 +119,7 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
   plain.prefer.reset();
   std::vector<Preference> order(report::kPreferences.begin(), report::kPreferences.end());
   std::stable_partition(order.begin(), order.end(),
-                        [&](auto one) { return one == preference_of(c.grid, plain); });
+                        [&](auto one) { return one == preference_of(plain); });
   contest.best_of = rule_for(c, order.front(), meeting);
   for (const Preference prefer : std::span(order).subspan(1)) {
     contest.further_rules.push_back(rule_for(c, prefer, meeting));
@@ -133,21 +133,20 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
   const HeadroomChoice found = find_once(effort, &Findings::headroom, [&] {
     return choose_with_headroom(contest, *judging.headroom, with_usual_limit(judging), effort);
   });
-  out.headroom = found.headroom;
+  c.headroom = found.headroom;
   if (!found.headroom.obstacle.empty()) return;
-  for (const auto& [setting, headroom] : found.rivals)
-    out.rivals[meeting[setting]->cell] = headroom;
-  for (const auto& [setting, holds] : found.tried) out.has_headroom[meeting[setting]->cell] = holds;
+  for (const auto& [setting, headroom] : found.rivals) c.rivals[meeting[setting]->cell] = headroom;
+  for (const auto& [setting, holds] : found.tried) c.has_headroom[meeting[setting]->cell] = holds;
   for (std::size_t rule = 0; rule < order.size(); ++rule)
-    out.picks[order[rule]] =
+    c.picks[order[rule]] =
         meeting[rule < found.picks.size() ? found.picks[rule] : found.setting]->cell;
   c.asked.preferred = meeting[found.setting]->cell;
-  if (c.choice.best->cell != c.asked.preferred) out.without_headroom = c.choice.best;
+  if (c.choice.best->cell != c.asked.preferred) c.without_headroom = c.choice.best;
   c.choice = choose(c.grid, c.asked, all);
 }
 
-void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
-                 const Effort& effort, report::Robustness& out) {
+void add_details(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
+                 const Effort& effort) {
   constexpr std::size_t kMostWorlds = 4;
   const GridPoint& best = *c.choice.best;
   const sweep::World worst = sweep::world_of_cell(plan, static_cast<std::size_t>(best.cell));
@@ -157,24 +156,32 @@ void add_details(const report::Conclusion& c, const sweep::Plan& plan, const Jud
   for (const std::size_t cell : cells_of_setting(c.grid, best)) {
     sweep::World world = sweep::world_of_cell(plan, cell);
     lost.push_back(lost_in_a_row(world, c.grid.state));
-    add_unchangeable(world.scenario, out.without_margin);
+    add_unchangeable(world.scenario, c.without_margin);
     if (c.grid.conditions.size() <= kMostWorlds) worlds.push_back(std::move(world));
   }
-  out.counts_loss = worst.scenario.down_to && rare::only_counts_loss(worst.scenario);
+  c.counts_loss = worst.scenario.down_to && rare::only_counts_loss(worst.scenario);
   // A short crash makes a false alarm only if the wait ends just after the restart, which is rare.
   constexpr double kManyShort = 0.25;
-  out.omits_restarts = best.is_estimated && !rare::is_coupled(worst.scenario) &&
-                       rare::restarts_may_alarm(worst.scenario, best.time.mean, kManyShort);
-  out.lost_in_a_row = *std::ranges::min_element(lost);
+  c.omits_restarts = best.is_estimated && !rare::is_coupled(worst.scenario) &&
+                     rare::restarts_may_alarm(worst.scenario, best.time.mean, kManyShort);
+  c.lost_in_a_row = *std::ranges::min_element(lost);
   const auto add_groups = [&] {
-    out.groups = find_once(effort, &Findings::groups,
-                           [&] { return group_rates(worlds, judging, c.grid.state, effort); });
+    c.groups = find_once(effort, &Findings::groups,
+                         [&] { return group_rates(worlds, judging, c.grid.state, effort); });
+    // The worst group keeps the figure that was judged.
+    const auto judged = std::ranges::find_if(c.groups, [&](const report::GroupRate& one) {
+      return sweep::name_of_group(one.names) == c.grid.groups[best.group];
+    });
+    if (judged == c.groups.end()) return;
+    const auto& [mean, lo, hi] = best.node_rate;
+    judged->monthly = {mean / report::kOnceAMonth, lo / report::kOnceAMonth,
+                       hi / report::kOnceAMonth};
+    std::rotate(c.groups.begin(), judged, judged + 1);
   };
   const auto add_incident = [&] {
-    if (!best.rate.has_mean()) return;
-    out.incident = find_once(effort, &Findings::incident, [&] {
-      return incident_in(worst, c.grid.state, best.time.mean,
-                         best.cluster_rate.mean / best.watched / report::kOnceAMonth);
+    if (std::isnan(best.average)) return;
+    c.incident = find_once(effort, &Findings::incident, [&] {
+      return incident_in(worst, c.grid.state, best.time.mean, best.average / report::kOnceAMonth);
     });
   };
   // An incident takes one thread, so the groups run beside it.
@@ -204,8 +211,6 @@ void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judgin
                     const Effort& effort) {
   if (!c.choice.best) return;
   const random::KeptLaws kept;
-  report::Robustness out;
-  out.deadline_ties = count_ties_as_late(c, plan, judging, effort);
   const report::Source& source = c.input.source;
   const std::string obstacle = source.replayed    ? "a recording has no faults to make worse"
                                : source.earlier   ? "an earlier flatline made these results"
@@ -213,41 +218,37 @@ void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judgin
                                : plan == nullptr  ? "the folder's scenario cannot be run again"
                                                   : "";
   if (judging.headroom && !obstacle.empty()) {
-    out.headroom = {*judging.headroom, obstacle};
+    c.headroom = {*judging.headroom, obstacle};
   } else if (judging.headroom && !is_proved(c.choice)) {
-    out.headroom = {*judging.headroom, "it needs a setting that surely meets the targets"};
+    c.headroom = {*judging.headroom, "it needs a setting that surely meets the targets"};
   } else if (judging.headroom && plan != nullptr) {
-    choose_for_headroom(c, *plan, judging, effort, out);
+    choose_for_headroom(c, *plan, judging, effort);
   }
-  if (obstacle.empty() && plan != nullptr && c.choice.best)
-    add_details(c, *plan, judging, effort, out);
-  c.robustness = std::make_shared<const report::Robustness>(std::move(out));
+  if (obstacle.empty() && plan != nullptr && c.choice.best) add_details(c, *plan, judging, effort);
 }
 
 bool can_be_rerun(const report::Conclusion& c, const sweep::Plan& plan) {
   const auto is_planned = [&](const GridPoint& point) {
     return static_cast<std::size_t>(point.cell) < plan.cells;
   };
-  return !c.input.source.earlier && c.input.source.complete && c.grid.situation == c.input.facts &&
+  return !c.input.source.earlier && c.input.source.complete && c.grid.facts.is_planned &&
          std::ranges::all_of(c.grid.points, is_planned);
 }
 
 void add_worse_line(report::Conclusion& c, const sweep::Plan& plan, const Effort& effort) {
   if (!c.choice.best || !can_be_rerun(c, plan)) return;
   const random::KeptLaws kept;
-  report::Robustness out = robustness_of(c);
-  if (c.asked.preferred && effort.findings != nullptr && out.headroom && out.headroom->has_faults &&
-      out.headroom->asked > 1) {
+  if (c.asked.preferred && effort.findings != nullptr && c.headroom && c.headroom->has_faults &&
+      c.headroom->asked > 1) {
     const auto find_rates = [&] {
       return worse_rates(c, plan, effort.findings->headroom.value(), effort);
     };
     for (const auto& [cell, rate] : find_once(effort, &Findings::worse_rates, find_rates)) {
       const auto point = std::ranges::find(c.grid.points, cell, &GridPoint::cell);
-      if (point != c.grid.points.end()) out.worse_line.emplace_back(*point).rate.mean = rate;
+      if (point != c.grid.points.end()) c.worse_line.emplace_back(*point).rate.mean = rate;
     }
-    std::ranges::stable_sort(out.worse_line, report::is_sooner);
+    std::ranges::stable_sort(c.worse_line, report::is_sooner);
   }
-  c.robustness = std::make_shared<const report::Robustness>(std::move(out));
 }
 
 }  // namespace flatline::study

@@ -15,7 +15,7 @@ std::vector<std::size_t> cells_of_setting(const report::Grid& grid,
 /// Adds the target of at most one false alarm a month if `judging` has no targets.
 Judging with_usual_limit(Judging judging);
 
-/// Moves the choice to a setting with the headroom of `judging`, and sets Conclusion::robustness.
+/// Moves the choice to a setting with the headroom of `judging`, and adds its groups and incidents.
 /// `plan` is null if the scenario of the results cannot be simulated again.
 void add_robustness(report::Conclusion& conclusion, const sweep::Plan* plan, const Judging& judging,
                     const Effort& effort);

@@ -45,7 +45,7 @@ std::string obstacle_to_headroom(const std::vector<sweep::World>& worlds) {
   for (const sweep::World& world : worlds) {
     if (detect::is_program(*world.cells.front().judged.info))
       return "a program is not run in further worlds";
-    if (std::string why = obstacle_to_groups(world.scenario); !why.empty()) return why;
+    if (std::string why = sweep::obstacle_to_groups(world.scenario); !why.empty()) return why;
   }
   return "";
 }

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
-#include "report/choice/robustness.hpp"
+#include "flatline/report/conclusion.hpp"
 
 namespace flatline::study {
 

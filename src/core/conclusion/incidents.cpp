@@ -10,7 +10,6 @@
 #include <set>
 #include <utility>
 
-#include "conclusion/deadline_ties.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
 #include "conclusion/worsening.hpp"
@@ -269,7 +268,6 @@ std::optional<report::Incident> incident_in(const sweep::World& world, const std
   if (!are_pairs_independent(world.scenario) || !std::isfinite(detection_s)) return std::nullopt;
   sweep::World steady = world;
   steady.scenario = rare::steady_part(world.scenario);
-  move_tied_deadlines(steady);
   const std::size_t faults = list_of(steady.scenario.world.faults).size();
   std::vector<SharedFault> shared;
   for (std::size_t f = 0; f < faults && faults <= kMostFaults; ++f) {

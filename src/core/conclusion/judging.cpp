@@ -1,14 +1,13 @@
 #include "flatline/tune/judging.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "conclusion/lot_judge.hpp"
 #include "flatline/rare/estimate.hpp"
-#include "flatline/results/judged_state.hpp"
+#include "flatline/report/rows.hpp"
 #include "flatline/study/failure.hpp"
-#include "report/input/recurring.hpp"
-#include "results/one_off_columns.hpp"
 #include "sim/external/programs.hpp"
 
 namespace flatline::study {
@@ -30,15 +29,15 @@ void take(std::vector<Target>& targets, Result<Target> given, const std::string&
   targets.push_back(std::move(target));
 }
 
-void add_verdicts(const char* column, const LotJudge& judge, const Judging& judging,
-                  results::Table& table) {
+void add_verdicts(const char* column, Standing TargetJudged::*which, const LotJudge& judge,
+                  const Judging& judging, results::Table& table) {
   std::vector<std::optional<Standing>> standings(table.rows.size());
   for (const SettingRows& setting : judge.settings()) {
     for (std::size_t t = 0; t < judging.targets.size(); ++t) {
       const TargetJudged one = judge.judge(setting, t);
       if (!one.row) continue;
       std::optional<Standing>& standing = standings[*one.row];
-      standing = std::max(standing.value_or(Standing::met), one.standing);
+      standing = std::max(standing.value_or(Standing::met), one.*which);
     }
   }
   table.columns.emplace_back(column);
@@ -68,11 +67,6 @@ std::vector<Target> with_given(std::vector<Target> of_scenario, const std::vecto
   return targets;
 }
 
-std::optional<std::size_t> judged_state(const Target& target,
-                                        const std::vector<std::string>& states) {
-  return results::judged_state(states, target.state);
-}
-
 std::string missing_crashes(const scenario::Scenario& scenario) {
   const world::Faults& faults = scenario.world.faults;
   if (!scenario.team || !faults.random_crashes.empty() || !faults.scheduled_crashes.empty())
@@ -98,17 +92,31 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   return out;
 }
 
+Judging for_rows(Judging judging, const report::GridInput& input) {
+  if (judging.of_system || !input.facts || !input.facts->entries.is_system) return judging;
+  std::map<std::pair<std::string, std::int64_t>, report::Estimate> sums;
+  for (const Target& target : judging.targets) {
+    if (!target.of_cluster()) continue;
+    const report::Grid grid = value_or_fail(read_grid(input, {}, target.state), kInputOutput);
+    for (const report::GridPoint& point : grid.points) {
+      const auto& [mean, lo, hi] = point.cluster_rate;
+      sums[{target.state, point.cell}] = {mean / report::kOnceAWeek, lo / report::kOnceAWeek,
+                                          hi / report::kOnceAWeek};
+      judging.nodes_of_system = std::fmax(judging.nodes_of_system, point.watched);
+    }
+  }
+  judging.of_system = std::make_shared<const decltype(sums)>(std::move(sums));
+  return judging;
+}
+
 report::TableLots judged(const report::TableLots& rows, const Judging& judging) {
   return [lots = whole_settings(rows), judging](const report::UseLot& use) {
     return lots([&](const results::Table& lot) {
-      std::vector<report::Row> own = value_or_fail(report::read_rows(lot), kInvalid).rows;
-      const LotJudge with_one_offs(own, judging);
+      const LotJudge judge(lot, judging);
       results::Table out = lot;
-      if (lot.index_of(results::kRecurringRate)) {
-        for (report::Row& row : own) row = report::without_one_offs(std::move(row));
-        add_verdicts(report::kRecurringTargets, LotJudge(own, judging), judging, out);
-      }
-      add_verdicts("targets", with_one_offs, judging, out);
+      if (lot.index_of("tripped_by"))
+        add_verdicts(report::kRecurringTargets, &TargetJudged::recurring, judge, judging, out);
+      add_verdicts("targets", &TargetJudged::standing, judge, judging, out);
       return use(out);
     });
   };

@@ -1,15 +1,16 @@
 #include "conclusion/lot_judge.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 #include <string_view>
 #include <tuple>
 #include <utility>
 
+#include "flatline/report/rows.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "report/input/judged_row.hpp"
-#include "report/input/recurring.hpp"
 #include "scenario/lost_majority.hpp"
 
 namespace flatline::study {
@@ -19,10 +20,25 @@ using results::Table;
 
 namespace {
 
+qos::Estimate with_known_parts(const report::Estimate& figure, double times = 1) {
+  const auto known = [&](double value) {
+    return std::isnan(value) ? std::nullopt : std::optional(times * value);
+  };
+  return {known(figure.mean), known(figure.lo), known(figure.hi)};
+}
+
+// Tables before edition 15 also name restarts that recur. Their rate is unknown there.
+Standing standing_to_one_offs(const report::Row& row) {
+  const bool has_own = row.recurring && row.recurring->one_off_mistakes > 0;
+  if (!row.tripping_faults.empty() || (row.is_tripped_by_restarts && has_own))
+    return Standing::missed;
+  return row.is_tripped_by_restarts ? Standing::undecided : Standing::met;
+}
+
 // A row's measure, in a form that standing_of() does not take for exact unless it is.
 qos::Estimate measured_in(const report::Row& row, const scenario::Target& target) {
   const Measure measure = report::measure_named(target.measure);
-  qos::Estimate out = row.measured(measure);
+  qos::Estimate out = with_known_parts(row.judged(measure));
   if (!out.mean || out.lo) return out;
   out.lo = out.mean;
   // The longest time has no interval. It is a bound only if the run bounds the time that one crash
@@ -35,10 +51,22 @@ qos::Estimate measured_in(const report::Row& row, const scenario::Target& target
 }  // namespace
 
 LotJudge::LotJudge(const Table& lot, const Judging& judging)
-    : rows_(value_or_fail(report::read_rows(lot), kInvalid).rows), judging_(judging) {}
+    : LotJudge(value_or_fail(report::read_rows(lot), kInvalid).rows, judging) {}
 
-LotJudge::LotJudge(std::span<const report::Row> rows, const Judging& judging)
-    : rows_(rows.begin(), rows.end()), judging_(judging) {}
+LotJudge::LotJudge(std::span<const report::Row> rows, const Judging& judging) : judging_(judging) {
+  rows_.reserve(rows.size());
+  for (const report::Row& row : rows) rows_.push_back(without_one_offs(row));
+}
+
+// A rerun has one entry of a system, and no cell. It passes if the system would with all nodes like
+// those of that entry.
+qos::Estimate LotJudge::measured(const report::Row& row, const scenario::Target& target) const {
+  if (!target.of_cluster() || !judging_.of_system) return measured_in(row, target);
+  const auto sum = judging_.of_system->find({target.state, row.cell});
+  return sum != judging_.of_system->end()
+             ? with_known_parts(sum->second)
+             : with_known_parts(row.of(Measure::alarms_of_node), judging_.nodes_of_system / kWeeksOfMonth);
+}
 
 std::vector<SettingRows> LotJudge::settings() const {
   std::vector<SettingRows> out;
@@ -60,11 +88,11 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   if (!at) return out;
   out.row = setting.first + *at;
   const report::Row& row = rows_[*out.row];
-  out.measured = measured_in(row, target);
+  out.measured = measured(row, target);
   out.rarest = rarest(target, row);
   // A setting that hardly trusts a node raises few new alarms and detects at once, so neither its
   // rate nor its time proves anything.
-  if (row.always_suspects() && report::without_one_offs(row).always_suspects()) return out;
+  if (row.always_suspects()) return out;
   if (row.of(Measure::no_leader_share).mean > 0.5) return out;
   // The times leave out the crashes that had no failover, however long the node was down.
   if (!target.is_rate() && results::consequence_of(row.kind, row.state).result != nullptr) {
@@ -80,6 +108,8 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   // A team that has split raises few new alarms too, so its count is only a lower bound.
   if (target.is_rate() && row.splits() && !row.is_estimated())
     out.standing = std::max(out.standing, Standing::undecided);
+  out.recurring = out.standing;
+  if (target.is_rate()) out.standing = std::max(out.standing, standing_to_one_offs(row));
   const auto value = out.measured.mean ? out.measured.mean : out.measured.hi;
   out.excess = value.value_or(kInfinite) / target.most;
   return out;
@@ -89,8 +119,11 @@ TargetJudged LotJudge::worst(const SettingRows& setting) const {
   TargetJudged worst = judge(setting, 0);
   for (std::size_t t = 1; t < judging_.targets.size(); ++t) {
     TargetJudged next = judge(setting, t);
-    if (std::tie(next.standing, next.excess) > std::tie(worst.standing, worst.excess))
+    const Standing recurring = std::max(worst.recurring, next.recurring);
+    if (std::tie(next.standing, next.recurring, next.excess) >
+        std::tie(worst.standing, worst.recurring, worst.excess))
       worst = std::move(next);
+    worst.recurring = recurring;
   }
   return worst;
 }

@@ -27,6 +27,7 @@ struct TargetJudged {
   qos::Estimate measured;
   std::optional<double> rarest;  ///< Rate that the record can tell, as the target counts.
   Standing standing = Standing::missed;
+  Standing recurring = Standing::missed;  ///< The same if no one-off fault tripped the setting.
   double excess = 0;  ///< How many times the bound is measured.
 };
 
@@ -39,11 +40,14 @@ class LotJudge {
 
   [[nodiscard]] const report::Row& row(std::size_t number) const { return rows_[number]; }
   [[nodiscard]] std::vector<SettingRows> settings() const;
+  /// The one verdict on a row, for every table, answer and exit code.
   [[nodiscard]] TargetJudged judge(const SettingRows& setting, std::size_t target) const;
-  /// The target that the setting is furthest from. REQUIRES: there is one.
+  /// The target that the setting is furthest from, with the worst `recurring` of all.
+  /// REQUIRES: there is one.
   [[nodiscard]] TargetJudged worst(const SettingRows& setting) const;
 
  private:
+  [[nodiscard]] qos::Estimate measured(const report::Row& row, const scenario::Target& target) const;
   [[nodiscard]] std::optional<double> rarest(const scenario::Target& target,
                                              const report::Row& row) const;
 

@@ -12,8 +12,8 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/portable.hpp"
 #include "flatline/random/kept_laws.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "flatline/report/rates.hpp"
-#include "report/choice/robustness.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 
 namespace flatline::study {
@@ -29,10 +29,9 @@ double load_of(const report::GridPoint& best, const Judging& judging) {
   double load = report::kAbsent;
   for (const scenario::Target& target : judging.targets) {
     if (!target.is_rate()) continue;
-    const double of_cluster = best.cluster_rate.hi;
     load = std::fmax(load, target.of_cluster()
-                               ? of_cluster / report::kOnceAWeek / target.most
-                               : of_cluster / best.watched / report::kOnceAMonth / target.most);
+                               ? best.cluster_rate.hi / report::kOnceAWeek / target.most
+                               : best.node_rate.hi / report::kOnceAMonth / target.most);
   }
   return load;
 }
@@ -61,7 +60,7 @@ class MarginFinder {
         interval_s_(worlds.front().scenario.push.interval.seconds()),
         silence_s_(std::max(best_.time.mean / 2, best_.time.mean - interval_s_ / 2)),
         load_(load_of(best_, judging)),
-        headroom_(robustness_of(c).headroom.value_or(report::Headroom{}).factor.value_or(1)),
+        headroom_(c.headroom.value_or(report::Headroom{}).factor.value_or(1)),
         prober_(std::move(worlds), judging, load_, effort),
         effort_(effort) {}
 
@@ -128,7 +127,7 @@ class MarginFinder {
   // The load of the occurrences that are long enough by themselves, if each is `factor` times as
   // long.
   [[nodiscard]] double load_of_long_occurrences(const Worsening& one, double factor) const {
-    const double monthly = best_.cluster_rate.hi / best_.watched / report::kOnceAMonth;
+    const double monthly = best_.node_rate.hi / report::kOnceAMonth;
     return one.monthly * sim::DurationStatistics(*one.silence).longer(silence_s_ / factor) * load_ /
            prober_.ceiling() / monthly;
   }
@@ -231,7 +230,7 @@ std::vector<Margin> margins_of(const report::Conclusion& conclusion,
                                const Effort& effort) {
   const random::KeptLaws kept;
   std::vector<Margin> margins = MarginFinder(conclusion, std::move(worlds), judging, effort).find();
-  for (const std::string& faults : robustness_of(conclusion).without_margin) {
+  for (const std::string& faults : conclusion.without_margin) {
     margins.push_back({faults, Margin::Aspect::rate});
     margins.push_back({faults, Margin::Aspect::length});
   }

@@ -8,7 +8,6 @@
 
 #include "base/shell_path.hpp"
 #include "conclusion/conclusion_world.hpp"
-#include "conclusion/folder_estimate.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/shell.hpp"
@@ -22,6 +21,8 @@
 #include "report/text/grid_words.hpp"
 #include "scenario/target_period.hpp"
 #include "study/add_ons.hpp"
+#include "study/question_plan.hpp"
+#include "sweep/estimated_plan.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::study {
@@ -76,7 +77,7 @@ std::vector<double> needed_factors(const report::Conclusion& c, const Judging& j
   };
   std::vector<double> out;
   for (const GridPoint& point : settings_of(value_or_fail(read_grid(c.input, asked), kInputOutput)))
-    out.push_back(is_usable(point) ? point.apart.excess : HUGE_VAL);
+    out.push_back(is_usable(point) ? point.verdict.excess : HUGE_VAL);
   return out;
 }
 
@@ -117,21 +118,17 @@ bool lacks_alarms(const report::Conclusion& c) {
 
 std::optional<NextStep> estimate(const report::Conclusion& c, const sweep::Plan& plan,
                                  const Judging& judging) {
-  constexpr std::size_t kMostWorlds = 200;
   constexpr double kSame = 0.99;
   if (!judging.can_estimate || !lacks_alarms(c)) return std::nullopt;
-  sweep::Plan deeper = plan;
-  deeper.base.down_to = depth_for(plan, judging);
-  const double depth = scenario::parse_down_to(*deeper.base.down_to).value() * report::kOnceAMonth;
-  const bool is_new = c.grid.is_estimated ? !is_proved(c.choice) && c.choice.best->is_estimated &&
-                                                depth < kSame * c.grid.down_to
-                                          : only_counted(c.grid) == 0;
-  if (!is_new || std::ranges::any_of(evenly(plan.worlds.size(), kMostWorlds), [&](std::size_t w) {
-        return !rare::obstacle_in(plan.world(w).scenario).empty();
-      }))
-    return std::nullopt;
+  const std::string down_to = depth_for(plan, judging.targets);
+  const double depth = scenario::parse_down_to(down_to).value() * report::kOnceAMonth;
+  const bool is_new = !has_estimate(plan) || (!is_proved(c.choice) && c.choice.best->is_estimated &&
+                                              depth < kSame * c.grid.down_to);
+  if (!is_new) return std::nullopt;
+  const sweep::Plan deeper = with_estimate(plan, down_to);
+  if (!deeper.not_estimable.empty()) return std::nullopt;
   return NextStep{NextStep::Kind::estimate,
-                  {"--down-to", *deeper.base.down_to},
+                  {"--down-to", down_to},
                   1e-9 * (sweep::expected_ns(plan) + price_of(deeper).estimate_ns)};
 }
 
@@ -141,12 +138,12 @@ std::optional<NextStep> longer_run(const report::Conclusion& c, const sweep::Pla
                                    const Judging& judging) {
   constexpr double kForNoise = 1.2;
   const GridPoint& best = *c.choice.best;
-  if (is_proved(c.choice) || plan.base.evidence || plan.base.down_to) return std::nullopt;
+  if (is_proved(c.choice) || plan.base.evidence) return std::nullopt;
   double times = report::kAbsent;
-  if (lacks_alarms(c) && !best.rate.has_mean()) {
+  if (lacks_alarms(c) && !best.rate.has_mean() && !best.is_estimated) {
     times = kForNoise * best.rate.hi / quiet_limit(c.grid, c.asked);
   } else if (c.choice.ground == Ground::open && !best.time.has_hi() && !plan.base.team) {
-    times = times_to_bound(&plan.base, judging.targets[best.apart.limit]);
+    times = times_to_bound(&plan.base, judging.targets[best.verdict.limit]);
   }
   if (!std::isfinite(times)) return std::nullopt;
   times = at_least(std::max(std::ceil(times), 2.0));
@@ -161,11 +158,10 @@ std::optional<NextStep> longer_run(const report::Conclusion& c, const sweep::Pla
 
 std::optional<NextStep> step_after(const report::Conclusion& c, const sweep::Plan* plan,
                                    const Judging& judging) {
-  const report::Robustness& found = robustness_of(c);
-  if (!is_proved(c.choice) && found.unlisted())
-    return NextStep{NextStep::Kind::unlisted_value, {"--axis", found.unlisted()->axis}};
-  if (found.safer && found.headroom && found.headroom->is_short())
-    return NextStep{NextStep::Kind::headroom_value, {"--axis", found.safer->axis}};
+  if (!is_proved(c.choice) && c.unlisted())
+    return NextStep{NextStep::Kind::unlisted_value, {"--axis", c.unlisted()->axis}};
+  if (c.safer && c.headroom && c.headroom->is_short())
+    return NextStep{NextStep::Kind::headroom_value, {"--axis", c.safer->axis}};
   if (!c.choice.best) return std::nullopt;
   constexpr double kLongestS = 120;
   std::optional<NextStep> longer;
@@ -181,9 +177,7 @@ std::optional<NextStep> step_after(const report::Conclusion& c, const sweep::Pla
 }  // namespace
 
 void add_next_step(report::Conclusion& c, const sweep::Plan* plan, const Judging& judging) {
-  report::Robustness found = robustness_of(c);
-  found.next = step_after(c, plan, judging);
-  c.robustness = std::make_shared<const report::Robustness>(std::move(found));
+  c.next = step_after(c, plan, judging);
 }
 
 std::string tune_command(const scenario::Evidence& evidence, const std::vector<Target>& targets) {

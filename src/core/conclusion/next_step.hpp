@@ -10,7 +10,7 @@
 
 namespace flatline::study {
 
-/// Sets Robustness::next. `plan` is null if the results cannot be simulated again.
+/// Sets Conclusion::next. `plan` is null if the results cannot be simulated again.
 void add_next_step(report::Conclusion& conclusion, const sweep::Plan* plan, const Judging& judging);
 
 /// The `tune` command that asks these targets of the recording behind a fitted scenario.

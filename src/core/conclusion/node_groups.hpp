@@ -5,21 +5,18 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
-#include "report/choice/robustness.hpp"
+#include "flatline/report/conclusion.hpp"
+#include "sweep/groups.hpp"
 
 namespace flatline::study {
 
-/// The watched nodes, sorted into groups of alike ones. Empty if all are alike.
-std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario);
+using sweep::unlike_groups;
 
 /// The groups whose nodes the only setting of this world never trusts in `state`.
 std::vector<std::string> never_trusted_names(const sweep::World& world, const std::string& state);
 
 /// Whether a node fares the same if the others are not watched.
 bool are_pairs_independent(const scenario::Scenario& scenario);
-/// Why the groups cannot be judged one by one, as a clause. Empty if they can, or are alike.
-std::string obstacle_to_groups(const scenario::Scenario& scenario);
-
 /// Without the targets of the whole cluster.
 Judging for_each_node(Judging judging);
 

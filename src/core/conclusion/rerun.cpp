@@ -6,8 +6,8 @@
 #include <span>
 #include <utility>
 
-#include "conclusion/deadline_ties.hpp"
 #include "conclusion/lot_judge.hpp"
+#include "conclusion/node_groups.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/rare/estimate.hpp"
@@ -44,34 +44,6 @@ void shorten_run(sweep::World& world) {
       std::min(scenario.duration, std::max(enough, scenario.push.interval * kFewestIntervals));
 }
 
-RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& measured) {
-  const qos::Tally& tally = measured.count.tally;
-  const std::optional<sweep::Estimated>& estimated = measured.rates;
-  const sweep::WorldMeasurer measurer(world, tally, measured.crashes, measured.never_trusted);
-  RowsOfCells rows(world.cells.size());
-  for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
-    const std::vector<qos::Estimate> all = measurer.measure(judged.tallied, 0, estimated).measures;
-    report::Row& row = rows[judged.setting].emplace_back();
-    row.state = name_of(judged.state);
-    for (std::size_t m = 0; m < row.measures.size(); ++m) {
-      const qos::Estimate& one = all[qos::measure_index(report::kMeasureColumns[m])];
-      row.measures[m] = {one.mean.value_or(report::kAbsent), one.lo.value_or(report::kAbsent),
-                         one.hi.value_or(report::kAbsent)};
-    }
-    for (const auto count : tally.rows[judged.tallied].causes)
-      row.causes.push_back(static_cast<double>(count));
-    if (!estimated) continue;
-    row.counted_because = estimated->why_counted(judged.tallied, all);
-    const std::vector<results::Cell> cells = estimated->cells(judged.tallied, all);
-    row.estimated = results::cell_text(cells.front());
-    for (const results::Cell& cell : cells) {
-      if (const double* share = std::get_if<double>(&cell)) row.shares.push_back(*share);
-    }
-    row.shares.resize(row.causes.size());
-  }
-  return rows;
-}
-
 bool fails_a_limit(const std::vector<report::Row>& rows, const Judging& judging, bool on_rate) {
   for (std::size_t t = 0; t < judging.targets.size(); ++t) {
     if (judging.targets[t].is_rate() == on_rate &&
@@ -82,6 +54,38 @@ bool fails_a_limit(const std::vector<report::Row>& rows, const Judging& judging,
 }
 
 }  // namespace
+
+RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& measured) {
+  const qos::Tally& tally = measured.count.tally;
+  const std::optional<sweep::Estimated>& estimated = measured.rates;
+  const sweep::WorldMeasurer measurer(world, tally, measured.crashes, measured.never_trusted);
+  const auto figure_of = [](const qos::Estimate& one) {
+    return report::Estimate{one.mean.value_or(report::kAbsent), one.lo.value_or(report::kAbsent),
+                            one.hi.value_or(report::kAbsent)};
+  };
+  RowsOfCells rows(world.cells.size());
+  for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
+    const std::vector<qos::Estimate> all = measurer.measure(judged.tallied, 0, estimated).measures;
+    report::Row& row = rows[judged.setting].emplace_back();
+    row.cell = -1;
+    row.state = name_of(judged.state);
+    for (std::size_t m = 0; m < row.measures.size(); ++m)
+      row.measures[m] = figure_of(all[qos::measure_index(report::kMeasureColumns[m])]);
+    if (!measured.worst.empty()) row.worst = figure_of(measured.worst[judged.tallied].monthly);
+    for (const auto count : tally.rows[judged.tallied].causes)
+      row.causes.push_back(static_cast<double>(count));
+    if (!estimated) continue;
+    row.counted_because = estimated->doubt(judged.tallied);
+    row.is_counted = estimated->is_counted(judged.tallied);
+    const std::vector<results::Cell> cells = estimated->cells(judged.tallied);
+    row.estimated = results::cell_text(cells.front());
+    for (const results::Cell& cell : cells) {
+      if (const double* share = std::get_if<double>(&cell)) row.shares.push_back(*share);
+    }
+    row.shares.resize(row.causes.size());
+  }
+  return rows;
+}
 
 bool is_memoryless_in(const sweep::World& world) {
   if (world.scenario.team) return false;
@@ -110,7 +114,6 @@ void prepare_rerun(sweep::World& world, const Judging& judging) {
     return target.measure == "detection_time_p999_s" || target.measure == "detection_time_max_s";
   });
   world.scenario = rare::without_one_offs(std::move(world.scenario));
-  move_tied_deadlines(world);
   const bool needs_no_time =
       !judging.targets.empty() && std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
   // A team gets its detection times from crash experiments.
@@ -143,9 +146,14 @@ std::optional<RerunResult> measure_again(const sweep::World& world,
   sweep::Measured measured{{{}, *std::move(tally)}};
   work += count_ns(world);
   const bool has_time_limit = !std::ranges::all_of(judging.targets, &scenario::Target::is_rate);
+  const bool has_groups = !for_each_node(judging).targets.empty() || judging.targets.empty();
   const auto add_times = [&] {
-    measure(world, {.times = has_time_limit, .one_offs = false, .rates = false}, measured,
-            {.used_ns = &work});
+    measure(world,
+            {.times = has_time_limit,
+             .one_offs = false,
+             .rates = false,
+             .groups = !estimates && has_groups},
+            measured, {.used_ns = &work, .jobs = jobs, .stop = effort.stop});
     return measured_rows(world, measured);
   };
   if (!estimates) return RerunResult{add_times()};
@@ -161,8 +169,8 @@ std::optional<RerunResult> measure_again(const sweep::World& world,
   const double most_ns = effort.decides_close_rates
                              ? HUGE_VAL
                              : kPlansForClearRates * estimate_ns(world, rare::Precision::side);
-  if (!measure(world, {.times = false, .states = wanted, .most_ns = most_ns}, measured,
-               {go_on, &cores, &work}))
+  if (!measure(world, {.times = false, .groups = has_groups, .states = wanted, .most_ns = most_ns},
+               measured, {go_on, &cores, &work, jobs, effort.stop}))
     return std::nullopt;
   RerunResult out{measured_rows(world, measured)};
   const auto is_noisy = [&](const auto& rows) { return fails_a_limit(rows, judging, true); };

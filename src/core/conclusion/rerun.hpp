@@ -9,6 +9,7 @@
 #include "conclusion/doubts.hpp"
 #include "results/consequence.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/measure.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::study {
@@ -16,10 +17,13 @@ namespace flatline::study {
 /// For each cell, a row for each state.
 using RowsOfCells = std::vector<std::vector<report::Row>>;
 
+/// The rows of what was measured in a world. They have no cell.
+RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& measured);
+
 /// Whether no detector remembers anything, and no fault strikes a monitor.
 bool is_memoryless_in(const sweep::World& world);
 
-/// Takes out the one-off faults, makes ties late, and shortens the run as far as the targets allow.
+/// Takes out the one-off faults, and shortens the run as far as the targets allow.
 void prepare_rerun(sweep::World& world, const Judging& judging);
 
 /// Asks only on which side of each limit a rate lies. The limits count with `share` of their value.

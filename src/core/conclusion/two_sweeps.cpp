@@ -33,7 +33,7 @@ class Matcher {
     const Values given = protocol_values(in.input.source.scenario),
                  earlier = protocol_values(from.input.source.scenario);
     for (const Conclusion* side : {&from, &in}) {
-      for (const report::ColumnFacts& column : facts_about(side->grid).columns) {
+      for (const report::ColumnFacts& column : side->grid.facts.columns) {
         if (given.contains(column.key) && earlier.contains(column.key) &&
             is_of_protocol(*side, column))
           axes_[column.key] = {earlier.at(column.key), given.at(column.key)};
@@ -59,7 +59,7 @@ class Matcher {
   [[nodiscard]] Values values_of(const Conclusion& c, const GridPoint& point) const {
     Values out{{"", c.grid.detectors[point.detector].label}};
     for (const auto& [key, values] : axes_) out[key] = &c == &from_ ? values.first : values.second;
-    const std::vector<report::ColumnFacts>& columns = facts_about(c.grid).columns;
+    const std::vector<report::ColumnFacts>& columns = c.grid.facts.columns;
     for (std::size_t p = 0; p < columns.size(); ++p) {
       const std::string& text = c.grid.value_of(point, p).text;
       if (!text.empty() && !columns[p].parameter.is_condition)

@@ -12,6 +12,7 @@
 #include "conclusion/headroom.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "conclusion/node_groups.hpp"
+#include "conclusion/outlasting.hpp"
 #include "conclusion/rerun.hpp"
 #include "conclusion/whole_curves.hpp"
 #include "detect/program.hpp"
@@ -22,6 +23,7 @@
 #include "flatline/report/rates.hpp"
 #include "rare/scripted.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/grid/dial_lines.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {
@@ -101,7 +103,7 @@ struct Prospect {
 // The fastest first.
 std::vector<Prospect> prospects_in(const report::Conclusion& c, double most) {
   std::map<std::vector<std::uint32_t>, Prospect> all;
-  for (const report::DialLine& line : robustness_of(c).lines) {
+  for (const report::DialLine& line : c.lines) {
     const report::GridPoint& first = line.points.front().at;
     std::vector<std::uint32_t> key{first.detector};
     for (const std::size_t p : c.grid.detectors[first.detector].named)
@@ -181,13 +183,6 @@ void keep_with_headroom(CandidateBatch& batch, double factor, const Judging& jud
   for (const std::size_t s : those_with_headroom(contest, factor, judging, effort))
     holding.push_back(batch.candidates[s]);
   batch.candidates = std::move(holding);
-}
-
-// A rerun omits one-off faults, so only a lower listed value shows that a value outlasts them.
-bool outlasts_at(const report::DialLine& line, double value) {
-  return std::ranges::any_of(line.points, [&](const DialPoint& one) {
-    return one.is_listed && one.value <= value && one.at.outlasts;
-  });
 }
 
 std::string text_for(const sweep::ParameterColumn& column, double value) {
@@ -306,6 +301,8 @@ class ValueSearch {
   }
 
  private:
+  [[nodiscard]] bool limits_rate() const { return !std::isnan(rate_limit(c_.grid, c_.asked)); }
+
   static double rounded_down(double value) {
     double near = value;
     while (report::in_digits(near, 2) > value) near *= 0.996;
@@ -356,8 +353,9 @@ class ValueSearch {
     for (const report::DialLine* line : prospect.lines) {
       const std::optional<LineDial> dial = LineDial::of(plan_, c_.grid, *line);
       if (!dial) return;
-      const bool must_outlast = c_.choice.best && c_.choice.best->outlasts &&
-                                !rare::one_offs_in(dial->world().scenario).empty();
+      const bool must_outlast =
+          (limits_rate() || (c_.choice.best && c_.choice.best->outlasts)) &&
+          (c_.grid.trips.size() > 1 || rare::has_one_offs(dial->world().scenario));
       std::erase_if(own.candidates, [&](const Candidate& one) {
         return (must_outlast && !outlasts_at(*line, one.value)) || !dial->at(one.value) ||
                !dial->at(kOffEdge * one.value);
@@ -416,6 +414,7 @@ class ValueSearch {
     if (!column.is_count) all.insert(all.begin(), worlds.begin(), worlds.end());
     double time_s = report::kAbsent;
     for (const sweep::World& world : all) {
+      if (limits_rate() && may_be_tripped(world, c_.grid)) return std::nullopt;
       const std::vector<report::Row> rows = proved_rows(world, judging_, effort_).front();
       if (rows.empty()) return std::nullopt;
       time_s =
@@ -470,15 +469,14 @@ class ValueSearch {
 UnlistedValues unlisted_values(const report::Conclusion& c, const sweep::Plan& plan,
                                const Judging& judging, const Effort& effort) {
   const GridPoint* const choice = c.choice.best && is_proved(c.choice) ? &*c.choice.best : nullptr;
-  const std::optional<report::Headroom>& headroom = robustness_of(c).headroom;
+  const std::optional<report::Headroom>& headroom = c.headroom;
   const std::optional<double> has =
       headroom ? std::optional(headroom->factor.value_or(headroom->asked)) : std::nullopt;
   const bool limits_rate = !std::isnan(quiet_limit(c.grid, c.asked));
   UnlistedValues out;
   if (limits_rate || (choice != nullptr && c.asked.prefer != Preference::fast))
     (limits_rate || c.asked.prefer ? out.between : out.safer) =
-        ValueSearch(c, plan, judging, effort)
-            .on_curves(preference_of(c.grid, c.asked), has, choice);
+        ValueSearch(c, plan, judging, effort).on_curves(preference_of(c.asked), has, choice);
   if (!limits_rate ||
       (choice != nullptr ? !headroom || !headroom->is_short() : out.between.has_value()))
     return out;

@@ -10,9 +10,7 @@
 #include <mutex>
 #include <utility>
 
-#include "conclusion/deadline_ties.hpp"
 #include "conclusion/findings.hpp"
-#include "conclusion/folder_estimate.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/next_step.hpp"
 #include "conclusion/node_groups.hpp"
@@ -22,12 +20,14 @@
 #include "flatline/base/plain_math.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/rare/one_offs.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/study/dial.hpp"
-#include "report/input/facts.hpp"
+#include "report/grid/dial_lines.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/estimated_plan.hpp"
 #include "sweep/measure.hpp"
 
 namespace flatline::study {
@@ -98,15 +98,18 @@ void shrink(sweep::World& world) {
   scenario.duration = std::min(scenario.push.interval, kLongestTime / kHeartbeats / 2) *
                       std::max(kFewestIntervals, kHeartbeats / pairs);
   scenario.replications = 1;
-  move_tied_deadlines(world);
 }
 
 // A point for each cell. A rate that cannot be vouched for stays empty. Empty if the work is
 // stopped.
 std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> points,
-                                     const std::string& state, double most_ns, const Effort& effort,
-                                     sweep::Cores& cores) {
+                                     const std::string& state, bool is_of_cluster, double most_ns,
+                                     const Effort& effort, sweep::Cores& cores) {
   constexpr double kPrecise = 1.5;
+  constexpr report::Measure kRate = report::Measure::alarms_of_node;
+  const auto rate_of = [&](const report::Row& row) {
+    return is_of_cluster ? row.of(kRate) : row.judged(kRate);
+  };
   shrink(world);
   const auto counted =
       count_ns(world) > most_ns ? std::nullopt : rerun(world, {}, {1, effort.stop});
@@ -125,25 +128,24 @@ std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> 
     if (row.never_trusts()) continue;
     points[i].mean_s = row.of(report::Measure::detection_mean).mean;
     points[i].p99_s = row.of(report::Measure::detection_p99).mean;
-    points[i].monthly = row.of(report::Measure::alarms_of_node);
+    points[i].monthly = rate_of(row);
     if (points[i].is_listed || is_counted(all[i], points[i].monthly)) continue;
     world.cells.push_back(all[i]);
     rare_points.push_back(&points[i]);
   }
   if (rare_points.empty()) return points;
   const sweep::WantedRate wanted{state, rare::Precision::of_curve, 0, false};
-  sweep::Measured found;
+  std::optional<qos::Tally> tally = count_world(world, {{}, 1, effort.stop, {}});
+  if (!tally) return {};
+  sweep::Measured found{{{}, *std::move(tally)}};
   const auto go_on = [&](double) { return effort.stop == nullptr || !*effort.stop; };
-  if (!measure(world, {.states = {wanted}, .most_ns = most_ns}, found, {go_on, &cores})) return {};
-  std::vector<std::vector<sim::JudgedRow>> rows(rare_points.size());
-  for (const sim::JudgedRow& row : judged_rows(world)) rows[row.setting].push_back(row);
+  if (!measure(world, {.groups = !is_of_cluster, .states = {wanted}, .most_ns = most_ns}, found,
+               {go_on, &cores}))
+    return {};
+  const RowsOfCells rows = measured_rows(world, found);
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const auto state_of = [](const sim::JudgedRow& row) { return name_of(row.state); };
-    const qos::Estimate rate =
-        found.rates.value().vouched(row_in_state(rows[i], state, state_of).tallied);
-    rare_points[i]->monthly = {rate.mean.value_or(report::kAbsent),
-                               rate.lo.value_or(report::kAbsent),
-                               rate.hi.value_or(report::kAbsent)};
+    const report::Row& row = row_in_state(rows[i], state);
+    rare_points[i]->monthly = row.counted_because.empty() ? rate_of(row) : report::Estimate{};
   }
   return points;
 }
@@ -204,8 +206,8 @@ void measure_world(const report::Grid& grid, LinesOfWorld lines, double most_ns,
       ends.push_back(points.size());
     }
     if (std::ranges::all_of(points, &DialPoint::is_listed)) continue;
-    points = measure_cells(world, std::move(points), lines.front().first->state, most_ns / 2,
-                           effort, cores);
+    points = measure_cells(world, std::move(points), lines.front().first->state, grid.is_of_cluster,
+                           most_ns / 2, effort, cores);
     for (std::size_t l = lines.size(); l-- > 0;) {
       DialLine& line = *lines[l].first;
       if (!points.empty() &&
@@ -257,7 +259,7 @@ std::optional<LineDial> LineDial::of(const sweep::Plan& plan, const report::Grid
   LineDial out;
   out.world_ = world_of_cells(plan, cells);
   const detect::DetectorInfo& info = *out.world_.cells.front().judged.info;
-  const std::string& key = grid.situation->columns[line.dial.value()].key;
+  const std::string& key = grid.facts.columns[line.dial.value()].key;
   const auto parameter = std::ranges::find(info.parameters, key, &detect::ParameterInfo::name);
   if (!are_pairs_independent(out.world_.scenario) || detect::has_to_be_asked(info) ||
       parameter == info.parameters.end() || parameter->type == detect::ParameterType::count ||
@@ -267,7 +269,7 @@ std::optional<LineDial> LineDial::of(const sweep::Plan& plan, const report::Grid
   for (const DialPoint& point : listed) {
     for (std::size_t p = 0; p < grid.values.size(); ++p) {
       if (grid.id_of(point.at, p) != grid.id_of(listed.front().at, p) &&
-          grid.situation->columns[p].key != key)
+          grid.facts.columns[p].key != key)
         return std::nullopt;
     }
     if (!out.at(point.value)) return std::nullopt;
@@ -291,14 +293,15 @@ std::optional<sweep::Cell> LineDial::at(double value) const {
 void add_curves(report::Conclusion& c, const FolderTable& table, const Judging& judging,
                 const Effort& effort) {
   const random::KeptLaws kept;
-  const auto found = std::make_shared<report::Robustness>(robustness_of(c));
-  c.robustness = found;
-  report::DialLines& lines = found->lines;
-  lines = table.manifest.down_to ? listed_lines(c) : stored_lines(table.folder, c);
-  if (lines.empty() || lines.size() > kMostLines || table.manifest.down_to || !table.plan ||
-      !can_be_rerun(c, *table.plan) || table.plan->base.evidence)
+  const bool only_counts = table.manifest.down_to || (table.plan && declines_estimate(*table.plan));
+  report::DialLines& lines = c.lines =
+      only_counts ? listed_lines(c) : stored_lines(table.folder, c);
+  // The line of one entry of a system does not tell the sum of all.
+  if (lines.empty() || lines.size() > kMostLines || only_counts || !table.plan ||
+      !can_be_rerun(c, *table.plan) || table.plan->base.evidence ||
+      (c.grid.is_of_cluster && c.grid.facts.entries.is_system))
     return;
-  const sweep::Plan plan = plan_of_own_estimate(*table.plan, judging).value_or(*table.plan);
+  const sweep::Plan& plan = *table.plan;
   const auto is_listed = [](const DialLine& line) {
     return std::ranges::all_of(line.points, &DialPoint::is_listed);
   };
@@ -309,9 +312,9 @@ void add_curves(report::Conclusion& c, const FolderTable& table, const Judging& 
   const UnlistedValues values = find_once(effort, &Findings::unlisted, [&] {
     return unlisted_values(c, plan, with_usual_limit(judging), effort);
   });
-  found->between = values.between;
-  found->safer = values.safer;
-  if (found->unlisted()) add_next_step(c, &*table.plan, judging);
+  c.between = values.between;
+  c.safer = values.safer;
+  if (c.unlisted()) add_next_step(c, &plan, judging);
 }
 
 }  // namespace flatline::study

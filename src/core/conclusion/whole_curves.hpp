@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
-#include "report/choice/robustness.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "study/folder_table.hpp"
 
 namespace flatline::study {
 
-/// Adds Robustness::lines, the values that are not listed, and the step that follows from them.
+/// Adds Conclusion::lines, the values that are not listed, and the step that follows from them.
 /// Lines that the folder has are not measured again.
 void add_curves(report::Conclusion& conclusion, const FolderTable& table, const Judging& judging,
                 const Effort& effort);
@@ -36,7 +36,7 @@ class LineDial {
   std::size_t parameter_ = 0;
 };
 
-/// As in report::Robustness.
+/// As in report::Conclusion.
 struct UnlistedValues {
   std::optional<report::Unlisted> between, safer;
 };

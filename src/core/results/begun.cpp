@@ -75,7 +75,6 @@ Result<std::monostate> note_begun(const std::string& folder, const Begun& begun)
                                     {"input", begun.input},
                                     {"set", begun.set},
                                     {"axes", begun.axes},
-                                    {"only_counts", begun.only_counts},
                                     {kWritten, digests_noted(folder)}};
   return keep_note(folder, note);
 }
@@ -117,7 +116,6 @@ std::optional<Begun> read_begun(const std::string& folder) {
                       : std::uint64_t{1};
   const auto detection = note.find("with_detection");
   begun.with_detection = detection == note.end() || *detection != false;
-  begun.only_counts = note.contains("only_counts") && note["only_counts"] == true;
   if (note.contains("product") && note["product"].is_string()) begun.product = note["product"];
   if (note.contains("input") && note["input"].is_string()) begun.input = note["input"];
   for (const auto& [name, list] : {std::pair("set", &begun.set), std::pair("axes", &begun.axes)}) {

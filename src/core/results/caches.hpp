@@ -11,17 +11,6 @@
 
 namespace flatline::results {
 
-/// Unlike other files with this prefix, these two outlive a change of the targets.
-inline constexpr const char* kEstimateCache = ".flatline-estimate";
-inline constexpr const char* kCountsCache = ".flatline-counts";
-
-/// For a new count. `rm FOLDER/*` leaves the hidden files of the last one.
-inline void remove_caches(const std::string& folder) {
-  std::error_code error;
-  for (const char* name : {kEstimateCache, kCountsCache})
-    std::filesystem::remove(folder + "/" + name, error);
-}
-
 /// Empty if the file is missing or damaged.
 inline std::string read_cache(const std::string& folder, const std::string& name) {
   const std::string path = folder + "/" + name;

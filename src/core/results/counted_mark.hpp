@@ -1,5 +1,5 @@
 #pragma once
-// How the column "estimated" marks a row whose rate is imprecise, or only counted.
+// The columns that say how a rate was measured, and the marks in the column "estimated".
 
 #include <string_view>
 
@@ -9,5 +9,10 @@ namespace flatline::results {
 inline constexpr std::string_view kShortOfGoal = "short of ";
 /// The reason follows, as a clause.
 inline constexpr std::string_view kCountedBecause = "; counted, because ";
+
+/// The rate of the ordinary run, in a table with estimates. Like the last one, it has _lo and _hi.
+inline constexpr const char* kCountedRate = "counted_false_alarms_per_node_month";
+inline constexpr const char* kWorstGroup = "worst_group";
+inline constexpr const char* kWorstGroupRate = "worst_group_false_alarms_per_node_month";
 
 }  // namespace flatline::results

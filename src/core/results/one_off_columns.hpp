@@ -14,8 +14,10 @@ inline constexpr std::uint64_t kFirstWithOneOffs = 6;
 /// The first edition whose stored scenario and digest allow for defaults that an axis changes.
 inline constexpr std::uint64_t kFirstWithMovedDefaults = 12;
 
-/// The first edition whose count can get an estimate later.
+/// The first edition whose tables can have an estimate.csv beside them.
 inline constexpr std::uint64_t kFirstWithEstimate = 12;
+/// The first edition whose cells.csv has the estimate that came by itself, and the worst group.
+inline constexpr std::uint64_t kFirstWithOneTable = 15;
 
 inline constexpr const char* kOneOffMistakes = "one_off_mistakes";
 /// A table that has this column has all of kRecurringMeasures.

@@ -171,9 +171,7 @@ Result<std::monostate> remove_work(const std::string& path) {
   std::vector<fs::path> left;
   for (const auto& entry : fs::directory_iterator(path, error)) {
     const std::string name = entry.path().filename().string();
-    if ((name.starts_with(kWorking) && name != kListOfFiles && name != kEstimateCache &&
-         name != kCountsCache) ||
-        shard_of(name))
+    if ((name.starts_with(kWorking) && name != kListOfFiles) || shard_of(name))
       left.push_back(entry.path());
   }
   left.emplace_back(path + "/plan.json");
@@ -234,13 +232,13 @@ bool ResultsFolder::complete() const {
   return true;
 }
 
-Result<std::monostate> ResultsFolder::reopen() const {
+Result<std::monostate> ResultsFolder::reopen(const std::string& for_plan) const {
   if (auto checked = check_run_files(path_); !checked) return checked;
   if (auto noted = note_plan(0); !noted) return noted;
   std::error_code error;
   fs::remove(path_ + "/manifest.json", error);
   if (error) return file_system_problem(path_ + "/manifest.json", "cannot remove", error);
-  return std::monostate{};
+  return write_file(path_ + "/plan.json", plan_text(for_plan, 0));
 }
 
 Result<std::monostate> ResultsFolder::lock() const {
@@ -301,7 +299,6 @@ Result<std::monostate> ResultsFolder::note_plan(std::size_t shards) const {
   const std::string file = path_ + "/plan.json", text = plan_text(plan_sha256_, shards);
   std::error_code error;
   if (!fs::exists(file, error)) {
-    remove_caches(path_);
     Result<FileWriter> writer = FileWriter::create(file);
     if (!writer) return writer.problems();
     if (auto added = writer.value().add(text); !added) return added;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "detect/own_clock.hpp"
 #include "flatline/base/holds.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "world/link_rules.hpp"
@@ -106,24 +105,11 @@ std::string fixed_heartbeats(const Scenario& scenario) {
          "timeout. The leader also sends every 50 to 100 ms (CommitTimeout), which is fixed here.";
 }
 
-// Synchronised heartbeats keep their phase in the real system too.
-std::string kept_ticks(const Scenario& scenario) {
-  const auto has_two_timers = [](const JudgedSetting& one) {
-    return one.check_every && detect::own_clock_of(*one.info, one.setting);
-  };
-  if (scenario.down_to || scenario.push.phase != protocol::Phase::spread ||
-      std::ranges::none_of(scenario.detectors, has_two_timers))
-    return "";
-  return "With check_every, the ticks of a detector keep one phase against the heartbeats, so a "
-         "count of false alarms may be far too low. --down-to estimates them over all phases.";
-}
-
 }  // namespace
 
 std::vector<std::string> remarks_on_keys(const Scenario& scenario) {
   std::vector<std::string> all{unread_clock_step(scenario), unused_redial(scenario),
-                               unused_questions(scenario), fixed_heartbeats(scenario),
-                               kept_ticks(scenario)};
+                               unused_questions(scenario), fixed_heartbeats(scenario)};
   if (has_cut_tail(scenario.world))
     all.emplace_back("A distribution has so heavy a tail that it is cut off at 36 years.");
   std::erase(all, "");

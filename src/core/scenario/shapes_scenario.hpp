@@ -248,8 +248,8 @@ inline constexpr auto kScenario = shape<Scenario>(
     field("down_to", &Scenario::down_to,
           "A rate such as \"1/year\": run and sweep estimate the false alarms of every setting "
           "down to that rate, however short the duration is. With \"none\" they only count. "
-          "Absent: the tables are counted, and the conclusion of a sweep gets an estimate if it "
-          "needs one."),
+          "Absent: 1/year, or as rare as a target needs, unless that takes long; run then estimates "
+          "only for a limit on false alarms, or if its count meets too few phases."),
     Rule<Scenario>{bad_down_to},
     field("sample_nodes", &Scenario::sample_nodes,
           "For a fleet under push or pull: only so many of each group of watched nodes are "

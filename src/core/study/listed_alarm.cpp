@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "detect/program.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
-#include "report/input/facts.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/reported_rows.hpp"
 
@@ -147,7 +147,7 @@ std::optional<report::ShownAlarm> nearest_alarm(const std::string& folder, const
   if (!cause.empty() && grid.points.size() > 1)
     caption += nearest.text("cause") == cause ? ", the choice's main cause"
                                               : ", which is not the choice's main cause";
-  const report::Facts facts = grid.situation ? *grid.situation : report::Facts{};
+  const report::Facts& facts = grid.facts;
   if (facts.has_tcp) caption += ". TCP sends lost messages again, so they arrive late";
   caption += ". To list its events, put the results folder into: flatline explain alarm FOLDER ";
   report::ShownAlarm out{alarm.chart(name), caption + std::to_string(number), facts.disconnects()};

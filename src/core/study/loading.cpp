@@ -13,6 +13,7 @@
 #include "scenario/axis_places.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
+#include "study/older_folder.hpp"
 #include "study/set_in_axes.hpp"
 
 namespace flatline::study {
@@ -111,7 +112,7 @@ ScenarioFile read_scenario_file(const std::string& given) {
   // A scenario from a pipe names its files from the working directory.
   const bool is_pipe = path == kStdinPath || path.starts_with("/dev/fd/");
   return {path, std::move(text), is_pipe ? "" : std::filesystem::path(path).parent_path().string(),
-          value_or_fail(std::move(parsed), kInvalid)};
+          with_earlier_defaults(value_or_fail(std::move(parsed), kInvalid), path)};
 }
 
 // Half of a round trip is the delay one way.

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <sstream>
 #include <vector>
 
@@ -16,6 +17,7 @@
 #include "results/one_off_columns.hpp"
 #include "scenario/places.hpp"
 #include "study/add_ons.hpp"
+#include "study/question_plan.hpp"
 #include "sweep/cells_in_memory.hpp"
 
 namespace flatline::study {
@@ -38,24 +40,30 @@ std::vector<std::string> pauses_of_product(const sweep::Plan& plan) {
   return out;
 }
 
-// Whether the folder's stored scenario gives the same plan when this version reads it. The digests
-// cannot tell: a key that was added since changes the digest, even with its default value.
-bool asks_the_same(const std::string& folder, const Noted& noted, const sweep::Plan& plan) {
+// The plan of the folder's stored scenario, if it is the same apart from the estimate that comes by
+// itself. The digests cannot tell: a key that was added since changes the digest, even with its
+// default value.
+std::optional<sweep::Plan> same_plan_in(const std::string& folder, const Noted& noted,
+                                        const sweep::Plan& plan) {
   const bool has_plugin = noted.command.find(" --plugin") != std::string::npos;
   const bool has_axes = noted.command.starts_with("flatline sweep ");
-  if (has_plugin || !(has_axes || noted.command.starts_with("flatline run "))) return false;
+  if (has_plugin || !(has_axes || noted.command.starts_with("flatline run "))) return std::nullopt;
   // An edited scenario no longer says what the folder holds.
-  if (results::has_changed_scenario(folder)) return false;
+  if (results::has_changed_scenario(folder)) return std::nullopt;
   try {
     Overrides since;
     if (noted.edition == 1) since.set = pauses_of_product(plan);
     const LoadedScenario there = add_on::load(folder + "/scenario.json", since);
+    scenario::Scenario here = plan.base;
+    if (plan.estimates_by_itself) here.down_to.reset();
     // Most folders hold another scenario: then there is no need to plan.
-    return scenario::resolved_without_texts(there.scenario) ==
-               scenario::resolved_without_texts(plan.base) &&
-           plan_of(there, has_axes).sha256("") == plan.sha256("");
+    if (scenario::resolved_without_texts(there.scenario) != scenario::resolved_without_texts(here))
+      return std::nullopt;
+    sweep::Plan stored = plan_of(there, has_axes);
+    if (stored.sha256("") != plan.sha256("")) return std::nullopt;
+    return with_needed_estimate(std::move(stored));
   } catch (const Failure&) {
-    return false;
+    return std::nullopt;
   }
 }
 
@@ -135,6 +143,22 @@ bool finish_older(const ResultsFolder& folder, const sweep::Plan& plan, std::uin
       .ok();
 }
 
+scenario::Document with_earlier_defaults(scenario::Document document, const std::string& path) {
+  const std::filesystem::path file(path);
+  const scenario::Node* const targets = document.root().find("targets");
+  if (file.filename() != "scenario.json" || targets == nullptr ||
+      document.root().find("prefer") != nullptr ||
+      noted_in(file.has_parent_path() ? file.parent_path().string() : ".").edition >=
+          results::kFirstWithOneTable)
+    return document;
+  // With a limit on false alarms, the fastest setting was the default.
+  const bool limits_rate = std::ranges::any_of(targets->members, [](const scenario::Member& one) {
+    const auto target = scenario::parse_target(one.value.text);
+    return target && target.value().is_rate();
+  });
+  return limits_rate ? value_or_fail(document.with("/prefer", "fast", path), kInvalid) : document;
+}
+
 std::string doubt_on_defaults(const std::string& folder, std::uint64_t edition) {
   if (edition >= results::kFirstWithMovedDefaults) return "";
   const std::string path = folder + "/scenario.json";
@@ -184,8 +208,10 @@ KnownPlan known_in(const std::string& folder, const sweep::Plan& plan, const Dig
   for (std::uint64_t edition = 1; edition < results::kEdition; ++edition) {
     if (noted.plan_sha256 == digest(edition)) return {noted.plan_sha256, edition};
   }
-  if (asks_the_same(folder, noted, plan)) return {noted.plan_sha256, noted.edition};
-  return today;
+  const std::optional<sweep::Plan> same = same_plan_in(folder, noted, plan);
+  if (!same) return today;
+  return {noted.plan_sha256, noted.edition,
+          noted.edition == results::kEdition && same->base.down_to != plan.base.down_to};
 }
 
 void hand_over(const std::string& folder, const sweep::Plan& plan, const KnownPlan& from,

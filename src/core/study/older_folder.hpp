@@ -24,7 +24,8 @@ Noted noted_in(const std::string& folder);
 struct KnownPlan {
   std::string sha256;
   std::uint64_t edition = results::kEdition;
-
+  /// The same scenario, but other targets or "down_to": "none" have brought another estimate.
+  bool has_other_depth = false;
   [[nodiscard]] bool is_older() const { return edition < results::kEdition; }
 };
 
@@ -42,6 +43,10 @@ void hand_over(const std::string& folder, const sweep::Plan& plan, const KnownPl
 /// Writes the tables of an earlier edition's shards. False if they have not finished each world.
 bool finish_older(const results::ResultsFolder& folder, const sweep::Plan& plan,
                   std::uint64_t edition);
+
+/// A scenario.json in the folder of an earlier edition keeps the defaults that it had there. Any
+/// other document stays as it is.
+scenario::Document with_earlier_defaults(scenario::Document document, const std::string& path);
 
 /// A sentence if the folder's scenario has fixed defaults that one of its axes changes, or "".
 std::string doubt_on_defaults(const std::string& folder, std::uint64_t edition);

@@ -5,12 +5,12 @@
 #include <filesystem>
 
 #include "flatline/base/text.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
-#include "report/input/facts.hpp"
 #include "results/one_off_columns.hpp"
 #include "scenario/places.hpp"
 #include "sweep/axes.hpp"
@@ -54,6 +54,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
   const sweep::PlanSummary& all = sweep::summary_of(plan);
   const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
   report::Facts out;
+  out.is_planned = true;
   bool sweeps_transport = false;
   for (const sweep::ParameterColumn& column : columns) {
     const sweep::PlacedAxis* axis = column.axis;
@@ -106,7 +107,7 @@ report::GridInput input_of(const sweep::Plan& plan, const results::Manifest& man
   for (const scenario::Target& target : plan.base.targets)
     out.source.targets.push_back(target.text);
   out.source.nodes = static_cast<double>(*sweep::summary_of(plan).nodes.rbegin());
-  out.facts = std::make_shared<const report::Facts>(facts_of(plan));
+  out.facts = facts_of(plan);
   add_sample(plan, out);
   return out;
 }
@@ -118,8 +119,7 @@ report::GridInput input_of(const std::string& folder, const sweep::Plan* plan) {
     return input_of(*plan, manifest, report::file_lots(folder + "/cells.csv"));
   report::GridInput out = value_or_fail(report::grid_input(folder), kInputOutput);
   if (is_planned) add_sample(*plan, out);
-  if (is_planned && sweep::summary_of(*plan).entries.is_system)
-    out.facts = std::make_shared<const report::Facts>(facts_of(*plan));
+  if (is_planned && sweep::summary_of(*plan).entries.is_system) out.facts = facts_of(*plan);
   return out;
 }
 
@@ -137,9 +137,8 @@ std::optional<sweep::Plan> plan_in(const std::string& folder, std::vector<std::s
     return stored_plan(folder, manifest.value());
   } catch (const Failure& failure) {
     if (doubts != nullptr)
-      doubts->push_back(
-          "This answer rests on the tables alone, without estimates, headroom and margins: " +
-          failure.message);
+      doubts->push_back("This answer rests on the tables alone, without headroom and margins: " +
+                        failure.message);
     return std::nullopt;
   }
 }

@@ -10,12 +10,15 @@
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/version.hpp"
+#include "results/one_off_columns.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
 #include "study/differences.hpp"
 #include "study/older_folder.hpp"
 #include "study/program_records.hpp"
+#include "study/question_plan.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/estimated_plan.hpp"
 
 namespace flatline::study {
 
@@ -37,15 +40,6 @@ void refuse_folder(const std::string& path, const Problems& problems, const swee
   fail(kInputOutput, text_of(problems) + (why.empty() ? "" : "\n" + path + ": " + why));
 }
 
-Claimed claim_folder(const std::string& out, const sweep::Plan& plan, const std::string& sha256,
-                     const std::optional<results::Shard>& shard) {
-  // Who knows one digest alone finds folders of that edition alone.
-  const auto digest = [&](std::uint64_t edition) {
-    return edition == results::kEdition ? sha256 : std::string();
-  };
-  return claim_folder(out, plan, digest, shard);
-}
-
 Claimed claim_folder(const std::string& out, const sweep::Plan& plan, const DigestOf& digest,
                      const std::optional<results::Shard>& shard) {
   using results::ResultsFolder;
@@ -58,6 +52,13 @@ Claimed claim_folder(const std::string& out, const sweep::Plan& plan, const Dige
     const KnownPlan known = known_in(path, plan, digest);
     std::string sha256 = known.sha256;
     auto folder = ResultsFolder::open(path, sha256);
+    if (known.has_other_depth) {
+      // The same scenario keeps its folder, and is measured as today's question needs it.
+      sha256 = digest(results::kEdition);
+      if (folder.ok() && folder.value().complete() && !shard)
+        value_or_fail(folder.value().reopen(sha256), kInputOutput);
+      folder = ResultsFolder::open(path, sha256);
+    }
     if (folder.ok() && known.is_older() && !folder.value().complete()) {
       sha256 = digest(results::kEdition);
       hand_over(path, plan, known, sha256, shard.has_value());
@@ -67,7 +68,7 @@ Claimed claim_folder(const std::string& out, const sweep::Plan& plan, const Dige
       bool is_complete = folder.value().complete();
       // A scheduler may repeat a shard at any time, which must not undo a finished result.
       if (is_complete && !shard && !known.is_older() && !has_all_tables(path, plan)) {
-        value_or_fail(folder.value().reopen(), kInputOutput);
+        value_or_fail(folder.value().reopen(sha256), kInputOutput);
         is_complete = false;
       }
       // Today's numbers get a folder of their own, unless this one was named.
@@ -88,7 +89,9 @@ Claimed claim_folder(const std::string& out, const sweep::Plan& plan, const Dige
 
 Result<results::ResultsFolder> open_folder(const std::string& path, const sweep::Plan& plan,
                                            const DigestOf& digest) {
-  return results::ResultsFolder::open(path, known_in(path, plan, digest).sha256);
+  const KnownPlan known = known_in(path, plan, digest);
+  return results::ResultsFolder::open(
+      path, known.has_other_depth ? digest(results::kEdition) : known.sha256);
 }
 
 bool has_all_tables(const std::string& folder, const sweep::Plan& plan) {
@@ -125,7 +128,8 @@ sweep::Plan stored_plan(const std::string& folder, const results::Manifest& mani
   }
   if (const std::string doubt = doubt_on_defaults(folder, manifest.edition); !doubt.empty())
     fail(kInvalid, doubt);
-  return plan;
+  if (manifest.edition < results::kFirstWithOneTable) return plan;
+  return with_needed_estimate(std::move(plan));
 }
 
 results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
@@ -148,7 +152,7 @@ results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
   manifest.inputs = made_by.inputs;
   manifest.swept = sweep::summary_of(plan).is_swept;
   manifest.product = made_by.product;
-  if (made_by.only_counts) manifest.down_to = scenario::kNoEstimate;
+  if (declines_estimate(plan)) manifest.down_to = scenario::kNoEstimate;
   if (!made_by.input.empty()) {
     manifest.input = made_by.input;
     manifest.set = made_by.set;

@@ -20,9 +20,7 @@ constexpr std::string_view kStarterHead =
 )";
 
 constexpr std::string_view kStarterTail =
-    R"(  // Of the settings that meet them, take the one with the fewest false alarms.
-  "prefer": "quiet",
-
+    R"(
   // The run measures detection times. Rare false alarms are estimated.
   "duration": <duration>, "down_to": "1/year"
 }

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "flatline/results/watch_entries.hpp"
 #include "flatline/sweep/plan.hpp"
-#include "results/watch_entries.hpp"
 #include "scenario/axis_places.hpp"
 
 namespace flatline::sweep {

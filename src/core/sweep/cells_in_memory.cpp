@@ -27,10 +27,19 @@ class CellLines {
   // the work is stopped.
   bool fill(std::vector<Portion> worlds, const std::vector<WantedRate>& wanted) {
     std::erase_if(worlds, [&](const Portion& portion) { return take_shared(portion.world); });
-    return worlds.empty() || measure_lines(plan_, std::move(worlds), options_, {.states = wanted},
-                                           {}, [&](std::size_t world, std::string lines) {
-                                             keep(world, std::move(lines));
-                                           });
+    const auto use = [&](const Portion& portion, const World& world, const Measured& measured) {
+      std::string lines;
+      for (const auto& row : cells_with(plan_, world, measured).rows)
+        results::append_csv_row(lines, row);
+      keep(portion.world, std::move(lines));
+      return Result<std::monostate>(std::monostate{});
+    };
+    // Nothing is written, so nothing can go wrong.
+    return worlds.empty() ||
+           run_portions(std::span(&plan_, 1), std::move(worlds),
+                        {use, {}, {}, {}, false, Want{.states = wanted}}, options_, true)
+                   .value()
+                   .outcome == Outcome::finished;
   }
 
   [[nodiscard]] results::Table table() const {
@@ -83,29 +92,10 @@ std::optional<results::Table> cells_in_memory(const Plan& plan, const ExecuteOpt
   return lines.table();
 }
 
-bool measure_lines(const Plan& plan, std::vector<Portion> worlds, const ExecuteOptions& options,
-                   const Want& want, std::map<std::size_t, Measured> counts,
-                   const std::function<void(std::size_t, std::string)>& use) {
-  const auto keep = [&](const Portion& portion, const World& world, const Measured& measured) {
-    std::string lines;
-    for (const auto& row : cells_with(plan, world, measured).rows)
-      results::append_csv_row(lines, row);
-    use(portion.world, std::move(lines));
-    return Result<std::monostate>(std::monostate{});
-  };
-  const auto begun = [&](const Portion& portion) {
-    return counts.contains(portion.world) ? std::move(counts.at(portion.world)) : Measured{};
-  };
-  // Nothing is written, so nothing can go wrong.
-  return run_portions(std::span(&plan, 1), std::move(worlds), {keep, {}, begun, {}, false, want},
-                      options, true)
-             .value()
-             .outcome == Outcome::finished;
-}
-
 results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
   Measured measured{{{}, tally}};
-  measure(world, {.one_offs = false, .rates = false, .worlds = plan.worlds.size()}, measured);
+  measure(world, {.one_offs = false, .rates = false, .groups = false, .worlds = plan.worlds.size()},
+          measured);
   return cells_with(plan, world, measured);
 }
 

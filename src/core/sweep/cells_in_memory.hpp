@@ -1,7 +1,6 @@
 #pragma once
 // Runs a sweep and returns its table of results (cells.csv) without writing a results folder.
 
-#include <map>
 #include <optional>
 
 #include "flatline/results/store.hpp"
@@ -13,16 +12,10 @@
 namespace flatline::sweep {
 
 /// The table that execute() would write, to the last digit, estimates included. Processes that work
-/// together share it world by world. Nothing if the work is stopped. REQUIRES: no refusal_of(plan).
+/// together share it world by world. Nothing if the work is stopped.
 /// With `wanted`, the estimates stop sooner, so their figures differ.
 std::optional<results::Table> cells_in_memory(const Plan& plan, const ExecuteOptions& options,
                                               const std::vector<WantedRate>& wanted = {});
-
-/// Calls use(world, its lines of cells.csv) from several threads. `counts` has what need not be
-/// simulated again. Returns false if the work is stopped.
-bool measure_lines(const Plan& plan, std::vector<Portion> worlds, const ExecuteOptions& options,
-                   const Want& want, std::map<std::size_t, Measured> counts,
-                   const std::function<void(std::size_t, std::string)>& use);
 
 /// The rows of a world. Unlike cells_table(), this simulates nothing.
 results::Table cells_with(const Plan& plan, const World& world, const Measured& measured);

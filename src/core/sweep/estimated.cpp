@@ -1,8 +1,11 @@
 // Replaces a world's counted rates of false alarms by the estimates of the module `rare`. A row
-// keeps its count if the estimate is unreliable, or if the count clearly contradicts the estimate.
+// keeps its count if that is precise, if the estimate is unreliable, or if the two clearly
+// disagree.
 #include "sweep/estimated.hpp"
 
 #include <algorithm>
+#include <array>
+#include <numeric>
 #include <utility>
 
 #include "base/time_units.hpp"
@@ -19,9 +22,9 @@
 #include "rare/teams/team_estimate.hpp"
 #include "results/consequence.hpp"
 #include "results/counted_mark.hpp"
-#include "results/one_off_columns.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/reported_rows.hpp"
+#include "sweep/world_measurer.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sweep {
@@ -58,10 +61,6 @@ bool is_too_many(double events, double expected) {
          events * (1 + plain_log(expected / events)) - expected < plain_log(kUnlikely);
 }
 
-const qos::Estimate& monthly_of(const std::vector<qos::Estimate>& measures) {
-  return measures[qos::measure_index("false_alarms_per_node_month")];
-}
-
 // The tally of a team has rows that no table shows.
 std::size_t tallied_rows(const std::vector<sim::JudgedRow>& rows) {
   return std::ranges::max_element(rows, {}, &sim::JudgedRow::tallied)->tallied + 1;
@@ -88,74 +87,8 @@ std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows, std
   return goals;
 }
 
-}  // namespace
-
-std::vector<std::string> estimate_columns() {
-  std::vector<std::string> columns{"estimated"};
-  for (std::size_t c = 0; c < qos::kCauses; ++c)
-    columns.push_back("share_by_" + std::string(qos::name_of(static_cast<qos::Cause>(c))));
-  columns.emplace_back("tripped_by");
-  return columns;
-}
-
-std::optional<Estimated> Estimated::of(const World& world, const std::vector<WantedRate>& wanted,
-                                       const Work& work, double most_ns, const Trips& known) {
-  const auto is_program = [](const Cell& cell) { return detect::is_program(*cell.judged.info); };
-  std::vector<sim::JudgedSetting> settings;
-  for (const Cell& cell : world.cells) {
-    if (!is_program(cell)) settings.push_back(cell.judged);
-  }
-  Estimated out;
-  out.world_ = &world;
-  out.down_to_ = scenario::parse_down_to(*world.scenario.down_to).value();
-  const std::vector<sim::JudgedRow> rows = simulated_rows(world);
-  out.rates_.assign(tallied_rows(rows), {{}, "the estimate cannot serve a program"});
-  out.tripped_by_.resize(out.rates_.size());
-  out.has_few_phases_.resize(out.rates_.size());
-  for (const sim::JudgedRow& row : rows) {
-    out.has_few_phases_[row.tallied] =
-        sim::counts_few_phases(world.scenario, world.cells[row.setting].judged, row.state);
-  }
-  const std::size_t set_crashes = world.scenario.world.faults.scheduled_crashes.size();
-  out.omits_crashes_ =
-      !rare::is_coupled(world.scenario) ||
-      rare::recurring_part(world.scenario).world.faults.scheduled_crashes.size() < set_crashes;
-  if (settings.empty()) return out;
-  const auto estimated = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
-  rare::Task task{
-      out.down_to_, work.go_on,
-      {},           goals_of(reported(estimated, world), tallied_rows(estimated), wanted),
-      work.used_ns, most_ns};
-  if (Cores* const cores = work.cores)
-    task.for_each = [cores](std::size_t count, const auto& job) { cores->for_each(count, job); };
-  auto rates = rare::estimate_with_doubts(world.scenario, settings, task);
-  if (!rates) return std::nullopt;
-  // The count has tried the faults that come once. An estimate adds those that repeat a few times.
-  Trips tripped =
-      rare::tripped_by(known.empty() ? world.scenario : rare::without_one_offs(world.scenario),
-                       settings, world.warm_up);
-  for (std::size_t row = 0; row < known.size(); ++row)
-    tripped[row].insert(tripped[row].begin(), known[row].begin(), known[row].end());
-  auto own = estimated.begin();
-  for (const sim::JudgedRow& row : rows) {
-    if (is_program(world.cells[row.setting])) continue;
-    out.rates_[row.tallied] = std::move((*rates)[own->tallied]);
-    out.tripped_by_[row.tallied] = std::move(tripped[own->tallied]);
-    ++own;
-  }
-  return out;
-}
-
-std::vector<std::string> Estimated::one_offs(std::size_t row,
-                                             const std::vector<qos::Estimate>& measures) const {
-  std::vector<std::string> faults = tripped_by_[row];
-  if (omits_crashes_ && measures[qos::measure_index("mistakes_by_restart")].mean > 0)
-    faults.emplace_back(results::kRestart);
-  return faults;
-}
-
 // What the ordinary run of a row adds to its measures.
-struct Estimated::Exposure {
+struct Exposure {
   // The false alarms of the cluster in a week, and those of a heartbeat, if the row has one an
   // hour. 0 if that is unknown.
   double weekly = 0, of_heartbeat = 0;
@@ -179,29 +112,164 @@ struct Estimated::Exposure {
   }
 };
 
+// What the ordinary run of a world says about a row.
+struct Count {
+  std::vector<qos::Estimate> measures;
+  Exposure exposure;
+  bool has_few_phases = false;
+
+  [[nodiscard]] bool has(const char* measure) const {
+    return measures[qos::measure_index(measure)].mean > 0;
+  }
+  // A team that has split raises few new false alarms, and a short run may have met no fault.
+  [[nodiscard]] bool may_be_too_low(const scenario::Scenario& scenario) const {
+    return starts_calm(scenario.world) || has("lasting_mistake_share");
+  }
+};
+
 // Two 95 % intervals lie apart now and then, and a sweep has many rows. So the gap must be wide,
 // and a count of a few false alarms must be very unlikely too.
-bool Estimated::disagrees(std::size_t row, const std::vector<qos::Estimate>& measures,
-                          const Exposure& exposure) const {
+std::string disagreement(const qos::Estimate& estimate, const Count& count, bool is_tripped,
+                         const scenario::Scenario& scenario) {
   constexpr double kApart = 1.25;
-  const qos::Estimate &estimate = rates_[row].rate.monthly, &counted = monthly_of(measures);
-  if (!estimate.hi || !counted.hi || has_few_phases_[row]) return false;
-  // A team that has split raises few new false alarms, and a short run may have met no fault.
-  if (*counted.hi * kApart < estimate.lo.value_or(0))
-    return !starts_calm(world_->scenario.world) && sim::too_short(world_->scenario).empty() &&
-           !(measures[qos::measure_index("lasting_mistake_share")].mean > 0);
-  if (counted.lo.value_or(0) <= kApart * *estimate.hi || !one_offs(row, measures).empty())
-    return false;
-  return 2 * exposure.events >= qos::BatchPlan::kBatches ||
-         is_too_many(exposure.events, *estimate.hi * exposure.months);
+  const qos::Estimate& counted = monthly_of(count.measures);
+  if (!estimate.hi || !counted.hi || count.has_few_phases) return "";
+  if (*counted.hi * kApart < estimate.lo.value_or(0) && !count.may_be_too_low(scenario) &&
+      sim::too_short(scenario).empty())
+    return "the ordinary run had far fewer false alarms than the estimate";
+  const double events = count.exposure.events;
+  const bool has_more = counted.lo > kApart * *estimate.hi && !is_tripped &&
+                        (2 * events >= qos::BatchPlan::kBatches ||
+                         is_too_many(events, *estimate.hi * count.exposure.months));
+  return has_more ? "the ordinary run had far more false alarms than the estimate" : "";
+}
+
+bool omits_crashes(const scenario::Scenario& scenario) {
+  return !rare::is_coupled(scenario) ||
+         rare::recurring_part(scenario).world.faults.scheduled_crashes.size() <
+             scenario.world.faults.scheduled_crashes.size();
+}
+
+// Some settings of a world. Each of their rows has a number of its own, and one in the world.
+struct Part {
+  std::vector<sim::JudgedSetting> settings;
+  std::vector<std::pair<std::size_t, std::size_t>> rows;
+  std::size_t tallied = 0;
+
+  Part(const World& world, const std::vector<bool>& takes) {
+    for (std::size_t c = 0; c < takes.size(); ++c) {
+      if (takes[c]) settings.push_back(world.cells[c].judged);
+    }
+    if (settings.empty()) return;
+    const auto own = sim::rows_of(settings, sim::has_several_monitors(world.scenario.push));
+    tallied = tallied_rows(own);
+    for (const sim::JudgedRow& row : simulated_rows(world)) {
+      if (takes[row.setting]) rows.emplace_back(own[rows.size()].tallied, row.tallied);
+    }
+  }
+};
+
+std::vector<results::Cell> cells_of(double down_to, bool is_tight, const std::string& why) {
+  static_assert(kNotTight == results::kShortOfGoal, "the reader of rows looks for this mark");
+  std::vector<results::Cell> out(1 + qos::kCauses);
+  out.front() = std::string(is_tight ? kTight : kNotTight) + rate_text(down_to) +
+                (why.empty() ? "" : std::string(results::kCountedBecause) + why);
+  return out;
+}
+
+}  // namespace
+
+std::vector<std::string> estimate_columns() {
+  std::vector<std::string> columns{"estimated"};
+  for (std::size_t c = 0; c < qos::kCauses; ++c)
+    columns.push_back("share_by_" + std::string(qos::name_of(static_cast<qos::Cause>(c))));
+  return columns;
+}
+
+std::vector<results::Cell> cells_of_count(const std::string& down_to, const std::string& why) {
+  return cells_of(scenario::parse_down_to(down_to).value(), false,
+                  why.empty() ? "no estimate was made" : why);
+}
+
+const qos::Estimate& monthly_of(const std::vector<qos::Estimate>& measures) {
+  return measures[qos::measure_index("false_alarms_per_node_month")];
+}
+
+bool is_well_counted(const qos::Estimate& monthly, double limit) {
+  constexpr double kPrecise = 1.5;
+  const auto is_open = [&](double most) { return monthly.lo < most && monthly.hi > most; };
+  return monthly.lo && monthly.hi && *monthly.hi < kPrecise * *monthly.lo &&
+         std::ranges::none_of(std::array{limit, 720., 30., 30. / 7, 1., 30. / 365}, is_open);
+}
+
+std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tally,
+                                       const std::vector<WantedRate>& wanted, const Work& work,
+                                       double most_ns) {
+  const scenario::Scenario& scenario = world.scenario;
+  const std::vector<sim::JudgedRow> rows = simulated_rows(world);
+  Estimated out;
+  out.down_to_ = scenario::parse_down_to(*scenario.down_to).value();
+  out.rows_.assign(tallied_rows(rows), {{{}, "the estimate cannot serve a program"}});
+  std::vector<rare::RowGoal> goals = goals_of(reported(rows, world), out.rows_.size(), wanted);
+
+  std::vector<Count> counts(out.rows_.size());
+  std::vector<bool> can_be_tried(world.cells.size()), needs_episodes(world.cells.size());
+  const WorldMeasurer measurer(world, tally);
+  for (const auto& [setting, state, row] : rows) {
+    const sim::JudgedSetting& judged = world.cells[setting].judged;
+    const Count& count =
+        counts[row] = {measurer.measure(row, 0, {}).measures, Exposure::in(tally, row, scenario),
+                       sim::counts_few_phases(scenario, judged, state)};
+    can_be_tried[setting] = !detect::is_program(*judged.info);
+    const qos::Estimate& monthly = monthly_of(count.measures);
+    if (is_well_counted(monthly, goals[row].limit) && !count.has_few_phases &&
+        !count.may_be_too_low(scenario)) {
+      out.rows_[row] = {{{monthly}, ""}, true};
+      const auto& causes = tally.rows[row].causes;
+      const auto all = static_cast<double>(std::accumulate(causes.begin(), causes.end(), 0LL));
+      for (std::size_t c = 0; c < qos::kCauses; ++c)
+        out.rows_[row].found.rate.shares[c] = static_cast<double>(causes[c]) / all;
+      goals[row].is_wanted = false;
+    } else if (can_be_tried[setting]) {
+      out.rows_[row].found.doubt = "no target needs this state";
+    }
+    if (can_be_tried[setting] && goals[row].is_wanted) needs_episodes[setting] = true;
+  }
+
+  if (const Part tried(world, can_be_tried); !tried.settings.empty()) {
+    Trips trips = rare::tripped_by(scenario, tried.settings, world.warm_up);
+    for (const auto& [own, row] : tried.rows) out.rows_[row].tripped_by = std::move(trips[own]);
+  }
+
+  const Part open(world, needs_episodes);
+  if (open.settings.empty()) return out;
+  rare::Task task{out.down_to_, work.go_on, {}, {}, work.used_ns, most_ns};
+  task.goals.assign(open.tallied, {false, false});
+  for (const auto& [own, row] : open.rows) task.goals[own] = goals[row];
+  if (Cores* const cores = work.cores)
+    task.for_each = [cores](std::size_t count, const auto& job) { cores->for_each(count, job); };
+  auto rates = rare::estimate_with_doubts(scenario, open.settings, task);
+  if (!rates) return std::nullopt;
+  const bool omits_restarts = omits_crashes(scenario);
+  for (const auto& [own, row] : open.rows) {
+    Row& one = out.rows_[row];
+    if (one.is_well_counted) continue;
+    one.found = std::move((*rates)[own]);
+    if (!one.found.doubt.empty()) continue;
+    one.found.doubt =
+        omits_restarts && counts[row].has("mistakes_by_restart")
+            ? "restarts cause false alarms, and the estimate leaves them out"
+            : disagreement(one.found.rate.monthly, counts[row], !one.tripped_by.empty(), scenario);
+  }
+  return out;
 }
 
 void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,
-                              const qos::Tally& tally) const {
-  const Exposure exposure = Exposure::in(tally, row, world_->scenario);
-  qos::Estimate monthly = rates_[row].rate.monthly;
-  if (qos::Estimate counted = monthly_of(measures);
-      !rates_[row].doubt.empty() || disagrees(row, measures, exposure)) {
+                              const qos::Tally& tally, const scenario::Scenario& scenario) const {
+  if (rows_[row].is_well_counted) return;
+  const Exposure exposure = Exposure::in(tally, row, scenario);
+  qos::Estimate monthly = rows_[row].found.rate.monthly;
+  if (qos::Estimate counted = monthly_of(measures); is_counted(row)) {
     // Whichever of the two is wrong, the upper end must not be too low.
     if (counted.hi) counted.hi = std::max(*counted.hi, monthly.hi.value_or(0));
     monthly = counted;
@@ -210,7 +278,7 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   const auto set = [&](std::string_view name, const qos::Estimate& to) {
     measures[qos::measure_index(name)] = to;
   };
-  if (const double share = rates_[row].lasting_share; share > 0)
+  if (const double share = rows_[row].found.lasting_share; share > 0)
     set("lasting_mistake_share", {share, std::nullopt, std::nullopt});
   set("mistake_rate_per_hour", hourly);
   set("false_alarms_per_node_month", monthly);
@@ -221,27 +289,13 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   set("mistake_recurrence_mean_s", qos::reciprocal(qos::times(hourly, 1 / units::kSecondsPerHour)));
 }
 
-std::string Estimated::why_counted(std::size_t row,
-                                   const std::vector<qos::Estimate>& measures) const {
-  const auto& [rate, doubt, lasting_share] = rates_[row];
-  const qos::Estimate& shown = monthly_of(measures);
-  if (!doubt.empty() || shown.mean == rate.monthly.mean) return doubt;
-  return std::string("the ordinary run had far ") +
-         (shown.mean > rate.monthly.mean ? "more" : "fewer") + " false alarms than the estimate";
-}
-
-std::vector<results::Cell> Estimated::cells(std::size_t row,
-                                            const std::vector<qos::Estimate>& measures) const {
-  const rare::Rate& rate = rates_[row].rate;
-  const std::string why = why_counted(row, measures);
-  const bool is_tight = why.empty() && rare::is_tight(rate.monthly, down_to_);
-  std::vector<results::Cell> out;
-  static_assert(kNotTight == results::kShortOfGoal, "the reader of rows looks for this mark");
-  out.emplace_back(std::string(is_tight ? kTight : kNotTight) + rate_text(down_to_) +
-                   (why.empty() ? "" : std::string(results::kCountedBecause) + why));
-  for (const double share : rate.shares)
-    out.push_back(why.empty() && rate.monthly.mean ? results::Cell(share) : results::Cell());
-  out.emplace_back(results::tripped_by_text(one_offs(row, measures)));
+std::vector<results::Cell> Estimated::cells(std::size_t row) const {
+  const Row& own = rows_[row];
+  const auto& [rate, doubt, lasting_share] = own.found;
+  std::vector<results::Cell> out =
+      cells_of(down_to_, doubt.empty() && rare::is_tight(rate.monthly, down_to_),
+               own.is_well_counted ? "the ordinary run has enough false alarms" : doubt);
+  if (doubt.empty() && rate.monthly.mean) std::ranges::copy(rate.shares, out.begin() + 1);
   return out;
 }
 

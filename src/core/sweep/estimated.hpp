@@ -1,6 +1,7 @@
 #pragma once
 // What "down_to" changes in cells.csv: rates are estimated, and further columns say so.
 
+#include <atomic>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,8 +14,15 @@
 
 namespace flatline::sweep {
 
-/// The columns that follow "evidence".
+/// "estimated", and the shares of the causes.
 std::vector<std::string> estimate_columns();
+/// Those cells of a row that no estimate was made for. `why` is a clause.
+std::vector<results::Cell> cells_of_count(const std::string& down_to, const std::string& why);
+
+const qos::Estimate& monthly_of(const std::vector<qos::Estimate>& measures);
+/// Whether a count is as good as an estimate. It must also tell on which side of `limit`, and of
+/// each round limit, the rate lies.
+bool is_well_counted(const qos::Estimate& monthly, double limit = 0);
 
 /// A state whose false alarms a caller needs.
 struct WantedRate {
@@ -32,47 +40,44 @@ struct Work {
   rare::GoOn go_on = [](double) { return true; };
   Cores* cores = nullptr;
   double* used_ns = nullptr;  ///< As rare::Task::work.
+  unsigned jobs = 1;          ///< The threads of a further count, which `stop` ends.
+  const std::atomic<bool>* stop = nullptr;
 };
 
-/// The estimate of one world.
+/// The rates of one world: each row has either its estimate or its count.
 class Estimated {
  public:
-  /// Without `wanted`, all rows get intervals as tight as promised. Empty if the work is stopped.
-  /// REQUIRES: the world's scenario has "down_to".
-  static std::optional<Estimated> of(const World& world, const std::vector<WantedRate>& wanted,
-                                     const Work& work, double most_ns, const Trips& known = {});
+  /// `count` is the ordinary run of the world, which has no one-off faults. Without `wanted`, all
+  /// rows get intervals as tight as promised. Empty if the work is stopped. REQUIRES: the world's
+  /// scenario has "down_to".
+  static std::optional<Estimated> of(const World& world, const qos::Tally& count,
+                                     const std::vector<WantedRate>& wanted, const Work& work,
+                                     double most_ns);
 
-  /// False alarms a month. Empty if the estimate cannot vouch for the row.
-  [[nodiscard]] qos::Estimate vouched(std::size_t row) const {
-    return rates_[row].doubt.empty() ? rates_[row].rate.monthly : qos::Estimate{};
+  /// Puts the estimate of a row in place of the rates that were counted in `tally`.
+  void replace_rates(std::vector<qos::Estimate>& measures, std::size_t row, const qos::Tally& tally,
+                     const scenario::Scenario& scenario) const;
+  [[nodiscard]] bool is_counted(std::size_t row) const {
+    return rows_[row].is_well_counted || !doubt(row).empty();
   }
-  /// Puts the estimate of a row in place of the rates that were counted. The counted
-  /// rates stay if the estimate cannot vouch for the row, or if the two disagree.
-  void replace_rates(std::vector<qos::Estimate>& measures, std::size_t row,
-                     const qos::Tally& tally) const;
-  /// Why the row has the counted rates, as a clause; empty if it has the estimate. `measures` are
-  /// what replace_rates() has left.
-  [[nodiscard]] std::string why_counted(std::size_t row,
-                                        const std::vector<qos::Estimate>& measures) const;
+  /// Why the estimate cannot vouch for the row, as a clause. Mostly empty.
+  [[nodiscard]] const std::string& doubt(std::size_t row) const { return rows_[row].found.doubt; }
   /// The row's cells of estimate_columns().
-  [[nodiscard]] std::vector<results::Cell> cells(std::size_t row,
-                                                 const std::vector<qos::Estimate>& measures) const;
-
-  /// The entries of its cell "tripped_by".
-  [[nodiscard]] std::vector<std::string> one_offs(std::size_t row,
-                                                  const std::vector<qos::Estimate>& measures) const;
+  [[nodiscard]] std::vector<results::Cell> cells(std::size_t row) const;
+  /// The faults that repeat only a few times, and trip the row. The estimate leaves them out.
+  [[nodiscard]] const std::vector<std::string>& tripped_by(std::size_t row) const {
+    return rows_[row].tripped_by;
+  }
 
  private:
-  struct Exposure;
-  [[nodiscard]] bool disagrees(std::size_t row, const std::vector<qos::Estimate>& measures,
-                               const Exposure& exposure) const;
+  struct Row {
+    rare::VouchedRate found;
+    bool is_well_counted = false;
+    std::vector<std::string> tripped_by = {};
+  };
 
-  const World* world_ = nullptr;
   double down_to_ = 0;
-  bool omits_crashes_ = true;         // The estimate leaves out some crashes of the scenario.
-  std::vector<bool> has_few_phases_;  // by row, like the next two
-  std::vector<rare::VouchedRate> rates_;
-  Trips tripped_by_;
+  std::vector<Row> rows_;  // as in a tally
 };
 
 }  // namespace flatline::sweep

@@ -1,14 +1,12 @@
-// Adapts a plan to estimated rates ("down_to"), where a shorter run gives the detection times.
 #include "sweep/estimated_plan.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
-#include "flatline/scenario/node.hpp"
-#include "sim/external/programs.hpp"
+#include "sim/uncertainty/phases.hpp"
 #include "sweep/planner.hpp"
+#include "sweep/work_size.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -28,7 +26,7 @@ Duration rounded_up(Duration time) {
 std::optional<Duration> shorter_duration(const Plan& plan) {
   const scenario::Scenario& scenario = plan.base;
   // A scenario that sets "detection_times" keeps its duration.
-  if (!scenario.down_to || scenario.times_all) return std::nullopt;
+  if (!scenario.down_to || !plan.not_estimable.empty() || scenario.times_all) return std::nullopt;
   const auto is_length = [](const std::string& axis) { return axis.ends_with("duration"); };
   if (std::ranges::any_of(plan.world_axes, is_length)) return std::nullopt;
   double most = 0;
@@ -48,36 +46,61 @@ std::optional<Duration> shorter_duration(const Plan& plan) {
 }
 
 bool declines_estimate(const Plan& plan) {
-  return !plan.base.down_to && plan.planner &&
-         plan.planner->document().root().find("down_to") != nullptr;
+  return plan.planner && plan.planner->declines_estimate();
 }
 
-bool may_estimate_by_itself(const Plan& plan) {
-  // The forecast of a larger plan is always too long.
-  constexpr std::size_t kMostWorlds = 300, kMostRows = 15'000;
-  return !plan.base.down_to && !declines_estimate(plan) && !sim::has_program(plan.base) &&
-         plan.worlds.size() <= kMostWorlds && plan.rows <= kMostRows;
+bool has_estimate(const Plan& plan) {
+  return std::ranges::any_of(plan.worlds, [](const auto& world) { return world.estimate_ns > 0; });
 }
 
-std::optional<Plan> with_estimate(Plan plan, const std::string& down_to, bool may_shorten) {
-  if (!plan.not_estimable.empty()) return std::nullopt;
+bool counts_few_phases(const Plan& plan) {
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
-    const scenario::Scenario scenario = plan.world(w).scenario;
-    if (!rare::obstacle_in(scenario).empty()) return std::nullopt;
-    plan.worlds[w].estimate_ns = rare::expected_ns(scenario, plan.worlds[w].cells);
+    const World world = plan.world(w);
+    for (const sim::JudgedRow& row : judged_rows(world)) {
+      if (sim::counts_few_phases(world.scenario, world.cells[row.setting].judged, row.state))
+        return true;
+    }
+  }
+  return false;
+}
+
+Plan with_estimate(Plan plan, const std::optional<std::string>& down_to) {
+  plan.base.down_to.reset();
+  plan.not_estimable.clear();
+  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
+    plan.worlds[w].estimate_ns = 0;
+    if (down_to) plan_estimate(plan, plan.world(w).scenario, w);
   }
   plan.base.down_to = down_to;
-  const std::optional<Duration> shorter = may_shorten ? shorter_duration(plan) : std::nullopt;
-  if (shorter) {
-    for (WorldOutline& world : plan.worlds)
-      world.heartbeats *= shorter->seconds() / plan.base.duration.seconds();
-    plan.base.duration = *shorter;
+  plan.estimates_by_itself = down_to.has_value();
+  return plan;
+}
+
+Plan with_affordable_estimate(Plan plan, const std::string& down_to) {
+  // The forecast of a larger plan is always too long.
+  constexpr std::size_t kMostWorlds = 300;
+  // The forecast tries only a few settings of each world. This is what each further row adds.
+  constexpr double kOfRowNs = 2e6;
+  const double left_ns = kLongestOwnEstimateNs - kOfRowNs * static_cast<double>(plan.rows);
+  if (plan.worlds.size() <= kMostWorlds && left_ns > 0) {
+    Plan estimated = with_estimate(plan, down_to);
+    if (price_of(estimated).estimate_ns <= left_ns) return estimated;
   }
-  plan.how = [how = std::move(plan.how), down_to, shorter](const Plan& of,
-                                                           const WorldOutline& outline) {
+  plan.base.down_to = down_to;
+  plan.estimates_by_itself = true;
+  plan.not_estimable = "the estimate would take long, and no --down-to asked for it";
+  return plan;
+}
+
+Plan shortened(Plan plan) {
+  const std::optional<Duration> shorter = shorter_duration(plan);
+  if (!shorter) return plan;
+  for (WorldOutline& world : plan.worlds)
+    world.heartbeats *= shorter->seconds() / plan.base.duration.seconds();
+  plan.base.duration = *shorter;
+  plan.how = [how = std::move(plan.how), shorter](const Plan& of, const WorldOutline& outline) {
     World world = how(of, outline);
-    world.scenario.down_to = down_to;
-    if (shorter) world.scenario.duration = *shorter;
+    world.scenario.duration = *shorter;
     return world;
   };
   return plan;

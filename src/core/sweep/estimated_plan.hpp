@@ -1,5 +1,5 @@
 #pragma once
-// Adapts a sweep's plan to "down_to", which estimates rare false alarms and so allows shorter runs.
+// Decides which worlds of a plan get an estimate, and how long their ordinary runs have to be.
 
 #include <optional>
 #include <string>
@@ -8,18 +8,27 @@
 
 namespace flatline::sweep {
 
+/// An estimate that comes by itself is left out if it is forecast at more than this, and ends after
+/// twice as much. In nanoseconds of a core with 2 GHz.
+inline constexpr double kLongestOwnEstimateNs = 3e10;
+
 /// The duration to use if the plan says "down_to", and runs far longer than detection times need.
 std::optional<Duration> shorter_duration(const Plan& plan);
 
-/// Whether its scenario says "down_to": "none", which a stored scenario no longer shows.
+/// Whether its scenario says "down_to": "none".
 bool declines_estimate(const Plan& plan);
+/// Whether some world gets an estimate.
+bool has_estimate(const Plan& plan);
+/// Whether some row of the plan's counts would meet too few phases to be trusted.
+bool counts_few_phases(const Plan& plan);
 
-/// A first test, which needs no forecast.
-bool may_estimate_by_itself(const Plan& plan);
+/// The plan with a "down_to" that its scenario lacks, or without such a one. Worlds that cannot be
+/// estimated stay counted. REQUIRES: make_plan() made the plan.
+Plan with_estimate(Plan plan, const std::optional<std::string>& down_to);
+/// The same, but all worlds stay counted if their estimates would take too long.
+Plan with_affordable_estimate(Plan plan, const std::string& down_to);
 
-/// The plan with this "down_to", and with shorter_duration(). Its rows are those of a sweep with
-/// --down-to. Plan::resolved and the digest stay as they were, so it is not for a results folder.
-/// Nothing if a world cannot be estimated.
-std::optional<Plan> with_estimate(Plan plan, const std::string& down_to, bool may_shorten = true);
+/// The plan with shorter_duration(). Plan::resolved stays, so it is not for a results folder.
+Plan shortened(Plan plan);
 
 }  // namespace flatline::sweep

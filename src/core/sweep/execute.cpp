@@ -10,7 +10,6 @@
 #include "flatline/sweep/timeline.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/executor.hpp"
-#include "sweep/one_off_split.hpp"
 #include "sweep/tables.hpp"
 #include "sweep/together.hpp"
 
@@ -56,10 +55,10 @@ Store store_in(const results::ResultsFolder& folder, const Plan& plan) {
   return {[&folder, &plan, keep_begun](const Portion& portion, const World& world, const Measured& found) {
             if (found.count.strands.size() < plan.worlds[portion.world].strands)
               return keep_begun(portion, found.count);
-            return store_part(folder, plan, world, portion.world, found);
+            return store_part(folder, plan, portion.world, piece_of(plan, world, found));
           },
           keep_begun,
-          [&folder](const Portion& portion) { return Measured{sum_in(folder, portion)}; },
+          [&folder](const Portion& portion) { return sum_in(folder, portion); },
           [&folder, &plan](const Portion& portion) {
             return stored_part(folder, plan, portion.world).has_value();
           },
@@ -68,17 +67,6 @@ Store store_in(const results::ResultsFolder& folder, const Plan& plan) {
 }
 
 }  // namespace
-
-std::optional<Problem> refusal_of(const Plan& plan) {
-  if (plan.not_estimable.empty()) return std::nullopt;
-  return Problem{{},
-                 0,
-                 {},
-                 "false alarms cannot be estimated down to " +
-                     plan.base.down_to.value_or("a rate") + ": " + plan.not_estimable,
-                 {},
-                 {}};
-}
 
 Engine suitable_engine(const Plan& plan) {
   const auto coupled = [](const WorldOutline& world) { return world.coupled; };
@@ -96,7 +84,6 @@ Result<std::monostate> keep_inputs(const Plan& plan, const results::ResultsFolde
 
 Result<Executed> execute(const Plan& plan, const results::ResultsFolder& folder,
                          const ExecuteOptions& options) {
-  if (auto refused = refusal_of(plan)) return *std::move(refused);
   const std::optional<results::Shard> shard = folder.shard();
   if (!shard) {
     const auto taken = folder.take();
@@ -124,13 +111,6 @@ std::vector<std::size_t> missing_worlds(const Plan& plan, const results::Results
     if (!is_done(folder, plan, portion)) missing.push_back(portion.world);
   }
   return missing;
-}
-
-Result<std::monostate> combine(const Plan& plan, const results::ResultsFolder& folder,
-                               const std::vector<std::size_t>& missing) {
-  const auto done = combine(plan, folder, missing, {});
-  if (!done) return done.problems();
-  return std::monostate{};
 }
 
 Result<Executed> combine(const Plan& plan, const results::ResultsFolder& folder,
@@ -164,15 +144,16 @@ Executed execute_in_memory(std::span<const Plan> plans, const UseTally& use,
       .value();
 }
 
-Result<std::monostate> keep_world(const Plan& plan, const results::ResultsFolder& folder,
-                                  std::size_t w, const qos::Tally& tally) {
-  if (auto refused = refusal_of(plan)) return *std::move(refused);
-  const World world = plan.world(w);
-  Measured measured{{{0, plan.worlds[w].strands}, tally}};
-  if (const std::optional<World> recurring = recurring_world(plan, world))
-    measured.count.recurring = count_world(*recurring).value();
-  measure(world, {.worlds = plan.worlds.size()}, measured);
-  return store_part(folder, plan, world, w, measured);
+std::optional<std::vector<results::TablePiece>> pieces_in_memory(const Plan& plan,
+                                                                 const ExecuteOptions& options) {
+  std::vector<results::TablePiece> pieces(plan.worlds.size());
+  const auto keep = [&](const Portion& portion, const World& world, const Measured& measured) {
+    pieces[portion.world] = piece_of(plan, world, measured);
+    return Result<std::monostate>(std::monostate{});
+  };
+  const Result<Executed> done = run_portions(std::span(&plan, 1), all_portions(plan),
+                                             {keep, {}, {}, {}, false, Want{}}, options, true);
+  return done.value().outcome == Outcome::finished ? std::optional(std::move(pieces)) : std::nullopt;
 }
 
 results::FinishedFiles stored_files(const Plan& plan, const results::ResultsFolder& folder,

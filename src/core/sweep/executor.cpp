@@ -12,6 +12,7 @@
 
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/sweep/timeline.hpp"
+#include "sweep/estimated_plan.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/reported_rows.hpp"
 #include "sweep/strata.hpp"
@@ -185,7 +186,7 @@ class Executor {
       running->prepared_recurring = std::make_unique<sim::PreparedWorld>(
           running->recurring->scenario, world.warm_up, 0, world.times_detection);
     for (const Cell& cell : world.cells) running->settings.push_back(cell.judged);
-    if (store_.begun) running->measured = store_.begun(portion);
+    if (store_.begun) running->sum = store_.begun(portion);
     running->kept = running->sum.strands.size();
     running->blocks = blocks_of(world.scenario, portion.strands().without(running->sum.strands));
     if (running->kept > 0) {
@@ -243,9 +244,11 @@ class Executor {
   // False if the run is stopped meanwhile.
   bool complete(Running& running) {
     Want want = *store_.want;
-    want.worlds = plans_[running.portion.plan].worlds.size();
-    if (const double own = outline(running.portion).estimate_ns; own > 0)
-      want.most_ns *= own / of_estimates_;
+    const Plan& plan = plans_[running.portion.plan];
+    want.worlds = plan.worlds.size();
+    want.groups = plan.has_groups;
+    if (const double own = outline(running.portion).estimate_ns; own > 0 && plan.estimates_by_itself)
+      want.most_ns = 2 * kLongestOwnEstimateNs * own / of_estimates_;
     double counted = 0;
     const auto go_on = [&](double done) {
       const std::lock_guard lock(mutex_);
@@ -253,7 +256,9 @@ class Executor {
       report_progress();
       return !stopped();
     };
-    const bool is_whole = measure(running.world, want, running.measured, {go_on, &cores_});
+    const auto jobs = static_cast<unsigned>(options_.jobs / portions_.size());
+    const bool is_whole = measure(running.world, want, running.measured,
+                                  {go_on, &cores_, nullptr, jobs, options_.stop});
     if (is_whole) {
       go_on(1);
     } else {

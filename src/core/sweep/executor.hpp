@@ -22,12 +22,12 @@ struct Store {
   /// A portion is not done yet. Empty: it is not kept until then.
   std::function<Result<std::monostate>(const Portion&, const Sum&)> keep_begun;
   /// What is done of it already. Empty: nothing.
-  std::function<Measured(const Portion&)> begun;
+  std::function<Sum(const Portion&)> begun;
   /// Whether there is nothing left to do for it, not even to keep it. Empty: there is.
   std::function<bool(const Portion&)> is_done;
   /// Whether Executed::timeline is of use.
   bool wants_timeline = false;
-  /// For each whole world. Want::most_ns is that of all worlds together. Empty: only the count.
+  /// For each whole world. Empty: only the count.
   std::optional<Want> want = {};
 };
 

@@ -1,5 +1,5 @@
-// Starts the simulations of one world: the count, crash experiments, the estimate, and the trials
-// of trust and of one-off faults.
+// Starts the simulations of one world: the count, crash experiments, the estimate, the groups, and
+// the trials of trust and of one-off faults.
 
 #include "sweep/measure.hpp"
 
@@ -74,12 +74,32 @@ bool measure(const World& world, const Want& want, Measured& measured, Work work
     measured.never_trusted = never_trusted_in(world, &measured.count.tally);
   if (want.times && add_crashes(world, want, measured))
     *work.used_ns += rare::expected_crashes_ns(world.scenario);
+  if (want.one_offs && measured.trips.empty()) measured.trips = trips_in(world);
   const bool estimates = want.rates && world.scenario.down_to;
-  if (want.one_offs && (!estimates || want.follows_count) && measured.trips.empty())
-    measured.trips = trips_in(world);
-  if (!estimates) return true;
-  measured.rates = Estimated::of(world, want.states, work, want.most_ns - used_ns, measured.trips);
-  return measured.rates.has_value();
+  if (!estimates && !want.groups) return true;
+
+  World recurring = world;
+  recurring.scenario = rare::without_one_offs(std::move(recurring.scenario));
+  if (!estimates) recurring.scenario.down_to.reset();
+  const Sum& sum = measured.count;
+  const qos::Tally& tally = sum.recurring.rows.empty() ? sum.tally : sum.recurring;
+  // The average and the groups share the limit of work, and the progress.
+  const bool has_groups = want.groups && !unlike_groups(world.scenario).empty();
+  const double share = has_groups ? 0.5 : 1, most_ns = share * (want.most_ns - used_ns);
+  const rare::GoOn go_on = work.go_on;
+  work.go_on = [&](double done) { return go_on(share * done); };
+  if (estimates) measured.rates = Estimated::of(recurring, tally, want.states, work, most_ns);
+  if (estimates && !measured.rates) return false;
+  if (!want.groups) return true;
+
+  const WorldMeasurer measurer(recurring, tally);
+  std::vector<qos::Estimate> averages(tally.rows.size());
+  for (const sim::JudgedRow& row : judged_rows(world))
+    averages[row.tallied] = monthly_of(measurer.measure(row.tallied, 0, measured.rates).measures);
+  work.go_on = [&](double done) { return go_on(share + share * done); };
+  auto worst = worst_groups(recurring, averages, want.states, work, most_ns);
+  if (worst) measured.worst = *std::move(worst);
+  return worst.has_value();
 }
 
 }  // namespace flatline::sweep

@@ -10,6 +10,7 @@
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/strands.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/groups.hpp"
 #include "sweep/never_trusted.hpp"
 
 namespace flatline::sweep {
@@ -19,11 +20,11 @@ struct Want {
   bool times = true;                    ///< Crash experiments, if the run cannot time a team.
   bool one_offs = true;                 ///< Which one-off faults trip each row.
   bool rates = true;                    ///< The estimate, if the scenario has "down_to".
+  bool groups = true;                   ///< The worst group, if the watched nodes differ.
   std::vector<WantedRate> states = {};  ///< Empty: all rows get the promised precision.
   std::size_t worlds = 1;               ///< So many share the budget of crash experiments.
   bool is_patient = false;              ///< More crashes narrow the interval of the 99 % time.
   double most_ns = HUGE_VAL;            ///< The estimate ends short of its goal after this work.
-  bool follows_count = false;           ///< The estimate does not repeat the trials of the count.
 };
 
 struct Measured {
@@ -32,6 +33,7 @@ struct Measured {
   std::optional<Estimated> rates = {};
   Trips trips = {};
   NeverTrusted never_trusted = {};
+  std::vector<WorstGroup> worst = {};  ///< By row of a tally. Where nodes are alike, their average.
 };
 
 /// Tables are also made where no program may start, so a detector that trusts any heartbeat takes
@@ -41,8 +43,7 @@ sim::JudgedSetting without_program(sim::JudgedSetting setting);
 /// The ordinary run. It chooses its own engine. Empty if it is stopped.
 std::optional<qos::Tally> count_world(const World& world, ExecuteOptions options = {});
 
-/// Adds what is wanted to the count. Returns false if the work is stopped. REQUIRES: `world`
-/// outlives `measured`.
+/// Adds what is wanted to the count. Returns false if the work is stopped.
 bool measure(const World& world, const Want& want, Measured& measured, Work work = {});
 
 }  // namespace flatline::sweep

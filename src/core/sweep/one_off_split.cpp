@@ -89,13 +89,13 @@ void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& m
                             std::vector<results::Cell>& cells) const {
   const std::optional<Estimated>& estimated = measured_.rates;
   std::vector<std::string> names;
-  if (estimated) names = estimated->one_offs(row, measures);
-  if (!estimated && !measured_.trips.empty() && !is_program_[row]) names = measured_.trips[row];
-  const bool is_named = !names.empty() && names.front() != results::kRestart;
+  if (!measured_.trips.empty() && !is_program_[row]) names = measured_.trips[row];
+  const bool is_named = !names.empty();
   for (const std::string& name : tripped_in_run(row)) {
     if (!holds(names, name) && (!is_named || name == results::kRestart)) names.push_back(name);
   }
-  if (estimated) cells.pop_back();
+  if (estimated)
+    names.insert(names.end(), estimated->tripped_by(row).begin(), estimated->tripped_by(row).end());
   cells.emplace_back(results::tripped_by_text(names));
   std::int64_t added = 0;
   if (!names.empty() && !faults_.empty()) {
@@ -110,7 +110,7 @@ void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& m
   const std::vector<qos::Estimate> recurring =
       measurer_ ? measurer_->measure(row, 0, estimated).measures : measures;
   // An estimate leaves one-off faults out already.
-  const bool has_estimate = estimated && estimated->why_counted(row, measures).empty();
+  const bool has_estimate = estimated && !estimated->is_counted(row);
   for (const std::string_view name : results::kRecurringMeasures) {
     const bool stays = has_estimate && name != "query_accuracy" && name != "lasting_mistake_share";
     const qos::Estimate& measure = (stays ? measures : recurring)[qos::measure_index(name)];

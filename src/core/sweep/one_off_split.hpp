@@ -24,8 +24,8 @@ class OneOffSplit {
   /// REQUIRES: all arguments outlive this.
   OneOffSplit(const Plan& plan, const World& world, const Measured& measured);
 
-  /// Adds the cells of one_off_columns() for a row that has these measures. Before them stands
-  /// "tripped_by", which an estimate has added already.
+  /// Adds the cells of one_off_columns() for a row that has these measures. Before them it adds
+  /// "tripped_by".
   void add_cells(std::size_t row, const std::vector<qos::Estimate>& measures,
                  std::vector<results::Cell>& cells) const;
 

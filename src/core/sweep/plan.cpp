@@ -1,6 +1,7 @@
 #include "flatline/sweep/plan.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
@@ -105,8 +106,11 @@ std::string Plan::sha256(const std::string& version) const {
   for (std::uint64_t edition = 1; edition < results::kFirstWithMovedDefaults; ++edition) {
     if (version.starts_with(results::name_of_edition(edition))) moved.clear();
   }
+  // Earlier editions know a folder without the estimate that comes by itself.
+  const std::string own = estimates_by_itself ? *std::exchange(named.down_to, {}) : "";
+  const bool is_todays = version.starts_with(results::name_of_edition(results::kEdition));
   return results::sha256_hex(version + "\n" + scenario::resolved_without_texts(named) + "\n" +
-                             worlds_sha256 + "\n" + moved);
+                             worlds_sha256 + "\n" + moved + (is_todays ? own : ""));
 }
 
 Result<Plan> make_plan(const scenario::Document& document, const scenario::Scenario& base,

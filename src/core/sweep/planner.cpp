@@ -17,6 +17,7 @@
 #include "scenario/resolve.hpp"
 #include "sim/leader_faults.hpp"
 #include "sweep/counted_checks.hpp"
+#include "sweep/groups.hpp"
 #include "sweep/reported_rows.hpp"
 #include "sweep/work_size.hpp"
 
@@ -58,13 +59,6 @@ double pairs_of(const Scenario& scenario) {
 double beats_per_second(const Scenario& scenario) {
   if (scenario.team) return sent_per_second(scenario) * scenario.replications;
   return pairs_of(scenario) / scenario.push.interval.seconds() * scenario.replications;
-}
-
-// Notes what the estimate of the worlds from `first` on takes, and what prevents it.
-void plan_estimate(Plan& plan, const Scenario& scenario, std::size_t first) {
-  if (plan.not_estimable.empty()) plan.not_estimable = rare::obstacle_in(scenario);
-  for (std::size_t w = first; w < plan.worlds.size(); ++w)
-    plan.worlds[w].estimate_ns = rare::expected_ns(scenario, plan.worlds[w].cells);
 }
 
 // Whether a healthy node is suspected at each heartbeat: the detector learns nothing, and waits for
@@ -136,6 +130,12 @@ void add_entry(const Scenario& world, std::size_t first_cell, results::WatchEntr
 }
 
 }  // namespace
+
+void plan_estimate(Plan& plan, const Scenario& scenario, std::size_t w) {
+  const std::string obstacle = rare::obstacle_in(scenario);
+  if (obstacle.empty()) plan.worlds[w].estimate_ns = rare::expected_ns(scenario, plan.worlds[w].cells);
+  if (plan.not_estimable.empty()) plan.not_estimable = obstacle;
+}
 
 Planner::Planner(const scenario::Document& document, Scenario base, std::string base_folder,
                  const scenario::ReadOptions& options)
@@ -246,6 +246,11 @@ World Planner::world(const Plan& plan, const WorldOutline& outline) const {
   FLATLINE_CHECK(problems.empty() && world.cells.size() == outline.cells,
                  "a world has the cells that were planned");
   if (has_checks_by_cell(world.scenario, axes_)) follow_counter(world, axes_);
+  world.scenario.down_to = outline.estimate_ns > 0 ? plan.base.down_to : std::nullopt;
+  if (plan.base.down_to && !world.scenario.down_to) {
+    world.counted_because = rare::obstacle_in(world.scenario);
+    if (world.counted_because.empty()) world.counted_because = plan.not_estimable;
+  }
   return world;
 }
 
@@ -374,9 +379,12 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
       std::exchange(last_way_, way_of(choice)) != way_of(choice))
     add_entry(world.scenario, plan.cells, summary_.entries);
   note_sample(choice, world);
-  if (world.scenario.down_to != base_.down_to)
-    plan.not_estimable = "down_to is an axis, but a sweep has one such rate";
-  if (world.scenario.down_to) plan_estimate(plan, world.scenario, before);
+  if (world.scenario.down_to != base_.down_to && problems.empty())
+    problems.push_back({document_.file(), 0, "/sweep", "down_to is an axis",
+                        "one such rate for the whole sweep", {}});
+  for (std::size_t w = before; base_.down_to && w < plan.worlds.size(); ++w)
+    plan_estimate(plan, world.scenario, w);
+  plan.has_groups = plan.has_groups || !unlike_groups(world.scenario).empty();
   plan.cells += cells;
   for (std::size_t w = before; w < plan.worlds.size(); ++w) plan.rows += plan.worlds[w].rows;
   for (std::size_t i = 0; i < world.values.size(); ++i) {
@@ -449,6 +457,7 @@ Plan plan_of(std::vector<World> worlds) {
     outline.strands = strands_of(world.scenario);
     outline.heartbeats =
         beats_per_second(world.scenario) * (world.scenario.duration + world.warm_up).seconds();
+    plan.has_groups = plan.has_groups || !unlike_groups(world.scenario).empty();
     plan.cells += outline.cells;
     plan.rows += outline.rows;
   }

@@ -36,6 +36,9 @@ void for_each_combination(const std::vector<std::size_t>& sizes, Use&& use) {
   }
 }
 
+/// Notes what the estimate of world `w` takes, or else what prevents it.
+void plan_estimate(Plan& plan, const scenario::Scenario& scenario, std::size_t w);
+
 /// Makes the worlds of one plan. Immutable once plan() is done.
 class Planner : public std::enable_shared_from_this<Planner> {
  public:
@@ -45,7 +48,9 @@ class Planner : public std::enable_shared_from_this<Planner> {
   Result<Plan> plan(bool use_axes, std::size_t cells_at_once);
   [[nodiscard]] World world(const Plan& plan, const WorldOutline& outline) const;
   [[nodiscard]] const std::vector<PlacedAxis>& axes() const { return axes_; }
-  [[nodiscard]] const scenario::Document& document() const { return document_; }
+  [[nodiscard]] bool declines_estimate() const {
+    return !base_.down_to && document_.root().find("down_to") != nullptr;
+  }
   [[nodiscard]] const std::string& where_text() const { return where_text_; }
   [[nodiscard]] const PlanSummary& summary() const { return summary_; }
   /// The worlds in which an axis has changed a default of the base. The plan's digest needs them.

@@ -43,8 +43,10 @@ std::string Planner::stored_scenario() {
   const auto listed = [&](const std::string& text) {
     return document_.watches_in_several_ways() ? scenario::with_ways_listed(text) : text;
   };
+  scenario::Scenario written = base_;
+  if (declines_estimate()) written.down_to = scenario::kNoEstimate;
   const std::string resolved =
-      scenario::with_faults_in_place(scenario::resolved_json(base_), document_, base_.sweep);
+      scenario::with_faults_in_place(scenario::resolved_json(written), document_, base_.sweep);
   moved_defaults_ = samples_missed_by(listed(resolved));
   if (moved_defaults_.empty()) return listed(resolved);
   summary_.moves_defaults = true;

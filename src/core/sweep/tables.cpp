@@ -13,11 +13,10 @@
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/slice.hpp"
 #include "flatline/sweep/timeline.hpp"
-#include "results/caches.hpp"
+#include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cells_in_memory.hpp"
-#include "sweep/kept_counts.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/world_measurer.hpp"
 
@@ -45,7 +44,7 @@ std::string pack(results::TablePiece part) {
   return std::move(detection);
 }
 
-std::optional<results::TablePiece> unpack(std::string bytes, std::string* rest = nullptr) {
+std::optional<results::TablePiece> unpack(std::string bytes) {
   std::array<std::string_view, results::kTables.size()> texts;
   std::size_t text = bytes.find('\n') + 1, at = 0;
   if (text == 0) return std::nullopt;
@@ -58,7 +57,6 @@ std::optional<results::TablePiece> unpack(std::string bytes, std::string* rest =
     text += out.size();
     at = end + 1;
   }
-  if (rest != nullptr) rest->append(bytes, text);
   const auto [cells, detection, mistakes] = texts;
   results::TablePiece part{std::string(cells), {}, std::string(mistakes)};
   bytes.erase(0, static_cast<std::size_t>(detection.data() - bytes.data()));
@@ -75,7 +73,9 @@ bool fits(const std::string& header, const std::string& rows) {
 // The measures that were added after edition 10 stand last, so that earlier columns keep their
 // places.
 bool is_added(const std::string& column, std::uint64_t after_edition = 10) {
-  static_assert(results::kEdition == 14, "name the measures that the new edition adds");
+  static_assert(results::kEdition == 15, "name the measures that the new edition adds");
+  if (column.starts_with(results::kCountedRate) || column.starts_with(results::kWorstGroup))
+    return after_edition < results::kFirstWithOneTable;
   if (column == "never_trusted_nodes") return after_edition < 13;
   if (column.starts_with("no_leader_share")) return after_edition < 12;
   return after_edition < 11 && (column.find("lasting_mistake_share") != std::string::npos ||
@@ -101,21 +101,29 @@ std::vector<std::size_t> added_in(const std::vector<std::string>& columns) {
 }
 
 // In the order in which the cells of a row are made.
-std::vector<std::string> columns_of_cells(const Plan& plan, bool with_one_offs) {
+std::vector<std::string> columns_of_cells(const Plan& plan, std::uint64_t edition = results::kEdition) {
   std::vector<std::string> columns = parameter_columns(plan);
-  for (const qos::MeasureInfo& measure : qos::measures()) {
-    columns.emplace_back(measure.name);
-    if (measure.count) continue;
-    columns.push_back(std::string(measure.name) + "_lo");
-    columns.push_back(std::string(measure.name) + "_hi");
-  }
+  const auto add_with_bounds = [&](const std::string& name) {
+    columns.insert(columns.end(), {name, name + "_lo", name + "_hi"});
+  };
+  for (const qos::MeasureInfo& measure : qos::measures())
+    measure.count ? void(columns.emplace_back(measure.name)) : add_with_bounds(std::string(measure.name));
   columns.emplace_back("evidence");
-  if (plan.base.down_to) {
+  if (plan.has_groups) {
+    columns.emplace_back(results::kWorstGroup);
+    add_with_bounds(results::kWorstGroupRate);
+  }
+  const bool estimates =
+      plan.base.down_to && (edition >= results::kFirstWithOneTable || !plan.estimates_by_itself);
+  if (estimates) {
+    add_with_bounds(results::kCountedRate);
     for (std::string& column : estimate_columns()) columns.push_back(std::move(column));
   }
-  if (!with_one_offs) return columns;
-  if (!plan.base.down_to) columns.emplace_back("tripped_by");
-  for (std::string& column : one_off_columns()) columns.push_back(std::move(column));
+  const bool has_one_offs = edition >= results::kFirstWithOneOffs && summary_of(plan).has_one_offs;
+  if (estimates || has_one_offs) columns.emplace_back("tripped_by");
+  if (has_one_offs) {
+    for (std::string& column : one_off_columns()) columns.push_back(std::move(column));
+  }
   return columns;
 }
 
@@ -132,25 +140,23 @@ std::string evidence_of(const World& world, const qos::Estimate& rate) {
   return assumed ? "assumed" : "recorded";
 }
 
+void add_with_bounds(std::vector<results::Cell>& row, const qos::Estimate& measure) {
+  for (const auto& value : {measure.mean, measure.lo, measure.hi})
+    value ? row.emplace_back(*value) : row.emplace_back();
+}
+
 // Adds the measures to the parameters of a row.
 void add_measures(std::vector<results::Cell>& row, const std::vector<qos::Estimate>& estimates,
-                  const World& world, std::size_t tallied,
-                  const std::optional<Estimated>& estimated) {
+                  const World& world) {
   static const std::size_t kRate = qos::measure_index("mistake_rate_per_hour");
   const std::span<const qos::MeasureInfo> measures = qos::measures();
   row.reserve(row.size() + 3 * estimates.size());
   for (std::size_t m = 0; m < estimates.size(); ++m) {
-    if (measures[m].count) {
-      row.emplace_back(static_cast<std::int64_t>(estimates[m].mean.value_or(0)));
-      continue;
-    }
-    for (const auto& value : {estimates[m].mean, estimates[m].lo, estimates[m].hi})
-      value ? row.emplace_back(*value) : row.emplace_back();
+    measures[m].count
+        ? void(row.emplace_back(static_cast<std::int64_t>(estimates[m].mean.value_or(0))))
+        : add_with_bounds(row, estimates[m]);
   }
   row.emplace_back(evidence_of(world, estimates[kRate]));
-  if (!estimated) return;
-  for (results::Cell& cell : estimated->cells(tallied, estimates))
-    row.push_back(std::move(cell));
 }
 
 // What names a row in the tables beside cells.csv.
@@ -237,21 +243,39 @@ void for_each_row(const Plan& plan, const World& world, const Measured& found, s
       (!found.count.recurring.rows.empty() || !rare::has_one_offs(world.scenario)))
     split.emplace(plan, world, found);
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
-  const std::vector<std::string> columns = columns_of_cells(plan, summary_of(plan).has_one_offs);
+  const std::vector<std::string> columns = columns_of_cells(plan);
   const std::vector<std::size_t> added = added_in(columns);
   std::vector<std::vector<results::Cell>> parameters = parameter_rows(plan, world);
   for (std::size_t r = 0; r < judged.size(); ++r) {
     std::vector<results::Cell> row = std::move(parameters[r]);
     const std::size_t tallied = judged[r].tallied;
     const qos::MeasuredRow measured = measurer.measure(tallied, points, found.rates);
-    add_measures(row, measured.measures, world, tallied, found.rates);
-    if (split) split->add_cells(tallied, measured.measures, row);
+    add_measures(row, measured.measures, world);
+    if (plan.has_groups) {
+      const WorstGroup worst = found.worst.empty() ? WorstGroup{} : found.worst[tallied];
+      row.emplace_back(worst.name);
+      add_with_bounds(row, worst.monthly);
+    }
+    if (plan.base.down_to) {
+      add_with_bounds(row, monthly_of(found.rates ? measurer.measure(tallied, 0, {}).measures
+                                                  : measured.measures));
+      for (results::Cell& cell : found.rates
+                                     ? found.rates->cells(tallied)
+                                     : cells_of_count(*plan.base.down_to, world.counted_because))
+        row.push_back(std::move(cell));
+    }
+    if (split) {
+      split->add_cells(tallied, measured.measures, row);
+    } else if (found.rates) {
+      row.emplace_back(results::tripped_by_text(found.rates->tripped_by(tallied)));
+    }
     put_in_order(row, columns.size(), added);
     use(row, measured.distribution);
   }
 }
 
-// The rows of one world in the tables.
+}  // namespace
+
 results::TablePiece piece_of(const Plan& plan, const World& world, const Measured& measured) {
   const std::vector<sim::JudgedRow> judged = judged_rows(world);
   const std::size_t points = plan.with_detection ? kDetectionPoints : 0;
@@ -268,10 +292,8 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const Measure
           mistakes_of(plan, world.scenario.world.cluster, judged, keys, measured.count.tally)};
 }
 
-}  // namespace
-
 std::vector<std::string> cell_columns(const Plan& plan) {
-  std::vector<std::string> columns = columns_of_cells(plan, summary_of(plan).has_one_offs);
+  std::vector<std::string> columns = columns_of_cells(plan);
   put_in_order(columns, columns.size(), added_in(columns));
   return columns;
 }
@@ -332,16 +354,10 @@ results::FinishedFiles files_of_parts(const Plan& plan, const results::ResultsFo
 results::FinishedFiles files_of_edition(std::uint64_t edition, const Plan& plan,
                                         const results::ResultsFolder& folder,
                                         const std::vector<std::size_t>& missing) {
-  std::vector<std::string> columns = columns_of_cells(
-      plan, edition >= results::kFirstWithOneOffs && summary_of(plan).has_one_offs);
+  std::vector<std::string> columns = columns_of_cells(plan, edition);
   std::erase_if(columns, [&](const std::string& column) { return is_added(column, edition); });
   put_in_order(columns, columns.size(), added_in(columns));
   return files_of_parts(plan, folder, missing, columns);
-}
-
-results::FinishedFiles earlier_files(const Plan& plan, const results::ResultsFolder& folder,
-                                     const std::vector<std::size_t>& missing) {
-  return files_of_edition(results::kFirstWithOneOffs - 1, plan, folder, missing);
 }
 
 std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, const Plan& plan,
@@ -359,19 +375,8 @@ bool lacks_detection(const Plan& plan, const results::ResultsFolder& folder) {
 }
 
 Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
-                                  const World& world, std::size_t w, const Measured& measured) {
-  return folder.write_part(plan.with_detection ? w : kWithoutDetection + w,
-                           pack(piece_of(plan, world, measured)) + count_to_keep(plan, w, measured));
-}
-
-void keep_counts(const Plan& plan, const results::ResultsFolder& folder) {
-  std::string counts;
-  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
-    const auto part = is_worth_keeping(plan, w) ? stored_part(folder, plan, w) : std::nullopt;
-    if (!part) continue;
-    if (auto bytes = folder.read_part(*part)) unpack(std::move(bytes).value(), &counts);
-  }
-  if (!counts.empty()) results::write_cache(folder.path(), results::kCountsCache, folder.plan_sha256() + counts);
+                                  std::size_t w, results::TablePiece rows) {
+  return folder.write_part(plan.with_detection ? w : kWithoutDetection + w, pack(std::move(rows)));
 }
 
 void tabulate(const Plan& plan, const Slice& slice) {

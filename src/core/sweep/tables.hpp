@@ -17,8 +17,7 @@ inline constexpr const char* kTimelineHeader = "time_s,monitored,monitor,label,s
 std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, const Plan& plan,
                                          std::size_t w);
 
-/// Keeps the rows of world `w`. REQUIRES: `world` is number `w`, or was made from it.
-Result<std::monostate> store_part(const results::ResultsFolder& folder, const Plan& plan,
-                                  const World& world, std::size_t w, const Measured& measured);
+/// The rows of one world in the tables.
+results::TablePiece piece_of(const Plan& plan, const World& world, const Measured& measured);
 
 }  // namespace flatline::sweep

@@ -13,6 +13,8 @@
 #include "rare/groups.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "sim/least_memory.hpp"
+#include "sweep/estimated_plan.hpp"
+#include "sweep/groups.hpp"
 #include "sweep/planner.hpp"
 #include "world/link_rules.hpp"
 
@@ -69,20 +71,19 @@ Price forecast_of(const Plan& plan) {
   constexpr std::size_t kMostWorlds = 50, kMostOfPairs = 3;
   const random::KeptLaws kept;
   const std::vector<std::size_t> some =
-      evenly(plan.worlds.size(), plan.base.down_to ? kMostWorlds : 4);
+      evenly(plan.worlds.size(), has_estimate(plan) ? kMostWorlds : 4);
   const double weight = static_cast<double>(plan.worlds.size()) / static_cast<double>(some.size());
   std::vector<World> of_pairs;
   Price out;
   for (const std::size_t w : some) {
-    if (!plan.base.down_to && !plan.worlds[w].coupled) continue;
+    if (plan.worlds[w].estimate_ns == 0 && !plan.worlds[w].coupled) continue;
     World world = plan.world(w);
-    scenario::Scenario& scenario = world.scenario;
-    scenario.down_to = plan.base.down_to;
+    const scenario::Scenario& scenario = world.scenario;
     if (scenario.team)
       out.crashes_ns += weight * std::min(rare::expected_crashes_ns(scenario),
                                           crash_budget_ns(scenario, plan.worlds[w].heartbeats,
                                                           plan.worlds.size()));
-    if (!plan.base.down_to) continue;
+    if (!scenario.down_to) continue;
     if (rare::is_coupled(scenario)) {
       out.estimate_ns += weight * estimate_ns(world);
     } else {
@@ -142,14 +143,22 @@ double estimate_ns(const World& world, rare::Precision precision) {
   for (const std::size_t c : evenly(world.cells.size(), kMostSettings)) {
     if (!detect::is_program(*world.cells[c].judged.info)) settings.push_back(world.cells[c].judged);
   }
-  return rare::planned_ns(
-      world.scenario, settings,
-      scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value(), precision);
+  // The estimate of pairs already grows with their groups. That of a team is repeated for each.
+  const std::size_t groups =
+      obstacle_to_groups(world.scenario).empty() ? unlike_groups(world.scenario).size() : 0;
+  const std::size_t times =
+      std::clamp<std::size_t>(groups, 1, rare::is_coupled(world.scenario) ? SIZE_MAX : 3);
+  return static_cast<double>(times) *
+         rare::planned_ns(
+             world.scenario, settings,
+             scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value(), precision);
 }
 
 Price price_of(const Plan& plan) {
   const auto find = [&] { return forecast_of(plan); };
-  return plan.planner ? plan.planner->price(plan.base.down_to, find) : find();
+  return plan.planner
+             ? plan.planner->price(has_estimate(plan) ? plan.base.down_to : std::nullopt, find)
+             : find();
 }
 
 }  // namespace flatline::sweep

@@ -200,7 +200,7 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
     out.measures[qos::measure_index("never_trusted_nodes")].mean =
         std::round(count_in_fleet(scenario_, nodes));
   }
-  if (estimated) estimated->replace_rates(out.measures, row, *tally_);
+  if (estimated) estimated->replace_rates(out.measures, row, *tally_, scenario_);
   if (!scenario_.node_sample) return out;
   // The interval keeps its relative width: the fleet tells no more than its sample.
   out.measures[kOfCluster] = qos::times(out.measures[kOfCluster], fleet_factor_);

@@ -19,7 +19,6 @@
 #include "flatline/study/months.hpp"
 #include "flatline/study/results_folder.hpp"
 #include "flatline/sweep/rows.hpp"
-#include "report/input/recurring.hpp"
 #include "scenario/node_sample.hpp"
 #include "study/folder_table.hpp"
 
@@ -174,7 +173,7 @@ void add_estimates(const std::string& folder, Side& side) {
   for (SideSetting& setting : side.settings) {
     for (SideRow& row : setting.rows) {
       if (!read->estimated.empty()) row.estimate = without_one_offs(*read).measured(Measure::alarms_of_node);
-      row.is_counted = !row.estimate || !table.estimate.empty();
+      row.is_counted = !row.estimate || table.input.source.rows_file != "cells.csv";
       if (!row.is_counted) row.watched_s = report::kAbsent;
       ++read;
     }

@@ -6,10 +6,10 @@
 #include <set>
 #include <utility>
 
+#include "flatline/report/conclusion.hpp"
 #include "flatline/report/printed_curves.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
-#include "report/choice/robustness.hpp"
 #include "study/folder_table.hpp"
 
 namespace flatline::study {
@@ -61,9 +61,7 @@ std::vector<SideFile> curve_files(const PaperPoints& all, const FigureRequest& r
   std::vector<SideFile> out;
   for (std::size_t folder = 0; folder < request.folders.size(); ++folder) {
     report::Conclusion conclusion = conclusion_among(all, request, folder);
-    report::Robustness measured;
-    measured.lines = all.lines[folder];
-    conclusion.robustness = std::make_shared<const report::Robustness>(std::move(measured));
+    conclusion.lines = all.lines[folder];
     std::optional<report::Grid> of_state;
     if (!request.state.empty() && request.state != conclusion.grid.state) {
       report::Asked unjudged;
@@ -73,7 +71,7 @@ std::vector<SideFile> curve_files(const PaperPoints& all, const FigureRequest& r
     }
     report::Grid& grid = of_state ? *of_state : conclusion.grid;
     if (!report::has_lines(grid) &&
-        std::ranges::none_of(robustness_of(conclusion).lines, &report::DialLine::is_measured))
+        std::ranges::none_of(conclusion.lines, &report::DialLine::is_measured))
       continue;
     rename_parts(grid, request);
     for (const report::PrintedCurves& figure :

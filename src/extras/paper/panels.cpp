@@ -13,6 +13,7 @@
 #include "flatline/report/rates.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/study/failure.hpp"
+#include "report/grid/dial_lines.hpp"
 
 namespace flatline::study {
 namespace {

@@ -13,6 +13,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/recordings/replay.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/report/rows.hpp"
 #include "flatline/results/sha256.hpp"
 #include "flatline/sim/last_heartbeat.hpp"
@@ -22,9 +23,8 @@
 #include "flatline/study/load.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/results_folder.hpp"
-#include "report/input/facts.hpp"
+#include "report/grid/dial_lines.hpp"
 #include "report/input/judged_row.hpp"
-#include "report/input/recurring.hpp"
 #include "results/file_list.hpp"
 #include "study/folder_table.hpp"
 
@@ -283,8 +283,8 @@ class PointReader {
       out_.remarks.push_back(folder.path +
                              ": some settings had no false alarm, so their curves end early. A "
                              "sweep with --down-to 1/year gives longer curves");
-    if (!is_replay && !folder.manifest.down_to && out_.points.size() > first + 1 &&
-        !std::filesystem::exists(folder.path + "/report.html"))
+    if (!is_replay && was_swept(folder.manifest) && !folder.manifest.down_to &&
+        out_.points.size() > first + 1 && !std::filesystem::exists(folder.path + "/report.html"))
       out_.remarks.push_back(folder.path +
                              ": straight lines join the settings. flatline report measures the "
                              "curves between them, if they share a simulation");

@@ -146,8 +146,8 @@ Cells row_of(const Advice& advice, const Candidate& one) {
     out.emplace_back("targets", std::string(name_of(one.standing)));
   }
   out.emplace_back("survives_s", cell_of(one.survives_s));
-  if (advice.robustness && !advice.robustness->conditions.empty())
-    out.emplace_back("worst_case_for", advice.robustness->conditions);
+  if (!advice.conditions.value_or("").empty())
+    out.emplace_back("worst_case_for", *advice.conditions);
   for (const systems::Machines kind : systems::kAllMachines) {
     if (advice.basis != Basis::assumed) break;
     out.emplace_back(
@@ -377,7 +377,9 @@ std::string json_of(const Advice& advice, const std::vector<std::string>& senten
   out["detection_time_s"] = {{"mean", portable_number(one.detection_mean.mean)},
                              {"p99", portable_number(one.detection_p99.mean)}};
   add_rates(advice, one, out);
-  if (advice.robustness) out.update(Json::parse(report::robustness_json(*advice.robustness)));
+  if (advice.conditions)
+    out.update(
+        Json::parse(report::robustness_json(advice.headroom, advice.groups, advice.incident)));
   out["silences"] = {
       {"survived", Json::array()},
       {"next", advice.survival.next ? Json(advice.survival.next->name) : Json(nullptr)}};

@@ -102,13 +102,14 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (!one.always_suspects || one.monthly.mean)
     say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
   if (is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one), Need::little);
-  if (const auto& found = advice_.robustness) {
-    say(out_.lead, report::group_sentence(*found, one.monthly.mean.value_or(0), "false alarm",
-                                          is_asked_per_hour(advice_)));
-    if (advice_.standing == Standing::met) say(out_.lead, report::failing_group(*found));
-    say(out_.lead, report::headroom_sentence(*found, advice_.candidates.size() > 1));
-    say(out_.lead, report::incident_sentence(*found), Need::much);
-  }
+  if (advice_.standing == Standing::met)
+    say(out_.lead, report::slow_group_sentence(advice_.groups));
+  if (advice_.headroom)
+    say(out_.lead, report::headroom_sentence(*advice_.headroom, advice_.candidates.size() > 1));
+  if (advice_.is_fragile)
+    say(out_.lead, "This choice is fragile. To allow for worse faults, add --headroom " +
+                       format_number(report::kUsualHeadroom) + ".");
+  say(out_.lead, report::incident_sentence(advice_.incident), Need::much);
   const std::string needed = assumed_need(one);
   const bool is_by_estimate =
       needed.empty() && std::ranges::all_of(advice_.targets, &scenario::Target::is_rate);

@@ -7,8 +7,8 @@
 #include <algorithm>
 
 #include "flatline/rare/estimate.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "flatline/tune/advice_words.hpp"
-#include "report/choice/robustness.hpp"
 #include "report/text/traffic_words.hpp"
 #include "sweep/axes.hpp"
 #include "tune/output/views.hpp"
@@ -74,7 +74,7 @@ void show_states_of_targets(const TuneRequest& request, TrialOptions& options) {
 
 void add_condition_remarks(const TuneRequest& request, const TrialOptions& options,
                            const Selection& searched, Advice& advice) {
-  const std::string& conditions = advice.robustness->conditions;
+  const std::string& conditions = *advice.conditions;
   if (conditions.empty()) return;
   advice.reasons.push_back("All figures are the worst case for " + conditions + ".");
   if (!request.losses || !options.grid || searched.all.empty()) return;

@@ -42,8 +42,9 @@ void plan_with_estimate(TuneRequest& request) {
   if (request.system || request.plans.size() != 1) return;
   const std::string down_to =
       request.base().down_to.value_or(depth_for(question_of(request).monthly));
-  if (auto plan = sweep::with_estimate(request.plans.front(), down_to))
-    request.plans.front() = *std::move(plan);
+  sweep::Plan plan = sweep::with_estimate(request.plans.front(), down_to);
+  plan.estimates_by_itself = false;
+  if (plan.not_estimable.empty()) request.plans.front() = shortened(std::move(plan));
 }
 
 }  // namespace

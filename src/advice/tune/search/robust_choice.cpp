@@ -97,15 +97,16 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
   return choice.headroom;
 }
 
-report::Robustness robustness_for(const TuneRequest& request, const TrialOptions& options,
-                                  const Shown& chosen, const Selection& searched,
-                                  Standing standing) {
-  report::Robustness out = searched.robustness ? *searched.robustness : report::Robustness{};
+void add_robustness(const TuneRequest& request, const TrialOptions& options, const Shown& chosen,
+                    const Selection& searched, Advice& out) {
+  const Standing standing = out.standing;
+  std::tie(out.headroom, out.groups, out.incident) =
+      std::tie(searched.headroom, searched.groups, searched.incident);
   if (request.base().headroom && !out.headroom)
     out.headroom = {*request.base().headroom, why_no_headroom(request, standing)};
   out.conditions = conditions_of(request.plans.front());
   // The user's count has changed the faults, and the hosts of a recording are no conditions.
-  if (request.seen || request.evidence() || request.base().team) return out;
+  if (request.seen || request.evidence() || request.base().team) return;
   const Figures& figures = chosen.figures;
   const Judging judging = judging_for(request.base(), question_of(request));
   const Effort effort = effort_of(request);
@@ -120,7 +121,6 @@ report::Robustness robustness_for(const TuneRequest& request, const TrialOptions
       is_estimated(request) && std::ranges::any_of(judging.targets, &scenario::Target::is_rate))
     out.is_fragile = is_fragile(worlds, judging, effort);
   if (effort.stop != nullptr && *effort.stop) fail(kInterrupted, "interrupted; nothing was saved");
-  return out;
 }
 
 }  // namespace flatline::study

@@ -17,8 +17,7 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
 std::string why_no_headroom(const TuneRequest& request, Standing standing);
 
 /// Completes what the search knows of its choice. `searched` may be empty. Throws Failure.
-report::Robustness robustness_for(const TuneRequest& request, const TrialOptions& options,
-                                  const Shown& chosen, const Selection& searched,
-                                  Standing standing);
+void add_robustness(const TuneRequest& request, const TrialOptions& options, const Shown& chosen,
+                    const Selection& searched, Advice& out);
 
 }  // namespace flatline::study

@@ -108,7 +108,9 @@ class ScenarioSearch {
     out.is_counted = swept.grid == counted;
     out.headline = decision->headline;
     out.cautions = decision->cautions;
-    out.robustness = decision->robustness;
+    out.headroom = decision->headroom;
+    out.groups = decision->groups;
+    out.incident = decision->incident;
     if (!is_estimated(request_)) return out;
     out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
     const bool has_headroom = request_.base().headroom && decision->standing == Standing::met;
@@ -246,13 +248,13 @@ class ScenarioSearch {
     }
     // Then people ask how slow a setting would have to be.
     if (!best) narrower.extend(chosen->line);
-    report::Robustness found;
+    std::optional<report::Headroom> headroom;
     if (best && request_.base().headroom && !request_.targets.empty() && !request_.seen &&
         is_estimated(request_))
-      found.headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
+      headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
     const Place place = request_.in_detail ? narrower.add_slider_values(*chosen) : *chosen;
     Selection out = around(narrower, place);
-    if (found.headroom) out.robustness = std::make_shared<const report::Robustness>(found);
+    out.headroom = headroom;
     return out;
   }
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "report/choice/robustness.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "tune/settings/trial_setting.hpp"
 #include "tune/trials/trial.hpp"
 
@@ -29,8 +29,9 @@ struct Selection {
   std::string cautions;           ///< What that sweep says of one-off faults and useless settings.
   bool rests_on_tie = false;      ///< With any jitter, the chosen one would miss a target.
   std::optional<Shown> unlisted;  ///< A better setting, whose value is not listed.
-  /// Null unless a conclusion or headroom has chosen.
-  std::shared_ptr<const report::Robustness> robustness;
+  std::optional<report::Headroom> headroom;
+  std::vector<report::GroupRate> groups;  ///< Only if a conclusion has chosen, like the incident.
+  std::optional<report::Incident> incident;
 };
 
 /// The longest detection time that can matter.

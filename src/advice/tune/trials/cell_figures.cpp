@@ -12,7 +12,6 @@
 #include "flatline/base/words.hpp"
 #include "flatline/report/rows.hpp"
 #include "flatline/study/failure.hpp"
-#include "report/input/recurring.hpp"
 #include "results/consequence.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/measure.hpp"
@@ -105,8 +104,7 @@ results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
   return *std::move(cells);
 }
 
-std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options,
-                                const report::Facts* facts) {
+std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options) {
   report::Rows table = value_or_fail(report::read_rows(cells), kFailed);
   for (report::Row& row : table.rows) row = report::without_one_offs(std::move(row));
   Judging judging;
@@ -119,7 +117,6 @@ std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions&
   std::vector<Figures> out;
   for (std::size_t first = 0, last = 0; first < rows.size(); first = last) {
     while (last < rows.size() && rows[last].cell == rows[first].cell) ++last;
-    if (facts != nullptr) take_late_alarms(*facts, std::span(rows).subspan(first, last - first));
     out.push_back(CellRows(std::span(rows).subspan(first, last - first)).figures(options, judging));
   }
   return out;

@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "flatline/report/grid.hpp"
 #include "flatline/results/table.hpp"
-#include "report/input/facts.hpp"
 #include "sweep/estimated.hpp"
 #include "tune/trials/trial.hpp"
 
@@ -16,8 +16,7 @@ results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
 
 /// The figures of each cell of such a table. Throws Failure(kInvalid) if no cell has the state that
 /// a target names. With `facts`, ties count as in the conclusion that they come from.
-std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options,
-                                const report::Facts* facts = nullptr);
+std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options);
 
 /// The counted figures of each cell of each group of worlds. The worlds of a group are hosts of one
 /// network: they have the same cells, and their runs add up. Throws Failure.

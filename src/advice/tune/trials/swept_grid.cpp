@@ -47,7 +47,7 @@ std::shared_ptr<SweptGrid> counted_grid(const TuneRequest& request, const sweep:
   const bool is_scenario =
       !request.system && !request.seen && request.plans.size() == 1 && request.origin.files.empty();
   // The estimate shortens a run whose count would take minutes.
-  if (!is_scenario || !has_grid(given) || given.base.down_to || sweep::refusal_of(given) ||
+  if (!is_scenario || !has_grid(given) || given.base.down_to ||
       given.base.duration != request.base().duration)
     return nullptr;
   return std::make_shared<SweptGrid>(given, options, false);
@@ -121,24 +121,24 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   const bool has_new_times =
       take_times(further_times(plan_, table_, judging, effort_of(request)), table_);
   const report::Conclusion conclusion = conclude(plan_, batches, judging, effort_of(request));
-  if (has_new_times || !conclusion.input.facts->late_rows.empty())
-    figures_ = figures_in(table_, options_, conclusion.input.facts.get());
+  if (has_new_times) figures_ = figures_in(table_, options_);
   const std::optional<report::GridPoint>& best = conclusion.choice.best;
   if (!best) return Decision{{}, Standing::missed, report::verdict_sentences(conclusion)};
   const auto place = place_of_cell.find(static_cast<std::size_t>(best->cell));
   if (place == place_of_cell.end()) return std::nullopt;
-  const bool would_estimate =
-      has_few_alarms(conclusion.grid, table_) && plan_of_own_estimate(plan_, judging);
+  const bool would_estimate = !plan_.base.down_to;
   std::vector cautions{report::outlasting_sentences(conclusion),
                        report::never_trusted_sentence(conclusion),
                        report::two_holders_sentence(conclusion)};
   std::erase(cautions, "");
   return Decision{place->second,
-                  best->apart.standing,
+                  best->verdict.standing,
                   fmt::format("{}", fmt::join(cautions, " ")),
-                  would_estimate || best->apart.standing == Standing::undecided ||
+                  would_estimate || best->verdict.standing == Standing::undecided ||
                       report::is_quietest_unknown(conclusion),
-                  conclusion.robustness,
+                  conclusion.headroom,
+                  conclusion.groups,
+                  conclusion.incident,
                   report::opening_sentences(conclusion)};
 }
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "flatline/report/conclusion.hpp"
 #include "flatline/results/table.hpp"
-#include "report/choice/robustness.hpp"
 #include "sweep/estimated.hpp"
 #include "tune/settings/space.hpp"
 #include "tune/trials/trial.hpp"
@@ -46,7 +46,9 @@ class SweptGrid {
     Standing standing = Standing::undecided;  ///< Without one-off faults.
     std::string cautions;  ///< On one-off faults and useless settings. May be empty.
     bool is_open = false;  ///< Rarer false alarms could change the choice or its verdict.
-    std::shared_ptr<const report::Robustness> robustness = {};
+    std::optional<report::Headroom> headroom = {};
+    std::vector<report::GroupRate> groups = {};
+    std::optional<report::Incident> incident = {};
     std::string headline = {};
   };
   /// The choice of a sweep for the targets of the question. Nothing if the space has more than the

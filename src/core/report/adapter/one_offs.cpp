@@ -9,7 +9,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
-#include "report/input/recurring.hpp"
+#include "flatline/report/rows.hpp"
 
 namespace flatline::report {
 namespace {
@@ -29,14 +29,12 @@ void lower_rates(Row& row, double left_out) {
   row.measures[static_cast<std::size_t>(Measure::mistakes)].mean = all - left_out;
 }
 
-// Lowers the row's upper bounds to `hourly`. Returns false, and changes nothing, unless `hourly` is
-// lower.
-bool lower_bounds(Row& row, double hourly) {
+// Lowers the row's upper bounds to `hourly`, if that is lower.
+void lower_bounds(Row& row, double hourly) {
   const double share = hourly / row.of(Measure::mistake_rate).hi;
-  if (!(share > 0 && share < 1)) return false;
+  if (!(share > 0 && share < 1)) return;
   for (const Measure measure : kRateMeasures)
     row.measures[static_cast<std::size_t>(measure)].hi *= share;
-  return true;
 }
 
 // During a long fault, many false alarms have other sources. Only its start counts then.
@@ -99,16 +97,16 @@ double OneOffAlarms::bound_without(const Row& row) const {
 }
 
 Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes) const {
-  if (row.is_estimated() || row.recurring) {
+  if (!row.estimated.empty() || row.recurring) {
     row = without_one_offs(std::move(row));
-    Tripped listed{row.tripping_faults, row.is_tripped_by_restarts, row.recurring != nullptr};
-    if (listed.is_by_restarts) listed.by.emplace_back(kRestarts);
+    Tripped listed{row.tripping_faults};
+    if (row.is_tripped_by_restarts) listed.by.emplace_back(kRestarts);
     return listed;
   }
   Tripped out;
   if (source_->one_offs.empty()) return out;
   if (!(row.mistakes() > 0)) {
-    out.is_changed = lower_bounds(row, bound_without(row));
+    lower_bounds(row, bound_without(row));
     return out;
   }
   const auto found = listed_.find({row.cell, row.state});
@@ -149,8 +147,8 @@ Tripped OneOffAlarms::take_out(Row& row, const std::vector<std::string>& causes)
     left_out += of_these;
   }
   out.is_mixed = out.is_unknown && row.mistakes() < kNotable * source_->nodes * runs;
-  out.is_changed = left_out > 0;
-  if (!out.is_changed) return out;
+  if (!(left_out > 0)) return out;
+  row.tripping_faults = out.by;
   const double bound = left_out < row.mistakes() ? kAbsent : bound_without(row);
   lower_rates(row, left_out);
   lower_bounds(row, bound);

@@ -18,8 +18,6 @@ inline constexpr const char* kRestarts = "restarts";
 /// What one-off faults did to a row.
 struct Tripped {
   std::vector<std::string> by;  ///< The faults that made false alarms.
-  bool is_by_restarts = false;  ///< The last of them is the return of crashed nodes.
-  bool is_changed = false;      ///< The row's rates or their bounds are lower.
   bool is_unknown = false;      ///< Some of the remaining alarms may come from such faults.
   bool is_mixed = false;        ///< Many may.
 };

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "report/input/facts.hpp"
+#include "flatline/report/grid.hpp"
 
 namespace flatline::report {
 

@@ -1,10 +1,10 @@
 // The faults, nodes and texts of a stored scenario.
 #include <algorithm>
 
+#include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
 #include "qos/fault_kinds.hpp"
 #include "report/adapter/json_members.hpp"
-#include "report/input/facts.hpp"
 
 namespace flatline::report {
 

@@ -102,11 +102,11 @@ std::vector<GridPoint> episode_settings(const Conclusion& conclusion) {
   if (!conclusion.choice.best) return {};
   const GridPoint& best = grid.points[conclusion.choice.best->index];
   if (!(best.time.mean > 0) || std::isinf(best.time.mean)) return {};
-  const std::optional<Pulling>& pull = facts_about(grid).pull;
+  const std::optional<Pulling>& pull = grid.facts.pull;
   const auto shares_world = [&](const GridPoint& point) {
     for (std::size_t p = 0; p < grid.values.size(); ++p) {
       // The waits of pings over one connection share a world.
-      if (facts_about(grid).disconnects() && pull && p == pull->wait.axis) continue;
+      if (grid.facts.disconnects() && pull && p == pull->wait.axis) continue;
       if (grid.table.parameters[p].label.empty() && grid.id_of(point, p) != grid.id_of(best, p))
         return false;
     }

@@ -11,7 +11,6 @@
 #include "flatline/base/time.hpp"
 #include "flatline/report/grid.hpp"
 #include "report/drawing/svg.hpp"
-#include "report/input/facts.hpp"
 #include "report/story/story_view.hpp"
 
 namespace flatline::report {

@@ -11,6 +11,7 @@
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/label_placer.hpp"
 #include "report/drawing/thinning.hpp"
+#include "report/grid/dial_lines.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"
 
@@ -319,9 +320,9 @@ class PanelPainter {
   }
 
   [[nodiscard]] std::vector<const GridPoint*> worse_points(const ShownLine& line) const {
-    if (curves_.robustness == nullptr || !holds(line.points, panel_.choice)) return {};
+    if (curves_.with_worse_line == nullptr || !holds(line.points, panel_.choice)) return {};
     std::vector<const GridPoint*> worse;
-    for (const GridPoint& point : curves_.robustness->worse_line) {
+    for (const GridPoint& point : curves_.with_worse_line->worse_line) {
       if (point.condition == panel_.condition && curves_.is_drawn(point)) worse.push_back(&point);
     }
     return worse;

@@ -10,6 +10,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/grid/dial_lines.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
@@ -121,7 +122,7 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
   colour_lines(curves.panels);
   for (ShownPanel& panel : curves.panels) {
     for (ShownLine& line : panel.lines) {
-      const DialLine* whole = measured_line(robustness_of(conclusion).lines, *line.points.front());
+      const DialLine* whole = measured_line(conclusion.lines, *line.points.front());
       if (whole == nullptr || &grid != &conclusion.grid ||
           whole->listed().size() != line.points.size())
         continue;
@@ -175,8 +176,7 @@ std::vector<const GridPoint*> points_of_curves(const Curves& curves) {
 void set_ranges(Curves& curves) {
   const Grid& grid = *curves.grid;
   if (!grid.points.empty())
-    curves.reach =
-        facts_about(grid).rarest * (grid.is_of_cluster ? grid.points.front().watched : 1);
+    curves.reach = grid.facts.rarest * (grid.is_of_cluster ? grid.points.front().watched : 1);
   const std::vector<const GridPoint*> points = shown_points(curves);
   curves.draws_always_suspecting = std::ranges::all_of(points, &GridPoint::always_suspects);
   double time_lo = curves.within, rate_lo = curves.most, rate_hi = curves.most, bound = kAbsent;
@@ -278,8 +278,8 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t mos
     out.most = kOnceAMonth;
     out.wanted = "quiet enough";
   }
-  if (&grid == &conclusion.grid && robustness_of(conclusion).worse_line.size() > 1)
-    out.robustness = conclusion.robustness.get();
+  if (&grid == &conclusion.grid && conclusion.worse_line.size() > 1)
+    out.with_worse_line = &conclusion;
   add_panels(out, evenly(grid.conditions.size(), most_conditions), most_panels, conclusion);
   set_ranges(out);
   return out;
@@ -293,7 +293,7 @@ Curves with_only(const Curves& whole, ShownPanel panel) {
   out.most = whole.most;
   out.wanted = whole.wanted;
   out.is_asked = whole.is_asked;
-  out.robustness = out.panels.front().has_fronts ? nullptr : whole.robustness;
+  out.with_worse_line = out.panels.front().has_fronts ? nullptr : whole.with_worse_line;
   set_ranges(out);
   return out;
 }
@@ -354,8 +354,8 @@ std::string curves_caption(const Curves& curves) {
   if (!points_of_curves(curves).empty()) out += " Thick lines are measured between the marks too.";
   const bool has_fronts = std::ranges::any_of(curves.panels, &ShownPanel::has_fronts);
   if (!has_fronts && std::ranges::any_of(curves.panels, &ShownPanel::choice))
-    out += facts_about(grid).is_run ? " The ring marks the setting that the answer describes."
-                                    : " The ring marks the choice.";
+    out += grid.facts.is_run ? " The ring marks the setting that the answer describes."
+                             : " The ring marks the choice.";
   if (curves.is_asked) out += " The shaded corner holds the targets.";
   if (curves.reach > 0) {
     out +=
@@ -373,10 +373,10 @@ std::string curves_caption(const Curves& curves) {
            (counted == 0 ? "not counted."
                          : "but only counted for " + plural(counted, "setting") + ".");
   }
-  if (curves.robustness != nullptr) {
-    const Headroom& headroom = *curves.robustness->headroom;
+  if (curves.with_worse_line != nullptr) {
+    const Headroom& headroom = *curves.with_worse_line->headroom;
     out += std::string(" The faint line has the rates of the ") +
-           (facts_about(grid).is_run ? "ring" : "choice") + "'s line if " +
+           (grid.facts.is_run ? "ring" : "choice") + "'s line if " +
            format_worse_faults(headroom, headroom.asked) +
            (headroom.has_groups && !grid.is_of_cluster ? ", in the hardest group" : "") +
            (headroom.has_round_trips ? ", at the hardest round trip that was tried." : ".");

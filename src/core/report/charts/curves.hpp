@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "report/choice/robustness.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "report/drawing/scale.hpp"
 #include "report/drawing/scene.hpp"
 
@@ -43,9 +43,9 @@ struct Curves {
   std::size_t hidden_panels = 0;
   /// The limits of the shaded corner, in seconds and in false alarms per second. NaN: no limit.
   double within = kAbsent, most = kAbsent;
-  std::string wanted;                      ///< The label of the corner.
-  bool is_asked = false;                   ///< The corner shows the user's targets.
-  const Robustness* robustness = nullptr;  ///< Set if it has a line for a worse world.
+  std::string wanted;                           ///< The label of the corner.
+  bool is_asked = false;                        ///< The corner shows the user's targets.
+  const Conclusion* with_worse_line = nullptr;  ///< Set if it has a line for a worse world.
   bool has_bands = true;
   bool has_probes = false;  ///< Pointing at a line tells its figures.
   Palette palette = Palette::lines;

@@ -57,7 +57,7 @@ void follow_curves(const Conclusion& c, const Candidates& own, ShownLine& front)
   std::set<std::int64_t> cells;
   for (const GridPoint* point : own) cells.insert(point->cell);
   std::vector<std::pair<const DialLine*, const DialPoint*>> all;
-  for (const DialLine& line : robustness_of(c).lines) {
+  for (const DialLine& line : c.lines) {
     const GridPoint& first = line.points.front().at;
     if (!cells.contains(first.cell)) continue;
     if (!line.is_measured() && measured_rate(first) > std::fmax(c.grid.down_to, 0)) return;
@@ -168,7 +168,7 @@ FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
 
 std::vector<FrontChart> front_charts_of(const Conclusion& c, const Curves& whole) {
   std::vector<FrontChart> out;
-  if (whole.panels.size() < 2 || facts_about(c.grid).is_run) return out;
+  if (whole.panels.size() < 2 || c.grid.facts.is_run) return out;
   if (const std::vector<Contender> contenders = contenders_of(c); contenders.size() > 1)
     out.push_back(contender_fronts(c, whole, contenders));
   if (!c.by_condition.empty()) out.push_back(condition_fronts(c, whole));

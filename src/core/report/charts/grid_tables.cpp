@@ -7,9 +7,9 @@
 #include <map>
 
 #include "flatline/base/evenly.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
-#include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
@@ -128,7 +128,7 @@ const GridPoint* fastest_keeping(const Conclusion& c, std::span<const ShownLine>
     for (const GridPoint* point : line.points) {
       if ((surely ? surely_keeps(*point, most) : seems_to_keep(*point, most)) &&
           is_usable(*point) && std::isfinite(point->time.mean) &&
-          !(needs_headroom && robustness_of(c).lacks_headroom(point->cell)))
+          !(needs_headroom && c.lacks_headroom(point->cell)))
         all.push_back(point);
     }
   }

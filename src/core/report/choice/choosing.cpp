@@ -13,7 +13,6 @@
 #include "flatline/report/rates.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"
-#include "results/outside_kind.hpp"
 
 namespace flatline::report {
 namespace {
@@ -21,7 +20,6 @@ namespace {
 // Another seed can move times and rates by these factors, so smaller differences decide nothing. A
 // fixed timeout is easier to run than other detectors, and so wins if it is nearly as fast.
 constexpr double kSameTime = 1.03, kNearlyAsFast = 1.1, kSameMessages = 1.1, kSameRate = 1.5;
-constexpr double kClearlyFewer = 0.75;  // as a share of the best setting's messages
 constexpr std::size_t kNeighbours = 3;  // on each side of the best setting
 
 double time_or_never(const GridPoint& point) {
@@ -68,19 +66,24 @@ Eligible eligible_without_targets(const Grid& grid, const Candidates& all) {
 }
 
 Eligible eligible_with_targets(const Candidates& all) {
-  Standing apart = Standing::missed;
-  for (const GridPoint* point : all) apart = std::min(apart, point->apart.standing);
-  const Candidates best =
-      filtered(all, [&](const GridPoint& p) { return p.apart.standing == apart; });
-  if (apart == Standing::met) return {Ground::met, best};
-  const Ground ground = apart == Standing::undecided         ? Ground::open
-                        : apart == Standing::beyond_evidence ? Ground::unproven
-                                                             : Ground::nearest;
+  const auto standings = [](const GridPoint& p) {
+    return std::pair(p.verdict.standing, p.verdict.recurring);
+  };
+  auto least = std::pair(Standing::missed, Standing::missed);
+  for (const GridPoint* point : all) least = std::min(least, standings(*point));
+  const Candidates best = filtered(all, [&](const GridPoint& p) { return standings(p) == least; });
+  const Standing standing = least.first, recurring = least.second;
+  if (recurring == Standing::met && (standing == Standing::met || standing == Standing::missed))
+    return {standing == Standing::met ? Ground::met : Ground::tripped, best};
+  const Ground ground = standing == Standing::undecided         ? Ground::open
+                        : standing == Standing::beyond_evidence ? Ground::unproven
+                                                                : Ground::nearest;
   const Candidates likely = filtered(best, [&](const GridPoint& p) {
-    return apart != Standing::missed && p.seems_quiet && (p.is_fast_enough || !p.time.has_mean());
+    return recurring != Standing::missed && p.seems_quiet &&
+           (p.is_fast_enough || !p.time.has_mean());
   });
   if (!likely.empty()) return {ground, likely};
-  return {ground, near_least(best, kSameTime, [](const GridPoint& p) { return p.apart.excess; })};
+  return {ground, near_least(best, kSameTime, [](const GridPoint& p) { return p.verdict.excess; })};
 }
 
 Eligible eligible_of(const Grid& grid, const Asked& asked, const Candidates& all) {
@@ -93,7 +96,7 @@ bool is_fixed_timeout(const Grid& grid, const GridPoint& point) {
 
 // Orders settings whose figures are all equal, without regard to labels or places in the file.
 auto identity_of(const Grid& grid, const GridPoint& point) {
-  const std::vector<ColumnFacts>& columns = facts_about(grid).columns;
+  const std::vector<ColumnFacts>& columns = grid.facts.columns;
   std::vector<std::tuple<std::string, double, std::string>> values;
   for (std::size_t p = 0; p < columns.size(); ++p) {
     const GridValue& value = grid.value_of(point, p);
@@ -130,10 +133,6 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
   return out;
 }
 
-bool wins_any_figure(const GridPoint& a, const GridPoint& b) {
-  return is_faster(a, b) || is_quieter(a, b) || is_cheaper(a, b);
-}
-
 // The fastest candidate, if its time differs visibly from the best setting's.
 std::optional<GridPoint> faster_than(const GridPoint& best, const Candidates& all) {
   constexpr double kNoticeable = 1.003;
@@ -141,14 +140,6 @@ std::optional<GridPoint> faster_than(const GridPoint& best, const Candidates& al
   const bool differs =
       time_cell(fastest) != time_cell(best) || kNoticeable * fastest.time.mean < best.time.mean;
   return is_sooner(fastest, best) && differs ? std::optional(fastest) : std::nullopt;
-}
-
-std::optional<GridPoint> runner_up_of(const Grid& grid, const Asked& asked, const Candidates& all,
-                                      const GridPoint& best) {
-  const Candidates others =
-      filtered(all, [&](const GridPoint& p) { return wins_any_figure(p, best); });
-  if (others.empty()) return std::nullopt;
-  return *fastest_of(grid, eligible_of(grid, asked, others).settings);
 }
 
 void add_best_for_each_limit(const Grid& grid, const Asked& asked, const Candidates& all,
@@ -159,19 +150,6 @@ void add_best_for_each_limit(const Grid& grid, const Asked& asked, const Candida
   Candidates quiet = filtered(all, [](const GridPoint& p) { return p.is_surely_quiet; });
   if (quiet.empty()) quiet = filtered(all, [](const GridPoint& p) { return p.seems_quiet; });
   if (!quiet.empty()) choice.quiet_enough = *fastest_of(grid, quiet);
-}
-
-std::vector<GridPoint> best_of_programs(const Grid& grid, const Asked& asked,
-                                        const Candidates& all) {
-  std::vector<GridPoint> out;
-  for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
-    if (!results::is_outside_kind(grid.detectors[d].kind)) continue;
-    const Candidates own = filtered(all, [&](const GridPoint& p) { return p.detector == d; });
-    if (!own.empty())
-      out.push_back(*fastest_of(grid, finalists_of(grid, preference_of(grid, asked),
-                                                   eligible_of(grid, asked, own).settings)));
-  }
-  return out;
 }
 
 // The longest silence that a setting surely survives.
@@ -200,7 +178,7 @@ const GridPoint* beyond_record(const Grid& grid, const Asked& asked, const Candi
     return in_time.empty() ? nullptr : fastest_of(grid, near_least(in_time, kSameTime, speed));
   }
   const Candidates patient = most_patient(grid, all);
-  if (patient.empty() || std::isnan(facts_about(grid).longest_silence_s)) return nullptr;
+  if (patient.empty() || std::isnan(grid.facts.longest_silence_s)) return nullptr;
   return pick(grid, Preference::quiet,
               near_least(patient, 1, [&](const GridPoint& p) { return wait_of(grid, p); }));
 }
@@ -236,9 +214,9 @@ const GridPoint* fastest_of(const Grid& grid, const Candidates& candidates) {
   });
 }
 
-Preference preference_of(const Grid& grid, const Asked& asked) {
-  const bool has_only_time = !asked.limits.empty() && std::isnan(rate_limit(grid, asked));
-  return asked.prefer.value_or(has_only_time ? Preference::quiet : Preference::fast);
+Preference preference_of(const Asked& asked) {
+  const bool has_time = !std::ranges::all_of(asked.limits, &Limit::is_rate);
+  return asked.prefer.value_or(has_time ? Preference::quiet : Preference::fast);
 }
 
 Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& all) {
@@ -305,12 +283,12 @@ double quiet_limit(const Grid& grid, const Asked& asked) {
 }
 
 bool fails_on_record(const Grid& grid, const GridPoint& point) {
-  const double silence_s = facts_about(grid).longest_silence_s;
+  const double silence_s = grid.facts.longest_silence_s;
   return silence_s > 0 && wait_of(grid, point) <= silence_s;
 }
 
 bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice) {
-  return facts_about(grid).rarest > 0 && choice.settings > 1 && !facts_about(grid).is_run &&
+  return grid.facts.rarest > 0 && choice.settings > 1 && !grid.facts.is_run &&
          (choice.ground == Ground::unproven || (asked.limits.empty() && !is_proved(choice)));
 }
 
@@ -332,20 +310,16 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
   if (out.meeting == 0 && !std::ranges::all_of(usable, is_blind)) std::erase_if(usable, is_blind);
   const Eligible eligible = eligible_of(grid, asked, usable);
-  const auto best_of = [&](auto wanted) -> std::optional<GridPoint> {
-    const Candidates some = filtered(eligible.settings, wanted);
-    if (some.empty()) return std::nullopt;
-    return *fastest_of(grid, finalists_of(grid, preference_of(grid, asked), some));
-  };
   out.ground = eligible.ground;
-  const Candidates finalists = finalists_of(grid, preference_of(grid, asked), eligible.settings);
+  const Candidates finalists = finalists_of(grid, preference_of(asked), eligible.settings);
   const GridPoint* const fastest = fastest_of(grid, finalists);
-  GridPoint best =
-      is_proved(out) ? *pick(grid, preference_of(grid, asked), eligible.settings) : *fastest;
+  GridPoint best = is_proved(out) || out.ground == Ground::tripped
+                       ? *pick(grid, preference_of(asked), eligible.settings)
+                       : *fastest;
   out.is_simpler = best.cell != fastest->cell;
   if (is_beyond_record(grid, asked, out)) {
     const Candidates& among = asked.limits.empty() ? usable : filtered(usable, [](const auto& p) {
-      return p.apart.standing != Standing::missed;
+      return p.verdict.standing != Standing::missed;
     });
     if (const GridPoint* patient = beyond_record(grid, asked, among)) best = *patient;
   }
@@ -354,20 +328,8 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   }
   out.best = best;
   out.faster = faster_than(best, finalists);
-  out.cheaper =
-      best_of([&](const GridPoint& p) { return p.messages < kClearlyFewer * best.messages; });
-  out.second = best_of([&](const GridPoint& p) { return wins_any_figure(p, best); });
-  if (!out.second) out.runner_up = runner_up_of(grid, asked, usable, best);
-  if (!out.second && !out.runner_up)
-    out.second = best_of([&](const GridPoint& p) { return p.index != best.index; });
-  for (std::size_t d = 0; d < grid.detectors.size(); ++d) {
-    const auto rival =
-        best_of([&](const GridPoint& p) { return p.detector == d && d != best.detector; });
-    if (rival) out.rivals.push_back(*rival);
-  }
   if (eligible.ground == Ground::nearest) add_best_for_each_limit(grid, asked, usable, out);
   out.trade_offs = trade_offs_around(grid, best, usable);
-  out.programs = best_of_programs(grid, asked, usable);
   const Candidates survivors = filtered(usable, [](const GridPoint& p) { return p.outlasts; });
   if (!best.outlasts && !survivors.empty())
     out.survivor = *fastest_of(

@@ -26,13 +26,9 @@ inline Candidates candidates_in(const std::deque<GridPoint>& points) {
 inline bool is_usable(const GridPoint& point) {
   return !point.always_suspects && !point.is_ruled_out;
 }
-/// Whether the setting gives exit code 0: it is usable, and meets the targets with one-off faults.
-inline bool passes(const GridPoint& point) {
-  return is_usable(point) && point.counted.standing == Standing::met;
-}
-/// Whether it is usable, and meets the targets without them.
+/// Whether it is usable, and meets the targets.
 inline bool is_met(const GridPoint& point) {
-  return is_usable(point) && point.apart.standing == Standing::met;
+  return is_usable(point) && point.verdict.standing == Standing::met;
 }
 
 /// Whether the choice surely meets the targets, or the limit that holds without any.
@@ -48,8 +44,8 @@ const Limit* limit_without_state(const Grid& grid, const Asked& asked);
 /// REQUIRES: there is a candidate.
 const GridPoint* fastest_of(const Grid& grid, const Candidates& candidates);
 
-/// What --prefer says. Without it, the fewest false alarms win if only the time has a limit.
-Preference preference_of(const Grid& grid, const Asked& asked);
+/// What --prefer says. Without it, the fewest false alarms win if the time has a limit.
+Preference preference_of(const Asked& asked);
 
 /// The candidates that tie for the best by this preference. The time then decides among them.
 Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& all);

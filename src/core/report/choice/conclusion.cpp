@@ -10,7 +10,6 @@
 #include "flatline/base/evenly.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
-#include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 
 namespace flatline::report {
@@ -19,7 +18,9 @@ namespace {
 constexpr std::size_t kMostConditionChoices = 12;
 
 Fit worse_of(const Fit& a, const Fit& b) {
-  return std::tie(b.standing, b.excess) > std::tie(a.standing, a.excess) ? b : a;
+  Fit out = b.rank() > a.rank() ? b : a;
+  out.recurring = std::max(a.recurring, b.recurring);
+  return out;
 }
 
 // The higher of two interval ends. It is unknown if either end is unknown.
@@ -32,9 +33,10 @@ double higher_end(double a, double b) {
 GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   GridPoint out = std::fmax(b.rate.mean, 0) > std::fmax(a.rate.mean, 0) ? b : a;
   out.rate.hi = higher_end(a.rate.hi, b.rate.hi);
-  out.cluster_rate =
-      (std::fmax(b.cluster_rate.mean, 0) > std::fmax(a.cluster_rate.mean, 0) ? b : a).cluster_rate;
-  out.cluster_rate.hi = higher_end(a.cluster_rate.hi, b.cluster_rate.hi);
+  for (const auto rate : {&GridPoint::cluster_rate, &GridPoint::node_rate}) {
+    out.*rate = (std::fmax((b.*rate).mean, 0) > std::fmax((a.*rate).mean, 0) ? b : a).*rate;
+    (out.*rate).hi = higher_end((a.*rate).hi, (b.*rate).hi);
+  }
   out.no_leader_share = std::fmax(a.no_leader_share, b.no_leader_share);
   out.bytes = std::fmax(a.bytes, b.bytes);
   out.busiest = std::fmax(a.busiest, b.busiest);
@@ -44,8 +46,7 @@ GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
   out.is_estimated = a.is_estimated && b.is_estimated;
   out.counted_because = std::max(a.counted_because, b.counted_because);
   out.messages = std::fmax(a.messages, b.messages);
-  out.counted = worse_of(a.counted, b.counted);
-  out.apart = worse_of(a.apart, b.apart);
+  out.verdict = worse_of(a.verdict, b.verdict);
   out.tripped =
       std::max(std::pair(!a.outlasts, a.tripped), std::pair(!b.outlasts, b.tripped)).second;
   for (const auto holds : {&GridPoint::outlasts, &GridPoint::is_fast_enough,
@@ -74,7 +75,7 @@ std::deque<GridPoint> under_all_conditions(const Grid& grid) {
   for (const auto& [key, setting] : settings) {
     const auto& [own, count] = setting;
     if (count >= grid.conditions.size()) all.push_back(own);
-    if (count >= grid.conditions.size() || !facts_about(grid).entries.is_system) continue;
+    if (count >= grid.conditions.size() || !grid.facts.entries.is_system) continue;
     // Other groups may lack its keys or its detector. They add their figures, and it keeps its
     // cell.
     GridPoint worst = own;
@@ -92,15 +93,8 @@ std::deque<GridPoint> under_all_conditions(const Grid& grid) {
   return all;
 }
 
-// The choice and the exit code come from the same settings.
 void decide_among(const std::deque<GridPoint>& settings, Conclusion& c) {
-  Candidates all;
-  c.meeting = c.grid.unasked_meeting;
-  for (const GridPoint& point : settings) {
-    all.push_back(&point);
-    c.meeting += !c.asked.limits.empty() && passes(point) ? 1U : 0U;
-  }
-  c.choice = choose(c.grid, c.asked, all);
+  c.choice = choose(c.grid, c.asked, candidates_in(settings));
   if (c.choice.best) c.choice.set = set_in_columns(c.grid, *c.choice.best);
 }
 
@@ -136,7 +130,7 @@ std::deque<GridPoint> settings_of(const Grid& grid) {
 Result<Conclusion> conclude(GridInput input, Asked asked) {
   Result<Grid> read = read_grid(input, asked);
   if (!read) return read.problems();
-  Conclusion out{std::move(input), std::move(asked), std::move(read).value(), {}, {}, 0};
+  Conclusion out{std::move(input), std::move(asked), std::move(read).value(), {}, {}};
   const Grid& grid = out.grid;
   if (grid.conditions.size() == 1) {
     decide_among(grid.points, out);

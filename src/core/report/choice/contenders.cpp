@@ -14,7 +14,7 @@ std::vector<Contender> contenders_of(const Conclusion& c) {
   const std::deque<GridPoint> settings = settings_of(c.grid);
   std::map<std::uint32_t, Candidates> by_detector;
   for (const GridPoint& point : settings) by_detector[point.detector].push_back(&point);
-  const auto& picked = robustness_of(c).rivals;
+  const auto& picked = c.rivals;
   std::vector<Contender> out;
   for (const auto& [detector, own] : by_detector) {
     if (detector == winner.best.detector) {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "report/choice/robustness.hpp"
+#include "flatline/report/conclusion.hpp"
 
 namespace flatline::report {
 

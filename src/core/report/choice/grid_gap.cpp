@@ -36,7 +36,7 @@ Neighbours neighbours_of(const Grid& grid, const GridPoint& best, std::size_t di
 
 // Counts of failures or misses have no value between 2 and 3, and none below 1.
 bool is_next_count(const Grid& grid, std::size_t parameter, double a, double b) {
-  const std::vector<ColumnFacts>& columns = facts_about(grid).columns;
+  const std::vector<ColumnFacts>& columns = grid.facts.columns;
   return parameter < columns.size() && columns[parameter].is_count && a == std::floor(a) &&
          std::fabs(a - b) == 1;
 }
@@ -84,7 +84,7 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
       below != nullptr ? !is_slower(*below, best) : above == nullptr || !is_slower(best, *above);
   const double most = quiet_limit(grid, c.asked), within = time_limit(grid, c.asked);
   const bool wants_faster =
-      is_proved(c.choice) && !std::isnan(most) && preference_of(grid, c.asked) != Preference::quiet;
+      is_proved(c.choice) && !std::isnan(most) && preference_of(c.asked) != Preference::quiet;
   const GridPoint* const next = wants_faster == rises ? below : above;
   if (wants_faster) {
     if (next != nullptr && !has_room_towards(*next, best, most)) return std::nullopt;
@@ -111,7 +111,7 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
 
 bool is_today(const Conclusion& c, const GridPoint& point) {
   constexpr double kRounding = 1e-9;
-  const std::vector<ColumnFacts>& columns = facts_about(c.grid).columns;
+  const std::vector<ColumnFacts>& columns = c.grid.facts.columns;
   bool has_axis = false;
   for (std::size_t p = 0; p < columns.size(); ++p) {
     const std::optional<GridValue>& today = columns[p].today;

@@ -14,9 +14,9 @@ namespace flatline::report {
 namespace {
 
 void add_picks(const Conclusion& c, const Candidates& all, Shortlist& rows) {
-  if (!is_proved(c.choice) || facts_about(c.grid).is_run) return;
+  if (!is_proved(c.choice) || c.grid.facts.is_run) return;
   const Candidates proved = proved_among(c.asked, all);
-  const auto& with_headroom = robustness_of(c).picks;
+  const auto& with_headroom = c.picks;
   for (const Preference prefer : kPreferences) {
     const GridPoint* best = pick(c.grid, prefer, proved);
     for (const GridPoint* point : proved) {
@@ -28,15 +28,15 @@ void add_picks(const Conclusion& c, const Candidates& all, Shortlist& rows) {
 }
 
 void add_unlisted(const Conclusion& c, const std::deque<GridPoint>& settings, Shortlist& rows) {
-  const std::optional<Unlisted>& value = robustness_of(c).unlisted();
+  const std::optional<Unlisted>& value = c.unlisted();
   if (!value) return;
   const GridPoint& beside = *std::ranges::find(c.grid.points, value->beside, &GridPoint::cell);
   const auto worst = std::ranges::find_if(
       settings, [&](const GridPoint& one) { return is_same_setting(c.grid, one, beside); });
   GridPoint at = worst == settings.end() ? beside : *worst;
   at.time = {value->time_s};
-  at.rate = value->rate;
-  at.apart = {};
+  at.rate = at.node_rate = value->rate;
+  at.verdict = {};
   at.always_suspects = at.never_trusts = false;
   at.is_estimated = c.grid.is_estimated;
   rows.push_back({at, {Role::unlisted}});
@@ -46,7 +46,7 @@ void add_unlisted(const Conclusion& c, const std::deque<GridPoint>& settings, Sh
 std::optional<GridPoint> undecided_rival(const Conclusion& c, Candidates all) {
   if (c.choice.ground != Ground::met) return std::nullopt;
   std::erase_if(all, [&](const GridPoint* point) {
-    return point->apart.standing != Standing::undecided || !is_usable(*point) ||
+    return point->verdict.standing != Standing::undecided || !is_usable(*point) ||
            !point->seems_quiet || !point->is_fast_enough;
   });
   all.push_back(&*c.choice.best);
@@ -92,7 +92,7 @@ Shortlist shortlist_of(const Conclusion& c) {
   for (const auto& rival : {c.choice.in_time, c.choice.quiet_enough, undecided_rival(c, all)})
     add(rival, kWithRivals);
   // A short list gets the neighbours that show why the choice is no faster, and no slower.
-  add(robustness_of(c).without_headroom, kFewest);
+  add(c.without_headroom, kFewest);
   const std::vector<GridPoint>& curve = c.choice.trade_offs;
   const auto own = std::ranges::find(curve, c.choice.best->index, &GridPoint::index);
   if (own != curve.begin()) add(own[-1], kFewest);
@@ -118,27 +118,27 @@ const ShortRow* much_quieter(const Shortlist& rows) {
 Standing standing_in(const Conclusion& c, const GridPoint& setting) {
   if (!proved_among(c.asked, {&setting}).empty()) return Standing::met;
   const bool fails = c.asked.limits.empty() ? setting.rate.lo > kOnceAMonth
-                                            : setting.apart.standing == Standing::missed;
+                                            : setting.verdict.standing == Standing::missed;
   return fails || !is_usable(setting) ? Standing::missed : Standing::undecided;
 }
 
 Preference rule_of(const Conclusion& c) {
   const bool takes_longest = is_beyond_record(c.grid, c.asked, c.choice) &&
                              !std::ranges::all_of(c.asked.limits, &Limit::is_rate);
-  return takes_longest ? Preference::quiet : preference_of(c.grid, c.asked);
+  return takes_longest ? Preference::quiet : preference_of(c.asked);
 }
 
 bool is_too_short(const Conclusion& c) {
   const Ground ground = c.choice.ground;
   return c.choice.settings > 1 && c.choice.best && !c.choice.best->is_estimated &&
-         !c.input.source.replayed && !facts_about(c.grid).is_run &&
+         !c.input.source.replayed && !c.grid.facts.is_run &&
          (ground == Ground::seems_quiet ||
-          (ground == Ground::open && c.asked.limits[c.choice.best->apart.limit].is_rate()));
+          (ground == Ground::open && c.asked.limits[c.choice.best->verdict.limit].is_rate()));
 }
 
 bool is_quietest_unknown(const Conclusion& c) {
   return c.choice.ground == Ground::met && c.choice.meeting > 1 &&
-         !c.choice.best->rate.has_mean() && preference_of(c.grid, c.asked) == Preference::quiet;
+         !c.choice.best->rate.has_mean() && preference_of(c.asked) == Preference::quiet;
 }
 
 }  // namespace flatline::report

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "report/choice/robustness.hpp"
+#include "flatline/report/conclusion.hpp"
 
 namespace flatline::report {
 

@@ -68,7 +68,7 @@ std::vector<DialPoint> DialLine::listed() const {
 DialLines listed_lines(const Conclusion& c) {
   constexpr std::size_t kMostRows = 20'000;
   const Grid& grid = c.grid;
-  if (facts_about(grid).is_run || c.input.source.replayed || grid.rows > kMostRows) return {};
+  if (grid.facts.is_run || c.input.source.replayed || grid.rows > kMostRows) return {};
   std::map<std::int64_t, std::vector<std::tuple<std::string, double, double>>>
       times;  // by cell and row
   const auto done = c.input.cells([&](const results::Table& batch) -> Result<std::monostate> {

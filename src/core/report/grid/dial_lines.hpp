@@ -12,26 +12,6 @@ namespace flatline::report {
 
 inline constexpr const char* kCurvesFile = "curves.csv";
 
-struct DialPoint {
-  /// A listed setting, or a copy of its neighbour with this point's time and rate.
-  GridPoint at;
-  bool is_listed = false;
-  double value = kAbsent;  ///< Of the dial. A time is in seconds.
-  double mean_s = kAbsent, p99_s = kAbsent;
-  Estimate monthly = {};
-};
-
-struct DialLine {
-  std::optional<std::size_t> dial;  ///< In Rows::parameters. Empty for a setting on no line.
-  std::string state;
-  std::vector<DialPoint> points;  ///< By rising value.
-
-  /// Whether straight pieces between its points follow the true curve.
-  [[nodiscard]] bool is_measured() const;
-  [[nodiscard]] std::vector<DialPoint> listed() const;
-};
-using DialLines = std::vector<DialLine>;
-
 /// Interpolates `of` linearly between points, and keeps it constant beyond their ends.
 template <typename Of>
 double interpolated(const std::vector<DialPoint>& points, double value, const Of& of) {

@@ -119,7 +119,7 @@ std::vector<GridPanel> panels_of(const Grid& grid, std::size_t condition) {
 
 bool is_same_setting(const Grid& grid, const GridPoint& a, const GridPoint& b) {
   // In one system, a group belongs to every setting that differs only in what the group lacks.
-  const results::WatchEntries& entries = facts_about(grid).entries;
+  const results::WatchEntries& entries = grid.facts.entries;
   const auto fits = [&](std::size_t p) {
     return grid.id_of(a, p) == grid.id_of(b, p) ||
            (entries.is_system && (grid.id_of(a, p) == 0 || !grid.table.parameters[p].varies));

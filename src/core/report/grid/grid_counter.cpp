@@ -2,12 +2,10 @@
 #include "report/grid/grid_counter.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <utility>
 
 #include "flatline/base/words.hpp"
-#include "report/choice/choosing.hpp"
 #include "report/grid/grid_roles.hpp"
 
 namespace flatline::report {
@@ -28,45 +26,21 @@ std::vector<std::string> further_knobs(const Grid& grid, const GridPoint& point,
   return out;
 }
 
-// The settings of the counter that meet the targets under every condition.
-std::size_t meeting_among(const Grid& grid, std::uint32_t counter) {
-  std::set<std::vector<std::uint32_t>> conditions;
-  std::map<std::vector<std::uint32_t>, std::size_t> met;
-  for (const GridPoint& point : grid.points) {
-    std::vector<std::uint32_t> condition, setting;
-    for (std::size_t p = 0; p < grid.values.size(); ++p) {
-      const Parameter& parameter = grid.table.parameters[p];
-      if (parameter.label.empty())
-        (parameter.is_condition ? condition : setting).push_back(grid.id_of(point, p));
-    }
-    conditions.insert(condition);
-    if (point.detector == counter && passes(point)) ++met[setting];
-  }
-  return static_cast<std::size_t>(
-      std::ranges::count_if(met, [&](const auto& one) { return one.second >= conditions.size(); }));
-}
-
 }  // namespace
 
-const Facts& facts_about(const Grid& grid) {
-  static const Facts kUsual;
-  return grid.situation ? *grid.situation : kUsual;
-}
-
 bool is_counter(const Grid& grid, const GridDetector& detector) {
-  return may_be_counter(detector.kind, detector.label) && !facts_about(grid).names_pull;
+  return may_be_counter(detector.kind, detector.label) && !grid.facts.names_pull;
 }
 
 const Pulling* pulling_of(const Grid& grid, const GridPoint& point) {
-  const std::optional<Pulling>& pull = facts_about(grid).pull;
+  const std::optional<Pulling>& pull = grid.facts.pull;
   return pull && is_counter(grid, grid.detectors[point.detector]) ? &*pull : nullptr;
 }
 
 void drop_meaningless(Grid& grid, std::uint32_t counter) {
-  const std::optional<Pulling>& pull = facts_about(grid).pull;
+  const std::optional<Pulling>& pull = grid.facts.pull;
   const auto is_other = [&](const GridPoint& point) { return point.detector != counter; };
   if (!pull || std::ranges::none_of(grid.points, is_other)) return;
-  if (pull->is_counter_idle) grid.unasked_meeting = meeting_among(grid, counter);
   std::deque<GridPoint> points;
   std::deque<std::uint32_t> ids;
   std::set<std::pair<std::uint32_t, std::vector<std::uint32_t>>> seen;

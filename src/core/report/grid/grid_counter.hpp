@@ -5,13 +5,9 @@
 #include <string>
 
 #include "flatline/report/grid.hpp"
-#include "report/input/facts.hpp"
 #include "results/consequence.hpp"
 
 namespace flatline::report {
-
-/// The default if the grid has none.
-const Facts& facts_about(const Grid& grid);
 
 /// What all settings of the grid do in this state. If they differ, they merely detect.
 inline const results::Consequence& consequence_in(const Grid& grid, const std::string& state) {
@@ -28,7 +24,7 @@ inline const results::Consequence& consequence_in(const Grid& grid, const std::s
 
 /// "false alarm", "disconnect" or "needless election".
 inline std::string alarm_word(const Grid& grid) {
-  const Facts& facts = facts_about(grid);
+  const Facts& facts = grid.facts;
   return facts.disconnects() ? facts.alarm() : consequence_in(grid, grid.state).alarm;
 }
 
@@ -39,7 +35,7 @@ inline bool is_of_leader(const Grid& grid) {
 
 /// "group" if the conditions are just the entries of `watch`, and else "condition".
 inline std::string condition_word(const Grid& grid) {
-  const results::WatchEntries& entries = facts_about(grid).entries;
+  const results::WatchEntries& entries = grid.facts.entries;
   return entries.is_system && entries.all.size() == grid.conditions.size() ? "group" : "condition";
 }
 

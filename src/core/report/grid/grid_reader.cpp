@@ -16,6 +16,7 @@
 #include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/grid/system_sums.hpp"
 #include "report/input/judged_row.hpp"
 
 namespace flatline::report {
@@ -31,11 +32,11 @@ std::string format_condition(const Grid& grid, const Row& row, const std::string
         (!group.empty() && parameter.column == "watch"))
       continue;
     std::string name = parameter.name;
-    const std::string& key = facts_about(grid).columns[p].key;
+    const std::string& key = grid.facts.columns[p].key;
     std::replace(name.begin(), name.end(), '_', ' ');
     const auto number = parse_number(row.parameters[p]);
     const bool is_share =
-        !facts_about(grid).columns[p].is_count &&
+        !grid.facts.columns[p].is_count &&
         (key == "loss" || key == "loss_good" || key == "loss_bad" || key == "duplicate");
     parts.push_back(name + " " +
                     (is_share && number.ok()
@@ -111,6 +112,7 @@ class GridReader {
     if (!state.empty()) time_state_ = rate_state_ = state;
     number_in(trips_, {});
     number_in(reasons_, {});
+    number_in(groups_, {});
   }
 
   Result<std::monostate> add(const results::Table& batch) {
@@ -154,6 +156,8 @@ class GridReader {
     grid_.time_state = time_state_.empty() ? usual : time_state_;
     grid_.reasons_to_count.resize(reasons_.size());
     for (const auto& [reason, id] : reasons_) grid_.reasons_to_count[id] = reason;
+    grid_.groups.resize(groups_.size());
+    for (const auto& [name, id] : groups_) grid_.groups[id] = name;
     take_facts();
     const bool has_safe = std::ranges::any_of(grid_.points, [](const GridPoint& point) {
       return !point.has_two_holders && !point.always_suspects;
@@ -161,14 +165,19 @@ class GridReader {
     for (GridPoint& point : grid_.points) point.is_ruled_out = has_safe && point.has_two_holders;
     name_points();
     assign_roles(grid_, asked_);
+    add_up_entries(grid_);
+    for (GridPoint& point : grid_.points) {
+      if (!grid_.is_of_cluster || !grid_.facts.entries.is_system) break;
+      const double most = strictest_rate(asked_, input_.source.nodes)->most * kOnceAWeek;
+      hold_against({Measure::alarms_of_cluster, most, ""}, point.rate = point.cluster_rate, point);
+    }
     return std::move(grid_);
   }
 
  private:
   void take_facts() {
     std::vector<Parameter>& parameters = grid_.table.parameters;
-    grid_.situation = facts_for(input_, parameters);
-    const Facts& facts = *grid_.situation;
+    const Facts& facts = grid_.facts = facts_for(input_, parameters);
     if (grid_.is_estimated)
       grid_.down_to = facts.down_to > 0 ? facts.down_to : rate_down_to(estimated_);
     if (facts.pull && facts.pull->wait.axis) parameters[*facts.pull->wait.axis].name = "wait";
@@ -178,12 +187,10 @@ class GridReader {
         parameter.varies = parameter.varies && parameter.label != detector.first;
       drop_meaningless(grid_, id);
     }
-    if (asked_.limits.empty()) grid_.unasked_meeting = 0;
   }
 
   void add_setting(std::span<Row> rows) {
     GridPoint point;
-    if (!asked_.limits.empty()) point.counted = asked_.judge(rows);
     const auto rate_at = judged_row(rows, rate_state_);
     const auto time_at = judged_row(rows, time_state_);
     point.splits = rate_at && rows[*rate_at].splits();
@@ -191,24 +198,20 @@ class GridReader {
     point.has_unforeseen_crashes =
         time_at && rows[*time_at].of(Measure::unforeseen_crashes).mean > 0;
     Tripped tripped;
-    bool is_changed = false;
     for (std::size_t r = 0; r < rows.size(); ++r) {
       Tripped own = one_offs_.take_out(rows[r], causes_);
-      is_changed = is_changed || own.is_changed;
       if (r == rate_at) tripped = std::move(own);
     }
-    if (input_.facts && take_late_alarms(*input_.facts, rows)) is_changed = true;
-    point.apart = is_changed && !asked_.limits.empty() ? asked_.judge(rows) : point.counted;
+    if (!asked_.limits.empty()) point.verdict = asked_.judge(rows);
     for (const Limit& limit : asked_.limits) {
       const auto at = judged_row(rows, limit.state);
-      hold_against(limit, at ? rows[*at].of(limit.measure) : Estimate{}, point);
+      hold_against(limit, at ? rows[*at].judged(limit.measure) : Estimate{}, point);
     }
     const Row& row = rows[rate_at.value_or(0)];
     point.never_trusts = row.never_trusts() || (time_at && rows[*time_at].never_trusts());
     point.always_suspects = row.always_suspects() || point.never_trusts;
     point.has_two_holders = input_.facts && input_.facts->two_holders.contains(row.cell);
-    point.outlasts =
-        rate_at && !tripped.is_unknown && tripped.by.size() == (tripped.is_by_restarts ? 1 : 0);
+    point.outlasts = rate_at && !tripped.is_unknown && tripped.by.empty();
     point.cell = row.cell;
     point.index = static_cast<std::uint32_t>(grid_.points.size());
     point.row = static_cast<std::uint32_t>(rate_at.value_or(0));
@@ -236,7 +239,12 @@ class GridReader {
       return Estimate{rate.mean > 0 ? rate.mean * unit : kAbsent, rate.lo * unit, rate.hi * unit};
     };
     point.cluster_rate = per_second(weekly, kOnceAWeek);
-    point.rate = grid_.is_of_cluster ? point.cluster_rate : per_second(hourly, kOnceAnHour);
+    point.node_rate =
+        row.worst ? per_second(*row.worst, kOnceAMonth) : per_second(hourly, kOnceAnHour);
+    point.rate = grid_.is_of_cluster ? point.cluster_rate : point.node_rate;
+    point.average = per_second(hourly, kOnceAnHour).mean;
+    point.group = number_in(groups_, row.worst_group);
+    grid_.has_worst_groups = row.worst.has_value();
     point.watched = (hourly.has_hi() ? weekly.hi / hourly.hi : weekly.mean / hourly.mean) *
                     kOnceAWeek / kOnceAnHour;
     point.is_assumed = row.assumed;
@@ -265,7 +273,7 @@ class GridReader {
     for (const auto& [label, id] : labels_) labels[id] = label;
     std::map<std::string, std::uint32_t> names;
     std::map<std::pair<std::string, std::vector<std::uint32_t>>, std::uint32_t> conditions;
-    const results::WatchEntries& entries = facts_about(grid_).entries;
+    const results::WatchEntries& entries = grid_.facts.entries;
     Row row;
     row.parameters.resize(grid_.values.size());
     for (GridPoint& point : grid_.points) {
@@ -301,25 +309,10 @@ class GridReader {
   std::vector<std::map<std::string, std::uint32_t>> value_numbers_;
   std::map<std::pair<std::string, std::string>, std::uint32_t> labels_;  // with their kinds
   std::map<std::vector<std::string>, std::uint32_t> trips_;
-  std::map<std::string, std::uint32_t> reasons_;
+  std::map<std::string, std::uint32_t> reasons_, groups_;
 };
 
 }  // namespace
-
-bool take_late_alarms(const Facts& facts, std::span<Row> rows) {
-  const auto found = facts.late_rows.find(rows.front().cell);
-  if (found == facts.late_rows.end()) return false;
-  for (const Row& late : found->second) {
-    const auto row = std::ranges::find(rows, late.state, &Row::state);
-    if (row == rows.end()) continue;
-    for (const Measure measure : {Measure::mistakes, Measure::mistake_rate, Measure::alarms_of_node,
-                                  Measure::alarms_of_cluster, Measure::mistakes_per_heartbeat})
-      row->measures[static_cast<std::size_t>(measure)] = late.of(measure);
-    std::tie(row->causes, row->shares, row->counted_because) =
-        std::tie(late.causes, late.shares, late.counted_because);
-  }
-  return true;
-}
 
 Result<GridInput> grid_input(const std::string& folder) {
   Result<Source> source = read_source(folder);

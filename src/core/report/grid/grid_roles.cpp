@@ -100,7 +100,7 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
     return parameters[p].label == detector.label && parameters[p].name == own_dial;
   };
   // Of pings and checks, the wait runs along a line, or else the number of failures.
-  const std::optional<Pulling>& pull = facts_about(grid).pull;
+  const std::optional<Pulling>& pull = grid.facts.pull;
   const auto claim_in_pull = [&](std::size_t p) {
     if (!pull || !is_counter(grid, detector)) return 0;
     return p == pull->wait.axis ? 2 : p == pull->fall.axis ? 1 : 0;
@@ -113,7 +113,7 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
   }
   const auto claim = [&](std::size_t p) {
     return std::tuple(p != grid.interval, is_own_dial(p), claim_in_pull(p),
-                      sounds_like_dial(facts_about(grid).columns[p].key), used[p].size());
+                      sounds_like_dial(grid.facts.columns[p].key), used[p].size());
   };
   for (const std::size_t p : varying) {
     const auto is_number = [&](std::uint32_t id) { return !std::isnan(grid.values[p][id].number); };
@@ -147,7 +147,7 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
 void assign_roles(Grid& grid, const Asked& asked) {
   const std::size_t count = grid.values.size();
   for (std::size_t p = 0; p < count; ++p) round_values(grid.table.parameters[p], grid.values[p]);
-  grid.interval = interval_among(facts_about(grid).columns);
+  grid.interval = interval_among(grid.facts.columns);
   std::vector used(grid.detectors.size(), std::vector<std::set<std::uint32_t>>(count));
   for (const GridPoint& point : grid.points) {
     for (std::size_t p = 0; p < count; ++p) {

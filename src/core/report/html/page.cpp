@@ -86,7 +86,7 @@ std::pair<std::vector<Chart>, std::vector<Chart>> beat_charts(const Report& repo
       report.alarm ? alarm_chart(*report.alarm, "alarm.svg", kHalfWidth) : std::nullopt;
   if (alarm) episodes.push_back(*alarm);
   for (const Episode& episode : report.episodes) {
-    Chart chart = episode_chart(episode, facts_about(report.conclusion.grid));
+    Chart chart = episode_chart(episode, report.conclusion.grid.facts);
     if (std::ranges::none_of(told, [&](const Chart& one) { return one.file == chart.file; }))
       (!told.empty() || (alarm && episode.kind == Episode::Kind::partition) ? aside : episodes)
           .push_back(std::move(chart));
@@ -250,16 +250,16 @@ std::string source_html(const Source& source) {
   return out;
 }
 
-std::string files_html(const Grid& grid) {
-  const Facts& facts = facts_about(grid);
-  const std::string file = facts.rows_file();
+std::string files_html(const Grid& grid, const std::string& file) {
+  const Facts& facts = grid.facts;
   std::string out =
       element("p", "To share the result, this page is enough. " + file +
                        " has its figures, in the rows whose state is " + grid.state +
-                       ". Begin with the columns detection_time_p99_s and false_alarms_per_node_month. " +
+                       ". Begin with the columns detection_time_p99_s and " +
+                       (grid.has_worst_groups ? "worst_group_" : "") + "false_alarms_per_node_month. " +
                        (facts.is_run ? "" : "For a sweep, curves.csv has only those, for each point of the lines. ") +
                        "flatline figure draws curves for print.");
-  if (!facts.is_beside_count) return out;
+  if (file == "cells.csv") return out;
   return out + "<p>The run was too short to count rare " + facts.alarm() +
          "s, so this page shows estimates. Their rows are in <a href=\"" + file + "\" download>" +
          file + "</a>, and cells.csv has the counts.</p>\n";
@@ -369,7 +369,7 @@ ReportPage page_of(const Report& report) {
     page.charts.insert(page.charts.end(), charts.begin(), charts.end());
     return figures_html(charts);
   };
-  const Facts& facts = facts_about(grid);
+  const Facts& facts = grid.facts;
   const CurveSections sections = curve_sections(conclusion, curves, page.charts);
   std::vector<Chart> told;
   std::string story = story_html(report.story, told);
@@ -395,7 +395,7 @@ ReportPage page_of(const Report& report) {
   beats += shown(aside);
   if (report.reaction) beats += shown(in_palette(Palette::others, {draw_line_chart(*report.reaction)}));
   const std::string further = shown(further_charts(report));
-  body += question_html(source) + section_opening("details", "Details") + files_html(grid) +
+  body += question_html(source) + section_opening("details", "Details") + files_html(grid, source.rows_file) +
           folded("What this rests on", caveats_html(words)) +
           folded("Margins", margins) +
           folded("Other targets", tables_html(grid, limit_tables(curves, conclusion), "limits",

@@ -4,9 +4,9 @@
 #include <set>
 
 #include "flatline/base/evenly.hpp"
+#include "flatline/report/rows.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
-#include "report/input/recurring.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {
@@ -33,7 +33,7 @@ std::vector<RowColumn> columns_of(const Report& report,
   const Grid& grid = report.conclusion.grid;
   const bool has_pairs = std::count(rows.states.begin(), rows.states.end(), "first") > 0;
   // A disconnect has no length.
-  const bool has_length = !facts_about(report.conclusion.grid).disconnects();
+  const bool has_length = !report.conclusion.grid.facts.disconnects();
   return {
       {"detector", [&](const Row& row, std::size_t) { return name_of(rows, row); }, false},
       {"setting", [&](const Row& row, std::size_t) { return setting_text(rows, row); }, true},
@@ -41,7 +41,7 @@ std::vector<RowColumn> columns_of(const Report& report,
        [&](const Row&, std::size_t i) {
          const auto point = points.find(i);
          const bool is_judged = point != points.end() && !report.conclusion.asked.limits.empty();
-         return std::string(is_judged ? standing_word(point->second->apart.standing) : "");
+         return std::string(is_judged ? standing_word(point->second->verdict.standing) : "");
        },
        true},
       {"state",
@@ -52,6 +52,11 @@ std::vector<RowColumn> columns_of(const Report& report,
       {"p99", time(Measure::detection_p99), false},
       {has_pairs ? alarm_word(grid) + "s a month" : alarm_word(grid) + "s per node per month",
        [](const Row& row, std::size_t) { return rate_text(row, row.monthly()); }, false},
+      {"in the worst group",
+       [](const Row& row, std::size_t) {
+         return row.worst_group.empty() ? "" : readable_number(*row.worst) + " " + row.worst_group;
+       },
+       true},
       {"counted for",
        [=](const Row& row, std::size_t) {
          return has_pairs ? (row.state == "suspected" || row.state == "dead" ? "a pair" : "a node")
@@ -108,7 +113,7 @@ std::string note_of(const Report& report, std::size_t shown) {
   const auto any = [&](auto holds) { return std::any_of(rows.begin(), rows.end(), holds); };
   const Grid& grid = report.conclusion.grid;
   std::string out = "Brackets hold 95 % intervals.";
-  out += facts_about(grid).disconnects()
+  out += grid.facts.disconnects()
              ? " A disconnect closes the connection of a node that was up."
              : " A false alarm is a suspicion of a node that was up.";
   if (report.conclusion.grid.is_estimated)
@@ -118,13 +123,13 @@ std::string note_of(const Report& report, std::size_t shown) {
       any([](const Row& row) { return !row.counted_because.empty(); }))
     out +=
         " Some rates are only counted; the column \"estimated\" of " +
-        facts_about(grid).rows_file() + " says which, and why.";
+        report.conclusion.input.source.rows_file + " says which, and why.";
   if (any([](const Row& row) { return row.assumed; }))
     out += " \"assumed\": the record behind this scenario is too short to know so rare a rate.";
   if (const std::size_t all = report.conclusion.grid.rows; shown < all) {
     out += " Shown: " + readable_count(static_cast<double>(shown)) + " of " +
            readable_count(static_cast<double>(all)) +
-           " rows, the best ones among them; " + facts_about(grid).rows_file() + " has all.";
+           " rows, the best ones among them; " + report.conclusion.input.source.rows_file + " has all.";
   }
   return out;
 }

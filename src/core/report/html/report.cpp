@@ -11,6 +11,7 @@
 #include "report/html/page.hpp"
 #include "report/html/page_files.hpp"
 #include "report/adapter/one_offs.hpp"
+#include "report/grid/dial_lines.hpp"
 #include "report/text/conclusion_json.hpp"
 
 namespace flatline::report {
@@ -132,11 +133,6 @@ std::vector<GridPoint> featured_in(const Conclusion& conclusion) {
 }  // namespace
 
 Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
-                                 const std::vector<Episode>& episodes) {
-  return write_report(folder, conclusion, episodes, std::nullopt, {});
-}
-
-Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
                                  const std::vector<Episode>& episodes,
                                  const std::optional<ShownAlarm>& alarm, const Story& story) {
   Report report{conclusion, episodes, featured_in(conclusion)};
@@ -148,7 +144,7 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
   const ReportPage page = page_of(report);
   std::vector<results::OwnFile> files = files_of_page(page.html, page.charts);
   files.insert(files.begin(), {kConclusionFile, conclusion_json(conclusion), true});
-  if (const DialLines& lines = robustness_of(conclusion).lines; !lines.empty())
+  if (const DialLines& lines = conclusion.lines; !lines.empty())
     files.insert(files.begin(), {kCurvesFile, curves_csv(conclusion.grid, lines), true});
   return write_page_files(folder, files);
 }
@@ -158,7 +154,7 @@ Result<WrittenPage> write_report(const std::string& folder) {
   if (!input) return input.problems();
   const Result<Conclusion> conclusion = conclude(std::move(input).value(), {});
   if (!conclusion) return conclusion.problems();
-  return write_report(folder, conclusion.value(), {});
+  return write_report(folder, conclusion.value(), {}, std::nullopt, {});
 }
 
 }  // namespace flatline::report

@@ -8,10 +8,9 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/report/grid.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/adapter/stored_facts.hpp"
-#include "report/input/facts.hpp"
-#include "report/input/recurring.hpp"
 #include "results/consequence.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
@@ -86,6 +85,8 @@ struct FurtherPlaces {
   int one_off_mistakes = -1, recurring_targets = -1;
   std::vector<std::pair<Measure, MeasurePlace>> recurring = {};
   std::vector<int> recurring_causes = {};
+  int worst_group = -1;
+  MeasurePlace worst = {}, counted = {};
 };
 
 int index_of(const std::vector<std::string>& columns, const std::string& name) {
@@ -102,11 +103,10 @@ void place_recurring(const std::vector<std::string>& columns,
                      const std::vector<std::string>& causes, FurtherPlaces& more) {
   using results::recurring_column;
   more.one_off_mistakes = index_of(columns, results::kOneOffMistakes);
-  if (index_of(columns, results::kRecurringRate) < 0) return;
   more.recurring_targets = index_of(columns, kRecurringTargets);
+  if (more.one_off_mistakes < 0) return;
   for (const std::string_view name : results::kRecurringMeasures)
     more.recurring.emplace_back(measure_named(name), place_of(columns, recurring_column(name)));
-  if (more.one_off_mistakes < 0) return void(more.recurring_causes = more.causes);
   more.recurring.emplace_back(Measure::mistakes, place_of(columns, recurring_column("mistakes")));
   for (const std::string& cause : causes)
     more.recurring_causes.push_back(index_of(columns, recurring_column(kCausePrefix) + cause));
@@ -219,7 +219,8 @@ void read_estimated(const std::string& text, Row& row) {
   const std::size_t mark = text.find(results::kCountedBecause);
   row.estimated = text.substr(0, mark);
   row.is_short_of_goal = text.starts_with(results::kShortOfGoal);
-  if (mark != std::string::npos)
+  row.is_counted = mark != std::string::npos;
+  if (row.is_counted && row.is_short_of_goal)
     row.counted_because = text.substr(mark + results::kCountedBecause.size());
 }
 
@@ -274,13 +275,16 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
   for (const int column : more.causes) row.causes.push_back(number_at(column));
   for (const int column : more.shares) row.shares.push_back(number_at(column));
   if (const double count = number_at(more.one_off_mistakes);
-      count >= 0 || (more.one_off_mistakes < 0 && !more.recurring.empty())) {
-    Recurring own{count, {}, {}, text_at(more.recurring_targets)};
+      count >= 0) {
+    Row::Recurring& own = row.recurring.emplace(Row::Recurring{count, {}, {}});
     for (const auto& [measure, place] : more.recurring)
       own.measures.emplace_back(measure, measure_at(place));
     for (const int column : more.recurring_causes) own.causes.push_back(number_at(column));
-    row.recurring = std::make_shared<const Recurring>(std::move(own));
   }
+  row.counted = measure_at(more.counted);
+  if (more.worst_group >= 0) row.worst = measure_at(more.worst);
+  row.worst_group = text_at(more.worst_group);
+  row.recurring_targets = text_at(more.recurring_targets);
   if (!problems.empty()) return problems;
   row.targets = text_at(more.targets);
   row.has_record = !text_at(more.evidence).empty();
@@ -335,6 +339,20 @@ std::vector<double> Row::cause_shares() const {
   return out;
 }
 
+Row without_one_offs(Row row) {
+  if (!row.recurring) return row;
+  // Detection times come from the first run. If that mostly suspects, they mean nothing.
+  const bool misleads = row.mostly_suspects();
+  for (const auto& [measure, value] : row.recurring->measures) {
+    if (!misleads || measure != Measure::query_accuracy)
+      row.measures[static_cast<std::size_t>(measure)] = value;
+  }
+  if (row.recurring->one_off_mistakes > 0)
+    row.measures[static_cast<std::size_t>(Measure::mistake_duration)] = {};
+  row.causes = row.recurring->causes;
+  return row;
+}
+
 Result<std::monostate> RowsReader::add(const results::Table& lot) {
   Problems problems = check_header(lot.columns);
   if (!problems.empty()) return problems;
@@ -361,6 +379,9 @@ Result<std::monostate> RowsReader::add(const results::Table& lot) {
       more.shares.push_back(index_of(lot.columns, "share_by_" + rows_.causes.back()));
   }
   place_recurring(lot.columns, rows_.causes, more);
+  more.worst_group = index_of(lot.columns, results::kWorstGroup);
+  more.worst = place_of(lot.columns, results::kWorstGroupRate);
+  more.counted = place_of(lot.columns, results::kCountedRate);
   if (rows_.rows.empty()) rows_.rows.reserve(lot.rows.size());
   for (std::size_t i = 0; i < lot.rows.size(); ++i) {
     Result<Row> row = read_row(lot, i, static_cast<int>(++lines_), first_measure, places, more);
@@ -396,19 +417,18 @@ Result<Rows> read_rows(const results::Table& table, const std::vector<std::strin
   return reader.take();
 }
 
-std::shared_ptr<const Facts> facts_for(const GridInput& input, std::vector<Parameter>& parameters) {
+Facts facts_for(const GridInput& input, std::vector<Parameter>& parameters) {
   const auto is_same = [](const Parameter& a, const ColumnFacts& b) {
     return a.column == b.parameter.column;
   };
   if (!input.facts ||
       !std::equal(parameters.begin(), parameters.end(), input.facts->columns.begin(),
                   input.facts->columns.end(), is_same))
-    return std::make_shared<const Facts>(
-        stored_facts(input.source.replayed ? "" : input.source.scenario, parameters));
+    return stored_facts(input.source.replayed ? "" : input.source.scenario, parameters);
   for (std::size_t p = 0; p < parameters.size(); ++p)
     parameters[p].varies = std::exchange(parameters[p], input.facts->columns[p].parameter).varies;
   name_pointers(parameters);
-  return input.facts;
+  return *input.facts;
 }
 
 std::string name_of(const Rows& rows, const Row& row) {

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "report/input/facts.hpp"
+#include "flatline/report/grid.hpp"
 #include "results/one_off_columns.hpp"
 
 namespace flatline::report {

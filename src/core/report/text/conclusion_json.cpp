@@ -39,7 +39,7 @@ OrderedJson gap_json(const Conclusion& c) {
 }
 
 OrderedJson setting_json(const Conclusion& c, const GridPoint& best) {
-  const auto& known = robustness_of(c).sets;
+  const auto& known = c.sets;
   std::optional<std::vector<std::string>> set;
   if (best.cell == c.choice.best->cell) {
     set = c.choice.set;
@@ -51,28 +51,24 @@ OrderedJson setting_json(const Conclusion& c, const GridPoint& best) {
   return {{"cell", best.cell},
           {"setting", setting_name(c.grid, best)},
           {"targets",
-           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.apart.standing))},
+           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.verdict.standing))},
           {"label", c.grid.detectors[best.detector].label},
           {"set", set ? OrderedJson(*set) : OrderedJson()},
-          {"targets_with_one_offs",
-           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.counted.standing))}};
+          {"targets_recurring",
+           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.verdict.recurring))}};
 }
 
 OrderedJson row_json(const Conclusion& c, const ShortRow& row) {
-  const Robustness& found = robustness_of(c);
   const GridPoint& at = row.at;
   OrderedJson out = setting_json(c, at);
-  const auto tried = found.has_headroom.find(at.cell);
+  const auto tried = c.has_headroom.find(at.cell);
   const bool has_it =
-      at.cell == c.choice.best->cell || (tried != found.has_headroom.end() && tried->second);
-  out["headroom"] =
-      found.headroom && has_it ? found.headroom->promised().value_or(kAbsent) : kAbsent;
-  if (const std::optional<Unlisted>& value = found.unlisted(); value && row.has(Role::unlisted)) {
+      at.cell == c.choice.best->cell || (tried != c.has_headroom.end() && tried->second);
+  out["headroom"] = c.headroom && has_it ? c.headroom->promised().value_or(kAbsent) : kAbsent;
+  if (const std::optional<Unlisted>& value = c.unlisted(); value && row.has(Role::unlisted)) {
     out.update({{"cell", nullptr},
                 {"setting", value->setting},
                 {"set", value->set},
-                {"targets_with_one_offs",
-                 c.input.source.one_offs.empty() ? out["targets"] : OrderedJson()},
                 {"headroom", value->headroom.value_or(kAbsent)}});
   }
   // The library writes NaN as null.
@@ -95,7 +91,7 @@ OrderedJson row_json(const Conclusion& c, const ShortRow& row) {
 std::string conclusion_json(const Conclusion& c) {
   OrderedJson margins = OrderedJson::array();
   for (const Margin& margin : c.doubts.margins) margins.push_back(margin_json(margin));
-  const std::optional<Headroom>& headroom = robustness_of(c).headroom;
+  const std::optional<Headroom>& headroom = c.headroom;
   OrderedJson contenders = OrderedJson::array();
   for (const Contender& one : contenders_of(c)) {
     const bool has_it =
@@ -109,19 +105,18 @@ std::string conclusion_json(const Conclusion& c) {
                   {"example_troubles", c.doubts.examples},
                   {"margins", margins},
                   {"untried", gap_json(c)}};
-  all.update(OrderedJson::parse(robustness_json(robustness_of(c))));
+  all.update(OrderedJson::parse(robustness_json(c.headroom, c.groups, c.incident)));
   if (c.choice.best) all["choice"]["headroom"] = all["headroom"];
   all.erase("headroom");
   all["between"] = nullptr;
-  if (const std::optional<Unlisted>& between = robustness_of(c).between)
+  if (const std::optional<Unlisted>& between = c.between)
     all["between"] = {
         {"setting", between->setting}, {"label", between->label}, {"set", between->set}};
   all["prefer"] = flatline::name_of(rule_of(c));
   all["shortlist"] = OrderedJson::array();
   for (const ShortRow& row : shortlist_of(c)) all["shortlist"].push_back(row_json(c, row));
   all["next"] = nullptr;
-  if (const std::optional<NextStep>& step = robustness_of(c).next)
-    all["next"] = {{"add", step->add}};
+  if (const std::optional<NextStep>& step = c.next) all["next"] = {{"add", step->add}};
   // The file is served beside the page, so no name in it may read as markup.
   std::string out;
   for (const char letter : all.dump(2, ' ', false, OrderedJson::error_handler_t::replace))

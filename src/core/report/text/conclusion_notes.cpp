@@ -26,7 +26,7 @@ std::size_t count_points(const Grid& grid, Wanted wanted) {
 
 // What the figures rest on: the transport, and the sample.
 void add_basis(const Conclusion& c, ConclusionWords& out) {
-  const Facts& facts = facts_about(c.grid);
+  const Facts& facts = c.grid.facts;
   const auto is_raft = [](const GridDetector& one) { return one.kind == "raft"; };
   const bool lacks_tcp =
       facts.has_udp && !facts.has_tcp && std::ranges::all_of(c.grid.detectors, is_raft);
@@ -40,29 +40,28 @@ void add_basis(const Conclusion& c, ConclusionWords& out) {
 
 void add_idle_connection(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
-  double interval_s = facts_about(grid).idle_interval_s;
+  double interval_s = grid.facts.idle_interval_s;
   // A recording does not tell its transport.
-  const bool is_recorded = c.input.source.replayed || facts_about(grid).rarest > 0;
-  if (!c.choice.best || (is_recorded && facts_about(grid).idles_over_udp)) return;
+  const bool is_recorded = c.input.source.replayed || grid.facts.rarest > 0;
+  if (!c.choice.best || (is_recorded && grid.facts.idles_over_udp)) return;
   if (grid.interval && !std::isnan(interval_s))
     interval_s = grid.value_of(*c.choice.best, *grid.interval).number;
-  std::string text = idle_sentence(interval_s, facts_about(grid).idles_over_udp);
-  if (text.empty() && facts_about(grid).disconnects())
+  std::string text = idle_sentence(interval_s, grid.facts.idles_over_udp);
+  if (text.empty() && grid.facts.disconnects())
     text = "A proxy's idle timeout (often 60 s) is not simulated, and may cut a wait short.";
   out.cautions.add(std::move(text));
 }
 
 void add_idle_counter(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
-  const std::optional<Pulling>& pull = facts_about(grid).pull;
+  const std::optional<Pulling>& pull = grid.facts.pull;
   const auto is_shown = [&](const GridDetector& detector) { return is_counter(grid, detector); };
   if (!pull || !pull->is_counter_idle ||
       std::any_of(grid.detectors.begin(), grid.detectors.end(), is_shown))
     return;
-  const bool decides = grid.unasked_meeting > 0 && c.meeting == grid.unasked_meeting;
   out.details.add(
-      std::string(decides ? "" : "The rows \"pull\" count failed pings, and are left out here. ") +
-      "To compare them with your detectors, add --axis fall=3 to a sweep.");
+      "The rows \"pull\" count failed pings, and take no part in the answer. To compare them with "
+      "your detectors, add --axis fall=3 to a sweep.");
 }
 
 // Targets may judge the time in one state and the rate in another. No system acts on both.
@@ -88,13 +87,13 @@ void add_only_counted(const Conclusion& c, ConclusionWords& out) {
   if (best->counted_because != 0)
     return out.cautions.add("The rate of this setting is" + because(*best));
   const bool is_proved = report::is_proved(c.choice);
-  if (robustness_of(c).counts_loss)
+  if (c.counts_loss)
     out.cautions.add(
         "For this protocol and these links, false alarms from loss and delay alone are "
         "only counted.");
   const auto might_win = [&](const GridPoint& point) {
     const bool is_open = c.asked.limits.empty() ? !(point.rate.lo > kOnceAMonth)
-                                                : point.apart.standing == Standing::undecided;
+                                                : point.verdict.standing == Standing::undecided;
     return point.counted_because != 0 && is_open && (!is_proved || is_faster(point, *best));
   };
   const auto first = std::find_if(grid.points.begin(), grid.points.end(), might_win);
@@ -121,7 +120,7 @@ void add_crashes_and_splits(const Conclusion& c, ConclusionWords& out) {
     out.cautions.add(
         "Crashes in the run took longer than all crash experiments, so the detection "
         "time is that of the run's own crashes.");
-  if (robustness_of(c).omits_restarts)
+  if (c.omits_restarts)
     out.cautions.add("The estimate leaves out crashes, although a restart can cause a " +
                      alarm_word(c.grid) + " here. A long run without down_to counts those.");
 }
@@ -142,7 +141,7 @@ void add_useless_detectors(const Grid& grid, ConclusionWords& out) {
   }
   if (!names.empty() && names.size() < grid.detectors.size())
     out.cautions.add(
-        (facts_about(grid).is_run ? "Of no use: " : "Never chosen: ") + joined(names, " and ") +
+        (grid.facts.is_run ? "Of no use: " : "Never chosen: ") + joined(names, " and ") +
         (names.size() == 1 ? ", which suspects" : ", which suspect") + " healthy nodes too often.");
 }
 
@@ -165,31 +164,25 @@ std::string with_settings(const Grid& grid, bool GridPoint::*flag) {
          (others == 0 ? "" : ", and with " + plural(others, "other setting")) + ", ";
 }
 
-// The rate of one node is an average, and the sum of many nodes is what an operator sees.
+// The rate of one node is that of the worst group, and the sum of many is what an operator sees.
 void add_nodes(const Conclusion& c, const GridPoint& best, ConclusionWords& out) {
   constexpr double kSeveral = 1.5, kMany = 30;
   const Grid& grid = c.grid;
-  const Robustness& found = robustness_of(c);
-  const UnlikeNodes& unlike = c.asked.unlike;
-  const double average = best.cluster_rate.mean / best.watched / kOnceAMonth;
-  (has_worse_group(found, average) ? out.cautions : out.details)
-      .add(group_sentence(found, average, alarm_word(grid), grid.is_per_hour));
-  if (found.groups.empty() && unlike.count > 0 && !grid.is_of_cluster)
-    out.cautions.add("The rate is the average over " + plural(unlike.count, "node") +
-                     " whose links or faults differ. To see the worst, " +
-                     (unlike.option.empty()
-                          ? "give every node the worst of them."
-                          : "watch each kind alone, as with " + unlike.option + "."));
-  out.cautions.add(incident_sentence(found));
+  if (!grid.is_of_cluster)
+    (best.rate.lo > best.average ? out.cautions : out.details)
+        .add(worst_group_sentence(grid.groups[best.group], best.average, grid.is_per_hour));
+  if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.groups));
+  if (!grid.has_worst_groups && c.asked.unlike_nodes > 0 && !grid.is_of_cluster)
+    out.cautions.add("The rate is the average over " + plural(c.asked.unlike_nodes, "node") +
+                     " whose links or faults differ. A new run judges the worst of them.");
+  out.cautions.add(incident_sentence(c.incident));
   if (is_fleet(c)) return out.cautions.add(fleet_sentence(c, best));
-  if (!best.rate.has_mean() || !(best.watched > kSeveral) || grid.is_of_cluster) return;
-  const Estimate all{best.rate.mean * best.watched, best.rate.lo * best.watched,
-                     best.rate.hi * best.watched};
+  if (!best.cluster_rate.has_mean() || !(best.watched > kSeveral) || grid.is_of_cluster) return;
   const bool is_asked =
       std::ranges::count(c.asked.limits, Measure::alarms_of_cluster, &Limit::measure) > 0;
   (is_asked || best.watched > kMany ? out.cautions : out.details)
       .add("In the whole cluster, this setting makes a " + alarm_word(grid) + " " +
-           rate_phrase(grid.is_per_hour, all) + ".");
+           rate_phrase(grid.is_per_hour, best.cluster_rate) + ".");
 }
 
 // A central monitor bears all the load, which the total of all nodes does not show.
@@ -206,23 +199,6 @@ std::string busiest_sentence(const Conclusion& c) {
   return parts.size() < 2 ? "" : "The busiest node handles " + joined(parts, " and ") + ".";
 }
 
-void add_deadline_ties(const Conclusion& c, ConclusionWords& out) {
-  const DeadlineTies& ties = robustness_of(c).deadline_ties;
-  const auto& late = facts_about(c.grid).late_rows;
-  const std::string tied = "A heartbeat that arrives exactly on its deadline counts as ";
-  if (ties.is_untried)
-    return out.cautions.add(tied + "in time here. Jitter can make it late: wait a bit longer.");
-  if (late.empty()) return;
-  const bool names_other = ties.choice_of_tables && !facts_about(c.grid).is_run;
-  const bool matters =
-      names_other || ties.change_verdict || !c.choice.best || late.contains(c.choice.best->cell);
-  (matters ? out.cautions : out.details)
-      .add(tied + "late here, but as in time in the full table" +
-           (names_other
-                ? ", where " + name_in_sentence(c.grid, *ties.choice_of_tables) + " is enough."
-                : "."));
-}
-
 }  // namespace
 
 std::string never_trusted_sentence(const Conclusion& c) {
@@ -232,7 +208,7 @@ std::string never_trusted_sentence(const Conclusion& c) {
   if (!std::isnan(first->no_leader_share))
     return with + "the members cannot keep a single leader, even without faults.";
   constexpr std::size_t kMostNamed = 4;
-  std::vector<std::string> names = robustness_of(c).never_trusted;
+  std::vector<std::string> names = c.never_trusted;
   if (names.size() > kMostNamed) {
     names[kMostNamed - 1] = plural(names.size() + 1 - kMostNamed, "more group");
     names.resize(kMostNamed);
@@ -260,8 +236,6 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
                        plain_number(in_digits(100 * best->no_leader_share, 2)) + " % of the run.");
     out.cautions.add(outlasting_sentences(c));
     add_nodes(c, *best, out);
-    if (grid.is_of_cluster && facts_about(grid).entries.is_system)
-      out.cautions.add("Each group counts as a cluster of its own: their rates are not added up.");
     if (compares_protocols(grid)) out.cautions.add(busiest_sentence(c));
     // Without a choice, the answer itself names the nodes that are never trusted.
     out.cautions.add(never_trusted_sentence(c));
@@ -277,7 +251,6 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
   add_only_counted(c, out);
   add_crashes_and_splits(c, out);
   add_one_off_notes(c, out);
-  add_deadline_ties(c, out);
   add_idle_connection(c, out);
   add_idle_counter(c, out);
   if (grid.gray_failures > 0) out.cautions.add(gray_caution(grid));
@@ -313,7 +286,7 @@ std::vector<std::string> facts_of(const Conclusion& c) {
     out.push_back(length + " replayed");
     return out;
   }
-  const double fewest = facts_about(c.grid).fewest_nodes;
+  const double fewest = c.grid.facts.fewest_nodes;
   if (source.nodes > 0)
     out.push_back((fewest < source.nodes ? readable_count(fewest) + " to " : "") +
                   plural(static_cast<std::uint64_t>(source.nodes), "node"));

@@ -43,7 +43,7 @@ std::string name_of_untried(const Conclusion& c) {
   const Grid& grid = c.grid;
   const auto is_it = [&](const GridPoint& point) { return is_today(c, point); };
   if (c.asked.survives || std::any_of(grid.points.begin(), grid.points.end(), is_it)) return "";
-  const std::vector<ColumnFacts>& columns = facts_about(grid).columns;
+  const std::vector<ColumnFacts>& columns = grid.facts.columns;
   std::vector<std::string> parts;
   for (std::size_t p = 0; p < columns.size(); ++p) {
     std::optional<GridValue> today = columns[p].today;
@@ -110,7 +110,7 @@ Shortlist rows_to_show(const Conclusion& c, std::size_t few,
                     : !saves && row.roles == std::vector{Role::cheapest};
   };
   rows.erase(std::remove_if(rows.begin() + 1, rows.end(), is_spare), rows.end());
-  const std::optional<Headroom>& headroom = robustness_of(c).headroom;
+  const std::optional<Headroom>& headroom = c.headroom;
   for (ShortRow& row : rows) {
     if (!saves) std::erase(row.roles, Role::cheapest);
     // Every preference takes the only setting, or the one that has the most of too little headroom.
@@ -222,8 +222,9 @@ std::string name_in_table(const Conclusion& c, const GridPoint& point) {
 
 std::string verdict_word(const Conclusion& c, const GridPoint& point) {
   if (point.is_ruled_out) return "two holders";
-  if (robustness_of(c).lacks_headroom(point.cell)) return "no headroom";
-  return std::string(standing_word(point.apart.standing));
+  if (c.lacks_headroom(point.cell)) return "no headroom";
+  const bool is_tripped = point.verdict.standing > point.verdict.recurring;
+  return std::string(standing_word(point.verdict.standing)) + (is_tripped ? " (one-off)" : "");
 }
 
 PageTable on_single_lines(const PageTable& table, std::size_t width) {
@@ -259,20 +260,19 @@ bool has_table(const Conclusion& c) {
 PageTable short_table(const Conclusion& c, std::size_t few, const std::optional<Earlier>& earlier) {
   constexpr std::size_t kMostOfRun = 12;
   if (!has_table(c)) return {};
-  const bool is_run = facts_about(c.grid).is_run;
+  const bool is_run = c.grid.facts.is_run;
   const bool is_one_setting =
       c.choice.settings == 1 && std::ranges::all_of(c.by_condition, [](const ConditionChoice& one) {
         return one.choice.settings == 1;
       });
   // The mark follows the answer, which may name a value that is not listed.
-  const bool names_value = !is_proved(c.choice) && robustness_of(c).unlisted();
+  const bool names_value = !is_proved(c.choice) && c.unlisted();
   TableWriter table(c);
   for (const ShortRow& row : rows_to_show(c, is_run ? std::max(few, kMostOfRun) : few, earlier)) {
     if (is_one_setting) break;
     const bool is_listed = !row.has(Role::unlisted);
     table.add(
-        is_listed ? name_in_table(c, row.at)
-                  : shortened_name(c, row.at, robustness_of(c).unlisted()->setting),
+        is_listed ? name_in_table(c, row.at) : shortened_name(c, row.at, c.unlisted()->setting),
         row,
         !is_run && (names_value ? !is_listed : is_listed && row.at.index == c.choice.best->index));
   }

@@ -37,7 +37,6 @@ class ConclusionWriter {
     } else {
       explain_lack_of_choice();
     }
-    out_.answer.add(exit_code_sentence(c_));
     // The table has room for one time and one rate, and names no state.
     const bool shows_limits =
         has_table(c_) && !has_rows && c_.asked.limits.size() <= 2 &&
@@ -58,7 +57,7 @@ class ConclusionWriter {
   }
 
  private:
-  [[nodiscard]] const std::string& lost_majority() const { return robustness_of(c_).lost_majority; }
+  [[nodiscard]] const std::string& lost_majority() const { return c_.lost_majority; }
   [[nodiscard]] bool never_fails_over() const {
     return consequence_in(grid_, grid_.time_state).result != nullptr &&
            std::ranges::all_of(grid_.points, [&](const GridPoint& point) {
@@ -70,7 +69,7 @@ class ConclusionWriter {
   }
 
   [[nodiscard]] std::string basis() const {
-    return facts_about(grid_).rarest > 0 ? "record" : c_.input.source.replayed ? "trace" : "run";
+    return grid_.facts.rarest > 0 ? "record" : c_.input.source.replayed ? "trace" : "run";
   }
 
   void add_headline(const GridPoint& best) {
@@ -78,10 +77,12 @@ class ConclusionWriter {
     const std::string too_short = " " + basis() + " is too short to choose";
     if (is_beyond_record(grid_, c_.asked, choice_)) {
       out_.headline = recommendation(best);
-    } else if (const auto& value = robustness_of(c_).unlisted(); value && !is_proved(choice_)) {
+    } else if (const auto& value = c_.unlisted(); value && !is_proved(choice_)) {
       out_.headline =
           std::string("No listed setting ") +
-          (choice_.ground == Ground::nearest ? "meets" : "is proved to meet") +
+          (choice_.ground == Ground::nearest || choice_.ground == Ground::tripped
+               ? "meets"
+               : "is proved to meet") +
           (c_.asked.limits.empty() ? " the limit of " + one_a_month() : " the targets") + ", but " +
           value->setting + " does";
     } else if (is_too_short(c_)) {
@@ -101,7 +102,7 @@ class ConclusionWriter {
   [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
   [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
   // A run shows its settings side by side, and recommends none.
-  [[nodiscard]] bool lists_settings() const { return facts_about(grid_).is_run && !is_single(); }
+  [[nodiscard]] bool lists_settings() const { return grid_.facts.is_run && !is_single(); }
 
   // "Send every 250 ms, with a timeout of 5 s"
   [[nodiscard]] std::string recommendation(const GridPoint& point) const {
@@ -115,8 +116,7 @@ class ConclusionWriter {
       if (value.said.empty()) continue;
       const std::string& knob = grid_.table.parameters[p].name;
       if (p == grid_.interval) {
-        every = (facts_about(grid_).pull ? "Ping every " : "Send every ") +
-                exact_value(grid_, p, value);
+        every = (grid_.facts.pull ? "Ping every " : "Send every ") + exact_value(grid_, p, value);
       } else {
         if (knobs.empty()) is_timeout_first = knob == "timeout";
         knobs.push_back(knob == "timeout" || knob == "wait"
@@ -141,6 +141,9 @@ class ConclusionWriter {
                std::string(" to meet the targets") + always;
       case Ground::unproven:
         return "The record is too short to promise the targets";
+      case Ground::tripped:
+        return (is_single() ? "The setting misses" : "No setting meets") +
+               std::string(" the targets, because of ") + format_trips(grid_, best);
       case Ground::nearest:
         return is_single() ? "The setting misses the targets" + under(grid_, "some")
                            : "No setting meets the targets" + always;
@@ -178,7 +181,7 @@ class ConclusionWriter {
   [[nodiscard]] std::string format_alarms(const GridPoint& point) const {
     if (!point.rate.has_mean() && !point.rate.has_hi())
       return "The run cannot tell its rate of " + alarm_word(grid_) + "s.";
-    const std::string fate = facts_about(grid_).disconnects() ? "disconnected " : "called dead ";
+    const std::string fate = grid_.facts.disconnects() ? "disconnected " : "called dead ";
     const results::Consequence& done = consequence_in(grid_, grid_.state);
     const std::string who = &done != &results::kMereDetection ? std::string(done.mistake) + " "
                             : grid_.is_of_cluster ? "some healthy node of the cluster is " + fate
@@ -198,7 +201,7 @@ class ConclusionWriter {
     if (point.rate.has_mean() || point.is_estimated) return capitalised(claim);
     return (point.tripped == 0 ? "No" : "Apart from " + format_trips(grid_, point) + ", no") + " " +
            alarm_word(grid_) + " was seen. " +
-           (facts_about(grid_).rarest > 0 ? "The record is so short that it" : "That") +
+           (grid_.facts.rarest > 0 ? "The record is so short that it" : "That") +
            " shows only that " + claim;
   }
 
@@ -206,9 +209,11 @@ class ConclusionWriter {
   [[nodiscard]] std::string introduction(const GridPoint& best) const {
     const Ground ground = choice_.ground;
     if (is_single()) return "Setting: " + name(best) + ".";
+    if (ground == Ground::tripped)
+      return "Apart from " + format_trips(grid_, best) + ", the best is " + name(best) + ".";
     if (lists_settings()) return "The rest is about " + name(best) + ".";
     if (is_beyond_record(grid_, c_.asked, choice_)) return "";
-    if (robustness_of(c_).unlisted() && !is_proved(choice_))
+    if (c_.unlisted() && !is_proved(choice_))
       return "The nearest listed one is " + name(best) + ".";
     if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest)
       return "The nearest is " + name(best) + ".";
@@ -237,8 +242,8 @@ class ConclusionWriter {
     answer.add(introduction(best));
     answer.add(groups_sentence(best));
     // A table has no intervals, so the answer shows the one that leaves the verdict open.
-    const bool is_open = choice_.ground == Ground::open && !robustness_of(c_).unlisted();
-    const bool is_rate = is_open && c_.asked.limits[best.apart.limit].is_rate();
+    const bool is_open = choice_.ground == Ground::open && !c_.unlisted();
+    const bool is_rate = is_open && c_.asked.limits[best.verdict.limit].is_rate();
     const bool lacks_time = !std::isfinite(best.time.mean) && !lists_settings();
     ((is_open && !is_rate) || lacks_time ? answer : figures).add(time_sentence(best));
     if (is_single() && !has_conditions() && c_.asked.survives)
@@ -248,15 +253,12 @@ class ConclusionWriter {
       figures.add("These are its worst figures" +
                   under(grid_, std::to_string(grid_.conditions.size())) + "s.");
     figures.add(traffic_sentence(c_, best));
-    const Robustness& found = robustness_of(c_);
-    (found.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
-        .add(lost_heartbeats_sentence(found));
+    (c_.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
+        .add(lost_heartbeats_sentence(c_.lost_in_a_row));
     if (!is_single() && !lists_settings() && best.time.has_mean()) answer.add(rule(best));
     if (fails_on_record(grid_, best) && !lists_settings())
       answer.add("It fails on " + longest_silence(grid_) + ".");
-    const std::string group = choice_.ground == Ground::met ? failing_group(found) : "";
-    answer.add(group);
-    if (group.empty() && is_proved(choice_) && !is_single()) answer.add(may_stay(best));
+    if (is_proved(choice_) && !is_single()) answer.add(may_stay(best));
     if (c_.asked.limits.empty() && !is_single() && !lists_settings())
       (is_proved(choice_) ? out_.answer : out_.details)
           .add("Set your own targets with --within and --at-most.");
@@ -264,7 +266,7 @@ class ConclusionWriter {
 
   // Names the groups that a choice leaves out, or that run another detector or lack its keys.
   [[nodiscard]] std::string groups_sentence(const GridPoint& best) const {
-    const results::WatchEntries& entries = facts_about(grid_).entries;
+    const results::WatchEntries& entries = grid_.facts.entries;
     std::set<std::string> others;
     for (const GridPoint& point : grid_.points) {
       if (entries.is_system && is_same_setting(grid_, point, best) && name(point) != name(best))
@@ -286,10 +288,9 @@ class ConclusionWriter {
     const ShortRow* const now = row_with(rows_, Role::now);
     if (now == &rows_.front()) return "It is your current setting, which may stay.";
     if (now == nullptr || proved_among(c_.asked, {&now->at}).empty() ||
-        now->at.counted.standing > best.counted.standing || fails_on_record(grid_, now->at) ||
-        (best.outlasts && !now->at.outlasts))
+        fails_on_record(grid_, now->at) || (best.outlasts && !now->at.outlasts))
       return "";
-    const std::map<std::int64_t, bool>& tried = robustness_of(c_).has_headroom;
+    const std::map<std::int64_t, bool>& tried = c_.has_headroom;
     if (c_.asked.preferred && !(tried.contains(now->at.cell) && tried.at(now->at.cell))) return "";
     return "Your current setting is good enough too, so it may stay.";
   }
@@ -304,13 +305,13 @@ class ConclusionWriter {
     if (is_beyond_record(grid_, c_.asked, choice_)) return rule_beyond_record(c_);
     if (choice_.ground == Ground::too_noisy)
       return "Try longer timeouts. flatline explain causes shows what to cure.";
-    if (robustness_of(c_).unlisted() && !is_proved(choice_)) return "";
+    if (c_.unlisted() && !is_proved(choice_)) return "";
     if (choice_.ground == Ground::seems_quiet)
       return "The " + basis() + (is_too_short(c_) ? " cannot" : " is too short to") +
              " prove that any setting makes at most " + one_a_month() + ".";
     if (choice_.ground == Ground::quietest) return "No setting stayed below " + one_a_month() + ".";
     if (!is_proved(choice_)) return "";
-    const std::optional<Headroom>& headroom = robustness_of(c_).headroom;
+    const std::optional<Headroom>& headroom = c_.headroom;
     const std::string meets =
         (c_.asked.limits.empty() ? "surely makes at most " + one_a_month() : "meets your targets") +
         under(grid_, "every");
@@ -344,11 +345,7 @@ class ConclusionWriter {
                           : lost_majority());
     } else if (choice_.settings == 0) {
       out_.headline = "No setting was tried" + under(grid_, "every");
-      if (!c_.asked.limits.empty())
-        out_.answer.add(
-            "So the exit code is 10. It needs one setting that meets the "
-            "targets under all of them.");
-      if (facts_about(grid_).entries.is_system)
+      if (grid_.facts.entries.is_system)
         out_.answer.add("If several groups have axes of their own, vary those of one at a time.");
     } else if (const Limit* limit = limit_without_state(grid_, c_.asked)) {
       const std::string& state = limit->state;
@@ -396,12 +393,14 @@ std::string verdict_sentences(const Conclusion& conclusion) {
   const ConclusionWords words = ConclusionWriter(conclusion).words(true);
   const Choice& choice = conclusion.choice;
   Sentences all;
-  if (choice.ground == Ground::met && choice.settings > 1 && !facts_about(conclusion.grid).is_run)
+  if (choice.ground == Ground::met && choice.settings > 1 && !conclusion.grid.facts.is_run)
     all.add(std::to_string(choice.meeting) + " of " + plural(choice.settings, "setting") +
             (choice.meeting == 1 ? " meets" : " meet") + " the targets.");
   all.add(words.headline + ".");
   for (const Sentences* place : {&words.answer, &words.room, &words.cautions})
     all.add(place->text());
+  if (const auto& pull = conclusion.grid.facts.pull; pull && pull->is_counter_idle)
+    all.add("The rows \"pull\" take no part in this verdict.");
   all.add(words.step);
   return all.text();
 }
@@ -424,9 +423,8 @@ std::string earlier_sentences(const Conclusion& c, const Earlier& earlier) {
     out.add(choice + (holds ? "holds now." : fails ? "does not hold." : "is not proved."));
   } else {
     out.add(choice + (!holds ? (fails ? "no longer holds." : "is no longer proved.")
-                      : robustness_of(c).lacks_headroom(here.cell)
-                          ? "still holds, but lacks the headroom."
-                          : "still holds."));
+                      : c.lacks_headroom(here.cell) ? "still holds, but lacks the headroom."
+                                                    : "still holds."));
   }
   return out.text();
 }

@@ -23,10 +23,10 @@ struct Sentences {
 /// The table stands between `room` and `cautions`.
 struct ConclusionWords {
   std::string headline;  ///< Without a full stop.
-  Sentences answer;      ///< The rule that chose, and a surprising exit code.
+  Sentences answer;      ///< The rule that chose.
   Sentences room;        ///< How much worse the faults may be.
   Sentences cautions;    ///< They change what the figures mean.
-  std::string step;      ///< Ends with the options of Robustness::next, if there are any.
+  std::string step;      ///< Ends with the options of Conclusion::next, if there are any.
   // Only the page and --why have the rest.
   Sentences figures;  ///< Of the choice, with their intervals, if the table has them too.
   Sentences details;

@@ -10,6 +10,7 @@
 #include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/grid_gap.hpp"
+#include "report/grid/dial_lines.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
@@ -50,7 +51,7 @@ std::string format_margins(const Conclusion& c, std::size_t most) {
     }
   }
   if (c.doubts.margins.empty()) return "";
-  const std::vector<std::string>& unchanged = robustness_of(c).without_margin;
+  const std::vector<std::string>& unchanged = c.without_margin;
   const std::string unknown = unchanged.empty() ? "." : ": " + format_unchanged(unchanged) + ".";
   const std::string holds = std::isnan(quiet_limit(c.grid, c.asked))
                                 ? "No target limits " + alarm_word(c.grid) + "s. The time holds "
@@ -95,11 +96,11 @@ std::string times_as(const Margin& margin) {
 }
 
 void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words) {
-  const Robustness& found = robustness_of(c);
-  const std::string headroom = headroom_sentence(found, c.choice.settings > 1);
+  const std::string headroom =
+      c.headroom ? headroom_sentence(*c.headroom, c.choice.settings > 1) : "";
   // Headroom is open as long as the targets are, and the answer has said that.
   (is_proved(c.choice) ? words.room : words.details)
-      .add(found.unlisted() && !is_proved(c.choice) ? "" : headroom);
+      .add(c.unlisted() && !is_proved(c.choice) ? "" : headroom);
   const std::string tightest = c.asked.preferred ? "" : format_margins(c, 1);
   words.room.add(tightest);
   if (const std::string all = format_margins(c, SIZE_MAX); all != tightest) words.details.add(all);
@@ -107,14 +108,14 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
     words.room.add("For more room, take " + name_in_sentence(c.grid, quieter->at) +
                    ": add --prefer quiet.");
   words.cautions.add(format_examples(c.doubts));
-  if (found.without_headroom)
+  if (c.without_headroom)
     words.details.add("Without headroom, the choice is " +
-                      name_in_sentence(c.grid, *found.without_headroom) + ".");
+                      name_in_sentence(c.grid, *c.without_headroom) + ".");
   if (const ShortRow* quietest = row_with(rows, Role::quietest);
       quietest != nullptr && c.grid.down_to > 0) {
     // Neither the table nor the answer may seem to deny that a setting is the quietest.
     const auto is_less = [&](const GridPoint& one) {
-      return is_met(one) && is_quieter(one, quietest->at) && !found.lacks_headroom(one.cell);
+      return is_met(one) && is_quieter(one, quietest->at) && !c.lacks_headroom(one.cell);
     };
     const bool shows_less = rule_of(c) == Preference::quiet
                                 ? std::ranges::any_of(settings_of(c.grid), is_less)
@@ -124,17 +125,17 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
     (shows_less ? words.cautions : words.details)
         .add("Rates below " + limit_said(c.grid.down_to) + " count as equally quiet.");
   }
-  if (const std::optional<Unlisted>& value = found.unlisted()) {
+  if (const std::optional<Unlisted>& value = c.unlisted()) {
     words.details.add("To list " + value->setting + ", sweep with --axis " +
                       for_shell(value->axis));
   } else if (const auto gap = gap_beside_choice(c);
-             gap && !facts_about(c.grid).is_run &&
-             (!gap->neighbour || measured_line(found.lines, *c.choice.best) == nullptr)) {
+             gap && !c.grid.facts.is_run &&
+             (!gap->neighbour || measured_line(c.lines, *c.choice.best) == nullptr)) {
     words.details.add(format_gap(c.grid, *gap) + ".");
   }
   const GridPoint& best = *c.choice.best;
   if (is_beyond_record(c.grid, c.asked, c.choice) || best.is_assumed ||
-      (facts_about(c.grid).rarest > 0 && !best.rate.has_mean()))
+      (c.grid.facts.rarest > 0 && !best.rate.has_mean()))
     words.cautions.add("Its rate rests on the fitted model alone, which may lack longer silences.");
   if (!c.doubts.tune_command.empty())
     words.details.add("To ask the recording alone, without your changes to the scenario: " +
@@ -142,7 +143,7 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
 }
 
 std::string longest_silence(const Grid& grid) {
-  return "the record's longest silence of " + exact_time(facts_about(grid).longest_silence_s, 3);
+  return "the record's longest silence of " + exact_time(grid.facts.longest_silence_s, 3);
 }
 
 std::string rule_beyond_record(const Conclusion& c) {
@@ -152,7 +153,7 @@ std::string rule_beyond_record(const Conclusion& c) {
     if (best.is_fast_enough) out = "That is the longest listed wait that is in time. ";
   } else if (fails_on_record(c.grid, best)) {
     out = "That is the longest listed wait. ";
-  } else if (facts_about(c.grid).longest_silence_s > 0) {
+  } else if (c.grid.facts.longest_silence_s > 0) {
     out = "That is the shortest listed wait that outlasts " + longest_silence(c.grid) + ". ";
   }
   // A record without an event rules out ln 40 events in its length.
@@ -166,18 +167,19 @@ std::string rule_beyond_record(const Conclusion& c) {
 
 std::string step_sentence(const Conclusion& c) {
   constexpr double kLongSeconds = 10;
-  const std::optional<NextStep>& step = robustness_of(c).next;
-  if (const Fit& fit = c.choice.best->apart; !step) {
+  const std::optional<NextStep>& step = c.next;
+  if (const Fit& fit = c.choice.best->verdict; !step) {
     // No longer run narrows an estimate, or the times of a team.
     const bool needs_more = c.choice.ground == Ground::open && c.asked.to_decide &&
-                            !c.choice.best->is_estimated && !facts_about(c.grid).has_roles;
+                            !(c.choice.best->is_estimated && c.asked.limits[fit.limit].is_rate()) &&
+                            !c.grid.facts.has_roles;
     return needs_more ? capitalised(c.asked.to_decide(fit.limit, fit.measured)) + "."
            : c.choice.best->time.has_mean() ? ""
                                             : c.asked.no_crashes;
   }
   std::string options;
   for (const std::string& word : step->add) options += " " + for_shell(word);
-  const std::string again = facts_about(c.grid).is_run ? "run again with" : "sweep again with";
+  const std::string again = c.grid.facts.is_run ? "run again with" : "sweep again with";
   const std::string cost =
       step->seconds < kLongSeconds
           ? ""
@@ -187,8 +189,7 @@ std::string step_sentence(const Conclusion& c) {
     case NextStep::Kind::unlisted_value:
       return "To list that value, " + again + options;
     case NextStep::Kind::headroom_value:
-      return "With " + robustness_of(c).safer.value().setting + " you get that headroom: " + again +
-             options;
+      return "With " + c.safer.value().setting + " you get that headroom: " + again + options;
     case NextStep::Kind::estimate:
       return "To estimate rare " + alarm_word(c.grid) + "s" + cost + ", " + again + options;
     case NextStep::Kind::longer_run:

@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "report/input/facts.hpp"
+#include "flatline/report/grid.hpp"
 
 namespace flatline::report {
 
@@ -12,5 +12,9 @@ namespace flatline::report {
 Result<Facts> print_fitted_rows(const GridInput& input,
                                 const std::function<void(std::string_view)>& print,
                                 std::size_t width);
+
+/// print_text_table() in the words of the input's facts, which it returns.
+Result<Facts> print_rows_of(const GridInput& input,
+                            const std::function<void(std::string_view)>& print, TableStyle style);
 
 }  // namespace flatline::report

@@ -68,7 +68,7 @@ std::string traffic_sentence(const Conclusion& c, const GridPoint& point) {
 }
 
 std::string format_sample(const Conclusion& c) {
-  const std::optional<std::int64_t> most = facts_about(c.grid).sample_nodes;
+  const std::optional<std::int64_t> most = c.grid.facts.sample_nodes;
   const GridInput& input = c.input;
   if (input.watched_nodes == 0 && most)
     return "Of each group of alike nodes, at most " + std::to_string(*most) + " were simulated.";

@@ -6,8 +6,8 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "report/adapter/one_offs.hpp"
-#include "report/choice/robustness.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/outside_kind.hpp"
@@ -38,12 +38,12 @@ std::vector<std::string> one_off_names(const Conclusion& c) {
 
 // Whether a fault that tripped nothing here could trip the setting at another moment.
 bool may_be_luck(const Conclusion& c, const GridPoint& point) {
-  return facts_about(c.grid).has_roles || c.input.source.earlier ||
+  return c.grid.facts.has_roles || c.input.source.earlier ||
          results::is_outside_kind(c.grid.detectors[point.detector].kind);
 }
 
 std::string survivor_sentences(const Conclusion& c) {
-  if (c.choice.settings == 1 || facts_about(c.grid).is_run) return "";
+  if (c.choice.settings == 1 || c.grid.facts.is_run) return "";
   if (!c.choice.survivor) return " No listed setting avoids them.";
   const GridPoint& survivor = *c.choice.survivor;
   std::string out =
@@ -52,9 +52,9 @@ std::string survivor_sentences(const Conclusion& c) {
       name_in_sentence(c.grid, survivor);
   if (survivor.time.has_mean()) out += " (" + time_cell(c, survivor) + ")";
   if (!c.asked.limits.empty())
-    out += survivor.apart.standing == Standing::met      ? ", which meets the targets"
-           : survivor.apart.standing == Standing::missed ? ", which misses the targets"
-                                                         : ", which may miss the targets";
+    out += survivor.verdict.standing == Standing::met      ? ", which meets the targets"
+           : survivor.verdict.standing == Standing::missed ? ", which misses the targets"
+                                                           : ", which may miss the targets";
   return out + ".";
 }
 
@@ -77,7 +77,7 @@ void add_one_offs_in_time(const Conclusion& c, ConclusionWords& out) {
   }
   if (names.empty()) return;
   const std::string faults = joined(names, " and ");
-  if (facts_about(c.grid).has_roles) {
+  if (c.grid.facts.has_roles) {
     out.cautions.add("Detection times may leave out a crash during " + faults +
                      ". To time one, add a crash at that moment.");
   } else {
@@ -95,7 +95,6 @@ std::string outlasting_sentences(const Conclusion& c) {
   if (!c.choice.best) return "";
   const GridPoint& best = *c.choice.best;
   std::vector<std::string> names = best.outlasts ? one_off_names(c) : c.grid.trips[best.tripped];
-  std::erase(names, kRestarts);
   if (names.empty()) return "";
   if (best.outlasts && may_be_luck(c, best))
     return "In this run, " + format_faults(names) + " added no " + alarm_word(c.grid) +
@@ -110,36 +109,16 @@ std::string outlasting_sentences(const Conclusion& c) {
          ", which the rates omit." + survivor_sentences(c);
 }
 
-std::string exit_code_sentence(const Conclusion& c) {
-  if (c.asked.limits.empty()) return "";
-  if (c.meeting > 0 && c.meeting == c.grid.unasked_meeting)
-    return "The exit code is 0 because the rows \"pull\" meet the targets, which count failed "
-           "pings and take no part in the choice.";
-  const bool is_met = c.choice.ground == Ground::met;
-  if (is_met == (c.meeting > 0)) return "";
-  if (robustness_of(c).deadline_ties.change_verdict)
-    return "The exit code is 0, because it counts a heartbeat exactly on its deadline as in time.";
-  const std::string faults =
-      one_off_names(c).empty() ? "false alarms after restarts" : "one-off faults";
-  return is_met ? "The exit code is 10, because it counts " + faults + "."
-                : "The exit code is 0, because a setting meets the targets in the run with one-off "
-                  "faults.";
-}
-
 void add_one_off_notes(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
   std::map<std::string, std::size_t> counts;
   for (const GridPoint& point : grid.points) {
     for (const std::string& fault : grid.trips[point.tripped]) ++counts[fault];
   }
-  for (const auto& [fault, count] : counts) {
-    const bool is_news = fault == kRestarts && !grid.is_estimated && c.choice.best &&
-                         holds(grid.trips[c.choice.best->tripped], fault);
-    (is_news ? out.cautions : out.details)
-        .add("Left out of the rates: " + fault + ", with " + alarm_word(grid) + "s in " +
-             readable_count(static_cast<double>(count)) + " of " +
-             plural(grid.points.size(), "setting") + ".");
-  }
+  for (const auto& [fault, count] : counts)
+    out.details.add("Left out of the rates: " + fault + ", with " + alarm_word(grid) + "s in " +
+                    readable_count(static_cast<double>(count)) + " of " +
+                    plural(grid.points.size(), "setting") + ".");
   const Source& source = c.input.source;
   if (source.earlier && !c.input.facts && !source.one_offs.empty() && !grid.is_estimated)
     out.cautions.add("The rows of this older folder still count one-off faults.");

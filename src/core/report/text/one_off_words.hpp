@@ -14,9 +14,6 @@ std::string format_trips(const Grid& grid, const GridPoint& point);
 /// Whether the choice outlasts such faults, and else which setting does. Empty if there are none.
 std::string outlasting_sentences(const Conclusion& conclusion);
 
-/// Why the exit code or the column "targets" differs from the verdict. Empty if neither does.
-std::string exit_code_sentence(const Conclusion& conclusion);
-
 /// Adds what the rates leave out, and what the detection times do not.
 void add_one_off_notes(const Conclusion& conclusion, ConclusionWords& out);
 

@@ -5,21 +5,19 @@
 
 #include <string>
 
-#include "report/choice/robustness.hpp"
+#include "flatline/report/conclusion.hpp"
 
 namespace flatline::report {
 
 /// `has_others`: the setting was chosen among several.
-std::string headroom_sentence(const Robustness& found, bool has_others);
+std::string headroom_sentence(const Headroom& headroom, bool has_others);
 std::string unknown_headroom_sentence(const std::string& reason);
-/// `average`: the false alarms per node and month of all nodes.
-bool has_worse_group(const Robustness& found, double average);
-std::string group_sentence(const Robustness& found, double average, const std::string& alarm,
-                           bool is_per_hour);
-/// For an average that meets the targets.
-std::string failing_group(const Robustness& found);
-std::string incident_sentence(const Robustness& found);
-std::string lost_heartbeats_sentence(const Robustness& found);
+/// Says that a rate per node is that of this group, and gives the `average` of all nodes a second.
+std::string worst_group_sentence(const std::string& group, double average, bool is_per_hour);
+/// Names a group whose own crashes take longer than the time limit.
+std::string slow_group_sentence(const std::vector<GroupRate>& groups);
+std::string incident_sentence(const std::optional<Incident>& found);
+std::string lost_heartbeats_sentence(std::optional<std::int64_t> lost_in_a_row);
 /// "the recorded pauses cannot be made worse"
 std::string format_unchanged(const std::vector<std::string>& faults);
 
@@ -27,6 +25,8 @@ std::string format_unchanged(const std::vector<std::string>& faults);
 std::string format_worse_faults(const Headroom& headroom, double factor);
 
 /// A JSON object with "headroom", "groups" and "incidents".
-std::string robustness_json(const Robustness& found);
+std::string robustness_json(const std::optional<Headroom>& headroom,
+                            const std::vector<GroupRate>& groups,
+                            const std::optional<Incident>& incident);
 
 }  // namespace flatline::report

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "flatline/base/words.hpp"
+#include "flatline/report/conclusion.hpp"
 #include "report/choice/choosing.hpp"
-#include "report/choice/robustness.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {

@@ -27,7 +27,7 @@ std::string answer_lines(const Conclusion& c, const ConclusionWords& words, std:
 std::string screen_lead(const Conclusion& c, std::size_t width,
                         const std::optional<Earlier>& earlier) {
   // If no listed setting is proved, a value on the curves may still change the answer.
-  const bool is_final = is_proved(c.choice) || facts_about(c.grid).is_run;
+  const bool is_final = is_proved(c.choice) || c.grid.facts.is_run;
   return is_final ? answer_lines(c, words_of(c), width, earlier) : "";
 }
 

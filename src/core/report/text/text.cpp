@@ -9,10 +9,9 @@
 #include <vector>
 
 #include "base/time_units.hpp"
+#include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/report/rows.hpp"
-#include "report/input/facts.hpp"
-#include "report/input/recurring.hpp"
 #include "report/text/columns.hpp"
 #include "report/text/fitted_rows.hpp"
 #include "report/text/grid_words.hpp"
@@ -35,6 +34,7 @@ struct Shape {
   bool has_trips = false;     // by faults that the rates leave out
   bool has_one_offs = false;  // their false alarms have a column
   bool has_two_verdicts = false;  // with them and without
+  bool has_groups = false;        // the worst of which is judged
   bool has_splits = false;    // false alarms that never ended
   std::string estimated;      // "down to 1/year"
   std::size_t counted = 0;    // rows for which the estimate cannot vouch
@@ -76,9 +76,9 @@ std::string distrust_text(const Shape& shape) {
   return out;
 }
 
-std::string standing_in_words(const Row& row) {
-  if (row.targets.empty()) return "-";
-  return row.targets == "beyond_evidence" ? "beyond the evidence" : row.targets;
+std::string standing_in_words(const std::string& standing) {
+  if (standing.empty()) return "-";
+  return standing == "beyond_evidence" ? "beyond the evidence" : standing;
 }
 
 std::string weekly_text(const Row& row) {
@@ -90,8 +90,8 @@ std::string brief_rate_text(const Row& row, const Shape& shape) {
   if (row.never_trusts())
     return row.of(Measure::no_leader_share).has_mean() ? "no leader" : "never trusted";
   if (row.mostly_suspects() && !shape.facts.disconnects()) return "P_A < 0.5";
-  const Estimate& hourly = row.of(Measure::mistake_rate);
-  return count_said({hourly.mean * kOnceAnHour, kAbsent, hourly.hi * kOnceAnHour}) +
+  const Estimate monthly = row.worst.value_or(row.monthly());
+  return count_said({monthly.mean * kOnceAMonth, kAbsent, monthly.hi * kOnceAMonth}) +
          (row.assumed ? " assumed" : "");
 }
 
@@ -100,11 +100,7 @@ constexpr std::size_t kSpareColumns = 2;
 
 std::vector<Column> columns_of(Rows rows, const Shape& shape, bool is_brief) {
   std::vector<Column> columns;
-  Column with_one_offs{"targets with\none-offs", false, {}};
-  for (Row& row : rows.rows) {
-    with_one_offs.values.push_back(standing_in_words(row));
-    row = without_one_offs(std::move(row));
-  }
+  for (Row& row : rows.rows) row = without_one_offs(std::move(row));
   const auto add = [&](const std::string& heading, bool right, const auto& text) {
     columns.push_back({heading, right, {}});
     columns.back().values.reserve(rows.rows.size());
@@ -114,7 +110,7 @@ std::vector<Column> columns_of(Rows rows, const Shape& shape, bool is_brief) {
     add(heading, true, [=](const Row& row) { return readable_time(row.of(measure).mean); });
   };
   if (shape.is_judged)
-    add(shape.has_two_verdicts ? "targets without\none-offs" : "targets", false, standing_in_words);
+    add("targets", false, [](const Row& row) { return standing_in_words(row.targets); });
   // A brief table names a setting only beside its first state.
   const auto is_named = [&](const Row& row) {
     return !is_brief || &row == rows.rows.data() || (&row - 1)->cell != row.cell;
@@ -137,6 +133,13 @@ std::vector<Column> columns_of(Rows rows, const Shape& shape, bool is_brief) {
       [&](const Row& row) {
         return is_brief ? brief_rate_text(row, shape) : rate_text(row, row.monthly());
       });
+  if (!is_brief && shape.has_groups) {
+    add("in the\nworst group", true, [](const Row& row) {
+      const Estimate& rate = row.judged(Measure::alarms_of_node);
+      return (rate.has_mean() ? readable_number(rate) : rate_text(row, rate)) +
+             (row.worst_group.empty() ? "" : " " + printable(row.worst_group));
+    });
+  }
   const bool has_durations = !is_brief && !shape.facts.disconnects();
   if (!is_brief && shape.has_cluster) add("per week,\ncluster", true, weekly_text);
   if (has_durations) add_time("one\nlasts", Measure::mistake_duration);
@@ -152,7 +155,9 @@ std::vector<Column> columns_of(Rows rows, const Shape& shape, bool is_brief) {
     add("seen in\none-offs", true, [](const Row& row) {
       return readable_count(row.recurring ? row.recurring->one_off_mistakes : kAbsent);
     });
-  if (shape.has_two_verdicts) columns.push_back(std::move(with_one_offs));
+  if (shape.has_two_verdicts)
+    add("targets without\none-offs", false,
+        [](const Row& row) { return standing_in_words(row.recurring_targets); });
   if (shape.has_trips)
     add("also tripped by", false, [](const Row& row) { return printable(row.tripped_by); });
   return columns;
@@ -191,15 +196,14 @@ class Sample {
     shape_.has_together = shape_.has_together || is_together;
     shape_.states.insert(row.state);
     shape_.has_assumed = shape_.has_assumed || row.assumed;
-    if (row.recurring) {
-      shape_.has_one_offs = shape_.has_one_offs || row.recurring->one_off_mistakes > 0;
-      shape_.has_two_verdicts = shape_.has_two_verdicts || row.recurring->targets != row.targets;
-    }
+    shape_.has_one_offs |= row.recurring && row.recurring->one_off_mistakes > 0;
+    shape_.has_two_verdicts |= !row.recurring_targets.empty() && row.recurring_targets != row.targets;
+    shape_.has_groups |= !row.worst_group.empty();
     if (row.mostly_suspects()) shape_.distrusting.try_emplace(row.label, row);
     shape_.has_splits = shape_.has_splits || row.splits();
     shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
     if (row.is_estimated()) shape_.estimated = row.estimated;
-    shape_.counted += row.counted_because.empty() ? 0U : 1U;
+    shape_.counted += row.is_counted ? 1U : 0U;
     shape_.is_judged = shape_.is_judged || !row.targets.empty();
     // How many nodes, or pairs, are up and watched at once.
     const double watched = row.of(Measure::alarms_of_cluster).hi /
@@ -257,11 +261,12 @@ std::string notes_on(const Shape& shape) {
   if (shape.has_splits)
     out += "The team can split for good: a healthy node stayed dead. Counts are then too low.\n";
   if (shape.has_one_offs) out += "Rates and \"seen\" leave out the faults that happen once.\n";
+  if (shape.has_groups) out += "The groups of nodes differ. A limit per node holds for the worst.\n";
   if (shape.has_assumed)
     out += "assumed: the record behind this scenario is too short to know so rare a rate.\n";
   if (!shape.estimated.empty())
     out += "Rates are estimated " + printable(shape.estimated) +
-           (shape.counted > 0 ? ", but only counted in " + plural(shape.counted, "row") : "") +
+           (shape.counted > 0 ? ", and counted in " + plural(shape.counted, "row") : "") +
            "; \"seen\" counts the ordinary run.\n";
   return out;
 }
@@ -328,7 +333,7 @@ Result<Facts> print_rows_of(const GridInput& input,
   const TableLots& lots = input.cells;
   Result<Shape> shape = shape_of(lots);
   if (!shape) return shape.problems();
-  shape.value().facts = *facts_for(input, shape.value().parameters);
+  shape.value().facts = facts_for(input, shape.value().parameters);
   const auto for_each_lot = [&](const auto& use) {
     return lots([&](const results::Table& lot) -> Result<std::monostate> {
       auto columns = columns_of(lot, shape.value());
@@ -366,7 +371,7 @@ Result<Facts> print_fitted_rows(const GridInput& input,
                                 std::size_t width) {
   Result<Shape> shape = shape_of(input.cells);
   if (!shape) return shape.problems();
-  shape.value().facts = *facts_for(input, shape.value().parameters);
+  shape.value().facts = facts_for(input, shape.value().parameters);
   bool is_brief = false, is_first = true;
   // Each batch has its own heading, since that of a long table would scroll away.
   const auto done = input.cells([&](const results::Table& batch) -> Result<std::monostate> {

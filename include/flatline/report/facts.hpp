@@ -3,19 +3,22 @@
 // stored scenario.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "flatline/report/grid.hpp"
-#include "results/watch_entries.hpp"
+#include "flatline/report/rows.hpp"
+#include "flatline/results/watch_entries.hpp"
 
 namespace flatline::report {
 
-/// The rows of an estimate that came by itself.
-inline constexpr const char* kEstimateFile = "estimate.csv";
+/// A value of a parameter.
+struct GridValue {
+  std::string text;  ///< As in the table; empty where a row has none.
+  double number = kAbsent;
+  std::string said;  ///< Rounded, with its unit: "920 ms".
+};
 
 struct ColumnFacts {
   Parameter parameter;
@@ -40,6 +43,7 @@ struct Pulling {
 };
 
 struct Facts {
+  bool is_planned = false;           ///< They come from the plan of these very rows.
   std::vector<ColumnFacts> columns;  ///< As Rows::parameters.
   bool is_run = false;               ///< The rows are those of `run`, which compares no grid.
   std::optional<Pulling> pull;       ///< Empty unless all rows are of one `pull`.
@@ -58,11 +62,6 @@ struct Facts {
   double down_to = kAbsent;       ///< Per second.
   double rarest = kAbsent;        ///< Per second and node: the rarest rate that a record backs.
   double longest_silence_s = kAbsent;  ///< Of that record.
-  /// The rows are those of an estimate that came by itself. cells.csv is counted.
-  bool is_beside_count = false;
-  /// By cell: its rows if a heartbeat that arrives exactly on its deadline is late. The conclusion
-  /// takes its false alarms from these.
-  std::map<std::int64_t, std::vector<Row>> late_rows;
   std::set<std::int64_t> two_holders;  ///< The cells whose timers let two nodes hold a lease.
   results::WatchEntries entries;       ///< Empty without a plan.
 
@@ -70,29 +69,12 @@ struct Facts {
   [[nodiscard]] bool disconnects() const {
     return is_connected && pull && (pull->is_ping || pull->is_counter_idle);
   }
-  [[nodiscard]] std::string rows_file() const {
-    return is_beside_count ? kEstimateFile : "cells.csv";
-  }
   [[nodiscard]] std::string alarm() const { return disconnects() ? "disconnect" : "false alarm"; }
 };
-
-/// The facts of `input` if they fit these parameters, which they then correct. Otherwise those of
-/// the adapter.
-std::shared_ptr<const Facts> facts_for(const GridInput& input, std::vector<Parameter>& parameters);
-
-/// Gives the rows of one setting the false alarms of Facts::late_rows. Returns whether it has any.
-bool take_late_alarms(const Facts& facts, std::span<Row> rows);
-
-/// The part of a Source that the manifest has. `scenario` is only kept as text.
-Source source_of(const results::Manifest& manifest, const std::string& scenario);
 
 /// Whether rows of this kind and label can be those of the counter that `pull` brings along.
 inline bool may_be_counter(std::string_view kind, std::string_view label) {
   return kind == "health_check" && label == "pull";
 }
-
-/// print_text_table() in the words of the input's facts, which it returns.
-Result<Facts> print_rows_of(const GridInput& input,
-                            const std::function<void(std::string_view)>& print, TableStyle style);
 
 }  // namespace flatline::report

@@ -1,19 +1,23 @@
 // Implements --until-decided: adds replications until each target is decided, within a budget.
-#include "cli/core/until_decided.hpp"
+#include "conclusion/until_decided.hpp"
 
 #include <algorithm>
 #include <cmath>
-#include <span>
 #include <utility>
 
-#include "cli/core/command.hpp"
 #include "detect/program.hpp"
+#include "flatline/base/text.hpp"
 #include "flatline/results/table.hpp"
 #include "flatline/sim/knowledge.hpp"
+#include "flatline/study/answer.hpp"
+#include "flatline/study/failure.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/tune/judging.hpp"
+#include "study/plan_facts.hpp"
+#include "study/question_plan.hpp"
+#include "sweep/work_size.hpp"
 
-namespace flatline::cli {
+namespace flatline::study {
 namespace {
 
 constexpr double kMostWorkNs = 60e9;
@@ -55,8 +59,11 @@ double work_ns(const sweep::Plan& plan, const report::TableLots& rows) {
 // does not allow twice as many. `worked_ns` is the part of the budget that is spent.
 std::optional<std::uint32_t> next_replications(const sweep::Plan& plan,
                                                const report::TableLots& rows, double worked_ns) {
-  const double times =
-      value_or_fail(study::times_to_decide(rows, study::judging_of(plan.base, true)), kFailed);
+  const Judging judging =
+      for_rows(judging_of(plan.base, true), input_of(plan, manifest_for(plan, {}), rows));
+  const double times = value_or_fail(times_to_decide(rows, judging), kFailed);
+  // Each round repeats the estimate.
+  worked_ns += 2 * price_of(plan).estimate_ns;
   if (times <= 1) return std::nullopt;
   const double now = plan.base.replications;
   const double wanted = std::ceil(now * std::max(kLeastGrowth, times * kMargin));
@@ -68,57 +75,58 @@ std::optional<std::uint32_t> next_replications(const sweep::Plan& plan,
   return static_cast<std::uint32_t>(next);
 }
 
-SimulatedPlan simulated(sweep::Plan plan, const Simulation& simulation, ProgressMeter& meter) {
-  SimulatedPlan out{std::move(plan), {}};
-  out.worlds.resize(out.plan.worlds.size());
-  sweep::ExecuteOptions options =
-      execute_options(simulation, engine_of(simulation, out.plan), meter);
-  options.lists_mistakes = true;
-  const auto use = [&](std::size_t, const sweep::World& world, const qos::Tally& tally) {
-    std::size_t w = 0;
-    while (out.plan.worlds[w].first_cell != world.first_cell) ++w;
-    out.worlds[w] = tally;
-  };
-  const sweep::Executed done = sweep::execute_in_memory(std::span(&out.plan, 1), use, options);
-  meter.finish();
-  if (done.outcome == sweep::Outcome::interrupted)
-    fail(kInterrupted, "interrupted; nothing is kept, the same command starts anew");
-  return out;
+SimulatedPlan simulated(sweep::Plan plan, const sweep::ExecuteOptions& options) {
+  auto worlds = pieces_in_memory(plan, options);
+  if (!worlds) fail(kInterrupted, "interrupted; nothing is kept, the same command starts anew");
+  return {std::move(plan), *std::move(worlds)};
 }
 
 report::TableLots rows_of(const SimulatedPlan& done) {
-  return [&done](const report::UseLot& use) -> Result<std::monostate> {
-    for (std::size_t w = 0; w < done.worlds.size(); ++w) {
-      auto used = use(sweep::cells_table(done.plan, done.plan.world(w), done.worlds[w]));
-      if (!used) return used;
-    }
-    return std::monostate{};
-  };
+  std::string csv = results::write_csv({cell_columns(done.plan), {}});
+  for (const results::TablePiece& world : done.worlds) csv += world.front();
+  return [rows = results::read_csv(csv).value()](const report::UseLot& use) { return use(rows); };
 }
 
 }  // namespace
 
-std::optional<Duration> longer_runs(const sweep::Plan& plan) {
+void lengthen_runs(LoadedScenario& loaded) {
+  const sweep::Plan plan = plan_of(loaded, false);
   const Duration fair = sim::fair_duration(plan.base);
   const double times = fair.seconds() / plan.base.duration.seconds();
-  if (times <= 1 || times * (sweep::expected_ns(plan) + programs_ns(plan)) > kMostWorkNs)
-    return std::nullopt;
-  return fair;
+  if (times <= 1 || times * (sweep::expected_ns(plan) + programs_ns(plan)) > kMostWorkNs) return;
+  loaded.document = value_or_fail(
+      loaded.document.with("/duration", format_duration(fair), "--until-decided"), kFailed);
+  loaded.scenario.duration = fair;
 }
 
-SimulatedPlan simulate_until_decided(const PlanOf& plan_of, const sweep::Plan& first,
-                                     const Simulation& simulation, ProgressMeter& meter) {
-  // Shares of the rest of the bar. Nobody knows whether a further round will follow.
-  constexpr double kOfFirstRound = 0.5, kOfLaterRound = 0.8;
-  meter.enter(kOfFirstRound, "");
-  SimulatedPlan done = simulated(first, simulation, meter);
-  double worked_ns = work_ns(first, rows_of(done));
-  while (const auto next = next_replications(done.plan, rows_of(done), worked_ns)) {
-    meter.enter(kOfLaterRound, "");
-    done = simulated(plan_of(*next), simulation, meter);
-    worked_ns += work_ns(done.plan, rows_of(done));
+sweep::Plan with_replications(LoadedScenario loaded, const sweep::Plan& first,
+                              std::uint32_t replications) {
+  loaded.document = value_or_fail(
+      loaded.document.with("/replications", std::to_string(replications), "--until-decided"),
+      kFailed);
+  loaded.scenario = value_or_fail(
+      scenario::read_scenario(loaded.document, loaded.folder, loaded.options), kInvalid);
+  loaded.scenario.targets = first.base.targets;
+  loaded.scenario.headroom = first.base.headroom;
+  loaded.scenario.prefer = first.base.prefer;
+  sweep::Plan plan = with_needed_estimate(plan_of(loaded, false));
+  plan.with_detection = first.with_detection;
+  return plan;
+}
+
+SimulatedPlan simulate_until_decided(
+    const LoadedScenario& loaded, const sweep::Plan& first,
+    const std::function<sweep::ExecuteOptions(const sweep::Plan&)>& begin_round) {
+  double worked_ns = 0;
+  for (sweep::Plan plan = first;;) {
+    SimulatedPlan done = simulated(plan, begin_round(plan));
+    const report::TableLots rows = rows_of(done);
+    worked_ns += work_ns(plan, rows);
+    const auto next = next_replications(plan, rows, worked_ns);
+    if (!next) return done;
+    worked_ns += price_of(plan).estimate_ns;
+    plan = with_replications(loaded, first, *next);
   }
-  return done;
 }
 
 bool is_decided(const std::string& folder, const sweep::Plan& first, const sweep::Plan& plan) {
@@ -131,4 +139,4 @@ bool is_decided(const std::string& folder, const sweep::Plan& first, const sweep
   return !next_replications(plan, rows, work_ns(plan, rows));
 }
 
-}  // namespace flatline::cli
+}  // namespace flatline::study

@@ -1,0 +1,13 @@
+#pragma once
+// The entries of a list `watch` that share no node make one system. Each has rows of its own, but
+// the cluster has the false alarms and the messages of all.
+
+#include "flatline/report/grid.hpp"
+
+namespace flatline::report {
+
+/// Adds the other entries to each point's figures of the cluster. A point that goes with several
+/// settings of another entry gets the least of them. Other grids stay as they are.
+void add_up_entries(Grid& grid);
+
+}  // namespace flatline::report

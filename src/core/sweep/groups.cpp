@@ -1,0 +1,206 @@
+// Each group is counted and estimated alone, from the smallest to the largest. No group can have
+// more false alarms than all nodes together. That bound spares most large groups their simulation,
+// and stands in where a group cannot be simulated alone.
+#include "sweep/groups.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "detect/program.hpp"
+#include "flatline/base/text.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/rare/node_kinds.hpp"
+#include "flatline/rare/one_offs.hpp"
+#include "scenario/node_sample.hpp"
+#include "sweep/measure.hpp"
+#include "sweep/work_size.hpp"
+#include "sweep/world_measurer.hpp"
+#include "world/link_rules.hpp"
+
+namespace flatline::sweep {
+namespace {
+
+constexpr std::size_t kMostGroups = 12;  // Each group needs an estimate of its own.
+
+// What the nodes add to the average of a row of nodes, and to that of a row of pairs.
+struct Weight {
+  double nodes = 0, pairs = 0;
+};
+
+std::vector<Weight> weights_by_node(const scenario::Scenario& scenario) {
+  std::vector<Weight> out(scenario.world.cluster.size());
+  for (std::size_t s = 0; s < scenario.push.from.size(); ++s) {
+    const double own = weight_of(scenario, scenario.push.from[s]);
+    const auto monitors = scenario.team ? 1 : scenario.push.monitors_of(s).size();
+    out[scenario.push.from[s].value] = {own, own * static_cast<double>(monitors)};
+  }
+  return out;
+}
+
+struct Group {
+  std::vector<NodeId> nodes;
+  Weight share;
+};
+
+std::vector<Group> groups_by_size(const scenario::Scenario& scenario) {
+  const std::vector<Weight> weights = weights_by_node(scenario);
+  std::vector<Group> groups;
+  Weight all;
+  for (std::vector<NodeId>& nodes : unlike_groups(scenario)) {
+    Weight own;
+    for (const NodeId node : nodes)
+      own = {own.nodes + weights[node.value].nodes, own.pairs + weights[node.value].pairs};
+    all = {all.nodes + own.nodes, all.pairs + own.pairs};
+    groups.push_back({std::move(nodes), own});
+  }
+  for (Group& group : groups)
+    group.share = {group.share.nodes / all.nodes, group.share.pairs / all.pairs};
+  std::ranges::stable_sort(groups, {}, [](const Group& group) { return group.share.nodes; });
+  return groups;
+}
+
+// The world in which only these nodes are watched. One machine counts it, also after many have
+// shared the whole, so it may be shorter.
+World world_of_group(World world, const Group& group, double most_count_ns) {
+  watch_only(world.scenario, group.nodes);
+  const double part = std::min(1.0, most_count_ns / count_ns(world));
+  Duration& duration = world.scenario.duration;
+  if (part < 1) duration.ns = std::llround(part * static_cast<double>(duration.ns));
+  return world;
+}
+
+// A row's worst group so far, and the false alarms that the measured groups surely account for.
+struct Search {
+  WorstGroup worst;
+  double accounted = 0;
+
+  [[nodiscard]] double bound(const qos::Estimate& average, double share) const {
+    return (average.hi.value_or(HUGE_VAL) - accounted) / share;
+  }
+  void add(const std::string& name, const qos::Estimate& own, double most, double share) {
+    qos::Estimate& rate = worst.monthly;
+    if (own.mean > rate.mean) {
+      worst.name = name;
+      rate.mean = own.mean;
+    }
+    rate.lo = std::max(rate.lo, own.lo);
+    const double hi = std::max(
+        {rate.hi.value_or(0), rate.mean.value_or(0), std::min(own.hi.value_or(HUGE_VAL), most)});
+    if (rate.hi) rate.hi = std::isinf(hi) ? std::nullopt : std::optional(hi);
+    accounted += share * own.lo.value_or(0);
+  }
+};
+
+}  // namespace
+
+std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario) {
+  std::vector<std::vector<NodeId>> groups = rare::kinds_of_watched(rare::steady_part(scenario));
+  if (groups.size() < 2) groups.clear();
+  return groups;
+}
+
+std::vector<std::string> names_of_group(const scenario::Scenario& scenario,
+                                        const std::vector<NodeId>& nodes) {
+  const world::Cluster& cluster = scenario.world.cluster;
+  std::map<std::string, std::vector<NodeId>> parts;
+  for (const NodeId node : nodes) {
+    const std::string name = cluster.name(node);
+    parts[name.substr(0, name.find('/'))].push_back(node);
+  }
+  std::vector<std::string> names;
+  for (const auto& [group, part] : parts) {
+    const double in_fleet = count_in_fleet(scenario, part);
+    const auto others = static_cast<std::uint64_t>(std::llround(in_fleet)) - 1;
+    names.push_back(part.size() == cluster.find(group).size()
+                        ? group
+                        : cluster.name(part.front()) +
+                              (others > 0 ? " with " + std::to_string(others) +
+                                                (others == 1 ? " other" : " others")
+                                          : ""));
+  }
+  return names;
+}
+
+std::string name_of_group(const std::vector<std::string>& names) {
+  constexpr std::size_t kMostNames = 3;
+  return names.size() <= kMostNames
+             ? joined(names, " and ")
+             : names.front() + " and " + std::to_string(names.size() - 1) + " others";
+}
+
+std::string obstacle_to_groups(const scenario::Scenario& scenario) {
+  const std::size_t groups = unlike_groups(scenario).size();
+  if (groups > 0 && world::has_shared_queue(scenario.world))
+    return "the nodes differ, and fill one queue";
+  if (groups > kMostGroups)
+    return "more than " + std::to_string(kMostGroups) + " groups of nodes differ";
+  return "";
+}
+
+std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
+                                                    const std::vector<qos::Estimate>& averages,
+                                                    const std::vector<WantedRate>& wanted,
+                                                    Work work, double most_ns) {
+  constexpr double kMostCountsNs = 6e10, kNearBound = 1.1;
+  const scenario::Scenario& scenario = world.scenario;
+  const std::vector<Group> groups = groups_by_size(scenario);
+  const auto count = static_cast<double>(groups.size());
+  const bool are_many = groups.size() > kMostGroups;
+  // The others would be missing from a shared queue, and a team runs whole for each group.
+  const bool can_be_alone = !world::has_shared_queue(scenario.world) &&
+                            !(are_many && (scenario.team || scenario.push.gossips));
+  const double deepest = scenario.down_to ? scenario::parse_down_to(*scenario.down_to).value() : 0;
+  const std::vector<sim::JudgedRow> rows = judged_rows(world);
+  std::vector<Search> found(averages.size());
+  for (std::size_t row = 0; row < found.size(); ++row) found[row].worst.monthly = averages[row];
+
+  const rare::GoOn go_on = work.go_on;
+  for (std::size_t g = 0; g < groups.size(); ++g) {
+    const auto share_in = [&](const sim::JudgedRow& row) {
+      const bool is_of_pairs = row.state == State::suspected || row.state == State::dead;
+      return is_of_pairs ? groups[g].share.pairs : groups[g].share.nodes;
+    };
+    std::vector<bool> is_open(world.cells.size());
+    for (const sim::JudgedRow& row : rows) {
+      const Search& own = found[row.tallied];
+      const double enough = std::max(kNearBound * own.worst.monthly.hi.value_or(0), deepest);
+      if (can_be_alone && !detect::is_program(*world.cells[row.setting].judged.info) &&
+          own.bound(averages[row.tallied], share_in(row)) > enough)
+        is_open[row.setting] = true;
+    }
+    World alone = world;
+    alone.cells.clear();
+    for (std::size_t c = 0; c < is_open.size(); ++c) {
+      if (is_open[c]) alone.cells.push_back(world.cells[c]);
+    }
+    std::vector<qos::Estimate> rates;  // of its rows, in their order
+    if (!alone.cells.empty()) {
+      if (are_many) alone.scenario.down_to.reset();
+      alone = world_of_group(std::move(alone), groups[g], kMostCountsNs / count);
+      work.go_on = [&](double done) { return go_on((static_cast<double>(g) + done) / count); };
+      const auto tally = count_world(alone, {{}, work.jobs, work.stop, {}});
+      if (work.used_ns != nullptr) *work.used_ns += count_ns(alone);
+      const auto estimated = tally && alone.scenario.down_to
+                                 ? Estimated::of(alone, *tally, wanted, work, most_ns / count)
+                                 : std::nullopt;
+      if (!tally || (alone.scenario.down_to && !estimated)) return std::nullopt;
+      const WorldMeasurer measurer(alone, *tally);
+      for (const sim::JudgedRow& row : judged_rows(alone))
+        rates.push_back(monthly_of(measurer.measure(row.tallied, 0, estimated).measures));
+    }
+    const std::string name = name_of_group(names_of_group(scenario, groups[g].nodes));
+    auto next = rates.begin();
+    for (const sim::JudgedRow& row : rows) {
+      Search& own = found[row.tallied];
+      own.add(name, is_open[row.setting] ? *next++ : qos::Estimate{},
+              own.bound(averages[row.tallied], share_in(row)), share_in(row));
+    }
+  }
+  std::vector<WorstGroup> out;
+  out.reserve(found.size());
+  for (Search& one : found) out.push_back(std::move(one.worst));
+  return out;
+}
+
+}  // namespace flatline::sweep
