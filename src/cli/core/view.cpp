@@ -14,6 +14,7 @@
 #include "conclusion/decision.hpp"
 #include "conclusion/further_crashes.hpp"
 #include "conclusion/two_sweeps.hpp"
+#include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/report/grid.hpp"
 #include "flatline/report/text.hpp"

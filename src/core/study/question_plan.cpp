@@ -5,6 +5,7 @@
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
 #include "report/text/grid_words.hpp"
