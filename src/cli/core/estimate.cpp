@@ -108,7 +108,8 @@ double seconds_per_planned_ns(const sweep::Plan& plan) {
     sweep::World world = plan.world(w);
     Duration& duration = world.scenario.duration;
     const double part = kHeartbeats * std::exchange(world.scenario.replications, 1) / plan.worlds[w].heartbeats;
-    duration = std::min(duration, std::max(nanoseconds(std::llround(std::min(1.0, part) * static_cast<double>(duration.ns))), world.scenario.push.interval * 8));
+    const Duration sampled{std::llround(std::min(1.0, part) * static_cast<double>(duration.ns))};
+    duration = std::min(duration, std::max(sampled, world.scenario.push.interval * 8));
     sweep::Measured sample{{{}, count_world(world).value()}};
     const double planned = estimate_ns(world), begin = core_seconds();
     // A cheap estimate is tried until it proves to be hard. It then ends anywhere between that and

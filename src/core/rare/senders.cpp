@@ -84,6 +84,17 @@ class SenderKeys {
     for (Marks& marks : marks_of(scenario.world, by_value))
       kind_of_.push_back(kinds.emplace(std::move(marks), kinds.size()).first->second);
     if (by_value) traits_.emplace(scenario.world);
+    is_monitor_.resize(kind_of_.size());
+    for (const NodeId monitor : push_.to) is_monitor_[monitor.value] = true;
+  }
+
+  // Senders with the same outline have the same key. Unlike the key, it costs nothing per monitor.
+  [[nodiscard]] std::vector<std::size_t> outline(std::size_t sender) const {
+    if (!push_.hearers.empty() || stand_ins_ != nullptr) return {sender};
+    const NodeId node = push_.from[sender];
+    std::vector<std::size_t> out{kind_of_[node.value], is_monitor_[node.value] ? 1U : 0U};
+    for (const std::vector<std::size_t>& place_of : places_) out.push_back(place_of[node.value]);
+    return out;
   }
 
   Key of(std::size_t sender) {
@@ -117,6 +128,7 @@ class SenderKeys {
   const world::StandIns* stand_ins_;
   std::vector<std::vector<std::size_t>> places_;
   std::vector<std::size_t> kind_of_;  // by NodeId
+  std::vector<bool> is_monitor_;      // by NodeId
   std::optional<scenario::PairTraits> traits_;
   std::map<scenario::PairTraits::Traits, std::size_t> pairs_;
 };
@@ -126,8 +138,14 @@ class SenderKeys {
 std::vector<std::vector<std::size_t>> partition_senders(const scenario::Scenario& scenario) {
   SenderKeys by_entry(scenario, false);
   std::map<SenderKeys::Key, std::vector<std::size_t>> classes;
+  std::map<std::vector<std::size_t>, std::vector<std::size_t>*> class_of;  // null: nobody watches
   for (std::size_t s = 0; s < scenario.push.from.size(); ++s) {
-    if (SenderKeys::Key key = by_entry.of(s); key.size() > 1) classes[std::move(key)].push_back(s);
+    const auto [known, is_new] = class_of.emplace(by_entry.outline(s), nullptr);
+    if (is_new) {
+      if (SenderKeys::Key key = by_entry.of(s); key.size() > 1)
+        known->second = &classes[std::move(key)];
+    }
+    if (known->second != nullptr) known->second->push_back(s);
   }
   std::vector<std::vector<std::size_t>> out;
   if (classes.size() == 1) out.push_back(std::move(classes.begin()->second));

@@ -225,7 +225,7 @@ inline constexpr auto kScenario = shape<Scenario>(
     field("prefer", &Scenario::prefer,
           "Which of the settings that meet the targets is chosen. fast: the one that detects "
           "crashes soonest; quiet: the one with the fewest false alarms; cheap: the one with the "
-          "fewest messages. Absent: fast, or quiet if only the time has a limit.",
+          "fewest messages. Absent: quiet if the time has a limit, and otherwise fast.",
           key::words({{"fast", Preference::fast},
                       {"quiet", Preference::quiet},
                       {"cheap", Preference::cheap}})),

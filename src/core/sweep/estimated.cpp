@@ -295,7 +295,8 @@ std::vector<results::Cell> Estimated::cells(std::size_t row) const {
   std::vector<results::Cell> out =
       cells_of(down_to_, doubt.empty() && rare::is_tight(rate.monthly, down_to_),
                own.is_well_counted ? "the ordinary run has enough false alarms" : doubt);
-  if (doubt.empty() && rate.monthly.mean) std::ranges::copy(rate.shares, out.begin() + 1);
+  if (doubt.empty() && rate.monthly.mean)
+    std::copy(rate.shares.begin(), rate.shares.end(), out.begin() + 1);
   return out;
 }
 

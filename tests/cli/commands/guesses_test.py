@@ -158,7 +158,7 @@ class Settings(ScenarioTest):
         cut = {"partition": {"a": "worker", "b": "monitor", "at": "1h", "length": "30s"}}
         self.write("s.json", small(faults=[cut], link=CALM, duration="1d", sweep={"timeout": ["2s", "3s", "5s"]}))
         done = self.flatline("tune", "s.json", "--within", "6s", "--at-most", "2/day", "-q")
-        self.assertIn("a timeout of 2 s", flowing(done.out))
+        self.assertIn("the best is timeout 2 s", flowing(done.out))
 
 
 class Reference(ProgramTest):

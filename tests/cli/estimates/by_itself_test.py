@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A sweep whose count is too short estimates by itself, and every output has that one answer."""
+"""The question decides what is estimated, and every output has that one table."""
 
 import csv
 import json
@@ -8,7 +8,7 @@ import signal
 import subprocess
 
 import program
-from program import WIDE, ProgramTest, flowing, main, small
+from program import WIDE, ProgramTest, main, small
 from tiers import slow
 
 LOSS = 0.05
@@ -17,7 +17,6 @@ GRID = small(link={"delay": "1ms..20ms", "loss": LOSS}, duration="20m", faults=[
     sweep={"interval": ["1s", "2s"], "timeout": ["2.5s", "4.5s", "6.5s", "8.5s"]})
 del GRID["down_to"]
 RATE = "false_alarms_per_node_month"
-ESTIMATING = "too rare to count. Estimating"
 
 
 class ByItself(ProgramTest):
@@ -32,54 +31,68 @@ class ByItself(ProgramTest):
         with open(self.folder / path, newline="") as file:
             return list(csv.DictReader(file))
 
-    def test_the_conclusion_is_that_of_down_to_and_the_tables_are_those_of_the_count(self):
-        self.assertIn(ESTIMATING, self.sweep("own", "--summary").err)
+    def estimated(self, folder):
+        return [row.get("estimated") for row in self.rows(f"{folder}/cells.csv")]
+
+    def test_a_sweep_has_the_table_and_the_conclusion_of_down_to(self):
+        self.sweep("own", "--summary")
+        self.sweep("piped")
         self.sweep("asked", "--summary", "--down-to", "1/year")
-        self.assertNotIn(ESTIMATING, self.sweep("none", "--summary", "--down-to", "none").err)
+        self.sweep("none", "--summary", "--down-to", "none")
         self.assertEqual(self.conclusion("own"), self.conclusion("asked"))
         self.assertEqual([self.conclusion(one)["estimated"] for one in ("own", "none")], [True, False])
-        self.assertEqual(self.rows("own/cells.csv"), self.rows("none/cells.csv"))
-        self.assertIn('href="estimate.csv"', (self.folder / "own/report.html").read_text())
-        self.assertEqual(self.rows("own/estimate.csv"), self.rows("asked/cells.csv"))
+        self.assertEqual([self.rows(f"{one}/cells.csv") for one in ("own", "piped")],
+                         [self.rows("asked/cells.csv")] * 2)
+        self.assertEqual(*([row["mistakes"] for row in self.rows(f"{one}/cells.csv")] for one in ("own", "none")))
+        self.assertEqual(list(self.folder.glob("*/*estimate*")), [])
 
     def test_the_rows_agree_with_the_formula_within_a_third(self):
-        self.sweep("own", "--summary")
-        for row in self.rows("own/estimate.csv"):
+        self.sweep("own")
+        for row in self.rows("own/cells.csv"):
             interval, timeout = float(row["interval_s"]), float(row["fixed_timeout.timeout_s"])
             monthly = (1 - LOSS) * LOSS ** (timeout // interval) * 30 * 86400 / interval
             if monthly > 0.1:
                 self.assertAlmostEqual(float(row[RATE]) / monthly, 1, delta=1 / 3, msg=row)
 
-    def test_a_pipe_and_a_run_only_count_and_a_report_keeps_to_the_latest_sweep(self):
-        self.sweep("a")
-        self.succeed("run", "s.json", "--summary", "--out", "run")
-        self.assertEqual(list(self.folder.glob("*/*estimate*")), [])
-        self.assertIn(ESTIMATING, self.succeed("report", "a", "--no-margins").err)
-        self.assertNotIn(ESTIMATING, self.succeed("report", "a", "--no-margins").err)
-        for options, is_estimated in ((["--down-to", "none"], False), ([], True)):
+    def test_a_run_estimates_only_for_a_limit_on_false_alarms(self):
+        self.write("s.json", {**GRID, "faults": []})
+        for folder, options in ("plain", []), ("time", ["--within", "1m"]), ("rate", ["--at-most", "1/month"]):
+            self.succeed("run", "s.json", "--set", "timeout=8.5s", "--summary", "--out", folder, *options)
+            self.assertEqual(self.conclusion(folder)["estimated"], folder == "rate")
+
+    def test_a_stored_scenario_repeats_with_the_same_bytes(self):
+        for folder, options, stored in ("own", [], None), ("none", ["--down-to", "none"], "none"):
+            self.sweep(folder, *options)
+            self.assertEqual(json.loads((self.folder / folder / "scenario.json").read_text()).get("down_to"), stored)
+            self.succeed("sweep", f"{folder}/scenario.json", "--out", folder + "-again", "-j3")
+            self.assertEqual(*((self.folder / one / "cells.csv").read_bytes() for one in (folder, folder + "-again")))
+
+    def test_a_folder_has_the_table_of_its_latest_question(self):
+        for options, is_estimated in ([], True), (["--down-to", "none"], False), ([], True):
+            self.sweep(f"fresh-{is_estimated}", *options)
             self.sweep("a", *options)
             self.succeed("report", "a", "--no-margins")
             self.assertEqual(self.conclusion("a")["estimated"], is_estimated)
-            self.assertEqual((self.folder / "a/estimate.csv").exists(), is_estimated)
+            self.assertEqual(self.rows("a/cells.csv"), self.rows(f"fresh-{is_estimated}/cells.csv"))
 
     def test_the_exit_code_follows_the_estimate_and_a_rare_target_deepens_it(self):
-        done = self.sweep("a", "--summary", "--at-most", "0.2/year", scenario={**GRID, "faults": []})
+        self.sweep("a", scenario={**GRID, "faults": []})
+        done = self.sweep("a", "--why", "--at-most", "0.2/year", scenario={**GRID, "faults": []})
         self.assertEqual((done.code, self.conclusion("a")["choice"]["targets"]), (0, "met"))
-        self.assertIn("down to 0.2/year", done.err)
-        self.assertNotIn("exit code", done.out)
+        self.assertIn("down to once in 5 years", done.out)
 
-    def test_a_terminal_a_pipe_shards_and_python_have_the_same_rows(self):
-        asked = ["--at-most", "1/month", "--format", "json"]
-        shown, piped = self.sweep("shown", "--summary", *asked), self.sweep("piped", *asked)
-        for shard in ("1/2", "2/2"):
-            self.sweep("shared", "--shard", shard, *asked)
-        merged = self.succeed("merge", "shared", "--format", "json", "-j1")
-        self.assertEqual([(done.code, done.out) for done in (piped, merged)], [(shown.code, shown.out)] * 2)
-        self.assert_python_reads("piped", piped.out)
-        self.assertNotIn("--down-to", self.succeed("figure", "piped", "--out", "figure").err)
-        for name in (".flatline-counts", ".flatline-estimate", "estimate.csv"):
-            (self.folder / "piped" / name).unlink()
-        self.assertEqual(self.sweep("piped", *asked).out, piped.out)
+    def test_a_row_that_the_count_knows_well_keeps_its_count(self):
+        scenario = {**GRID, "faults": [], "duration": "1d", "sweep": {"timeout": ["1.5s", "6.5s"]}}
+        self.sweep("own", scenario=scenario)
+        self.sweep("none", "--down-to", "none", scenario=scenario)
+        own, none = ([row[RATE] for row in self.rows(f"{one}/cells.csv")] for one in ("own", "none"))
+        self.assertEqual(own[0], none[0])
+        self.assertGreater(float(own[1]), 0)
+        self.assertEqual(self.estimated("own"), ["counted: the ordinary run has enough false alarms", "down to 1/year"])
+
+    def test_until_decided_takes_a_limit(self):
+        self.write("s.json", {**GRID, "faults": []})
+        self.succeed("run", "s.json", "--set", "timeout=8.5s", "--until-decided", "--at-most", "1/month")
 
     def assert_python_reads(self, folder, printed):
         read = runpy.run_path(str(program.SOURCE / "notebooks/flatline.py"))["read"]
@@ -93,8 +106,8 @@ class ByItself(ProgramTest):
             asked = [folder, "--at-most", "1/month", "--format", "json"]
             self.assertEqual(self.sweep(*asked, scenario=scenario).code, 10)
             done = self.sweep(*asked, "--summary", scenario=scenario)
-            self.assertEqual((done.code, self.conclusion(folder)["choice"]["targets"]), (10, "met"))
-            self.assertIn("because it counts one-off faults", done.err)
+            self.assertEqual((done.code, self.conclusion(folder)["choice"]["targets"]), (10, "missed"))
+            self.assertRegex(done.err, r"No (listed )?setting meets the targets.*\nApart from the partition")
             self.assert_python_reads(folder, done.out)
 
     @slow
@@ -102,8 +115,8 @@ class ByItself(ProgramTest):
         scenario = {"nodes": {"node": 100}, "watch": {"swim": {"members": "node", "suspicion": "5s"}}, "duration": "2m",
                     "link": {"round_trip": "20ms"}, "sweep": {"suspicion": [f"{s}s" for s in range(8, 16)]}}
         self.assertEqual(self.sweep("a", "--within", "30s", scenario=scenario).code, 0)
-        self.assertEqual([{bool(row["detection_time_p99_s_hi"]) for row in self.rows(table) if row["state"] == "first"}
-                          for table in ("a/cells.csv", "a/estimate.csv")], [{False}, {True}])
+        self.assertTrue(all(row["detection_time_p99_s_hi"] for row in self.rows("a/cells.csv")
+                            if row["state"] == "first"))
 
     def test_a_second_round_offers_a_comparison_that_names_choices_and_settings(self):
         for name, options in (("own", []), ("asked", ["--down-to", "1/year"])):
@@ -121,39 +134,27 @@ class ByItself(ProgramTest):
         said = self.sweep("a", "--summary", "--at-most", f"{limit}/month", scenario={**GRID, "faults": []}).out
         self.assertRegex(said, "timeout 4.5 s, every 1 s .* undecided")
 
-    def test_another_target_takes_the_cache_and_tune_names_the_same_setting(self):
+    def test_another_target_takes_the_stored_table_and_tune_names_the_same_setting(self):
         scenario = {**GRID, "faults": [], "duration": "10d", "sweep": {"timeout": ["2.5s", "4.5s", "6.5s"]}}
         self.sweep("a", "--summary", scenario=scenario)
         done = self.sweep("a", "--summary", "--at-most", "18/month", scenario=scenario)
-        self.assertNotIn(ESTIMATING, done.err)
+        self.assertIn("already contains", done.err)
         self.assertEqual(done.out.splitlines()[0], "Use a timeout of 4.5 s.")
         self.assertIn("Use a timeout of 4.5 s.", self.succeed("tune", "s.json", "--at-most", "18/month").out)
 
-    def test_the_cache_can_be_deleted_or_damaged_and_threads_change_no_byte(self):
-        self.sweep("a", "--summary", "-j1")
-        first = (self.folder / "a/estimate.csv").read_bytes()
-        cache = self.folder / "a/.flatline-estimate"
-        for spoil in (cache.unlink, lambda: cache.write_text(cache.read_text()[:-500])):
-            spoil()
-            (self.folder / "a/estimate.csv").unlink()
-            self.assertIn(ESTIMATING, self.sweep("a", "--summary", "-j3").err)
-            self.assertEqual((self.folder / "a/estimate.csv").read_bytes(), first)
-        (self.folder / "a/estimate.csv").unlink()
-        self.assertNotIn(ESTIMATING, self.sweep("a", "--summary").err)
-
     @slow
-    def test_ctrl_c_leaves_the_count_whole(self):
+    def test_a_sweep_that_is_stopped_in_its_estimate_goes_on_to_the_same_table(self):
         self.write("s.json", {**GRID, "link": {"loss": LOSS, "transport": "tcp"}})
-        command = [program.FLATLINE, "sweep", "s.json", "--summary", "--no-margins", "--out", "a", "-j1"]
-        with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
-                              text=True) as running:
-            next(line for line in running.stderr if ESTIMATING in line)
+        command = [program.FLATLINE, "sweep", "s.json", "--down-to", "1/year", "-j1", "--out"]
+        with subprocess.Popen([*command, "a"], cwd=self.folder, stdout=subprocess.DEVNULL,
+                              stderr=subprocess.DEVNULL) as running:
+            while not (self.folder / "a/scenario.json").exists():
+                self.assertIsNone(running.poll())
             running.send_signal(signal.SIGINT)
-            self.assertIn("continues the estimate", flowing(running.stderr.read()))
         self.assertEqual(running.returncode, 130)
-        self.assertIn("already contains", self.succeed(*command[1:]).err)
-        self.succeed(*command[1:-2], "b")
-        self.assertEqual(self.rows("a/estimate.csv"), self.rows("b/estimate.csv"))
+        for folder in "ab":
+            self.succeed(*command[1:], folder)
+        self.assertEqual(self.rows("a/cells.csv"), self.rows("b/cells.csv"))
 
     @slow
     def test_without_an_estimate_the_headline_names_no_setting(self):
@@ -164,8 +165,8 @@ class ByItself(ProgramTest):
             self.assertIn("sweep again with --down-to 1/year", shown)
 
     def test_the_dry_run_includes_the_estimate(self):
-        self.assertIn("includes an estimate down to 1/year", self.sweep("a", "--summary", "--dry-run").out)
-        self.assertNotIn("estimate", self.sweep("a", "--dry-run").out)
+        self.assertIn("includes an estimate down to 1/year", self.sweep("a", "--dry-run").out)
+        self.assertNotIn("estimate", self.sweep("a", "--dry-run", "--down-to", "none").out)
 
 
 if __name__ == "__main__":

@@ -110,8 +110,11 @@ class Failures(WithPrograms):
         self.assertRegex(said, r"^The program mine will take about ([3-9]|1\d) min on one core")
         process.terminate()
 
+    def test_a_program_is_counted_where_an_estimate_is_asked_for(self):
+        done = self.succeed(*SWEEP, *mine("timeout"), "--down-to", "1/year")
+        self.assertIn("only counted, because the estimate cannot serve a program", " ".join(done.err.split()))
+
     def test_what_cannot_work_is_refused_with_its_reason(self):
-        self.refuse(2, [*SWEEP, *mine("timeout"), "--down-to", "1/year"], "--down-to cannot serve", "duration")
         self.refuse(2, [*SWEEP, *mine("timeout"), "--axis", "mine.window=10,20"], "does not get its window")
         self.refuse(2, [*SWEEP, "--program", "python3 mine.py"], "NAME=COMMAND")
         self.refuse(2, [*SWEEP, "--program", "a=x", "--program", "a=y"], "given twice")

@@ -38,7 +38,7 @@ class ExactSetting(Deciding):
 
     def test_axes_that_where_ties_are_one_line(self):
         answer = self.decide(world(sweep={"interval": ["2s", "8s", "16s"], "timeout": ["6s", "24s", "48s"],
-                                          "where": "timeout == 3 * interval"}))
+                                          "where": "timeout == 3 * interval"}, prefer="fast"))
         self.assertIn("The grid jumps from timeout 6 s to 24 s", answer.text)
         self.assertNotIn("flatline tune", answer.text)
 

@@ -76,7 +76,11 @@ class Headroom(Deciding):
             return {"stall": {"nodes": nodes, "mean_time_between": every, "length": "1m"}}
         scenario = world(**{**TWO_GROUPS, "nodes": {"db": 1, "web": 60, "boss": 1}}, sweep=None,
                          faults=[pauses("db", "300d"), pauses("web", "10d")])
-        self.assertIn("A node of any group has a false alarm less than", self.ask(scenario).text)
+        found = self.ask(scenario)
+        # A day without an alarm bounds one node by 3.7 a day, although the average is far below the limit.
+        self.assertLess(found.rows[0]["false_alarms_per_node_month_hi"], DAILY)
+        self.assertGreater(found.rows[0]["worst_group_false_alarms_per_node_month_hi"], 3 * DAILY)
+        self.assertEqual((found.rows[0]["targets"], found.code), ("undecided", 10))
 
     def test_only_a_shared_fault_makes_incidents(self):
         cut = {"a": "db", "b": "boss", "mean_time_between": "5d", "length": {"exponential": {"mean": "60s"}}}
@@ -186,7 +190,7 @@ class Headroom(Deciding):
 
     def test_the_table_has_today_and_the_quietest(self):
         found = self.ask(world(**GRID, detectors=[timeout("60s")], faults=[PAUSES], headroom=1.5))
-        self.assertRegex(found.text, r"\n> timeout 22 s .*\n  timeout 27 s .* quietest\n  timeout 60 s .* now, missed")
+        self.assertRegex(found.text, r"\n  timeout 22 s .*\n> timeout 27 s .* quietest\n  timeout 60 s .* now, missed")
 
     @exhaustive
     def test_the_choices_of_init_hold_in_nine_of_ten_worlds(self):

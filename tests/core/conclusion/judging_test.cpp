@@ -4,7 +4,9 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/tune/conclusion.hpp"
 #include "flatline/tune/standing.hpp"
+#include "report/text/conclusion_words.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;
@@ -72,9 +74,15 @@ std::vector<std::string> standings(const std::string& rows, const Judging& judgi
   return out;
 }
 
+struct Outcome {
+  std::size_t settings = 0, meeting = 0;
+  std::string sentence;
+};
+
 Outcome outcome(const std::string& rows, const Judging& judging) {
   const results::Table whole = table(rows);
-  return outcome_of(lots(whole, 1), judging).value();
+  const report::Conclusion c = report::conclude({lots(whole, 1), {}, {}}, asked_by(judging)).value();
+  return {c.choice.settings, c.choice.meeting, verdict_sentences(c)};
 }
 
 using Texts = std::vector<std::string>;
@@ -141,7 +149,10 @@ TEST_CASE("a record tells of a whole cluster only what it tells of each node") {
 TEST_CASE("of the settings that meet the targets the first to notice a crash is named") {
   const std::string rows = row(0, "suspected", 2, 50) + row(1, "suspected", 20, .1) +
                            row(2, "suspected", 10, .2) + row(3, "suspected", 25, .1);
-  const Outcome found = outcome(rows, asking({kWithin, kMonthly}));
+  Judging judging = asking({kWithin, kMonthly});
+  CHECK(outcome(rows, judging).sentence.find("timeout of 2 s. That is the quietest") != std::string::npos);
+  judging.prefer = Preference::fast;
+  const Outcome found = outcome(rows, judging);
   CHECK(found.settings == 4);
   CHECK(found.meeting == 3);
   CHECK(found.sentence ==

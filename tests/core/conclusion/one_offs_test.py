@@ -28,12 +28,11 @@ class OneOffs(Deciding):
 
     def test_the_answer_names_the_fastest_setting_that_outlasts_the_fault(self):
         for fault, name in ((CUT, "partition"), (FREEZE, "stall")):
-            answer = self.decide(world(faults=[PAUSES, fault]))
+            answer = self.decide(world(faults=[PAUSES, fault]), targets=())
             self.assertEqual([(row["tripped_by"], row["one_off_mistakes"]) for row in answer.rows],
                              [(name + " at 5m", 8)] * 3 + [(None, 0)])
-            for text in (answer.text, answer.verdict):
-                self.assertIn(f"has false alarms during the {name} at 5 min", text)
-                self.assertRegex(text, "avoids them is timeout 60 s ")
+            self.assertIn(f"has false alarms during the {name} at 5 min", answer.text)
+            self.assertRegex(answer.text, "avoids them is timeout 60 s ")
         self.assertIn("60 s survives", (answer.folder / "latency_mistakes.svg").read_text().replace("\xa0", " "))
         self.assertIn("This setting outlasts the", self.decide(world(faults=[CUT]), "--axis", "timeout=1m,70s").text)
         self.assertIn("No listed setting avoids them", self.decide(world(faults=[CUT]), "--axis=timeout=9s,20s").text)
@@ -95,15 +94,29 @@ class OneOffs(Deciding):
         crowd = world(nodes={"db": 1500, "boss": 1}, faults=[FREEZE], duration="7m")
         for changes in ({}, {"name": "long_stalls", "sweep": {"timeout": [f"PT{n}S" for n in (1, 2, *range(8, 16))],
                                                               "loss": [0], "trust_after": [1]}}):
-            self.assertEqual(self.decide({**crowd, **changes}).headline, "Use a timeout of 8 s.")
+            self.assertIn("Apart from the stall at 5 min, the best is timeout 8 s.",
+                          self.decide({**crowd, **changes}, targets=("--within", "8.5s", *TARGETS[2:])).text)
 
-    def test_page_and_table_show_the_verdict_of_the_conclusion(self):
+    def test_a_tripped_setting_misses_a_limit_on_false_alarms_in_every_view(self):
         answer = self.decide(world(faults=[CUT]))
-        self.assertEqual((answer.choice["targets"], answer.code), ("met", 10))
-        self.assertIn("The exit code is 10, because it counts one-off faults", answer.text)
+        self.assertEqual((answer.choice["set"], answer.choice["targets"], answer.code), (["timeout=60s"], "met", 0))
+        self.assertEqual([(row["targets"], row["targets_recurring"]) for row in answer.rows],
+                         [("missed", "met")] * 3 + [("met", "met")])
         self.assertIn('<td class="met choice"', (answer.folder / "report.html").read_text(encoding="utf-8"))
         table = self.flatline(*answer.line, "--all", **WIDE).out
-        self.assertEqual(len(re.findall(r"(?m)^met .* none seen", table)), 4, table)
+        self.assertEqual(len(re.findall(r"(?m)^missed .* none seen", table)), 3, table)
+
+    def test_if_the_fault_leaves_no_setting_the_answer_says_so_first(self):
+        answer = self.decide(world(faults=[CUT]), targets=("--within", "40s", *TARGETS[2:]))
+        self.assertEqual((answer.code, answer.headline),
+                         (10, "No setting meets the targets, because of the partition at 5 min."))
+        self.assertRegex(answer.text, r"Apart from the partition at 5 min, the best is timeout \d+ s")
+        self.assertNotIn("exit code", answer.text)
+
+    def test_without_a_limit_on_false_alarms_the_fault_changes_no_choice(self):
+        tripped, calm = (self.decide(world(faults=faults), targets=("--within", "40s"))
+                         for faults in ([PAUSES, CUT], [PAUSES]))
+        self.assertEqual((tripped.code, tripped.choice["set"]), (0, calm.choice["set"]))
 
     def test_threads_engines_and_a_longer_run_give_the_same_bytes(self):
         self.write("s.json", world(faults=[PAUSES, CUT], replications=2))

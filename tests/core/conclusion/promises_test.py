@@ -24,7 +24,7 @@ class Promises(Deciding):
 
 
 class Ties(Promises):
-    """With a loss of p, 3 s make 2.6e6 p^3 = 0.32 false alarms a month in the table, and 2.6e6 p^2 = 65 if late."""
+    """With a loss of p, 3 s make 2.6e6 p^2 = 65 false alarms a month, because the third heartbeat is late."""
 
     def lossy(self, *timeouts, **more):
         return world(**{"watch": EVERY_SECOND, "link": {"delay": "35ms", "loss": 0.005}, "faults": [], "duration": "2h",
@@ -33,15 +33,13 @@ class Ties(Promises):
     def test_the_choice_does_not_rest_on_a_tie(self):
         found = self.ask(self.lossy("3s", "4s", "5s"), "--no-margins")
         self.assertEqual((found.choice["set"], found.code), (["timeout=4s"], 0))
-        self.assertEqual([row["targets"] for row in found.rows], ["met"] * 3)
+        self.assertEqual([row["targets"] for row in found.rows], ["missed", "met", "met"])
+        self.assertAlmostEqual(found.rows[0]["false_alarms_per_node_month"] / 65, 1, delta=0.2)
         self.assertRegex(found.text, r"a year .* > timeout 4 s 4\.1 s [34] 8 fastest")
-        for text in (found.text, found.verdict):
-            self.assertIn("as in time in the full table, where timeout 3 s is enough", text)
 
-    def test_the_exit_code_keeps_the_rule_of_the_table(self):
+    def test_the_table_the_answer_and_the_exit_code_agree_on_a_tie(self):
         found = self.ask(self.lossy("3s"))
-        self.assertEqual((found.choice["targets"], found.rows[0]["targets"], found.code), ("missed", "met", 0))
-        self.assertIn("The exit code is 0, because it counts a heartbeat exactly on its deadline", found.text)
+        self.assertEqual((found.choice["targets"], found.rows[0]["targets"], found.code), ("missed", "missed", 10))
 
     def test_a_timeout_of_one_interval_is_never_chosen(self):
         found = self.ask(self.lossy("1s", "1.5s", link={"delay": "1ms"}, down_to=None), targets=("--at-most", "9/day"))

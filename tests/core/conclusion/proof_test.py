@@ -67,7 +67,7 @@ class Proof(ProgramTest):
         targets = ("--within", "8s", "--at-most", "1/day of majority")
         text = flowing(self.succeed("run", "s.json", "--summary", *targets).out)
         self.assertIn("In the state first, it detects 99 % of crashes within 7.", text)
-        self.assertIn("in the state majority, a healthy node is called dead", text)
+        self.assertIn("In the state majority, a healthy node is called dead", text)
         self.assertRegex(text, r"In the state majority, the detection time is 8\.\d s, which is over the limit")
 
     def test_dead_after_runs_on_until_trust_returns(self):

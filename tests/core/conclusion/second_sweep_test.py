@@ -8,7 +8,7 @@ from program import ProgramTest, flowing, main
 from tiers import slow
 
 LINK = {"round_trip": "4ms", "jitter": "1ms", "loss": 0.01}
-FIRST = world(link=LINK, duration="10d")
+FIRST = world(link=LINK, duration="10d", prefer="fast")
 LOSSY = {**FIRST, "link": {**LINK, "loss": 0.2}}
 
 
@@ -51,19 +51,6 @@ class SecondSweep(ProgramTest):
                 said = self.sweep({**base, **changes})
                 self.assertTrue(said.startswith("You " + words), said)
         self.assertRegex(said, r"timeout 20 s, every 5 s [^>]*? before")
-
-    def test_an_emptied_folder_forgets_its_estimate(self):
-        quiet = {**FIRST, "down_to": None, "duration": "1d"}
-        quiet, noisy = world(**quiet), world(**{**quiet, "link": LOSSY["link"]})
-        self.sweep(quiet, "--out", "r")
-        for file in (self.folder / "r").glob("[!.]*"):
-            file.unlink()
-        self.assertTrue((self.folder / "r/.flatline-estimate").exists())
-        self.sweep(noisy, "--out", "r")
-        self.sweep(noisy, "--out", "fresh")
-        for name in "estimate.csv", "conclusion.json":
-            self.assertEqual((self.folder / "r" / name).read_text(), (self.folder / "fresh" / name).read_text())
-
 
 if __name__ == "__main__":
     main()

@@ -70,8 +70,7 @@ class Steps(ProgramTest):
         self.write("s.json", world(sweep={"interval": ["2s", "5s"], "timeout": ["8s", "15s", "20s", "35s"]},
                                    down_to="1/year"))
         first = self.sweep("r", *TARGETS)
-        self.assertEqual(first.data["prefer"], "fast")
-        self.assertIn("add --prefer quiet", first.text)
+        self.assertEqual(first.data["prefer"], "quiet")
         rows = {role: row["set"] for row in first.data["shortlist"] for role in row["roles"]}
         self.assertEqual(rows["now"], ["interval=5s", "timeout=15s"])
         self.assertNotEqual(rows["fastest"], rows["quietest"])

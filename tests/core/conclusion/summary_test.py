@@ -37,8 +37,9 @@ class Summary(ProgramTest):
         self.write("s.json", GRID)
         code, lines = self.on_terminal("sweep", "s.json", "--out", "r", "--all", "-q")
         self.assertEqual((code, len([line for line in lines if line.startswith("fixed_timeout")])), (0, 8), lines)
-        # Two lost heartbeats in a row begin 0.98 * 0.02^2 times a second, which is 1.4 times an hour, within 15 %.
-        self.assertRegex("\n".join(lines), r"interval 1 s, timeout 2 s +2.01 s +1\.[2-6] an hour")
+        # The third heartbeat is due exactly on the deadline, so it is late. Two lost heartbeats in a row begin
+        # 0.98 * 0.02^2 times a second, which is 1.4 times an hour, within 15 %.
+        self.assertRegex("\n".join(lines), r"interval 1 s, timeout 3 s +3.01 s +1\.[2-6] an hour")
         self.assertIn("Only the main columns fit", lines[-1])
         several = ("sweep", "partition-and-crash", "--out", "p", "--all", "-q", "--axis", "timeout=2s,5s", *TARGETS)
         lines += self.on_terminal(*several)[1]

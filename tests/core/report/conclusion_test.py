@@ -266,18 +266,17 @@ class Simulated(Concluding):
         self.write("s.json", grid("s", nodes={"worker": 1, "monitor": 1}, link={"delay": "20ms"}, faults=[
             {"stall": {"node": "worker", "at": f"{hour}h", "length": "9s"}} for hour in range(1, 21)]))
         self.assertEqual(self.flatline("run", "s.json", "--out", "r", "--at-most", "11/day").code, 10)
-        self.assertRegex(self.summary("r"), '^The setting meets the targets.* the one-off faults.* The exit code '
-                                            'is 10, because it counts one-off faults')
+        self.assertRegex(self.summary("r"), "^The setting misses the targets, because of the one-off faults")
 
-    def test_choice_standing_and_bound_are_those_without_the_scripted_fault(self):
-        calm = {"link": {"delay": "20ms"}, "duration": "6h", "sweep": {"timeout": ["5s", "8s"]}}
+    def test_standing_and_bound_of_a_setting_that_outlasts_a_scripted_fault_are_those_without_it(self):
+        calm = {"link": {"delay": "20ms"}, "duration": "6h", "sweep": {"timeout": ["9s", "12s"]}}
         partition = {"partition": {"a": "worker", "b": "monitor", "at": "1h", "length": "6s"}}
         for name, faults in (("a", []), ("b", [partition])):
             self.succeed("sweep", self.write("s.json", grid(name, faults=faults, **calm)), "--out", name)
-        for within in ("p50:6s", "p50:9s"):
+        for within in ("p50:10s", "p50:13s"):
             for most in ("1/month", "10/day"):
                 without, text = (self.why(name, "--within", within, "--at-most", most) for name in "ab")
-                self.assertIn("which the rates omit", text)
+                self.assertIn("outlasts the partition at 1 h", text)
                 for part in (r"^[^.]*", r"less than [^ ]* times a day", r"> timeout .*?(est|undecided|missed)"):
                     self.assertEqual(re.search(part, without)[0], re.search(part, text)[0])
 
@@ -288,7 +287,8 @@ class Simulated(Concluding):
         for key, value in (("faults", stall), ("links", {"from": "far", "to": "monitor", "loss": "30%"})):
             self.succeed("run", self.write("s.json", grid("s", **{**world, key: [value]})), "--out", key)
             text = self.summary(key)
-            rate = re.search(r"the worst group, far, has a false alarm (about .*?) \(", text)[1]
+            self.assertIn("The rate is that of the worst group, far.", text)
+            rate = re.search(r"is called dead (about .*?) \(", text)[1]
             self.succeed("run", "s.json", "--set", "/watch/push/from=far", "--out", key + "-far")
             self.assertIn(f"is called dead {rate}", self.summary(key + "-far"))
         self.succeed("run", self.write("s.json", grid("s", **world)), "--out", "r")

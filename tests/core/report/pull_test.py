@@ -98,11 +98,11 @@ class BesideDetectors(Answering):
         text = self.answer(scenario, *QUIET)
         self.assertRegex(text, r"^Use a timeout of 200 s\.")
         self.assertNotIn("pull", self.done.out)
-        self.assertIn("left out here", self.file("report.html"))
-        # The exit code counts every row, so the answer has to say why it differs.
+        self.assertIn("take no part in the answer", self.file("report.html"))
+        # The rows of the counter meet these targets.
         text = self.answer(scenario, *QUIET, "--within", "150s")
-        self.assertRegex(text, "^No setting meets the targets.* The exit code is 0 because the rows .pull. meet")
-        self.assertEqual(self.done.code, 0)
+        self.assertRegex(text, "^No setting meets the targets")
+        self.assertEqual(self.done.code, 10)
 
     def test_a_counter_with_values_of_its_own_competes(self):
         text = self.answer(pulled({"interval": ["10s", "25s"]}, detectors=TIMEOUT, fall=1, timeout="35s"), *QUIET)

@@ -36,7 +36,7 @@ TEST_CASE("a conclusion says why it has no choice") {
   c.choice = {};
   Conclusion varied = c;
   varied.grid.conditions = {"loss 0 %", "loss 1 %"};
-  check_says(varied, "No setting was tried under every condition So the exit code is 10.");
+  check_says(varied, "No setting was tried under every condition");
   c.grid.time_state = "replaced";
   for (GridDetector& detector : c.grid.detectors) detector.kind = "raft";
   for (GridPoint& point : c.grid.points) {
@@ -74,8 +74,7 @@ TEST_CASE("a caption is folded after three sentences, and not within a command")
 }
 
 TEST_CASE("a choice can lack any headroom") {
-  Robustness found;
-  found.headroom.emplace();
+  const Headroom found;
   CHECK(headroom_sentence(found, true).starts_with("It has no headroom: no setting is shown to"));
   CHECK(headroom_sentence(found, false).starts_with("It has no headroom: it is not shown to"));
 }
