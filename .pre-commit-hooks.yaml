@@ -1,7 +1,7 @@
 # docs/guide/ci.md shows how to use this hook.
 - id: flatline-check
   name: flatline check
-  description: Holds the timeouts in your configurations against your targets.
+  description: Holds the timeouts in your configurations and scenarios against your targets.
   entry: tools/gate-hook
   language: script
   args: [.]

@@ -1,10 +1,10 @@
 # docs/guide/ci.md shows how to use this action.
 name: flatline check
-description: Holds the timeouts in your configurations against your targets.
+description: Holds the timeouts in your configurations and scenarios against your targets.
 
 inputs:
   paths:
-    description: The files and folders to judge, one on each line.
+    description: The files and folders to judge, one on each line. A scenario is judged only if it is named.
     default: .
   within:
     description: Notice 99 % of crashes within this time, such as 40s.

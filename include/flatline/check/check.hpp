@@ -1,6 +1,6 @@
 #pragma once
-// Runs `flatline check`: tests whether the heartbeat settings in configuration files meet the
-// user's targets for false alarms and detection time.
+// Runs `flatline check`: tests whether the heartbeat settings in configuration files or scenarios
+// meet the user's targets for false alarms and detection time.
 
 #include <cstdint>
 #include <functional>
@@ -17,7 +17,7 @@
 
 namespace flatline::study {
 
-/// A configuration file, or a folder with some.
+/// A configuration file, a folder with some, or a scenario.
 struct ConfigFile {
   std::string name;  ///< As the user wrote it.
   std::string path;  ///< The path to open.
@@ -50,7 +50,11 @@ struct CheckRequest {
   /// For the command that the answer proposes: the targets and --system as the user typed them.
   std::string target_arguments = {}, system_argument = {};
   bool is_explained = false;  ///< The details are shown, so the steps after a crash are simulated.
-  std::vector<std::string> exclude = {};  ///< Patterns of files and folders to leave out.
+  std::vector<std::string> exclude = {};    ///< Patterns of files and folders to leave out.
+  std::optional<std::string> down_to = {};  ///< Of scenarios. Nothing: as the file says.
+  std::string scenario_arguments = {};      ///< Further options for the command that is proposed.
+  /// Is called before the current setting of a scenario is simulated.
+  std::function<void(const ConfigFile&, const sweep::Plan&)> on_scenario = {};
 };
 
 /// From best to worst. The worst part decides the whole.

@@ -10,6 +10,7 @@ namespace flatline::study {
 Checked check(const CheckRequest& request) {
   Gate gate;
   judge_products(request, gate);
+  judge_scenarios(request, gate);
   judge_layers(request, gate);
   judge_changes(gate);
   sum_up_folders(request, gate);
@@ -21,8 +22,13 @@ Checked check(const CheckRequest& request) {
   }
   out.answer.targets_met = out.promise == Promise::held;
 
-  const bool is_alone = is_one_product(gate);
-  if (is_alone) {
+  const bool has_one_screen = is_alone(gate);
+  if (has_one_screen && gate.products.empty()) {
+    out.answer.page = gate.scenarios.front().page;
+    std::vector<std::string>& closing = out.answer.page.closing;
+    closing.insert(closing.begin(), gate.notes.begin(), gate.notes.end());
+    gate.scenarios.front().page = out.answer.page;
+  } else if (has_one_screen) {
     std::vector<std::string>& notes = gate.products.front().now.notes;
     notes.insert(notes.end(), gate.notes.begin(), gate.notes.end());
     for (const JudgedConflict& one : gate.conflicts) notes.push_back(conflict_sentence(one));
@@ -31,10 +37,12 @@ Checked check(const CheckRequest& request) {
   for (const JudgedProduct& one : gate.products) {
     report::ChartPage aside;
     of_products.push_back(write_screen(one.request, one.now, one.record.get(), one.findings,
-                                       is_alone ? out.answer.page : aside));
+                                       has_one_screen ? out.answer.page : aside));
   }
+  for (const JudgedScenario& one : gate.scenarios) of_products.push_back(sentences_in(one.page));
   const std::vector<std::string> sentences =
-      is_alone ? of_products.front() : write_overview(gate, rulings, of_products, out.answer.page);
+      has_one_screen ? of_products.front()
+                     : write_overview(gate, rulings, of_products, out.answer.page);
   add_data(gate, rulings.front().product, of_products, sentences, out);
   return out;
 }

@@ -117,6 +117,51 @@ CheckJson product_data(const JudgedProduct& one, results::Table& rows) {
   return out;
 }
 
+// The worst figure for each target, under one condition or under all.
+CheckJson targets_json(const CurrentSetting& setting, const std::string* condition = nullptr) {
+  CheckJson out = CheckJson::array();
+  std::map<std::size_t, std::pair<Standing, double>> worst;
+  for (const ScenarioFigure& one : setting.figures) {
+    const std::pair rank{one.standing, one.excess};
+    if (condition != nullptr && one.condition != *condition) continue;
+    if (worst.contains(one.target) && rank <= worst[one.target]) continue;
+    worst[one.target] = rank;
+    out[one.target] = {{"target", setting.plan.base.targets[one.target].text}};
+    out[one.target].update(estimate_json(one.measured, finite));
+    out[one.target].update({{"standing", name_of(one.standing)}, {"rests_on", "simulated"}});
+  }
+  return out;
+}
+
+// The blocks of a scenario are its conditions.
+CheckJson scenario_data(const JudgedScenario& one, results::Table& rows) {
+  const auto& [promise, sentence, file, line] = one.complaint;
+  CheckJson out{{"system", nullptr},
+                {"settings", one.now.values},
+                {"verdict", name_of(promise)},
+                {"sentence", sentence},
+                {"file", file},
+                {"line", line},
+                {"block", one.condition},
+                {"defaults", one.now.defaults},
+                {"targets", targets_json(one.now)}};
+  out.update(facts_json({}));
+  if (one.before)
+    out["before"] = {{"settings", one.before->values}, {"targets", targets_json(*one.before)}};
+  for (const std::string& name : one.now.conclusion.grid.conditions) {
+    const std::string verdict =
+        name_of(one.by_condition.contains(name) ? one.by_condition.at(name) : promise);
+    out["blocks"].push_back({{"block", name},
+                             {"file", file},
+                             {"line", line},
+                             {"settings", one.now.values},
+                             {"verdict", verdict},
+                             {"targets", targets_json(one.now, &name)}});
+    rows.rows.push_back({std::string(), name, file, std::int64_t{line}, verdict, {}});
+  }
+  return out;
+}
+
 CheckJson conflict_data(const JudgedConflict& one) {
   const systems::Conflict& conflict = one.conflict;
   const bool is_remark = conflict.harm == systems::Harm::remark;
@@ -160,10 +205,9 @@ void add_data(const Gate& gate, std::size_t deciding,
   results::Table& rows = checked.answer.rows;
   rows.columns = {"system", "block", "file", "line", "verdict", "survives_s"};
   CheckJson products = CheckJson::array();
-  for (std::size_t p = 0; p < gate.products.size(); ++p) {
-    products.push_back(product_data(gate.products[p], rows));
-    products.back()["sentences"] = of_products[p];
-  }
+  for (const JudgedProduct& one : gate.products) products.push_back(product_data(one, rows));
+  for (const JudgedScenario& one : gate.scenarios) products.push_back(scenario_data(one, rows));
+  for (std::size_t p = 0; p < products.size(); ++p) products[p]["sentences"] = of_products[p];
   CheckJson out = products.empty() ? CheckJson{{"system", nullptr}} : products[deciding];
   out.update({{"verdict", name_of(checked.promise)},
               {"sentence", checked.sentence},

@@ -17,32 +17,17 @@ namespace {
 
 using systems::Machines;
 
-enum class Change : std::uint8_t { no_worse, unsure, worse };
-
 // If a change has no effect, simulations with the same seed differ by less than these factors.
 constexpr double kSameTime = 1.01, kSameRate = 1.1;
 
 // In place of "survives any length".
 constexpr double kAny = 1e300;
 
-// Compares a figure that is better when it is smaller. A missing mean stands for "never".
-Change change_of(const qos::Estimate& before, const qos::Estimate& now, double same) {
-  if (!now.mean) return before.mean ? Change::worse : Change::unsure;
-  if (!before.mean || *now.mean <= *before.mean * same) return Change::no_worse;
-  return now.lo.value_or(*now.mean) > before.hi.value_or(*before.mean) ? Change::worse
-                                                                       : Change::unsure;
-}
-
 // Compares the longest silences that are survived. A missing value stands for "any length".
 Change change_of_survival(const std::optional<double>& before, const std::optional<double>& now) {
   constexpr double kClearly = 1.04;
   if (!now || (before && *now * kSameTime >= *before)) return Change::no_worse;
   return before && *now * kClearly >= *before ? Change::unsure : Change::worse;
-}
-
-Promise promise_of(Standing standing) {
-  if (standing == Standing::met) return Promise::held;
-  return standing == Standing::missed ? Promise::broken : Promise::cannot_tell;
 }
 
 bool is_off(const Setup& setup) {
@@ -218,7 +203,7 @@ class Judge {
     const qos::Estimate &before = was.targets[t].found, &now = is.targets[t].found;
     if (!finding.is_changed) return Change::no_worse;
     if (t >= request_.targets.size()) return change_of_survival(before.mean, now.mean);
-    const Change change = change_of(before, now, is_rate(t) ? kSameRate : kSameTime);
+    const Change change = change_of(before, now, is_rate(t));
     // A record or a mild assumption may have no silence between the old wait and the new one. The
     // rate then cannot show a difference.
     const bool is_blind = is_rate(t) && (records_.written_by || finding.reason != Reason::figure);
@@ -284,6 +269,19 @@ const Setup* earlier_version_of(const Setup& setup, const Configuration& now,
 }
 
 }  // namespace
+
+Change change_of(const qos::Estimate& before, const qos::Estimate& now, bool is_rate) {
+  if (!now.mean) return before.mean ? Change::worse : Change::unsure;
+  if (!before.mean || *now.mean <= *before.mean * (is_rate ? kSameRate : kSameTime))
+    return Change::no_worse;
+  return now.lo.value_or(*now.mean) > before.hi.value_or(*before.mean) ? Change::worse
+                                                                       : Change::unsure;
+}
+
+Promise promise_of(Standing standing) {
+  if (standing == Standing::met) return Promise::held;
+  return standing == Standing::missed ? Promise::broken : Promise::cannot_tell;
+}
 
 bool Finding::is_shortened() const {
   return before && now.advice &&

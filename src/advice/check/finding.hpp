@@ -27,6 +27,13 @@ struct Standings {
   [[nodiscard]] const Candidate& figures() const { return advice->choice(); }
 };
 
+enum class Change : std::uint8_t { no_worse, unsure, worse };
+
+/// Compares a rate or a time. A missing mean stands for "never".
+Change change_of(const qos::Estimate& before, const qos::Estimate& now, bool is_rate);
+
+Promise promise_of(Standing standing);
+
 /// The reason for a verdict.
 enum class Reason : std::uint8_t {
   figure,       ///< The figure of the target.

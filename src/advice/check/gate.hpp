@@ -1,6 +1,6 @@
 #pragma once
-// All that `check` has found: each product, the conflicts between them, and the time until requests
-// work again. The screens and the JSON are views of this.
+// All that `check` has found: each product and scenario, the conflicts between products, and the
+// time until requests work again. The screens and the JSON are views of this.
 
 #include <cstddef>
 #include <deque>
@@ -9,7 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "check/current_setting.hpp"
 #include "check/finding.hpp"
+#include "flatline/study/failure.hpp"
 #include "flatline/systems/layers.hpp"
 
 namespace flatline::study {
@@ -47,13 +49,14 @@ struct JudgedStack {
 
 /// A verdict with its reason, and the product that it concerns.
 struct Ruling {
-  Complaint complaint;  ///< Its promise may also be `held`.
-  std::size_t product = 0;
+  Complaint complaint;                       ///< Its promise may also be `held`.
+  std::size_t product = 0;                   ///< The scenarios are numbered after the products.
   const JudgedConflict* conflict = nullptr;  ///< Null unless the ruling is about a conflict.
 };
 
 struct Gate {
   std::deque<JudgedProduct> products;     ///< As Survey::products.
+  std::vector<JudgedScenario> scenarios;  ///< As WalkedFiles::scenarios.
   std::vector<JudgedConflict> conflicts;  ///< The worst first.
   std::vector<JudgedStack> stacks;        ///< The weakest first.
   WalkedFiles files;
@@ -66,6 +69,13 @@ struct Gate {
 
 /// Reads the files and judges each product. Throws Failure.
 void judge_products(const CheckRequest& request, Gate& gate);
+
+/// Judges the scenarios that judge_products() has found. Throws Failure.
+void judge_scenarios(const CheckRequest& request, Gate& gate);
+
+/// An invalid earlier file is no error, because the change may be the one that repairs it. Throws
+/// any other failure again.
+std::string note_on_refused(const Failure& failure);
 
 /// Adds the conflicts and the stacks. REQUIRES: `request` outlives the gate.
 void judge_layers(const CheckRequest& request, Gate& gate);
@@ -86,11 +96,11 @@ std::vector<Ruling> rulings_of(const Gate& gate);
 /// "Remark: ...", "Conflict: ..."
 std::string conflict_sentence(const JudgedConflict& one);
 
-/// Whether the screen of a single product can show the whole answer.
-bool is_one_product(const Gate& gate);
+/// Whether the screen of a single product or scenario can show the whole answer.
+bool is_alone(const Gate& gate);
 
 /// Writes the screen and the page for several products. `sentences` has the sentences of each
-/// product. Returns all sentences of the page.
+/// product, and then of each scenario. Returns all sentences of the page.
 std::vector<std::string> write_overview(const Gate& gate, const std::vector<Ruling>& rulings,
                                         const std::vector<std::vector<std::string>>& sentences,
                                         report::ChartPage& page);

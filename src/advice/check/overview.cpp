@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "build_info.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
 #include "flatline/base/holds.hpp"
@@ -47,15 +46,23 @@ const JudgedStack* timed_stack(const Gate& gate) {
                                                                        : nullptr;
 }
 
-std::string held_reason(const Gate& gate) {
+std::vector<std::string> names_in(const Gate& gate) {
   std::vector<std::string> names;
   for (const JudgedProduct& one : gate.products) names.push_back(one.now.product.name());
+  for (const JudgedScenario& one : gate.scenarios) names.push_back(one.complaint.file);
+  return names;
+}
+
+std::string held_reason(const Gate& gate) {
+  const std::vector<std::string> names = names_in(gate);
   constexpr std::size_t kMostNamed = 3;
-  const bool is_one_target = gate.products.front().weakest().now.each.size() == 1;
+  const bool is_one_target =
+      gate.scenarios.empty() && gate.products.front().weakest().now.each.size() == 1;
   const JudgedStack* const stack = timed_stack(gate);
   return fmt::format("{} meet your target{}.{}",
-                     names.size() > kMostNamed ? fmt::format("all {} products", names.size())
-                                               : joined(names, " and "),
+                     names.size() <= kMostNamed ? joined(names, " and ")
+                     : gate.scenarios.empty()   ? fmt::format("all {} products", names.size())
+                                                : fmt::format("all {} settings", names.size()),
                      is_one_target ? "" : "s",
                      stack != nullptr ? " " + capital(stack_reason(*stack)) : "");
 }
@@ -86,7 +93,7 @@ report::PageTable table_of_products(const Gate& gate, const Ruling& ruling) {
     const std::string& dial = now.setup->system.dial().name;
     const config::Given* const given = now.setup->block.find(dial);
     const bool is_known = given == nullptr || !given->is_variable;
-    if (&product == &gate.products[ruling.product] && finding.promise != Promise::held)
+    if (table.rows.size() == ruling.product && finding.promise != Promise::held)
       table.marked = {table.rows.size()};
     table.rows.push_back(
         {last_words(product.now.product.name(), kLongestProduct),
@@ -96,6 +103,16 @@ report::PageTable table_of_products(const Gate& gate, const Ruling& ruling) {
          now.advice ? survives_text(now.figures().survives_s) : "not known",
          verdict_word(finding.promise, finding.is_excused)});
   }
+  for (const JudgedScenario& one : gate.scenarios) {
+    const report::Conclusion& c = one.now.conclusion;
+    if (table.rows.size() == ruling.product && one.complaint.promise != Promise::held)
+      table.marked = {table.rows.size()};
+    table.rows.push_back({one.complaint.file, one.name,
+                          c.choice.best ? report::time_cell(c, *c.choice.best) : "not known"});
+    if (!gate.products.empty()) table.rows.back().emplace_back();
+    table.rows.back().emplace_back(verdict_word(one.complaint.promise, one.is_excused));
+  }
+  if (gate.products.empty()) table.columns = {"scenario", "setting", "detects within", ""};
   if (gate.conflicts.empty() && gate.stacks.empty()) table.columns.back() = "verdict";
   return table;
 }
@@ -145,11 +162,9 @@ class Overview {
 
   std::vector<std::string> write(const std::vector<std::vector<std::string>>& sentences) {
     page_.summary = {rulings_.front().complaint.sentence};
-    if (gate_.products.empty()) {
+    if (sentences.empty()) {
       page_.closing = gate_.notes;
-      std::vector<std::string> few = gate_.notes;
-      few.insert(few.begin(), page_.summary.front());
-      return few;
+      return sentences_in(page_);
     }
     collect(sentences);
     std::vector<std::string> all = page_.summary;
@@ -207,12 +222,18 @@ class Overview {
       for (const std::string& note : notes)
         close(product.now.product.name() + ": " + note, !note.starts_with("Not simulated:"));
     }
-    const std::size_t deciding = rulings_.front().product;
-    if (gate_.products[deciding].weakest().promise == Promise::broken)
+    for (const JudgedScenario& one : gate_.scenarios) {
+      for (const std::string& note : one.now.notes) close(one.complaint.file + ": " + note, true);
+    }
+    const std::size_t deciding = rulings_.front().product, products = gate_.products.size();
+    if (deciding < products
+            ? gate_.products[deciding].weakest().promise == Promise::broken
+            : gate_.scenarios[deciding - products].complaint.promise != Promise::held)
       close(sentences[deciding].back(), false);
   }
 
   [[nodiscard]] bool has_target() const {
+    if (!gate_.scenarios.empty()) return true;
     const CheckRequest& request = gate_.products.front().request;
     return !request.targets.empty() || !request.survives.empty();
   }
@@ -244,6 +265,9 @@ class Overview {
     }
     for (std::size_t p = 0; p < gate_.products.size(); ++p)
       page_.sections.push_back({gate_.products[p].now.product.title(), sentences[p]});
+    for (const JudgedScenario& one : gate_.scenarios)
+      page_.sections.push_back({one.complaint.file, sentences_in(one.page)});
+    if (gate_.products.empty()) return;
     std::vector<const Setup*> fronts;
     for (const JudgedStack& stack : gate_.stacks) {
       const bool is_shown = has_all_steps_ && &stack == &gate_.stacks.front();
@@ -287,11 +311,11 @@ std::string conflict_sentence(const JudgedConflict& one) {
   return kind + after_colon(one.conflict.text);
 }
 
-bool is_one_product(const Gate& gate) {
+bool is_alone(const Gate& gate) {
   const auto is_remark = [](const JudgedConflict& one) {
     return one.conflict.harm == systems::Harm::remark;
   };
-  return gate.products.size() == 1 && gate.files.unread.empty() && gate.doubts.empty() &&
+  return names_in(gate).size() == 1 && gate.files.unread.empty() && gate.doubts.empty() &&
          std::ranges::all_of(gate.conflicts, is_remark);
 }
 
@@ -312,10 +336,14 @@ std::vector<Ruling> rulings_of(const Gate& gate) {
     const JudgedProduct& product = gate.products[p];
     const Finding& finding = product.weakest();
     const config::Given at = line_of(finding);
-    const std::string name = gate.products.size() > 1 ? product.now.product.name() : "";
+    const std::string name = names_in(gate).size() > 1 ? product.now.product.name() : "";
     of_products.push_back(
         {{finding.promise, sentence_of(product.request, finding, name), at.file, at.line}, p});
     add(finding.promise, finding.is_excused, of_products.back());
+  }
+  for (const JudgedScenario& one : gate.scenarios) {
+    of_products.push_back({one.complaint, of_products.size()});
+    add(one.complaint.promise, one.is_excused, of_products.back());
   }
   for (const JudgedConflict& one : gate.conflicts) {
     const systems::Conflict& conflict = one.conflict;
@@ -350,10 +378,10 @@ std::vector<Ruling> rulings_of(const Gate& gate) {
   });
   if (!open.empty()) return open;
   if (!excused.empty()) return {excused.front()};
-  if (gate.products.empty())
+  if (of_products.empty())
     return {{{Promise::held, verdict_sentence(Promise::held, true, "no setting is left to judge."),
               "", 1}}};
-  if (gate.products.size() > 1)
+  if (of_products.size() > 1)
     of_products.front().complaint.sentence =
         verdict_sentence(Promise::held, false, held_reason(gate));
   return {of_products.front()};
@@ -362,9 +390,8 @@ std::vector<Ruling> rulings_of(const Gate& gate) {
 std::vector<std::string> write_overview(const Gate& gate, const std::vector<Ruling>& rulings,
                                         const std::vector<std::vector<std::string>>& sentences,
                                         report::ChartPage& page) {
-  std::vector<std::string> names;
+  page = page_of_check(some_of(names_in(gate)));
   for (const JudgedProduct& one : gate.products) {
-    names.push_back(one.now.product.name());
     // The size of the cluster differs from product to product, and the targets do not.
     if (const auto& advice = one.weakest().now.advice; advice && page.facts.empty()) {
       for (const scenario::Target& target : advice->targets) page.facts.push_back(target.text);
@@ -372,10 +399,6 @@ std::vector<std::string> write_overview(const Gate& gate, const std::vector<Ruli
         page.facts.push_back(target_text(silence));
     }
   }
-  page.kind = "flatline check";
-  page.title = some_of(names);
-  page.version = FLATLINE_VERSION;
-  page.leads_with_answer = true;
   return Overview(gate, rulings, page).write(sentences);
 }
 

@@ -110,13 +110,6 @@ void doubt_disused(Survey& survey) {
   }
 }
 
-// An invalid earlier file is no error, because the change may be the one that repairs it.
-std::string note_on_refused(const Failure& failure) {
-  if (failure.code != kInvalid) fail(failure.code, failure.message);
-  return "The new file is judged by itself, because the earlier one is refused: " +
-         failure.message + ".";
-}
-
 std::optional<Survey> former_survey(const CheckRequest& request,
                                     const std::optional<systems::System>& product,
                                     std::vector<std::string>& notes) {
@@ -125,7 +118,7 @@ std::optional<Survey> former_survey(const CheckRequest& request,
     Survey survey =
         survey_of(request.against, product, request.set, {request.exclude, request.files});
     doubt_disused(survey);
-    if (survey.walked.has_words) return survey;
+    if (survey.walked.has_words || !survey.walked.scenarios.empty()) return survey;
     notes.emplace_back("The earlier file is empty, so the new one is judged by itself.");
   } catch (const Failure& failure) {
     notes.push_back(note_on_refused(failure));
@@ -138,7 +131,8 @@ std::optional<Survey> former_survey(const CheckRequest& request,
 void add_what_vanished(const CheckRequest& request, const Survey& from, Survey& to,
                        const std::vector<ConfigFile>& files) {
   // Files that are compared directly may have different names.
-  const bool is_pair = to.products.empty() && std::ranges::none_of(request.files, is_folder) &&
+  const bool is_pair = to.products.empty() && to.walked.scenarios.empty() &&
+                       std::ranges::none_of(request.files, is_folder) &&
                        std::ranges::none_of(request.against, is_folder);
   for (const DetectedProduct& detected : from.products) {
     for (const Reading& reading : detected.readings) {
@@ -316,7 +310,8 @@ void take_files(const CheckRequest& request, Survey& now, std::optional<Survey>&
   if (now.off.size() > kMostOff)
     gate.notes.push_back(
         fmt::format("Further blocks that are switched off: {}.", now.off.size() - kMostOff));
-  if (!now.unclaimed.empty() && gate.files.files.size() > now.unclaimed.size())
+  if (!now.unclaimed.empty() &&
+      gate.files.files.size() + gate.files.scenarios.size() > now.unclaimed.size())
     gate.notes.push_back(fmt::format("No setting of {} was found in {}.",
                                      request.system ? request.system->name() : "a product",
                                      some_of(now.unclaimed)));
@@ -341,6 +336,12 @@ bool is_only_mentioned(const JudgedProduct& product, const Setup& setup) {
 }
 
 }  // namespace
+
+std::string note_on_refused(const Failure& failure) {
+  if (failure.code != kInvalid) fail(failure.code, failure.message);
+  return "The new file is judged by itself, because the earlier one is refused: " +
+         failure.message + ".";
+}
 
 void sum_up_folders(const CheckRequest& request, Gate& gate) {
   if (std::ranges::none_of(request.files, is_folder) || gate.products.empty()) return;
@@ -375,6 +376,8 @@ void judge_products(const CheckRequest& request, Gate& gate) {
   Survey now =
       survey_of(request.files, request.system, request.set, {request.exclude, request.files});
   doubt_disused(now);
+  if (request.down_to && now.walked.scenarios.empty())
+    fail(kUsage, "--down-to is for a scenario, and none is named; expected no --down-to");
   // If the new files have one product, the earlier files are read as that product's.
   const bool is_sole = now.products.size() == 1 && std::ranges::none_of(request.against, is_folder);
   std::optional<Survey> before =
@@ -386,9 +389,10 @@ void judge_products(const CheckRequest& request, Gate& gate) {
     add_what_vanished(request, *before, now, request.files);
     add_what_vanished(request, now, *before, request.against);
   }
-  if (now.products.empty() && now.off.empty() && (!before || now.walked.unread.empty()))
+  if (now.products.empty() && now.off.empty() && now.walked.scenarios.empty() &&
+      (!before || now.walked.unread.empty()))
     refuse_as_foreign(request.files, now, request.system);
-  if (now.products.empty() && !(before && before->products.empty()))
+  if (now.products.empty() && !(before ? before->products.empty() : now.off.empty()))
     gate.doubts.push_back(
         {{Promise::cannot_tell, "no setting is left to judge.", request.files.front().name, 1}});
   const bool goes_on = gate.is_unchanged || has_more_to_judge(request, now);

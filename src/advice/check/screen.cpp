@@ -284,22 +284,33 @@ class Screen {
 
 }  // namespace
 
+report::ChartPage page_of_check(const std::string& title) {
+  report::ChartPage page;
+  page.kind = "flatline check";
+  page.title = title;
+  page.version = FLATLINE_VERSION;
+  page.leads_with_answer = true;
+  return page;
+}
+
+std::vector<std::string> sentences_in(const report::ChartPage& page) {
+  std::vector<std::string> out = page.summary;
+  out.insert(out.end(), page.closing.begin(), page.closing.end());
+  return out;
+}
+
 std::vector<std::string> write_screen(const CheckRequest& request,
                                       const Configuration& configuration, const Record* record,
                                       const std::vector<Finding>& findings,
                                       report::ChartPage& page) {
   const Finding& weakest = weakest_of(findings);
-  page.kind = "flatline check";
-  page.title = weakest.now.setup->system.title();
-  page.version = FLATLINE_VERSION;
-  page.leads_with_answer = true;
+  page = page_of_check(weakest.now.setup->system.title());
   Screen screen(request, weakest, page);
   screen.lead();
   screen.close_on_files(configuration);
   if (record != nullptr) screen.close_on_record(*record);
   screen.close_on_next_step();
-  std::vector<std::string> sentences = page.summary;
-  sentences.insert(sentences.end(), page.closing.begin(), page.closing.end());
+  std::vector<std::string> sentences = sentences_in(page);
 
   std::optional<Advice> shown;
   if (weakest.now.advice) {

@@ -16,6 +16,7 @@
 #include "flatline/base/printable.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
+#include "flatline/study/input_file.hpp"
 #include "flatline/trace/line_reader.hpp"
 #include "flatline/trace/rotated.hpp"
 
@@ -232,15 +233,18 @@ WalkedFiles walk(const std::vector<ConfigFile>& files, const Exclusion& exclusio
                  const std::function<void(FileGroup)>& take) {
   Walker walker(exclusion, take);
   FileGroup named{{}, {}, true};
+  std::vector<ConfigFile> scenarios;
   for (const ConfigFile& file : files) {
     if (is_folder(file) || walker.excludes_named(file.name)) continue;
-    named.texts.push_back(read_config(file));
-    if (file.name.ends_with(".json") && has_keys_of_scenario(named.texts.back().content()) &&
-        !named.texts.back().find("^.watch").empty())
-      fail(kInvalid,
-           fmt::format("{0}: this is a scenario, not a product's configuration. To judge it:  "
-                       "flatline run {0} --within TIME",
-                       file.name));
+    config::Text text = read_config(file);
+    // Two signs are enough, so that a scenario with an error is known too.
+    const auto has = [&](const char* path) { return !text.find(path).empty(); };
+    if ((is_scenario(file.path) || has_keys_of_scenario(text.content())) &&
+        (has("^.watch") || has("^.detectors") || has("^.link"))) {
+      scenarios.push_back(file);
+      continue;
+    }
+    named.texts.push_back(std::move(text));
     named.places.push_back(fs::path(file.name).filename().string());
   }
   walker.take(std::move(named));
@@ -256,7 +260,9 @@ WalkedFiles walk(const std::vector<ConfigFile>& files, const Exclusion& exclusio
     walker.walk(file.path, has_several ? name + "/" : "",
                 root != exclusion.roots.end() ? root->path : file.path);
   }
-  return std::move(walker).walked();
+  WalkedFiles out = std::move(walker).walked();
+  out.scenarios = std::move(scenarios);
+  return out;
 }
 
 std::size_t most_config_bytes() {

@@ -35,7 +35,8 @@ struct WalkedFiles {
   std::vector<UnreadFile> unread;
   std::vector<ReadFile> files;
   std::vector<std::string> excluded;
-  bool has_words = false;  ///< False if all files are blank.
+  std::vector<ConfigFile> scenarios;  ///< Those that were named. They are not among `files`.
+  bool has_words = false;             ///< False if all files are blank.
 };
 
 /// What --exclude leaves out.

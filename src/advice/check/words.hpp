@@ -61,6 +61,12 @@ const char* verdict_word(Promise promise, bool is_excused);
 std::string sentence_of(const CheckRequest& request, const Finding& finding,
                         const std::string& product = {});
 
+/// An empty page of `check`.
+report::ChartPage page_of_check(const std::string& title);
+
+/// The summary, and then the closing.
+std::vector<std::string> sentences_in(const report::ChartPage& page);
+
 /// Fills the page. Returns all its sentences, also those that moved to the details. `record` may be
 /// null.
 std::vector<std::string> write_screen(const CheckRequest& request,

@@ -1,4 +1,5 @@
-// flatline check: whether the settings in a product's own configuration meet the targets.
+// flatline check: whether the settings in a product's own configuration, or the current setting
+// of a scenario, meet the targets.
 
 #include "flatline/check/check.hpp"
 
@@ -11,7 +12,10 @@
 #include "cli/advice/rules_file.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
+#include "cli/core/down_to.hpp"
+#include "cli/core/estimate.hpp"
 #include "cli/core/folder.hpp"
+#include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/logs/alarm_input.hpp"
@@ -45,6 +49,8 @@ void add_check_options(po::options_description& options) {
   add_rules_option(options);
   add_set_option(options);
   add_simulation_options(options);
+  add_down_to_option(options);
+  add_plugin_option(options);
   add_trace_options(options);
   add_alarm_options(options);
   add_delivery_options(options);
@@ -115,6 +121,21 @@ study::EvidenceInput evidence_of(const po::variables_map& values,
   if (out.files.empty() && out.alarms.kind)
     fail(kUsage, "--kind tells of a log; expected --evidence FILE with it");
   return out;
+}
+
+// Options that only the configuration of a product can take.
+void refuse_for_scenario(const po::variables_map& values, const study::CheckRequest& request,
+                         const std::string& file) {
+  std::optional<std::string> option =
+      first_given(values, {"survives", "system", "rules", "evidence", "down", "up"});
+  for (const study::ColumnOption& column : study::kColumnOptions) {
+    if (!option) option = first_given(values, {column.name});
+  }
+  if (!option && !values["clocks"].defaulted()) option = "--clocks";
+  if (!option && !request.evidence.files.empty()) option = "a log";
+  if (option)
+    fail(kUsage, *option + " is for the configuration of a product, but " + file +
+                     " is a scenario; expected a check of the scenario without it");
 }
 
 // Escapes the characters that have a meaning in a workflow command of GitHub.
@@ -191,6 +212,17 @@ int check_command(const Command& command, const Arguments& arguments) {
                static_cast<std::size_t>(
                    request.evidence.nodes.value_or(static_cast<std::int64_t>(nodes))));
   };
+  request.down_to = down_to_of(values);
+  request.scenario_arguments = as_typed(values, {"plugin"});
+  for (const std::string option : {"seed", "down-to"}) {
+    if (values.contains(option))
+      request.scenario_arguments +=
+          " --" + option + " " + study::for_shell(option_or(values, option.c_str()));
+  }
+  request.on_scenario = [&](const study::ConfigFile& file, const sweep::Plan& plan) {
+    refuse_for_scenario(values, request, file.name);
+    require_memory(size_of(plan));
+  };
   const study::Checked checked = study::check(request);
   meter.finish();
   rules.write(delivery.quiet);
@@ -207,15 +239,17 @@ int check_command(const Command& command, const Arguments& arguments) {
 
 const Command commands::check{
     "check",
-    "judge configuration files or folders: exit 0 held, 10 broken, 12 cannot tell",
+    "judge configurations or a scenario: exit 0 held, 10 broken, 12 cannot tell",
     "check FILE... [options]",
     "  flatline check sentinel.conf --within 40s --at-most 1/month\n"
     "  flatline check deploy/ --within 60s --survives vmotion\n"
+    "  flatline check scenario.json --against old/scenario.json\n"
     "  patronictl show-config | flatline check - --within 40s --at-most 1/month\n",
     check_command,
     {"  flatline check deploy/ --survives vmotion --within 60s\n"
      "  flatline check haproxy.cfg --against old/haproxy.cfg --at-most 1/month\n"
-     "  flatline check cassandra.yaml --evidence *.log --at-most 1/month\n",
+     "  flatline check cassandra.yaml --evidence *.log --at-most 1/month\n"
+     "  flatline check scenario.json\n",
      "within    detect 99 % of crashes within this time: 30s\n"
      "survives  outlast this pause: 10s, or one of flatline list silences\n"
      "at-most   false alarms per node: 1/month, or \"2/week per cluster\"\n"

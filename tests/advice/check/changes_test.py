@@ -234,10 +234,6 @@ class OddFiles(TreeTest):
         self.write("my.cnf", '[mysqld]\nwsrep_on\nwsrep_provider_options="evs.suspect_timeout=PT9S"\n')
         self.judged(HELD, "my.cnf", *SOON)
 
-    def test_a_scenario_is_no_configuration(self):
-        self.write("a.json", '{"nodes": {"a": 2}, "watch": {"push": {"interval": "1s"}}}')
-        self.assertIn("flatline run a.json", self.flatline("check", "a.json", "--system", "heartbeat", *SOON).err)
-
     @slow
     def test_a_mention_alone_is_not_held(self):
         self.files("d", compose_yaml="environment:\n  KAFKA_PROCESS_ROLES: broker\n  KAFKA_NODE_ID: 1\n")

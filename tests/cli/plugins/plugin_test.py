@@ -42,6 +42,12 @@ class PluginTest(ProgramTest):
 
 
 class Works(PluginTest):
+    def test_check_judges_a_plugin_and_names_it_in_its_command(self):
+        self.write("s.json", small(detectors=[{"k_missed": {"misses": 9}}]))
+        done = self.flatline("check", "s.json", "--within", "2s", "--plugin", library("k_missed"))
+        self.assertEqual(done.code, 10, done)
+        self.assertIn(f"--plugin {library('k_missed')}", done.out)
+
     def test_explain_detector_knows_a_plugin(self):
         done = self.succeed("explain", "detector", "k_missed", "--plugin", library("k_missed"), "--set", "misses=3",
                             "--format", "json")

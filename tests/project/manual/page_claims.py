@@ -179,8 +179,8 @@ def ci(reader):
     yield "the setting holds", "Held: " in reader.text("flatline check sentinel.conf --within")
     yield "the change fails and ends with 10", reader.text("flatline check sentinel.conf --against").endswith(" 10\n")
     yield "the outages break the limit", reader.text("--evidence").startswith("Broken: ")
-    yield "the scenario meets its targets", "\nmet " in reader.text("flatline run")
-    yield "the comparison fails and ends with 10", reader.text("flatline compare").endswith("exit code 10\n")
+    yield "the scenario meets its targets", reader.text("flatline check detection.json").startswith("Held: ")
+    yield "its change ends with 10", reader.text("flatline check detection.json --against").endswith("exit code 10\n")
 
 
 CLAIMS = {"RESULTS": results_page, "RECORDING": recording, "kubernetes": kubernetes, "cassandra": cassandra,

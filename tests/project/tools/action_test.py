@@ -9,7 +9,7 @@ from dataclasses import dataclass
 import program
 import repository
 from program import SOURCE
-from repository import RepositoryTest, page_file, sentinel
+from repository import RepositoryTest, page_file, scenario, sentinel
 from tiers import slow
 
 try:
@@ -127,6 +127,22 @@ class Action(RepositoryTest):
         base = self.commit({"README": "old"})
         self.commit({"sentinel.conf": sentinel(60000)})
         self.assert_ends(self.job(base, paths="sentinel.conf"), 10, "broken")
+
+    @slow
+    def test_a_scenario_is_compared_with_its_own_earlier_version_and_its_files(self):
+        base = self.commit({"a/s.json": scenario("60s", "../delays.txt"), "delays.txt": "1ms\n2ms\n3ms\n"})
+        self.commit({"a/s.json": scenario("50s", "../delays.txt"), "b/s.json": scenario("50s")})
+        job = self.job(base, paths="a/s.json")
+        self.assert_ends(job, 0, "held")
+        self.assertIn("no worse than before", job.summary)
+        job = self.job(base, paths="a/s.json\nb/s.json")
+        self.assert_ends(job, 10, "broken")
+        self.assertRegex(job.log, r"::error file=b/s.json,line=\d+,")
+        self.assertNotIn("file=a/s.json", job.log)
+        self.commit({"a/s.json": scenario("70s", "../delays.txt")})
+        self.assert_ends(self.job(base, paths="a/s.json"), 10, "broken")
+        self.commit({"a/s.json": None})
+        self.assert_ends(self.job(base, paths="a/s.json"), 4, "error")
 
     @slow
     def test_a_link_is_compared_with_what_it_led_to(self):

@@ -6,7 +6,7 @@ import shutil
 import program
 import repository
 from program import SOURCE
-from repository import RepositoryTest, page_file, sentinel
+from repository import RepositoryTest, page_file, scenario, sentinel
 from tiers import slow
 
 CONFIG = ".pre-commit-config.yaml"
@@ -47,6 +47,11 @@ class Hook(RepositoryTest):
         self.commit({"deploy/sentinel.conf": sentinel("{{ wait }}"), "deploy/hosts": "db1\n"})
         self.assert_commit({"README": "new", "deploy/hosts": "db2\n"})
         self.assert_commit({"deploy/sentinel.conf": None}, "exit code: 3")
+
+    @slow
+    def test_it_judges_a_scenario_that_is_named(self):
+        self.assert_commit({CONFIG: self.config.replace("[deploy,", "[s.json,"), "s.json": scenario("30s")})
+        self.assert_commit({"s.json": scenario("60s")}, "from 30s to 1m")
 
     @slow
     def test_it_sees_the_variable_behind_a_setting(self):

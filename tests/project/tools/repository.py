@@ -1,5 +1,6 @@
 """A git repository with configurations, for the tests of the gates."""
 
+import json
 import os
 import shutil
 import subprocess
@@ -15,6 +16,14 @@ from tiers import skip_all
 def sentinel(wait):
     """30000 meets the target of 40 s, and 60000 misses it."""
     return f"sentinel monitor main 10.0.0.5 6379 2\nsentinel down-after-milliseconds main {wait}\n"
+
+
+def scenario(timeout, delays=None):
+    """30s meets the target of 40 s, and 60s misses it. `delays` names a file of recorded ones."""
+    return json.dumps({"nodes": {"worker": 2, "monitor": 1}, "duration": "6h",
+                       "link": {"delay": {"empirical": delays} if delays else "1ms"},
+                       "watch": {"push": {"from": "worker", "to": "monitor", "interval": "1s"}},
+                       "detectors": [{"fixed_timeout": {"timeout": timeout}}]}, indent=1)
 
 
 def page_file(name):

@@ -1,0 +1,235 @@
+// The verdict on each scenario that was named, and its screen. The figures and the cautions are
+// those of the scenario's conclusion.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <tuple>
+
+#include "check/gate.hpp"
+#include "check/words.hpp"
+#include "flatline/base/shell.hpp"
+#include "flatline/base/words.hpp"
+#include "flatline/report/rates.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/text/conclusion_words.hpp"
+#include "scenario/axis_places.hpp"
+#include "study/edits.hpp"
+#include "study/loading.hpp"
+
+namespace flatline::study {
+namespace {
+
+// The figures of a setting that cannot work say nothing.
+qos::Estimate known_part(const ScenarioFigure& figure) {
+  return std::isinf(figure.excess) ? qos::Estimate{} : figure.measured;
+}
+
+// The figure under the same condition. A new condition is held against the worst earlier one.
+const ScenarioFigure* earlier_figure(const CurrentSetting& before, const ScenarioFigure& now) {
+  const auto best = std::ranges::max_element(before.figures, {}, [&](const ScenarioFigure& one) {
+    return std::tuple(one.target == now.target, one.condition == now.condition, one.standing,
+                      one.excess);
+  });
+  return best == before.figures.end() ? nullptr : &*best;
+}
+
+Change change_in(const ScenarioFigure& before, const ScenarioFigure& now, bool is_rate) {
+  if (now.trips > before.trips || now.standing > before.standing) return Change::worse;
+  if (now.recurring == Standing::met) return Change::no_worse;
+  const Change change = change_of(known_part(before), known_part(now), is_rate);
+  // A few false alarms, or none, cannot show a difference.
+  const bool is_blind = is_rate && now.recurring != Standing::missed &&
+                        now.measured.hi.value_or(HUGE_VAL) >= 2 * now.measured.lo.value_or(0);
+  return is_blind ? std::max(change, Change::unsure) : change;
+}
+
+std::string figure_text(const ScenarioFigure& figure, const report::Limit& limit) {
+  const auto& [mean, lo, hi] = figure.measured;
+  const double unit = !limit.is_rate()                                   ? 1
+                      : limit.measure == report::Measure::alarms_of_node ? report::kOnceAMonth
+                                                                         : report::kOnceAWeek;
+  const auto in_unit = [&](const auto& value) { return unit * value.value_or(report::kAbsent); };
+  const report::Estimate value{in_unit(mean), in_unit(lo), in_unit(hi)};
+  return limit.is_rate() ? report::rate_phrase(limit.is_per_hour, value)
+                         : report::format_detection_time(value, limit.most);
+}
+
+std::string clause_on(const CurrentSetting& now, const ScenarioFigure& figure) {
+  const report::Conclusion& c = now.conclusion;
+  const scenario::Target& target = now.plan.base.targets[figure.target];
+  const std::string share = share_of_crashes(target);
+  const std::string state = target.state.empty() ? "" : " (" + target.state + ")";
+  if (std::isinf(figure.excess) || (figure.trips > 0 && figure.recurring != Standing::missed)) {
+    std::string headline = report::words_of(c).headline;
+    headline[0] = small_letter(headline[0]);
+    return headline + ".";
+  }
+  return fmt::format("{} {}; the limit is {}.{}",
+                     target.is_rate() ? report::alarm_word(c.grid) + "s" + state + " come"
+                     : share.empty()  ? "the mean time" + state + " is"
+                                      : "the time for " + share + " of crashes" + state + " is",
+                     figure_text(figure, c.asked.limits[figure.target]), limit_text(target),
+                     figure.standing == Standing::beyond_evidence
+                         ? " The record is too short to promise that."
+                     : figure.standing == Standing::undecided ? " The run cannot decide that."
+                                                              : "");
+}
+
+std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest) {
+  const Complaint& at = one.complaint;
+  const report::Conclusion& c = one.now.conclusion;
+  const std::string setting = fmt::format("{} ({}:{})", one.name, at.file, at.line);
+  if (weakest == nullptr)
+    return "there is no target for " + setting + ". Give --within or --at-most.";
+  const report::Limit& limit = c.asked.limits[weakest->target];
+  const bool is_of_groups = report::condition_word(c.grid) == "group";
+  const bool is_placed = !one.condition.empty() &&
+                         !(is_of_groups && limit.measure == report::Measure::alarms_of_cluster);
+  if (weakest->standing == Standing::met)
+    return fmt::format("{} meets your target{}{}.{}", setting,
+                       c.asked.limits.size() == 1 ? "" : "s", report::under(c.grid, "every"),
+                       is_placed ? " The worst is " + one.condition + "." : "");
+  std::string out = fmt::format("with {}{}, {}", setting,
+                                !is_placed ? "" : (is_of_groups ? " in " : " and ") + one.condition,
+                                clause_on(one.now, *weakest));
+  if (!one.is_excused && at.promise < promise_of(weakest->standing))
+    out += " The change may have made that worse.";
+  return out;
+}
+
+// The weakest figure decides. With an earlier version, one that is no worse passes.
+void decide(JudgedScenario& one, bool is_unchanged) {
+  const std::vector<scenario::Target>& targets = one.now.plan.base.targets;
+  const ScenarioFigure* weakest = nullptr;
+  std::tuple<Promise, bool, double> most{Promise::cannot_tell, false, 0};
+  for (const ScenarioFigure& figure : one.now.figures) {
+    Promise promise = promise_of(figure.standing);
+    const ScenarioFigure* const old = one.before ? earlier_figure(*one.before, figure) : nullptr;
+    if (old != nullptr && promise != Promise::held) {
+      const Change change = is_unchanged
+                                ? Change::no_worse
+                                : change_in(*old, figure, targets[figure.target].is_rate());
+      if (change != Change::worse)
+        promise = change == Change::no_worse ? Promise::held : Promise::cannot_tell;
+    }
+    one.by_condition[figure.condition] = std::max(one.by_condition[figure.condition], promise);
+    const std::tuple rank{promise, promise == Promise::held && figure.standing != Standing::met,
+                          figure.excess};
+    if (weakest != nullptr && rank <= most) continue;
+    weakest = &figure;
+    most = rank;
+  }
+  std::tie(one.complaint.promise, one.is_excused, std::ignore) = most;
+  const report::Grid& grid = one.now.conclusion.grid;
+  one.name = report::name_in_sentence(grid, grid.points[weakest != nullptr ? weakest->point : 0]);
+  if (weakest != nullptr) one.condition = weakest->condition;
+  one.complaint.sentence =
+      verdict_sentence(one.complaint.promise, one.is_excused, reason_for(one, weakest));
+}
+
+void write_page(JudgedScenario& one, const CheckRequest& request) {
+  report::Conclusion& c = one.now.conclusion;
+  c.grid.facts.is_run = true;  // A step is then "run again with ...".
+  const report::ConclusionWords words = report::words_of(c);
+  report::ChartPage& page = one.page = page_of_check(one.complaint.file);
+  page.facts = words.facts;
+  report::Sentences answer = words.answer;
+  // The groups of a system may have several settings, and the answer then names them all.
+  if (!c.grid.facts.entries.is_system || answer.all.size() == 1)
+    std::erase(answer.all, "Setting: " + one.name + ".");
+  const std::string edits =
+      one.before ? edits_between(one.before->plan.resolved, one.now.plan.resolved) : "";
+  page.summary = {one.complaint.sentence, edits.empty() ? "" : "You " + edits + ".", answer.text()};
+  std::erase(page.summary, "");
+  if (report::has_table(c)) {
+    report::PageTable& table = page.tables.emplace_back(report::short_table(c, 0));
+    table.is_early = true;
+    for (std::string& heading : table.columns)
+      std::replace(heading.begin(), heading.end(), '\n', ' ');
+  }
+  page.closing = one.now.notes;
+  page.closing.push_back(words.cautions.text());
+  // A looser limit is no way to a verdict.
+  if (!c.next || c.next->kind != report::NextStep::Kind::nearest_limit)
+    page.closing.push_back(c.asked.limits.empty() ? "" : words.step);
+  std::erase(page.closing, "");
+  std::string options;
+  for (const std::string& set : request.set) options += " --set " + for_shell(set);
+  if (one.complaint.promise != Promise::held)
+    page.closing.push_back("To compare other settings:  flatline sweep " +
+                           for_shell(one.complaint.file) + options + request.target_arguments +
+                           request.scenario_arguments);
+  std::vector<std::string> details = words.figures.all;
+  details.insert(details.end(), words.details.all.begin(), words.details.all.end());
+  details.push_back(joined(words.facts, ", ") + ".");
+  page.sections.push_back({"Details", details});
+}
+
+// The scenario whose path ends most like the earlier one. Without any, the only one.
+const ConfigFile* later_version(const ConfigFile& old, const Gate& gate) {
+  const auto likeness = [&](const ConfigFile& file) {
+    const std::string a = "/" + std::filesystem::path(old.name).lexically_normal().string();
+    const std::string b = "/" + std::filesystem::path(file.name).lexically_normal().string();
+    return std::count(a.rbegin(), std::mismatch(a.rbegin(), a.rend(), b.rbegin(), b.rend()).first,
+                      '/');
+  };
+  const std::vector<ConfigFile>& all = gate.files.scenarios;
+  const auto best = std::ranges::max_element(all, {}, likeness);
+  const bool is_pair = all.size() == 1 && gate.former_files->scenarios.size() == 1;
+  return best != all.end() && (is_pair || likeness(*best) > 0) ? &*best : nullptr;
+}
+
+// The earlier version is judged by the targets of the new one. Returns whether both are the same.
+bool add_earlier(JudgedScenario& one, const ConfigFile& old, CheckRequest request) {
+  request.targets = one.now.plan.base.targets;
+  try {
+    one.before = current_setting(old, request, true);
+  } catch (const Failure& failure) {
+    one.now.notes.push_back(note_on_refused({kInvalid, failure.message}));
+    return false;
+  }
+  const bool is_unchanged = one.before->plan.sha256("") == one.now.plan.sha256("");
+  if (is_unchanged) one.before->figures = one.now.figures;
+  if (!is_unchanged) measure(*one.before, request);
+  return is_unchanged;
+}
+
+}  // namespace
+
+void judge_scenarios(const CheckRequest& request, Gate& gate) {
+  std::map<const ConfigFile*, const ConfigFile*> earlier;
+  for (std::size_t i = 0; gate.former_files && i < gate.former_files->scenarios.size(); ++i) {
+    const ConfigFile& old = gate.former_files->scenarios[i];
+    const ConfigFile* const file = later_version(old, gate);
+    if (file != nullptr && earlier.emplace(file, &old).second) continue;
+    gate.doubts.push_back(
+        {{Promise::cannot_tell, "no later version of the scenario " + old.name + " is named.",
+          request.files.front().name, 1}});
+  }
+  for (const ConfigFile& file : gate.files.scenarios) {
+    CheckRequest own = request;
+    // A key that the scenario lacks is meant for the products, which have taken it.
+    std::erase_if(own.set, [&](const std::string& text) {
+      const std::string key = key_value(text, "--set").first;
+      return !gate.products.empty() && key != "nodes" &&
+             !scenario::axis_places(read_scenario_file(file.path).document, key);
+    });
+    JudgedScenario one{current_setting(file, own, false)};
+    one.complaint = {Promise::held, "", file.name, one.now.line};
+    if (request.on_scenario) request.on_scenario(file, one.now.plan);
+    measure(one.now, own);
+    if (!request.against.empty() && !earlier.contains(&file) && gate.former_files)
+      one.now.notes.push_back("--against names no earlier version of " + file.name +
+                              ", so it is judged by itself.");
+    decide(one, earlier.contains(&file) && add_earlier(one, *earlier.at(&file), own));
+    write_page(one, own);
+    gate.scenarios.push_back(std::move(one));
+  }
+}
+
+}  // namespace flatline::study
