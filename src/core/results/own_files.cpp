@@ -172,8 +172,9 @@ Result<Written> OwnFiles::write(const std::vector<OwnFile>& files, bool deletes)
   for (const ListedFile& file : before) {
     if (names.contains(file.name)) continue;
     std::error_code error;
+    // Edition 12 lists its estimate among the files of the page, but no page makes it again.
     const bool is_gone =
-        deletes && file.group == group_
+        deletes && file.group == group_ && file.name != "estimate.csv"
             ? delete_if_own(folder_, file.name, before)
             : file.group == group_ && !fs::exists(folder_ + "/" + file.name, error);
     if (!is_gone) after.insert(file);
