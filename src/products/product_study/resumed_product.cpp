@@ -86,7 +86,9 @@ Loaded load_as_begun(const std::string& given, const std::string& folder, Overri
       results::has_changed_scenario(folder))
     return today;
   try {
-    Loaded then = load(folder + "/scenario.json", {});
+    Overrides depth;
+    depth.down_to = overrides.down_to;
+    Loaded then = load(folder + "/scenario.json", depth);
     const Noted noted = noted_in(folder);
     const bool is_older = noted.edition < results::kEdition || !earlier_rows(folder).empty();
     const bool keeps_all = is_older &&
