@@ -29,14 +29,14 @@ GilbertElliott slot_chain(double mean_good, double mean_bad, double eta, double 
                           double loss_bad);
 
 /// Simple timeout, constant delay. With pi the stationary row, P the chain, D_l = diag(loss), A = P
-/// D_l, k = floor(T / eta), v = pi (1 - D_l) A^k: rate = v 1 / eta and
+/// D_l, k = ceil(T / eta) - 1, v = pi (1 - D_l) A^k: rate = v 1 / eta and
 ///   E(T_M) = (k + 1) eta - T + eta v A (1 - A)^-1 1 / (v 1).
-/// An arrival exactly at the deadline is in time. REQUIRES: eta > 0, timeout > 0, some heartbeat
+/// An arrival exactly at the deadline is late. REQUIRES: eta > 0, timeout > 0, some heartbeat
 /// arrives.
 MistakeQos simple_timeout_gilbert_elliott(const GilbertElliott& chain, double eta, double timeout);
 
 /// NFD-S with delays independent of the chain: u(x) = pi M_0 P M_1 ... P M_k 1, where M_j(x) is
-/// diagonal with 1 - (1 - loss_s) Pr(D <= delta + x - j eta); p_s likewise, after a heartbeat that
+/// diagonal with 1 - (1 - loss_s) Pr(D < delta + x - j eta); p_s likewise, after a heartbeat that
 /// came in time. REQUIRES: eta > 0, delta >= 0.
 MistakeQos nfd_s_gilbert_elliott(const DelayLaw& law, const GilbertElliott& chain, double eta,
                                  double delta);

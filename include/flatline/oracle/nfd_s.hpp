@@ -24,7 +24,7 @@ struct NfdSQos {
 };
 
 /// Heartbeat i is sent at i * eta and lost with probability `loss`; freshness point i lies `delta`
-/// later. u(x) = prod_{j = 0..k} (p + (1 - p) Pr(D > delta + x - j eta)) is the probability of
+/// later. u(x) = prod_{j = 0..k} (p + (1 - p) Pr(D >= delta + x - j eta)) is the probability of
 /// suspicion x after a freshness point; p_s = q_0 u(0), E(T_MR) = eta / p_s, E(T_M) = int_0^eta u /
 /// p_s. Relative accuracy 1e-9; products are taken in logarithms, so mistakes may be as rare as a
 /// double can say. REQUIRES: 0 <= loss < 1, eta > 0, delta >= 0.

@@ -38,8 +38,8 @@ struct SimpleTimeoutQos {
 ///     rate    = q / eta int f(x) prod_{j >= 1} (1 - q F(x + T - j eta)) dx
 ///     1 - P_A = 1 / eta int_0^eta sum_i q F(t - T - i eta) prod_{j > i} (1 - q F(t - j eta)) dt
 ///
-/// E(T_MR) = 1 / rate, E(T_M) = (1 - P_A) / rate. For a constant delay and k = floor(T / eta) (an
-/// arrival exactly at the deadline is in time; a rounding error of 1e-12 is forgiven):
+/// E(T_MR) = 1 / rate, E(T_M) = (1 - P_A) / rate. For a constant delay and k = ceil(T / eta) - 1
+/// (an arrival exactly at the deadline is late; a rounding error of 1e-12 is forgiven):
 ///
 ///   E(T_MR) = eta / (q p^k),  E(T_M) = (k + 1 / q) eta - T.
 ///

@@ -56,7 +56,7 @@ double log_all_missing(const Chain& chain, const DelayLaw& law, Row start, doubl
   ScaledRow state{start};
   for (std::int64_t j = 0; j <= k; ++j) {
     if (j > 0) state.row = state.row * chain.step;
-    const double late = law.sf(delta + x - static_cast<double>(j) * eta);
+    const double late = late_after(law, delta + x - static_cast<double>(j) * eta);
     for (int s = 0; s < 2; ++s) state.row(s) *= chain.loss(s) + (1 - chain.loss(s)) * late;
     state.rescale();
     if (!std::isfinite(state.log_size)) break;
@@ -84,7 +84,7 @@ MistakeQos simple_timeout_gilbert_elliott(const GilbertElliott& model, double et
   FLATLINE_CHECK(eta > 0 && timeout > 0, "an interval and a timeout are positive");
   FLATLINE_CHECK(model.mean_loss() < 1, "some heartbeat arrives");
   const Chain chain = chain_of(model);
-  const std::int64_t k = floor_with_ties(timeout / eta);
+  const std::int64_t k = ceil_with_ties(timeout / eta) - 1;
   const Eigen::Matrix2d lost = chain.step * chain.loss.asDiagonal();
   ScaledRow state{chain.stationary.cwiseProduct(Row::Ones() - chain.loss)};
   state.rescale();

@@ -21,7 +21,7 @@ NfdSQos nfd_s(const DelayLaw& law, double loss, double eta, double delta) {
   const auto log_u = [&](double x) {
     double sum = 0;
     for (std::int64_t j = 0; j <= qos.k; ++j) {
-      sum += std::log(p + (1 - p) * law.sf(delta + x - static_cast<double>(j) * eta));
+      sum += std::log(p + (1 - p) * late_after(law, delta + x - static_cast<double>(j) * eta));
     }
     return sum;
   };

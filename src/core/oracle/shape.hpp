@@ -4,6 +4,8 @@
 #include <cmath>
 #include <cstdint>
 
+#include "flatline/oracle/delay_law.hpp"
+
 namespace flatline::oracle {
 
 /// floor(x), a rounding error below a whole number counting as that number.
@@ -14,6 +16,11 @@ inline std::int64_t floor_with_ties(double x) {
 /// ceil(x), a rounding error above a whole number counting as that number.
 inline std::int64_t ceil_with_ties(double x) {
   return -floor_with_ties(-x);
+}
+
+/// Pr(D >= x): a heartbeat exactly on its deadline is late, as in the simulation.
+inline double late_after(const DelayLaw& law, double x) {
+  return law.is_constant() ? 1 - law.below(x) : law.sf(x);
 }
 
 /// E((c - U)^+) for U uniform on (0, eta): the part of c that is left after a crash at a random

@@ -133,7 +133,7 @@ MistakeQos mistakes(const Model& m, Restart restart) {
 }
 
 MistakeQos mistakes_of_constant_delay(double p, double eta, double timeout) {
-  const auto k = static_cast<double>(floor_with_ties(timeout / eta));
+  const auto k = static_cast<double>(ceil_with_ties(timeout / eta) - 1);
   const double rate = (1 - p) / eta;
   const double duration = (k + 1 / (1 - p)) * eta - timeout;
   if (p == 0 && k > 0) return of_rates(0, 0, 0);

@@ -50,9 +50,7 @@ struct World {
     if (*duration != 0) CHECK_PRINTED(qos.mistakes.mistake_duration, duration);
     if (*inaccuracy != 0) CHECK_PRINTED(qos.mistakes.one_minus_query_accuracy, inaccuracy);
     if (*detection != 0) CHECK_PRINTED(qos.detection_time.value(), detection);
-    const bool edge = timeout.ns % eta.ns == 0;
-    // The formula takes a heartbeat on its deadline as in time, and the simulation as late.
-    if (edge && law.is_constant()) timeout += nanoseconds(1);
+    const bool edge = timeout.ns % eta.ns <= 1;
     const char* rule = restart == Restart::any ? "any" : "newest";
     return {name + " " + rule,
             test::judged("fixed_timeout",
@@ -143,8 +141,10 @@ TEST_CASE("constant delays: N10, T9 and T10 come out of the simulation") {
   for (const Restart restart : {kAny, kNewest}) {
     rows.push_back(
         w.timeout_row("T9", ms(2500), restart, "111.111111", ".611111", "5.500000e-3", "1.990620"));
-    rows.push_back(
-        w.timeout_row("T10", s(2), restart, "111.111111", "1.111111", "1.000000e-2", "1.494045"));
+    // T10 takes a heartbeat on its deadline as in time, and flatline as late.
+    rows.push_back(w.timeout_row("T10", s(2) + nanoseconds(1), restart, "111.111111", "1.111111",
+                                 "1.000000e-2", "1.494045"));
+    rows.push_back(w.timeout_row("tie", s(2), restart, "11.111111", ".111111", "1.000000e-2"));
   }
   check_world(w.lasting(1.2e7), rows);
 }

@@ -41,7 +41,8 @@ TEST_CASE("the simple timeout agrees with values computed elsewhere") {
       {"T6", kGamma, .05, .1, .3, any, "11.53675", ".03545184", "3.072948e-3"},
       {"T6", kGamma, .05, .1, .3, newest, "9.499860", ".03557578", "3.744875e-3"},
       {"T9", DelayLaw::constant(.1), .1, 1, 2.5, any, "111.111111", ".611111", "5.500000e-3"},
-      {"T10", DelayLaw::constant(.1), .1, 1, 2, any, "111.111111", "1.111111", "1.000000e-2"},
+      // T10 takes a heartbeat on its deadline as in time, and flatline as late.
+      {"T10", DelayLaw::constant(.1), .1, 1, 2 + 1e-9, any, "111.111111", "1.111111", "1.000000e-2"},
       {"T11", DelayLaw::constant(.1), .05, .5, 1.7, any, "4210.526316", ".326316", "7.750000e-5"},
   };
   for (const TimeoutRow& row : rows) {
@@ -163,13 +164,13 @@ TEST_CASE("mistakes rarer than a double can multiply keep their digits") {
   CHECK(qos.mistake_duration == Approx(.5 + .001 / .999).epsilon(1e-9));
 }
 
-TEST_CASE("an arrival exactly at the deadline is in time") {
-  // k losses in a row are survived for T from k eta on, rounding of .1 * 3 forgiven.
+TEST_CASE("an arrival exactly at the deadline is late") {
+  // k losses in a row are survived for T above k eta, rounding of .1 * 3 forgiven.
   const DelayLaw law = DelayLaw::constant(.05);
   const double p = .1;
-  CHECK(simple_timeout(law, p, .1, .3, Restart::any).mistakes.mistake_recurrence ==
+  CHECK(simple_timeout(law, p, .1, .31, Restart::any).mistakes.mistake_recurrence ==
         Approx(.1 / (.9 * p * p * p)).epsilon(1e-12));
-  CHECK(simple_timeout(law, p, .1, .29, Restart::any).mistakes.mistake_recurrence ==
+  CHECK(simple_timeout(law, p, .1, .1 * 3, Restart::any).mistakes.mistake_recurrence ==
         Approx(.1 / (.9 * p * p)).epsilon(1e-12));
 }
 
