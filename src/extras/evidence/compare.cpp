@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "build_info.hpp"
-#include "evidence/compare_alarms.hpp"
 #include "evidence/compare_pairs.hpp"
 #include "evidence/compare_words.hpp"
 #include "evidence/numbers_json.hpp"
@@ -23,6 +22,16 @@ std::string time_said(const qos::Estimate& time) {
 
 bool has_estimate(const Contrast& contrast) {
   return contrast.a->estimate || contrast.b->estimate;
+}
+
+// B to A, by the estimates where the rows have them. The interval joins the far ends of both.
+qos::Estimate ratio_of_estimates(const SideRow& a, const SideRow& b) {
+  const auto over = [](std::optional<double> top, std::optional<double> bottom) {
+    return top && bottom > 0 ? std::optional(*top / *bottom) : std::nullopt;
+  };
+  const qos::Estimate of_a = a.estimate.value_or(a.recurring),
+                      of_b = b.estimate.value_or(b.recurring);
+  return {over(of_b.mean, of_a.mean), over(of_b.lo, of_a.hi), over(of_b.hi, of_a.lo)};
 }
 
 // For readers, the estimates decide where the counts are too few to differ. Where both show the

@@ -67,7 +67,6 @@ qos::EventsInAll in_all(const SideRow& row, bool is_recording) {
 
 qos::RateRatio alarms_of(const Side& a, const SideRow& row_a, const Side& b, const SideRow& row_b,
                          double level) {
-  if (!row_a.is_counted || !row_b.is_counted) return {ratio_of_estimates(row_a, row_b)};
   if (row_a.watched_s <= 0 || row_b.watched_s <= 0) return {};
   const auto stretches = stretches_of(a, row_a, b, row_b);
   const bool is_recording = judged_one_recording(a, b);
@@ -80,15 +79,6 @@ qos::RateRatio alarms_of(const Side& a, const SideRow& row_a, const Side& b, con
   return met_the_same(a, b) && qos::are_alike(in_a.watched_s, in_b.watched_s)
              ? qos::ratio_of_rates(in_a.events(), in_b.events(), reach)
              : qos::ratio_of_rates_apart(in_a.events(), in_b.events(), reach, all);
-}
-
-qos::Estimate ratio_of_estimates(const SideRow& a, const SideRow& b) {
-  const auto over = [](std::optional<double> top, std::optional<double> bottom) {
-    return top && bottom > 0 ? std::optional(*top / *bottom) : std::nullopt;
-  };
-  const qos::Estimate of_a = a.estimate.value_or(a.recurring),
-                      of_b = b.estimate.value_or(b.recurring);
-  return {over(of_b.mean, of_a.mean), over(of_b.lo, of_a.hi), over(of_b.hi, of_a.lo)};
 }
 
 }  // namespace flatline::study

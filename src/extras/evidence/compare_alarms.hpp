@@ -10,7 +10,4 @@ namespace flatline::study {
 qos::RateRatio alarms_of(const Side& a, const SideRow& row_a, const Side& b, const SideRow& row_b,
                          double level);
 
-/// B to A, by the estimates where the rows have them. The interval joins the far ends of both.
-qos::Estimate ratio_of_estimates(const SideRow& a, const SideRow& b);
-
 }  // namespace flatline::study

@@ -38,7 +38,6 @@ Contrast contrast_of(const Side& a, const SideRow& row_a, const Side& b, const S
                      const Comparison& comparison) {
   Contrast out{&row_a, &row_b, alarms_of(a, row_a, b, row_b, comparison.level),
                delay_of(row_a, row_b, met_the_same(a, b), comparison.level)};
-  out.is_by_estimates = !row_a.is_counted || !row_b.is_counted;
   out.least_s = comparison.slower_by ? comparison.slower_by->seconds()
                                      : kNotable * row_a.detection_mean.mean.value_or(0);
   return out;

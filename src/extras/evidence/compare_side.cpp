@@ -41,18 +41,28 @@ std::vector<std::pair<std::string, std::string>> values_of(const report::Rows& a
   return out;
 }
 
-// How long was watched, which a row says only through its rates.
-double seconds_watched(const report::Row& row) {
-  const qos::Estimate hourly = row.measured(Measure::mistake_rate);
-  const qos::Estimate each = row.measured(Measure::mistakes_per_heartbeat);
-  if (row.mistakes() > 0 && hourly.mean.value_or(0) > 0)
-    return row.mistakes() / *hourly.mean * kHour;
-  // Of none seen, the two bounds differ by how many heartbeats an hour has.
-  if (!hourly.hi || !each.hi || *hourly.hi <= 0) return 0;
-  return row.measured(Measure::heartbeats).mean.value_or(0) * *each.hi / *hourly.hi * kHour;
+// Reads the row's count. How long was watched, a row says only through its rates.
+void add_count(const report::Row& row, SideRow& out) {
+  const report::Estimate& rate = row.of(Measure::alarms_of_node);
+  // An older table with a "down_to" of its own lacks the rate of its count.
+  const bool is_known = row.estimated.empty() || row.counted.has_mean() || row.counted.has_hi();
+  const report::Estimate& counted = row.estimated.empty() ? rate : row.counted;
+  // The bounds of these two differ by how many heartbeats a month has.
+  const double months = counted.mean > 0 ? row.mistakes() / counted.mean
+                                         : row.of(Measure::heartbeats).mean *
+                                               row.of(Measure::mistakes_per_heartbeat).hi / rate.hi;
+  out.false_alarms = row.mistakes() > 0 ? std::llround(row.mistakes()) : 0;
+  out.watched_s = std::isfinite(months) ? months * kMonth : 0;
+  const auto known = [](double value) { return std::isnan(value) ? std::nullopt : std::optional(value); };
+  out.monthly = {known(counted.mean), known(counted.lo), known(counted.hi)};
+  if (is_known || out.watched_s <= 0) return;
+  // Its false alarms may have come in clusters, so the interval also takes in the estimate's.
+  const qos::Bounds alone = qos::garwood(out.false_alarms, months);
+  out.monthly.hi = std::fmax(alone.hi, rate.hi);
+  if (out.false_alarms > 0) out.monthly = {row.mistakes() / months, std::fmin(alone.lo, rate.lo), out.monthly.hi};
 }
 
-std::vector<SideSetting> settings_in(const report::Rows& all) {
+std::vector<SideSetting> settings_in(const report::Rows& all, bool with_estimates) {
   std::vector<SideSetting> out;
   for (std::size_t r = 0; r < all.rows.size(); ++r) {
     const report::Row& row = all.rows[r];
@@ -61,14 +71,15 @@ std::vector<SideSetting> settings_in(const report::Rows& all) {
       out.push_back({row.kind, row.label, values_of(all, row), {},
                      own.empty() ? row.label : all.labels.size() > 1 ? row.label + ": " + own : own});
     }
-    out.back().rows.push_back({row.state, row.measured(Measure::detection_mean),
-                               row.measured(Measure::detection_p99),
-                               row.measured(Measure::alarms_of_node),
-                               std::llround(row.measured(Measure::mistakes).mean.value_or(0)),
-                               seconds_watched(row), std::nullopt});
-    out.back().rows.back().accuracy = row.measured(Measure::query_accuracy);
-    out.back().rows.back().counts = row.counts;
-    out.back().rows.back().recurring = without_one_offs(row).measured(Measure::alarms_of_node);
+    SideRow& own = out.back().rows.emplace_back();
+    own.state = row.state;
+    own.detection_mean = row.measured(Measure::detection_mean);
+    own.detection_p99 = row.measured(Measure::detection_p99);
+    add_count(row, own);
+    own.accuracy = row.measured(Measure::query_accuracy);
+    own.counts = row.counts;
+    own.recurring = without_one_offs(row).measured(Measure::alarms_of_node);
+    if (with_estimates && !row.estimated.empty()) own.estimate = own.recurring;
   }
   return out;
 }
@@ -161,26 +172,7 @@ std::string replayed_in(const std::string& folder) {
   return out;
 }
 
-void add_estimates(const std::string& folder, Side& side) {
-  // The tables alone are enough for a comparison.
-  const FolderTable table = report::read_source(folder)
-                                ? table_of_folder(folder)
-                                : FolderTable{folder, {}, {}, {report::file_lots(folder + "/cells.csv"), {}, {}}};
-  report::RowsReader reader({});
-  value_or_fail(table.input.cells([&](const results::Table& batch) { return reader.add(batch); }), kInvalid);
-  const report::Rows all = reader.take();
-  auto read = all.rows.begin();
-  for (SideSetting& setting : side.settings) {
-    for (SideRow& row : setting.rows) {
-      if (!read->estimated.empty()) row.estimate = without_one_offs(*read).measured(Measure::alarms_of_node);
-      row.is_counted = !row.estimate || table.input.source.rows_file != "cells.csv";
-      if (!row.is_counted) row.watched_s = report::kAbsent;
-      ++read;
-    }
-  }
-}
-
-// A gate needs counts, because only those have a test of chance.
+// A gate shows only counts, because only those have a test of chance.
 Side stored(const std::string& folder, bool is_gate) {
   const results::Manifest manifest = manifest_of(folder);
   Side side{true,
@@ -194,21 +186,13 @@ Side stored(const std::string& folder, bool is_gate) {
     side.trace = manifest.name + ", " + manifest.duration;
     side.trace_digest = replayed_in(folder);
   }
+  // The tables alone are enough for a comparison.
+  const report::TableLots cells = report::read_source(folder) ? table_of_folder(folder, {}).input.cells
+                                                              : report::file_lots(folder + "/cells.csv");
   report::RowsReader reader({});
-  value_or_fail(results::read_csv_lots(folder + "/cells.csv", kRowsOfLot,
-                                       [&](const results::Table& lot) { return reader.add(lot); }),
-                kInvalid);
+  value_or_fail(cells([&](const results::Table& lot) { return reader.add(lot); }), kInvalid);
   const report::Rows all = reader.take();
-  if (!all.rows.empty() && !all.rows.front().estimated.empty() && (is_gate || manifest.swept != true)) {
-    fail(kInvalid,
-         folder +
-             ": its false alarms are estimated, and compare holds counted ones against each other; "
-             "expected " +
-             folder +
-             "/scenario.json, which compare simulates, or a folder made with --down-to none");
-  }
-  side.settings = settings_in(all);
-  if (manifest.swept == true && !is_gate) add_estimates(folder, side);
+  side.settings = settings_in(all, !is_gate);
   // The listed false alarms of a sample may differ in weight, which only the intervals know.
   if (side.duration.ns <= 0 || may_be_sampled(folder)) return side;
   const Listed listed = mistakes_listed(folder);
@@ -217,7 +201,7 @@ Side stored(const std::string& folder, bool is_gate) {
     for (SideRow& row : setting.rows) {
       const report::Row& read = all.rows[at++];
       // What a short record leaves open, only the intervals know.
-      if (read.has_record || !row.is_counted) continue;
+      if (read.has_record) continue;
       const auto found = listed.find({std::to_string(read.cell), read.label, read.state});
       row.alarms_at_ns =
           alarms_at(side, row, found == listed.end() ? Listed::mapped_type{} : found->second);
@@ -235,7 +219,7 @@ Side simulated(const Compared& compared, const sweep::World& world, const qos::T
       false, compared.name, scenario.name, scenario.seed, scenario.replications, scenario.duration,
       {}};
   side.settings = settings_in(
-      value_or_fail(report::read_rows(sweep::cells_table(*compared.plan, world, tally)), kFailed));
+      value_or_fail(report::read_rows(sweep::cells_table(*compared.plan, world, tally)), kFailed), false);
   if (has_strata(scenario)) return side;  // only the intervals weigh its false alarms
   const qos::Measurer measurer(tally, sim::knowledge_of(scenario));
   const std::vector<sim::JudgedRow> judged = sweep::judged_rows(world);

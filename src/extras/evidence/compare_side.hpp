@@ -16,7 +16,7 @@ namespace flatline::study {
 struct SideRow {
   std::string state;
   qos::Estimate detection_mean, detection_p99;  ///< Seconds.
-  qos::Estimate monthly;                        ///< False alarms per node and month.
+  qos::Estimate monthly;                        ///< Counted false alarms per node and month.
   std::int64_t false_alarms = 0;
   double watched_s = 0;  ///< Time in which a false alarm could have come.
   /// The same for each part of the time, if known. A folder tells false alarms only, no detections.
@@ -28,7 +28,6 @@ struct SideRow {
   bool counts = false;          ///< As report::Row::counts.
   std::optional<qos::Estimate> estimate = {};  ///< In place of `monthly`, if the folder has one.
   qos::Estimate recurring = {};                ///< `monthly` without one-off faults, as an estimate is.
-  bool is_counted = true;                      ///< Otherwise `monthly` is that estimate too.
 };
 
 struct SideSetting {

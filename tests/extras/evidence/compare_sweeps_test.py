@@ -16,8 +16,8 @@ class TwoSweeps(ProgramTest):
         return self.succeed("sweep", self.write("s.json", scenario), *TARGETS, "--summary", "--no-margins", *options)
 
     def test_compare_judges_both_choices_in_both_worlds(self):
-        self.sweep(FIRST, "--out", "a")
-        self.sweep(LOSSY, "--out", "b")
+        self.sweep(FIRST, "--out", "a", "--prefer", "fast")
+        self.sweep(LOSSY, "--out", "b", "--prefer", "fast")
         done = self.succeed("compare", "a", "b")
         said = flowing(done.out)
         self.assertTrue(said.startswith("From A to B, you changed loss from 1 % to 20 %. A's choice, timeout 20 s, no "

@@ -5,6 +5,7 @@ import csv
 import io
 import json
 import re
+import shutil
 
 from program import WIDE, ProgramTest, flowing, main, small
 
@@ -34,13 +35,30 @@ class Compare(ProgramTest):
     def test_the_sentence_has_the_ratio_of_the_table_where_that_has_estimates(self):
         self.write("s.json", {key: value for key, value in small().items() if key != "down_to"})
         self.succeed("sweep", "s.json", "--axis", "timeout=2s,6.5s", "--out", "a", "--summary")
-        self.assertTrue((self.folder / "a/estimate.csv").exists())
         self.succeed("run", "s.json", "--set", "loss=0.12", "--out", "b")
         text = self.succeed("compare", "a", "b", **WIDE).out
         ratios = re.findall(r"B makes ([\d.,]+) times as many false alarms (\(.*?\))", flowing(text))
         self.assertTrue(ratios, text)
         for ratio in ratios:
             self.assertRegex(text, rf"(?m)^ +B .* {re.escape(' '.join(ratio))}$")
+
+    def test_a_gate_gives_for_estimated_folders_what_it_gives_for_counted_ones(self):
+        stall = {"stall": {"node": "worker/0", "at": "10m", "length": "3s"}}
+        plain = {key: value for key, value in small(faults=[stall]).items() if key != "down_to"}
+        self.write("s.json", plain)
+        ways = {"run": ["--at-most", "1/month"], "sweep": ["--axis", "timeout=1.5s,2.5s,6.5s"]}
+        for command, options in ways.items():
+            found = []
+            for depth in ([], ["--down-to", "1/year"], ["--down-to", "none"]):
+                for side, loss in (("a", 0.02), ("b", 0.1)):
+                    shutil.rmtree(self.folder / side, ignore_errors=True)
+                    self.flatline(command, "s.json", *options, *depth, "--set", f"loss={loss}", "--out", side, "-q")
+                self.assertEqual(",estimated," in (self.folder / "a/cells.csv").read_text(), "none" not in depth)
+                self.succeed("compare", "a", "b")
+                done = self.flatline("compare", "a", "b", "--fail-if", "worse,slower", "--format", "json")
+                # The watched time comes from columns with ten digits.
+                found.append((done.code, json.loads(done.out, parse_float=lambda text: f"{float(text):.6g}")))
+            self.assertEqual(found, [(10, found[-1][1])] * 3)
 
     def test_fail_if_decides_the_exit_code_and_the_answer_comes_all_the_same(self):
         for arguments, code in [(("a.json", "b.json", "--fail-if", "worse"), 10),
