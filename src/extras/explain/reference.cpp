@@ -87,19 +87,27 @@ report::PageTable other_columns() {
                 {code("evidence"), code("recorded") + ", or " + code("assumed") +
                                        " if false alarms are rarer than the record behind the "
                                        "scenario can show; empty without a record"},
+                {code("worst_group"),
+                 "only if groups of nodes differ: the group with the most false alarms; empty if "
+                 "none is worse than the average"},
+                {code("worst_group_false_alarms_per_node_month"),
+                 "the false alarms of a node in that group, without one-off faults. A limit per "
+                 "node holds for this figure, and not for the average"},
                 {code("estimated"),
-                 "only with --down-to: false alarms an hour, a month, a week and per heartbeat, "
-                 "and the time between them, are estimated. " +
+                 "only in a table with estimates: false alarms an hour, a month, a week and per "
+                 "heartbeat, and the time between them, are estimated. " +
                      code("down to RATE") + " if the interval is tight, " + code("short of RATE") +
                      " if the estimate reached its limit of work before, or no heartbeat arrives. "
                      "If it goes on with " +
                      code("; counted, because") +
                      ", the rates are those of the ordinary run. Columns that count, and "
                      "all others, come from the ordinary run"},
+                {code("counted_false_alarms_per_node_month"),
+                 "only with estimates: the rate in the ordinary run, with one-off faults"},
                 {code("share_by_CAUSE"),
-                 "only with --down-to: the share of each cause in the estimated false alarms"},
+                 "only with estimates: the share of each cause in the estimated false alarms"},
                 {code("tripped_by"),
-                 "only with --down-to or one-off faults: the one-off faults and the restarts that "
+                 "only with estimates or one-off faults: the one-off faults and the restarts that "
                  "made false alarms; they have no rate"},
                 {code("one_off_mistakes"),
                  "only with one-off faults: the false alarms that these faults added"},

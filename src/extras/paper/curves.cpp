@@ -33,9 +33,7 @@ report::Conclusion conclusion_among(const PaperPoints& all, const FigureRequest&
       return use(kept);
     });
   };
-  report::Asked asked;
-  asked.dial_of = dial_of_kind;
-  if (request.asked_in) asked = request.asked_in(request.folders[folder]);
+  const report::Asked asked = asked_in(request, request.folders[folder]);
   report::Conclusion c = value_or_fail(report::conclude(std::move(input), asked), kInputOutput);
   // The page may have had other targets, or more crash experiments.
   for (const report::GridPoint& point : settings_of(c.grid)) {

@@ -272,6 +272,7 @@ class PanelMaker {
     if (all_.state != "suspected")
       out += " A node counts as suspected when " + report::state_in_words(all_.state) + ".";
     if (all_.is_estimated) out += " Mistake rates are estimated, not counted.";
+    out += all_.remark_on_groups();
     if (has_bounds_ && all_.is_estimated)
       out +=
           " A hollow mark shows an upper bound of the rate. In the other panel it lies on the "

@@ -45,6 +45,7 @@ struct PaperFolder {
   std::map<std::int64_t, double> from_heartbeat;           // by cell, of a replay
   std::map<std::int64_t, report::Estimate> failed_probes;  // by cell, per hour
   std::string own_name;
+  bool shows_worst = false;  // as the page does, unless it shows the cluster's false alarms
 };
 
 void note_failed_probes(const results::Table& batch, PaperFolder& folder) {
@@ -74,7 +75,7 @@ void note_replay(PaperFolder& folder) {
   }
 }
 
-PaperFolder read_paper_folder(const std::string& path) {
+PaperFolder read_paper_folder(const FigureRequest& request, const std::string& path) {
   std::error_code error;
   if (!std::filesystem::exists(path + "/manifest.json", error))
     fail(kInputOutput, path + ": there are no finished results of run, sweep or replay here");
@@ -90,14 +91,19 @@ PaperFolder read_paper_folder(const std::string& path) {
   value_or_fail(table.input.cells(add), kInputOutput);
   out.rows = reader.take();
   if (table.plan) report::facts_for(table.input, out.rows.parameters);
+  if (!out.rows.rows.empty() && out.rows.rows.front().worst) {
+    const auto c =
+        value_or_fail(report::conclude(table.input, asked_in(request, path)), kInputOutput);
+    out.shows_worst = !c.grid.is_of_cluster;
+  }
   out.subject = out.manifest.name;
   if (out.manifest.engine == kReplay) note_replay(out);
   return out;
 }
 
 // A rate without events has no mean, only an upper bound.
-report::Estimate per_second(const report::Estimate& hourly) {
-  return {hourly.mean > 0 ? hourly.mean / kHour : kAbsent, hourly.lo / kHour, hourly.hi / kHour};
+report::Estimate per_second(const report::Estimate& rate, double unit_s = kHour) {
+  return {rate.mean > 0 ? rate.mean / unit_s : kAbsent, rate.lo / unit_s, rate.hi / unit_s};
 }
 
 report::Estimate inaccuracy_of(const report::Estimate& accuracy) {
@@ -130,7 +136,8 @@ std::string printed_name(const std::string& label) {
 class PointReader {
  public:
   explicit PointReader(const FigureRequest& request) : request_(request) {
-    for (const std::string& path : request.folders) folders_.push_back(read_paper_folder(path));
+    for (const std::string& path : request.folders)
+      folders_.push_back(read_paper_folder(request, path));
   }
 
   PaperPoints take() {
@@ -172,11 +179,9 @@ class PointReader {
         remark(" is missing, so only the listed settings are drawn; for the whole curves, ");
       return {};
     }
-    report::Asked asked;
-    asked.dial_of = dial_of_kind;
-    if (request_.asked_in) asked = request_.asked_in(folder.path);
-    const report::Conclusion c =
-        value_or_fail(report::conclude(table_of_folder(folder.path).input, asked), kInputOutput);
+    const report::Conclusion c = value_or_fail(
+        report::conclude(table_of_folder(folder.path).input, asked_in(request_, folder.path)),
+        kInputOutput);
     report::DialLines lines = stored_lines(folder.path, c);
     if (results::sha256_hex(curves_csv(c.grid, lines)) != file_sha256(path))
       remark(" cannot be used, so only the listed settings are drawn; delete it, and ");
@@ -269,6 +274,10 @@ class PointReader {
       const report::Row shown = report::without_one_offs(row);
       point.mistakes = shown.mistakes();
       point.rate = per_second(shown.of(Measure::mistake_rate));
+      if (folder.shows_worst) {
+        point.average = point.rate;
+        point.rate = per_second(row.judged(Measure::alarms_of_node), kMonth);
+      }
       point.inaccuracy = inaccuracy_of(shown.of(Measure::query_accuracy));
       if (row.recurring)
         point.with_one_offs = {per_second(row.of(Measure::mistake_rate)),
@@ -366,6 +375,19 @@ std::string PaperPoint::setting(const std::string& but) const {
     if (name != but) out.append(out.empty() ? "" : ", ").append(name).append(" ").append(value);
   }
   return out;
+}
+
+std::string PaperPoints::remark_on_groups() const {
+  return std::ranges::any_of(points,
+                             [](const PaperPoint& point) { return point.average.has_value(); })
+             ? " Where nodes differ, the mistake rate is that of the worst group."
+             : "";
+}
+
+report::Asked asked_in(const FigureRequest& request, const std::string& folder) {
+  report::Asked unjudged;
+  unjudged.dial_of = dial_of_kind;
+  return request.asked_in ? request.asked_in(folder) : unjudged;
 }
 
 PaperPoints points_of(const FigureRequest& request) {

@@ -35,6 +35,7 @@ struct PaperPoint {
   report::Estimate rate, inaccuracy, failed_probes;
   std::optional<Formula> formula;
   std::optional<WithOneOffs> with_one_offs;
+  std::optional<report::Estimate> average;  ///< Of all nodes, if `rate` is of the worst group.
 
   /// "threshold 8, window 100". Omits the parameter named `but`.
   [[nodiscard]] std::string setting(const std::string& but = {}) const;
@@ -51,9 +52,14 @@ struct PaperPoints {
   std::vector<PaperDetector> detectors;
   std::string state;
   std::vector<std::string> remarks;
-  bool is_estimated = false;                  ///< Some rates come from --down-to.
+  bool is_estimated = false;                  ///< Some rates are estimates.
   std::vector<report::DialLines> lines = {};  ///< By folder.
+
+  /// A sentence for a caption if some rate is that of the worst group, or "".
+  [[nodiscard]] std::string remark_on_groups() const;
 };
+
+report::Asked asked_in(const FigureRequest& request, const std::string& folder);
 
 /// Throws Failure.
 PaperPoints points_of(const FigureRequest& request);

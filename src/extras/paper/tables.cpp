@@ -100,9 +100,13 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
        {"recurring_mistake_rate_per_s", "recurring_one_minus_query_accuracy"}) {
     if (has_one_offs) out.columns.insert(out.columns.end(), {name, name + "_lo", name + "_hi"});
   }
+  const bool has_groups = !all.remark_on_groups().empty();
+  if (const std::string name = "worst_group_mistake_rate_per_s"; has_groups)
+    out.columns.insert(out.columns.end(), {name, name + "_lo", name + "_hi"});
   for (const PaperPoint& point : all.points) {
+    const report::Estimate average = point.average.value_or(point.rate);
     const WithOneOffs counted =
-        point.with_one_offs.value_or(WithOneOffs{point.rate, point.inaccuracy, point.mistakes});
+        point.with_one_offs.value_or(WithOneOffs{average, point.inaccuracy, point.mistakes});
     const PaperDetector& detector = all.detectors[point.detector];
     std::vector<results::Cell> row{request.folders[point.folder],
                                    point.cell,
@@ -122,7 +126,8 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
                {cell_or_none(point.from_heartbeat), cell_or_none(counted.mistakes), formula.source,
                 cell_or_none(formula.detection_s), cell_or_none(formula.mistake_rate),
                 cell_or_none(formula.inaccuracy), cell_or_none(formula.failed_probe_rate)});
-    if (has_one_offs) add({point.rate, point.inaccuracy});
+    if (has_one_offs) add({average, point.inaccuracy});
+    if (has_groups) add({point.rate});
     out.rows.push_back(std::move(row));
   }
   return out;
@@ -155,6 +160,7 @@ report::PageTable table_of(const PaperPoints& all) {
   out.lead.front() += all.is_estimated
                           ? "only that is known. Rates of mistakes are estimated, not counted."
                           : "no mistake was seen.";
+  out.lead.front() += all.remark_on_groups();
   if (shown.size() < sorted.size())
     out.note = "These are " + std::to_string(shown.size()) + " of " +
                std::to_string(sorted.size()) + " settings, evenly chosen.";

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """figure prints the curves of a sweep's page."""
 
+import csv
 import re
 
 from grids import GRIDS, grid
@@ -40,6 +41,32 @@ class SameCurves(ProgramTest):
         self.assertIn("curves.csv is missing", said())
         self.succeed("report", "r")
         self.assertNotIn("only the listed settings", said())
+
+    def test_figure_draws_the_worst_group_unless_the_limit_is_per_cluster(self):
+        self.write("s.json", small(nodes={"worker": 4, "monitor": 1}, sweep={"timeout": ["1.5s", "2.5s"]},
+                                   links=[{"from": "worker/0", "to": "monitor", "loss": 0.2}]))
+        self.succeed("sweep", "s.json", "--out", "r")
+        said = flowing(self.succeed("figure", "r").out)
+        self.assertIn("that of the worst group", said)
+        for row, point in zip(*(csv.DictReader(self.read(name).splitlines()) for name in ("cells.csv", "figure.csv"))):
+            for whose in ("", "worst_group_"):
+                self.assertAlmostEqual(float(point[whose + "mistake_rate_per_s"]) * 30 * 86400
+                                       / float(row[whose + "false_alarms_per_node_month"]), 1)
+            self.assertIn(f" {float(point['worst_group_mistake_rate_per_s']):.3g} [", said)
+        self.flatline("sweep", "s.json", "--out", "r", "--at-most", "1/day per cluster")
+        self.assertNotIn("worst group", flowing(self.succeed("figure", "r").out))
+
+    def test_a_formula_takes_a_heartbeat_on_its_deadline_as_late(self):
+        """Each rate has thousands of false alarms, so 10 % are many standard errors. A tie in time gives a fifth."""
+        bursts = {"gilbert_elliott": {"good_mean": "4s", "bad_mean": "1s"}}
+        for number, loss in enumerate((0.2, bursts)):
+            self.write("s.json", small(link={"delay": "100ms", "loss": loss}, duration="1d", detectors=[
+                {"fixed_timeout": {"timeout": "3s"}}, {"nfd_s": {"shift": "2100ms"}}]))
+            self.succeed("run", "s.json", "--out", f"r/{number}")
+            self.succeed("figure", f"r/{number}")
+            for point in csv.DictReader(self.read(f"{number}/figure.csv").splitlines()):
+                self.assertAlmostEqual(float(point["formula_mistake_rate_per_s"]) / float(point["mistake_rate_per_s"]),
+                                       1, delta=0.1)
 
     def test_pings_have_a_line_for_each_interval(self):
         scenario = grid("pings", duration="1h", link={"loss": 0.2, "transport": "tcp"},
