@@ -18,6 +18,7 @@ A row is a dict with the names of `flatline list measures`. What nobody knows is
 is None too, its 95 % bound stands in NAME_lo or NAME_hi, and the row's "none_seen" has its name. Where the
 rates are estimated, the row has `estimated`, `share_by_CAUSE` and `tripped_by`. A rate far below that one has only
 its bound, too. Charts leave out faults that happen once, as flatline's page does; recurring() gives those rates.
+If groups of nodes differ, a row's rate is their average. Charts, overview() and front() take its `worst_group`.
 If a sweep has conditions, which are axes that no operator sets, each row names its `condition`: "loss 0.01".
 Whatever takes rows also takes a result, its folder, or a DataFrame.
 Only table(), overview(), frame() and timeline() need pandas, and only curves() and plot() need matplotlib.
@@ -58,6 +59,7 @@ Detector = Callable[[float, int], Optional[float]]
 Row = dict[str, Any]
 
 ALARMS = "false_alarms_per_node_month"
+WORST = "worst_group_" + ALARMS
 NOTICED = "detection_time_p99_s"
 EXIT_NOT_MET = 10  # an answer as well: no setting does what was asked
 MOST_ROWS_SHOWN = 5000  # Of more rows the conclusion takes too long for a mere look at a result.
@@ -65,13 +67,11 @@ MOST_ROWS_SHOWN = 5000  # Of more rows the conclusion takes too long for a mere 
 UNITS = {"s": 10**9, "ms": 10**6, "us": 1000, "ns": 1}
 # Columns of words, also where one looks like a number.
 TEXTS = {"kind", "label", "state", "evidence", "detector", "targets", "setting", "estimated", "tripped_by",
-         "targets_recurring", "condition"}
+         "targets_recurring", "condition", "worst_group"}
 # Of the states that a setting has, the answer judges the earliest in this list.
 JUDGED = ["first", "dead", "suspected", "acted", "replaced"]
 # These protocols are judged by their outcome, since the edition that has the column no_leader_share.
 OUTCOMES = {"raft": "replaced", "quorum": "acted"}
-RECURRING = ("mistake_rate_per_hour", "false_alarms_per_", "mistakes_per_heartbeat", "query_accuracy",
-             "lasting_mistake_share")
 NUMBER = re.compile(r"-?(\d+(\.\d*)?(e[-+]?\d+)?|inf)")
 SCENARIO_TEXT = re.compile(r'\s*(\{\s*["/]|/[/*].*\n)')
 # flatline starts this for a class. It hands its streams to a fork of this process, and waits for the exit code.
@@ -325,7 +325,7 @@ def sweep(scenario, out=None, **options):
             folder, owner = tempfile.mkdtemp(prefix="flatline-"), os.getpid()
             stack.callback(lambda: os.getpid() == owner and shutil.rmtree(folder, ignore_errors=True))  # not in a fork
             out = Path(folder) / "results"
-        said = run("sweep", scenario, **{"estimate": True, **options, "out": out, "quiet": True})
+        said = run("sweep", scenario, **{**options, "out": out, "quiet": True})
         results = read(out)
         if options.get("summary"):
             results._view = _view_of(said, results.folder)
@@ -434,10 +434,7 @@ class _Results(_Result):
             with tempfile.TemporaryDirectory(prefix="flatline-") as copy:  # A look must not change the folder.
                 shutil.copytree(self.folder, copy, copy_function=shutil.copyfile, dirs_exist_ok=True)
                 os.chmod(copy, 0o700)
-                # The text must have the figures of the rows, so a short count gets no estimate here.
-                if any("estimated" not in row and row.get("mistakes", 0) < 10 for row in main_state(recurring(self))):
-                    Path(copy, "manifest.json").write_text(json.dumps({**self.manifest, "down_to": "none"}))
-                said = run("report", copy, summary=True, no_margins=True)
+                said = run("report", copy, summary=True, no_margins=True, quiet=True)
                 self._view = _view_of(said.replace(copy, shlex.quote(str(self.folder))), Path(copy))
                 if Path(copy, "curves.csv").is_file():
                     self.lines = read_rows(Path(copy, "curves.csv"))
@@ -477,36 +474,29 @@ def read(folder):
     return _Results(folder=folder, manifest=manifest, rows=_table_of(folder, manifest))
 
 
-def _has_estimate(folder: Path, manifest: Row) -> bool:
-    """An edited cells.csv is taken as it is."""
-    return ((folder / "estimate.csv").is_file() and not manifest.get("down_to")
-            and hashlib.sha256((folder / "cells.csv").read_bytes()).hexdigest() == manifest.get("digest"))
-
-
 def _table_of(folder: Path, manifest: Row) -> list[Row]:
-    """The counted rows, with the estimate where there is one. study/folder_table.cpp has the same rule: a row that a
-    one-off fault trips keeps its counted rates, and has the estimate in its recurring_ columns."""
-    counted = read_rows(folder / "cells.csv")
-    if not _has_estimate(folder, manifest):
-        return counted
-    rows = read_rows(folder / "estimate.csv")
-    digest = hashlib.sha256((folder / "estimate.csv").read_bytes().replace(b"\r\n", b"\n")).hexdigest()
-    needs_counts = "estimate_sha256" not in manifest and manifest.get("edition", 1) >= 13
-    shared = ["cell", "state", *(["mistakes", "heartbeats", "delivered_ratio"] if needs_counts else [])]
-    if manifest.get("estimate_sha256", digest) != digest or len(rows) != len(counted) or any(
-            "tripped_by" not in row or any(row.get(name) != count[name] for name in shared)
-            for row, count in zip(rows, counted)):
+    """The rows of cells.csv. In editions 12 to 14 these are counts, and their estimate may stand beside them.
+    study/folder_table.cpp has the same rule for such a folder. An edited cells.csv is taken as it is."""
+    counts, path, edition = read_rows(folder / "cells.csv"), folder / "estimate.csv", manifest.get("edition", 1)
+    if (edition >= 15 or not path.is_file() or manifest.get("down_to")
+            or hashlib.sha256((folder / "cells.csv").read_bytes()).hexdigest() != manifest.get("digest")):
+        return counts
+    rows, digest = read_rows(path), hashlib.sha256(path.read_bytes()).hexdigest()
+    listed = "".join(one.read_text("utf-8") for one in folder.glob(".flatline-files"))
+    is_edited = (f"  {path.name}\n" in listed and f"{digest}  {path.name}\n" not in listed
+                 or manifest.get("estimate_sha256", digest) != digest)
+    shared = [*takewhile(lambda name: name != "detection_time_mean_s", counts[0]),
+              *(["mistakes", "heartbeats", "delivered_ratio"] if edition >= 13 else [])]
+    if is_edited or len(rows) != len(counts) or any(
+            "estimated" not in row or "estimate_sha256" not in manifest and any(row.get(n) != count[n] for n in shared)
+            for row, count in zip(rows, counts)):
         warnings.warn(f"{folder}/estimate.csv was changed, so these rows are the counts of cells.csv")
-        return counted
-    has_trips = any(row.get("tripped_by") for row in rows + counted)
-    for row, count in zip(rows, counted):
+        return counts
+    for row, count in zip(rows, counts):
         row.pop("none_seen", None)
         row["tripped_by"] = row["tripped_by"] or count.get("tripped_by")
-        for name in [name for name in count if has_trips and name.startswith((*RECURRING, "mistake_recurrence"))]:
-            if name.startswith(RECURRING):
-                row.setdefault("recurring_" + name, row[name])
-            if row["tripped_by"]:
-                row[name] = count[name]
+        row.update({name: count[name] for name in count if re.fullmatch("heartbeats|mistakes(_by_.*)?", name)})
+        row.update({"counted_" + name: count[name] for name in count if name.startswith(ALARMS)})
     return list(_with_none_seen(list(rows[0]), (row.values() for row in rows)))
 
 
@@ -621,16 +611,16 @@ def _is_outcome(row: Row) -> bool:
 
 def overview(rows: Any) -> "pandas.DataFrame":  # noqa: F821
     """A short table with a row for each setting and condition: what varies, and the figures that the answer prints.
-    These are of the state that counts, and leave out the false alarms of faults that happen once."""
+    These are of the state that counts and of the worst group, and leave out the faults that happen once."""
     def rank(row: Row) -> int:
         if _is_outcome(row):
             return -1
         return JUDGED.index(row["state"]) if row.get("state") in JUDGED else len(JUDGED)
 
-    settings = groupby(recurring(_rows(rows, NOTICED, ALARMS)), key=lambda row: row.get("cell", id(row)))
+    settings = groupby(_judged(_rows(rows, NOTICED, ALARMS)), key=lambda row: row.get("cell", id(row)))
     rows = [min(states, key=rank) for _, states in settings]
     shown = {"cell", "chosen", "label", "detector", "state", "condition", *(name for _, name in _varied(rows)),
-             NOTICED, "mistakes", ALARMS, ALARMS + "_lo", ALARMS + "_hi", "messages_per_s"}
+             NOTICED, "mistakes", ALARMS, ALARMS + "_lo", ALARMS + "_hi", "messages_per_s", "worst_group"}
     if any(row.get("never_trusted_nodes") for row in rows):
         shown.add("never_trusted_nodes")
     return table([{name: value for name, value in row.items() if name in shown} for row in rows])
@@ -689,11 +679,17 @@ def recurring(rows: Any) -> list[Row]:
             for row in _rows(rows)]
 
 
+def _judged(rows: list[Row]) -> list[Row]:
+    """The rows as a limit per node judges them: without one-off faults, and with the rate of the worst group."""
+    return [{**row, **{ALARMS + end: row.get(WORST + end) for end in ("", "_lo", "_hi")}} if WORST in row else row
+            for row in recurring(rows)]
+
+
 def front(rows, x=NOTICED, y=ALARMS):
     """The settings worth running, fastest first: no other one is as fast and has as few false alarms.
     Each `condition` has a front of its own, and these follow each other."""
     rows = _rows(rows, x, y)
-    fronts, steady = [], recurring(rows)
+    fronts, steady = [], _judged(rows)
     given = dict(zip(map(id, steady), rows))
     for some in _by_condition(_placed(main_state(steady), x, y), x).values():
         best = []
@@ -715,8 +711,9 @@ def _height(row, y):
     return row[y] or row.get(y + "_hi") or 0
 
 
-def _targets(rows: list[Row], within: Any, at_most: Any) -> tuple[Optional[float], Optional[float]]:
-    """In seconds, and in false alarms per node and month. flatline reads the texts, so they mean what they do there."""
+def _targets(rows: list[Row], within: Any, at_most: Any) -> tuple[Optional[float], Optional[float], bool]:
+    """In seconds, in false alarms per node and month, and whether that limit is on a whole cluster.
+    flatline reads the texts, so they mean what they do there."""
     def understood(name: str, text: str, option: str) -> Any:
         try:
             return json.loads(run("bound", seen=0, format="json", **{"in": "1h", option: text}))
@@ -732,8 +729,8 @@ def _targets(rows: list[Row], within: Any, at_most: Any) -> tuple[Optional[float
         shares = [1] if unit == "node-month" else [row[ALARMS + "_hi"] / row[column] for row in rows if row.get(column)]
         if not shares or max(shares) > 1.1 * min(shares):
             raise ValueError("at_most: these rows do not tell one size of the cluster; give a rate per node")
-        at_most = float(count) * min(shares)
-    return within, at_most
+        return within, float(count) * min(shares), unit != "node-month"
+    return within, at_most, False
 
 
 def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
@@ -743,9 +740,10 @@ def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
     its own. The targets `within` and `at_most` are shaded. They are written as for sweep(), or as numbers: seconds,
     and false alarms a month. A result or its folder brings the lines that were measured between the settings.
     Other lines are thin. Gives back matplotlib's axes."""
-    between = _between(rows)
-    rows = recurring(_rows(rows, NOTICED, ALARMS))
-    within, at_most = _targets(main_state(rows), within, at_most)
+    given, rows = rows, recurring(_rows(rows, NOTICED, ALARMS))
+    within, at_most, is_of_cluster = _targets(main_state(rows), within, at_most)
+    rows = rows if is_of_cluster else _judged(rows)
+    between = _between(given, rows)
     panels = _panels(main_state(rows))
     if not panels:
         raise ValueError(f"nothing to draw: no row has {NOTICED} and {ALARMS}, or a bound of it")
@@ -765,7 +763,8 @@ def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
             _curve(axes, line, name, colours[name], _on_line(between, line))
         axes.tick_params(axis="x", which="both", labelbottom=True)
         axes.set_title(title, loc="left", fontweight="bold")
-        axes.set(xlabel=WORDS[NOTICED], ylabel="false alarms per node" if axes in grid[:, 0] else "")
+        whose = " of the worst group" if WORST in rows[0] and not is_of_cluster else ""
+        axes.set(xlabel=WORDS[NOTICED], ylabel=f"false alarms per node{whose}" if axes in grid[:, 0] else "")
         if any(lines):
             axes.legend(frameon=False, loc="upper right")
     heights = [_height(row, ALARMS) for row in _placed(main_state(rows) + between, NOTICED, ALARMS)] + [at_most or 0]
@@ -796,7 +795,7 @@ def _panels(rows: list[Row]) -> dict[tuple[str, Optional[str]], dict[str, list[R
     return panels
 
 
-def _between(given: Any) -> list[Row]:
+def _between(given: Any, drawn: list[Row]) -> list[Row]:
     """The points of curves.csv that are no listed settings. A result without a page measures them now."""
     if isinstance(given, (str, os.PathLike)) and not isinstance(given, _Results) and os.path.isdir(given):
         given = read(given)
@@ -806,7 +805,12 @@ def _between(given: Any) -> list[Row]:
         given.lines = read_rows(given.folder / "curves.csv")
     elif not hasattr(given, "lines"):
         given._shown()
-    return [row for row in getattr(given, "lines", []) if row["cell"] is None]
+    lines, rates = getattr(given, "lines", []), {(row["cell"], row["state"]): _height(row, ALARMS) for row in drawn}
+    # Where groups differ, the lines are of the worst one or of the average, as the folder's own limit needs it.
+    if WORST in drawn[0] and any(not math.isclose(rates[row["cell"], row["state"]], _height(row, ALARMS), rel_tol=1e-6)
+                                 for row in lines if (row["cell"], row["state"]) in rates):
+        return []
+    return [row for row in lines if row["cell"] is None]
 
 
 def _on_line(between: list[Row], line: list[Row]) -> list[Row]:
@@ -866,10 +870,10 @@ def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
     Hollow with an arrow: none seen, and the rate is below that. A colour for each value of the column `by`, usually the
     detector. A line joins the front, or with `joined` the settings of a colour. Each condition has its own line,
     and with one detector its own colour. Gives back matplotlib's axes."""
-    between = _between(rows) if joined and y == ALARMS and x in (NOTICED, "detection_time_mean_s") else []
-    rows = _placed(main_state(recurring(_rows(rows, x, y))), x, y)
+    given, rows = rows, _placed(main_state(_judged(_rows(rows, x, y))), x, y)
     if not rows:
         raise ValueError(f"nothing to draw: no row has {x} and {y}, or a bound of it")
+    between = _between(given, rows) if joined and y == ALARMS and x in (NOTICED, "detection_time_mean_s") else []
     import matplotlib.pyplot as plt
 
     has_conditions = len(_by_condition(rows, x)) > 1
@@ -903,7 +907,8 @@ def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
     _scale(axes.yaxis)
     # Of a single false alarm the interval begins near zero: it may leave the picture, not stretch it.
     axes.set_ylim(bottom=max(axes.get_ylim()[0], min(_height(row, y) for row in rows) / 8))
-    axes.set(xlabel=WORDS.get(x, x), ylabel=WORDS.get(y, y))
+    whose = ", worst group" if y == ALARMS and WORST in rows[0] else ""
+    axes.set(xlabel=WORDS.get(x, x), ylabel=WORDS.get(y, y) + whose)
     if len(names) > 1:
         axes.legend(title=None if by in TEXTS else by, frameon=False)
     return axes

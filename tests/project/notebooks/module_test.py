@@ -155,6 +155,12 @@ class Module(unittest.TestCase):
         self.assertEqual(front, sorted(front, key=lambda row: row["detection_time_p99_s"]))
         self.assertEqual(flatline.front([]), [])
 
+    def test_front_takes_the_worst_group(self):
+        """On average the faster setting is the quieter one too, but not for the worst group."""
+        rows = [{"state": "suspected", flatline.NOTICED: time, flatline.ALARMS: mean, flatline.WORST: worst}
+                for time, mean, worst in ((1, 2, 20), (2, 3, 4))]
+        self.assertEqual(flatline.front(rows), rows)
+
     def test_settings_have_names(self):
         names = [row["setting"] for row in flatline.named(self.results.rows)]
         self.assertEqual(names, ["timeout 0.5 s", "timeout 1.1 s", "timeout 2.1 s", "timeout 3.1 s", "timeout 60 s",

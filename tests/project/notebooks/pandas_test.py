@@ -29,6 +29,17 @@ class Pandas(unittest.TestCase):
         # The class is still learning at the first loss.
         self.assertEqual([row["mistakes"] for row in names["mine"] + names["chens"]], [1, 0, 2, 0])
 
+    def test_tables_and_charts_show_the_worst_group(self):
+        scenario = {**ONE_DETECTOR, "links": [{"from": "worker/0", "to": "monitor", "loss": 0.1}]}
+        results = flatline.sweep(scenario, axis={"timeout": ["2500ms", "4500ms"]})
+        worst, average = ([row[name] for row in results.rows] for name in (flatline.WORST, flatline.ALARMS))
+        self.assertGreater(worst[0], 1.5 * average[0])
+        self.assertEqual(list(flatline.overview(results)[flatline.ALARMS]), worst)
+        for limit, rates, has_line in (("1/day", worst, True), ("1/day per cluster", average, False)):
+            (axes,) = flatline.curves(results, at_most=limit)
+            self.assertEqual(list(axes.collections[1].get_offsets()[:, 1]), rates)
+            self.assertEqual(len(axes.lines) > 1, has_line)
+
     def test_values(self):
         times = np.array([500, 1100, 2100, 3100, 60_000], "timedelta64[ms]")
         scenario = {**SCENARIO, "nodes": {"worker": np.int64(2), "monitor": np.array(1.0)},
