@@ -10,6 +10,7 @@
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
+#include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/estimated_plan.hpp"
@@ -36,6 +37,27 @@ bool repeats_count(const Table& estimate, const Table& count, std::uint64_t edit
   });
 }
 
+// Gives the estimate what today's table has of the count. That had trials of one-off faults of its
+// own, and in edition 12 it could be longer than the run of the estimate.
+void add_count(const Table& count, Table& estimate) {
+  constexpr std::string_view kRate = "false_alarms_per_node_month";
+  for (std::size_t from = 0; from < count.columns.size(); ++from) {
+    std::string column = count.columns[from];
+    const bool is_trial = column == "tripped_by";
+    if (column.starts_with(kRate))
+      column = estimate.columns.emplace_back(results::kCountedRate + column.substr(kRate.size()));
+    else if (!is_trial && column != "mistakes" && column != "heartbeats" &&
+             !column.starts_with("mistakes_by_"))
+      continue;
+    const auto to = estimate.index_of(column);
+    for (std::size_t r = 0; to && r < count.rows.size(); ++r) {
+      std::vector<results::Cell>& row = estimate.rows[r];
+      row.resize(estimate.columns.size());
+      if (!is_trial || results::cell_text(row[*to]).empty()) row[*to] = count.rows[r][from];
+    }
+  }
+}
+
 // Empty unless the folder has the estimate of its own, unchanged count.
 std::optional<Table> estimate_beside_count(const std::string& folder,
                                            const results::Manifest& manifest) {
@@ -53,14 +75,8 @@ std::optional<Table> estimate_beside_count(const std::string& folder,
       !(manifest.estimate_sha256 ? results::sha256_hex(csv.value()) == manifest.estimate_sha256
                                  : repeats_count(read.value(), count, manifest.edition)))
     return std::nullopt;
-  // The count had trials of one-off faults of its own.
-  Table& estimate = read.value();
-  const auto from = count.index_of("tripped_by"), to = estimate.index_of("tripped_by");
-  for (std::size_t r = 0; from && to && r < count.rows.size(); ++r) {
-    if (results::cell_text(estimate.rows[r][*to]).empty())
-      estimate.rows[r][*to] = count.rows[r][*from];
-  }
-  return std::move(estimate);
+  add_count(count, read.value());
+  return std::move(read).value();
 }
 
 }  // namespace

@@ -19,6 +19,8 @@
 #include "study/add_ons.hpp"
 #include "study/question_plan.hpp"
 #include "sweep/cells_in_memory.hpp"
+#include "sweep/estimated_plan.hpp"
+#include "sweep/tables.hpp"
 
 namespace flatline::study {
 namespace {
@@ -101,7 +103,7 @@ sweep::Plan outlined_as_in(std::uint64_t edition, const sweep::Plan& plan) {
 std::vector<std::size_t> unfinished_worlds(const ResultsFolder& folder, const sweep::Plan& plan) {
   std::vector<std::size_t> missing;
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
-    if (!folder.has_part(w)) missing.push_back(w);
+    if (!stored_part(folder, plan, w)) missing.push_back(w);
   }
   return missing;
 }
@@ -118,8 +120,9 @@ results::Manifest older_manifest(const sweep::Plan& plan, const results::Begun& 
 
 // Writes the tables of the finished worlds. If their columns differ from the current ones, the
 // files stay as they are.
-void write_tables(const std::string& path, const sweep::Plan& plan, const KnownPlan& known) {
+void write_tables(const std::string& path, sweep::Plan plan, const KnownPlan& known) {
   const auto begun = results::read_begun(path);
+  plan.with_detection = begun && begun->with_detection;
   const auto folder = value_or_fail(ResultsFolder::open(path, known.sha256), kInputOutput);
   value_or_fail(folder.take(), kInputOutput);
   value_or_fail(sweep::keep_inputs(plan, folder), kInputOutput);
@@ -135,7 +138,16 @@ bool finish_older(const ResultsFolder& folder, const sweep::Plan& plan, std::uin
   const auto begun = results::read_begun(folder.path());
   const auto stored = results::read_file(folder.path() + "/scenario.json");
   sweep::Plan old = outlined_as_in(edition, plan);
-  if (!begun || !stored || !folder.take() || !unfinished_worlds(folder, old).empty()) return false;
+  if (!begun || !stored || !folder.take()) return false;
+  old.with_detection = begun->with_detection;
+  // Shards leave sums of a world that they share. Those of edition 14 still give its counted rows.
+  if (edition == results::kFirstWithOneTable - 1 &&
+      (old.estimates_by_itself || !old.base.down_to) && missing_worlds(old, folder).empty()) {
+    old = with_estimate(std::move(old), std::nullopt);
+    old.has_groups = false;
+    value_or_fail(combine(old, folder, {}, {}), kInputOutput);
+  }
+  if (!unfinished_worlds(folder, old).empty()) return false;
   old.resolved = stored.value();
   return folder
       .finish(sweep::files_of_edition(edition, old, folder, {}),

@@ -3,9 +3,20 @@
 
 import csv
 import json
+import os
+import shlex
+import sys
 import tarfile
+from unittest import mock
 
-from program import DATA, ProgramTest, main
+import program
+from program import DATA, SOURCE, ProgramTest, main
+from tiers import slow
+
+sys.path.insert(0, str(SOURCE / "notebooks"))
+import flatline  # noqa: E402
+
+RATE = "false_alarms_per_node_month"
 
 
 class EveryEdition(ProgramTest):
@@ -14,19 +25,45 @@ class EveryEdition(ProgramTest):
             stored.extractall(self.folder / archive.name)
         return [path.parent for path in sorted((self.folder / archive.name).glob("*/manifest.json"))]
 
+    @slow
     def test_every_command_opens_every_folder_and_keeps_its_rows(self):
         folders = [one for archive in sorted(DATA.glob("folders-*.tar.gz")) for one in self.unpack(archive)]
-        self.assertGreaterEqual(len(folders), 13)
+        self.assertGreaterEqual(len(folders), 19)
         for folder in folders:
             with self.subTest(folder=str(folder)):
-                rows = (folder / "cells.csv").read_bytes()
-                self.check_commands(folder, is_estimated=b",estimated," in rows)
-                self.assertEqual((folder / "cells.csv").read_bytes(), rows)
+                tables = {path: path.read_bytes() for name in ("cells.csv", "estimate.csv", "mistakes.csv")
+                          for path in folder.glob(name)}
+                self.check_first_command(folder)
+                self.check_commands(folder)
+                self.assertEqual({path: path.read_bytes() for path in tables}, tables)
 
-    def check_commands(self, folder, is_estimated):
+    def answer(self, *arguments):
+        done = self.flatline(*arguments)
+        self.assertIn(done.code, (0, 10), done)
+        return done
+
+    def check_first_command(self, folder):
+        """The command that made the folder shows its rows, and Python reads the same."""
+        words = shlex.split(json.loads((folder / "manifest.json").read_text())["command"])[1:]
+        words = [folder.with_name(word) if "." in word and folder.with_name(word).exists() else word
+                 for word in words if word not in ("--summary", "-q", "--quiet")]
+        for option in {"--out", "--format"} & set(words):
+            del words[words.index(option):words.index(option) + 2]
+        done = self.answer(*words, "--out", folder, "--format", "json")
+        self.assertIn("already contains", done.err)
+        printed = sorted(flatline._from_json(json.loads(done.out)), key=lambda row: row["cell"])
+        with mock.patch.dict(os.environ, self.environment, FLATLINE=program.FLATLINE):
+            results = flatline.read(folder)
+            self.assertTrue(results.conclusion)
+        self.assertEqual("estimated" in printed[0], "estimated" in results.rows[0])
+        for row, shown in zip(results.rows, printed):
+            self.assertEqual({key: shown[key] for key in row.keys() - {"condition"}},
+                             {key: row[key] for key in row.keys() - {"condition"}})
+
+    def check_commands(self, folder):
         if json.loads((folder / "manifest.json").read_text())["engine"] != "replay":
             self.succeed("timeline", folder)
-            self.succeed("merge", folder)
+            self.answer("merge", folder)
             with open(folder / "mistakes.csv", newline="") as file:
                 alarm = next(csv.DictReader(file), None)
             if alarm and alarm["label"] != "raft":
@@ -35,17 +72,70 @@ class EveryEdition(ProgramTest):
         self.succeed("report", folder, "--no-margins")
         self.succeed("status", folder)
         self.succeed("figure", folder, "--out", f"{folder}-figure")
-        if not is_estimated:
-            self.succeed("compare", folder, folder)
+        self.succeed("compare", folder, folder)
+        self.succeed("compare", folder, folder, "--fail-if", "worse,slower")
         self.assertIn(self.flatline("verify", folder).code, (0, 12))  # 12: an earlier edition cannot be repeated
 
-    def test_folders_of_edition_12_give_their_choice_with_and_without_an_estimate(self):
-        counted, estimated = self.unpack(DATA / "folders-edition-12.tar.gz")
-        choice = json.loads((estimated / "conclusion.json").read_text())["choice"]
-        for folder in (counted, estimated):
-            self.assertEqual("Estimating" in self.succeed("report", folder, "--no-margins").err, folder == counted)
-            self.assertEqual(json.loads((folder / "conclusion.json").read_text())["choice"], choice)
-            self.assertTrue((folder / "estimate.csv").exists())
+    def reported(self, folder, *options):
+        self.succeed("report", folder, "--no-margins", *options)
+        return json.loads((folder / "conclusion.json").read_text())
+
+    def test_a_folder_with_an_estimate_beside_its_count_keeps_estimate_curves_and_choice(self):
+        for edition in (12, 13, 14):
+            with self.subTest(edition=edition):
+                self.unpack(DATA / f"folders-edition-{edition}.tar.gz")
+                folder, counted = (self.folder / f"folders-edition-{edition}.tar.gz" / name
+                                   for name in ("estimated", "counted"))
+                before = json.loads((folder / "conclusion.json").read_text())["choice"]
+                curves = {path: path.read_bytes() for path in folder.glob("curves.csv")}
+                now = self.reported(folder)
+                self.assertEqual((now["estimated"], now["choice"]["set"]), (True, before["set"]))
+                self.assertEqual({path: path.read_bytes() for path in curves}, curves)
+                with open(folder / "estimate.csv", newline="") as file:
+                    estimates = [float(row[RATE + "_hi"]) for row in csv.DictReader(file)]
+                rows = flatline.read(folder).rows
+                self.assertEqual([row[RATE + "_hi"] for row in rows], estimates)
+                self.assertEqual([row[f"counted_{RATE}_hi"] for row in rows],
+                                 [row[RATE + "_hi"] for row in flatline.read(counted).rows])
+                self.assertFalse(self.reported(counted)["estimated"])
+
+    def test_a_scenario_in_a_folder_of_edition_14_keeps_the_fastest_setting_as_its_default(self):
+        folder = self.unpack(DATA / "folders-edition-14.tar.gz")[2]
+        self.assertIn("timeout=3.5s", self.reported(folder)["choice"]["set"])
+        for scenario, timeout in ((folder / "scenario.json", "3.5 s"), (folder.with_name("limits.json"), "6.5 s")):
+            self.assertIn(f"timeout of {timeout}", self.succeed("sweep", scenario, "--summary", "--no-margins").out)
+
+    def test_an_edited_estimate_is_left_aside(self):
+        for edition in (12, 14):
+            self.unpack(DATA / f"folders-edition-{edition}.tar.gz")
+            path = self.folder / f"folders-edition-{edition}.tar.gz/estimated/estimate.csv"
+            path.write_text(path.read_text().replace("down to 1/year", "down to 2/year"))
+            with self.assertWarnsRegex(UserWarning, "was changed"):
+                self.assertNotIn("estimated", flatline.read(path.parent).rows[0])
+            self.assertFalse(self.reported(path.parent)["estimated"])
+
+    def test_a_gate_tests_the_counts_of_older_folders(self):
+        counted, deep, estimated, _ = self.unpack(DATA / "folders-edition-14.tar.gz")
+        self.answer("sweep", counted.with_name("limits.json"), "--set", "loss=0.1", "--down-to", "none", "--out", "b")
+        found = [json.loads(self.flatline("compare", one, "b", "--fail-if", "worse", "--format", "json").out)
+                 for one in (counted, deep, estimated)]
+        self.assertTrue(all(one["worse"] for one in found))
+        for pairs in zip(*(one["pairs"] for one in found)):
+            self.assertEqual(len({(pair["a"]["false_alarms"], round(pair["a"]["node_time_s"]), pair["worse"],
+                                   round(pair["ratio"]["lo"] or 0, 4)) for pair in pairs}), 1, pairs)
+
+    def test_finished_shards_of_edition_14_merge_and_half_done_ones_begin_again(self):
+        counted, _, estimated, _ = self.unpack(DATA / "folders-edition-14.tar.gz")
+        shards, half_done = counted.with_name("shards"), counted.with_name("half-done")
+        self.assertIn("an earlier flatline", self.answer("merge", shards).err)
+        self.assertEqual((shards / "cells.csv").read_bytes(), (estimated / "cells.csv").read_bytes())
+        self.reported(shards)
+        self.refuse(5, ["merge", half_done], "an earlier flatline", "--shard 1/2")
+        for folder in ("new", half_done):
+            self.succeed("sweep", counted.with_name("limits.json"), "--out", folder)
+        self.assertEqual((half_done / "cells.csv").read_bytes(), (self.folder / "new/cells.csv").read_bytes())
+        header, *rows = (counted / "cells.csv").read_text().splitlines()
+        self.assertEqual((half_done / "earlier-14/cells.csv").read_text().splitlines(), [header, *rows[3:]])
 
     def test_a_half_done_sweep_of_edition_13_mixes_no_rows_with_one_phase_into_new_ones(self):
         counted, _ = self.unpack(DATA / "folders-edition-13.tar.gz")

@@ -11,7 +11,7 @@ from tiers import slow
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 14  # of today's numbers
+EDITION = 15  # of today's numbers
 
 
 def earlier_columns(header):
@@ -78,7 +78,7 @@ class Older(ProgramTest):
 
     def check_finished(self, folder, done):
         """It holds today's rows, and those that were there before inside."""
-        self.succeed("sweep", "scenario.json", "--out", "new", "--quiet")
+        self.succeed("sweep", "scenario.json", "--out", "new", "--quiet", "--down-to", "none")
         self.assertEqual(digest(self.folder / folder), digest(self.folder / "new"))
         self.assertEqual(self.edition(folder), EDITION)
         kept = self.rows(folder + "/earlier-1")
@@ -127,9 +127,9 @@ class Third(ProgramTest):
         self.assertIn(EARLIER, self.succeed("report", "finished").err)
 
     def test_a_half_done_sweep_is_simulated_again_and_keeps_all_its_rows(self):
-        self.succeed("sweep", "pings.json", "--out", "new")
+        self.succeed("sweep", "pings.json", "--out", "new", "--down-to", "none")
         for shard in ("1/2", "2/2"):
-            self.succeed("sweep", "pings.json", "--out", "half-done", "--shard", shard)
+            self.succeed("sweep", "pings.json", "--out", "half-done", "--shard", shard, "--down-to", "none")
         self.succeed("merge", "half-done")
         self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
         before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
@@ -182,13 +182,13 @@ class Fifth(ProgramTest):
         self.assertEqual(flowing(before.out.split("\n\n")[0]),
                          flowing(now.out.split("\n\n")[0])
                          .replace("Your current setting is good enough too, so it may stay. ", ""))
-        self.assertIn("has false alarms during the stall at 10 min", before.out)
+        self.assertRegex(before.out, r"timeout 3 s.* missed \(one-off\)")
         choice = json.loads((self.folder / "finished/conclusion.json").read_text())["choice"]
-        self.assertIn("fixed_timeout.timeout=3s", choice["set"])
+        self.assertIn("fixed_timeout.timeout=20s", choice["set"])
 
     def test_a_half_done_sweep_keeps_its_rows_and_gains_columns(self):
         for folder in ("new", "half-done"):
-            self.succeed("sweep", "once.json", "--out", folder)
+            self.succeed("sweep", "once.json", "--out", folder, "--down-to", "none")
         self.assertEqual(digest(self.folder / "half-done"), digest(self.folder / "new"))
         before, kept, now = ((self.folder / folder / "cells.csv").read_text().splitlines()
                              for folder in ("finished", "half-done/earlier-5", "new"))
@@ -258,7 +258,8 @@ class Eleventh(ProgramTest):
         self.assertEqual(len((self.folder / "ways/cells.csv").read_text().splitlines()), 1 + 4 * 5)
 
     def test_a_half_done_sweep_keeps_its_rows_and_goes_on(self):
-        self.succeed("sweep", "consul", "--set", "duration=10m", "--axis", "suspicion_mult=4,6", "--out", "consul")
+        self.succeed("sweep", "consul", "--set", "duration=10m", "--axis", "suspicion_mult=4,6", "--out", "consul",
+                     "--down-to", "none")
         header, *rows = (self.folder / "consul/earlier-11/cells.csv").read_text().splitlines()
         self.assertEqual((header.rpartition(",")[2], len(rows)), ("unforeseen_crashes", 5))
         self.assertTrue((self.folder / "consul/cells.csv").read_text().startswith(header + ",no_leader_share"))

@@ -98,7 +98,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "sim/uncertainty/team_crashes.hpp", "study/add_ons.hpp", "study/loading.hpp", "study/older_folder.hpp",
           "study/plan_facts.hpp", "study/program_records.hpp", "study/small_cluster.hpp", "sweep/axes.hpp",
           "sweep/cells_in_memory.hpp", "sweep/cores.hpp", "sweep/estimated.hpp", "sweep/estimated_plan.hpp",
-          "sweep/reported_rows.hpp",
+          "sweep/reported_rows.hpp", "sweep/tables.hpp",
           "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp",
           "tune/output/reasons.hpp",
           "tune/output/spare_sentences.hpp", "tune/request/set_values.hpp", "world/connection.hpp",
