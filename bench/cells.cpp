@@ -20,7 +20,8 @@ ProcessCost sweep_into(const TemporaryFolder& folder, const std::string& program
     "timeout": {"from": "1.1s", "to": "30s", "scale": "log", "points": 1000}
   }
 })";
-  return cost_of({program, "sweep", folder / "cells.json", "-j1", "-q", "--out", folder / "out"});
+  return cost_of({program, "sweep", folder / "cells.json", "--down-to", "none", "-j1", "-q",
+                  "--out", folder / "out"});
 }
 
 }  // namespace

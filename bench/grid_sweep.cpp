@@ -44,8 +44,8 @@ GridResult sums_of(const std::string& cells) {
 
 GridSweep sweep_file(const std::string& program, const std::string& scenario) {
   const TemporaryFolder folder;
-  const ProcessCost cost =
-      cost_of({program, "sweep", scenario, "-j1", "-q", "--out", folder / "out"});
+  const ProcessCost cost = cost_of(
+      {program, "sweep", scenario, "--down-to", "none", "-j1", "-q", "--out", folder / "out"});
   return {sums_of(folder / "out/cells.csv"), cost};
 }
 

@@ -37,8 +37,8 @@ def run(program: Path, scenario: dict[str, object]) -> tuple[float, dict[str, st
     with tempfile.TemporaryDirectory() as folder:
         (Path(folder) / "s.json").write_text(json.dumps(scenario))
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
-        subprocess.run([program, "run", "s.json", "--jobs", "1", "--quiet"], cwd=folder, check=True,
-                       stdout=subprocess.DEVNULL)
+        subprocess.run([program, "run", "s.json", "--down-to", "none", "--jobs", "1", "--quiet"], cwd=folder,
+                       check=True, stdout=subprocess.DEVNULL)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
         with next(Path(folder).rglob("cells.csv")).open(newline="") as cells:
             dead = next(row for row in csv.DictReader(cells) if row["state"] == "dead")

@@ -14,6 +14,7 @@ import time
 from pathlib import Path
 
 BASE = {
+    "down_to": "none",
     "nodes": {"worker": 10, "monitor": 1},
     "link": {"delay": {"gamma": {"shape": 2, "scale": "20ms"}}, "loss": 0.01},
     "watch": {"push": {"from": "worker", "to": "monitor", "interval": "1s"}},

@@ -32,8 +32,8 @@ WORLDS: dict[str, dict[str, object]] = {
     "Raft, 5 members, 2 days": {
         "nodes": {"a": 5}, "watch": {"raft": {"members": "a"}}, "faults": [CRASH, PAUSES], "duration": "2d"},
 }
-COMMANDS = {"run": ["run", "--out", "run"], "story": ["timeline"], "page": ["timeline", "--html", "page.html"],
-            "CSV": ["timeline", "--format", "csv"]}
+COMMANDS = {"run": ["run", "--down-to", "none", "--out", "run"], "story": ["timeline"],
+            "page": ["timeline", "--html", "page.html"], "CSV": ["timeline", "--format", "csv"]}
 
 
 def cost(program: Path, words: list[str], folder: str) -> tuple[float, float]:

@@ -50,7 +50,9 @@ def difference(old: Path, new: Path, but: set[str]) -> list[str]:
 def compare_scenario(programs: Sequence[str], path: Path, engine: str, but: set[str]) -> Finding:
     with tempfile.TemporaryDirectory() as folder:
         outs = [Path(folder, name) for name in ("old", "new")]
-        old, new = [run(program, "run", path, "--engine", engine, "--jobs", 1, "--quiet", "--out", out)
+        # Only a scenario that names a depth gets an estimate, which every release then makes.
+        counts = [] if '"down_to"' in path.read_text(encoding="utf-8") else ["--down-to", "none"]
+        old, new = [run(program, "run", path, *counts, "--engine", engine, "--jobs", 1, "--quiet", "--out", out)
                     for program, out in zip(programs, outs)]
         if old.returncode != 0:  # what only NEW takes is an ability, no difference
             return "refused by OLD"

@@ -40,7 +40,7 @@ class Lab:
         self.flatline = flatline
 
     def run(self, watch, nodes, **scenario):
-        document = {"name": "validation", "nodes": nodes, "watch": watch, **scenario}
+        document = {"name": "validation", "nodes": nodes, "watch": watch, "down_to": "none", **scenario}
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder)
             (path / "scenario.json").write_text(json.dumps(document), encoding="utf-8")

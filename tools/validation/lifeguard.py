@@ -52,7 +52,8 @@ class Experiments:
     def results(self, setting, tables, **scenario):
         """Tables of a run with 128 agents on a loopback."""
         document = {"name": "lifeguard", "nodes": {"agent": 128}, "link": {"delay": {"uniform": ["50us", "200us"]}},
-                    "warm_up": "0s", "replications": self.replications, "watch": memberlist(setting), **scenario}
+                    "warm_up": "0s", "replications": self.replications, "watch": memberlist(setting),
+                    "down_to": "none", **scenario}
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder, "scenario.json")
             path.write_text(json.dumps(document), encoding="utf-8")

@@ -63,7 +63,7 @@ def sweep(flatline: str, scenario: str, timeouts: str) -> dict[float, int]:
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "link.json").write_text(scenario, encoding="utf-8")
         done = subprocess.run([flatline, "sweep", "link.json", "--quiet", "--format", "csv", "--no-detection-csv",
-                               "--axis", f"/detectors/0/fixed_timeout/timeout={timeouts}"],
+                               "--down-to", "none", "--axis", f"/detectors/0/fixed_timeout/timeout={timeouts}"],
                               cwd=folder, check=True, stdout=subprocess.PIPE, text=True)
     return {float(cell["fixed_timeout.timeout_s"]): int(cell["mistakes"])
             for cell in csv.DictReader(done.stdout.splitlines()) if cell["kind"] == "fixed_timeout"}
