@@ -95,6 +95,19 @@ class Submit(ProgramTest):
         self.succeed("merge", "o")
         self.assertIn("already contains", self.succeed("submit", "s.json", *AXIS, "--out", "o", "--to", "slurm").err)
 
+    def test_it_plans_the_estimate_as_sweep_does(self):
+        scenario = small(targets=["false_alarms <= 1 per node-year"])
+        del scenario["down_to"]
+        self.write("s.json", scenario)
+        for out, depth in (("own", []), ("deep", ["--down-to", "1/week"]), ("counted", ["--down-to", "none"])):
+            asked = ("s.json", "--axis", "timeout=2.5s,6.5s", *depth, "--out", out)
+            self.assertIn(self.flatline("sweep", *asked).code, (0, 10))
+            self.assertIn("already contains", self.succeed("submit", *asked, "--to", "slurm").err)
+            self.succeed("verify", out)
+        # The finished folder has another depth than this question needs.
+        done = self.flatline("submit", *asked[:3], "--out", "counted", "--to", "slurm", PATH="")
+        self.assertNotIn("already contains", done.err)
+
     def test_what_is_wrong_is_said_before_anything_is_started(self):
         for arguments, fragments in [
             ([], ["--to is missing", "slurm, kubernetes or parallel"]),
