@@ -84,13 +84,6 @@ double student_t_quantile(double p, double degrees_of_freedom);
 Estimate rate_of_events(std::span<const std::int64_t> events, std::span<const double> exposure,
                         const Reach& reach = {});
 
-/// Events of which each trial has at most one: an interval of clopper_pearson. Trials in one batch
-/// may depend on each other; the variance of the batches tells by how much, and reach.together how
-/// many come true or fail together if all did the same. More events than trials count as those of
-/// rate_of_events. REQUIRES: as there.
-Estimate rate_of_trials(std::span<const std::int64_t> events, std::span<const double> trials,
-                        const Reach& reach = {});
-
 /// How many independent events would give an interval as wide as this one of rate_of_events: what
 /// clusters and a short record leave of those that were seen. REQUIRES: 0 <= lo < hi.
 double independent_events(const Estimate& rate);

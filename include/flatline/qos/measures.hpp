@@ -107,7 +107,5 @@ class Measurer {
 /// The same for one row of a tally.
 std::vector<Estimate> measure(const Tally& tally, std::size_t row, Duration duration,
                               std::uint32_t replications);
-std::vector<DetectionPoint> detection_distribution(const Tally& tally, std::size_t row,
-                                                   std::size_t points);
 
 }  // namespace flatline::qos

@@ -34,14 +34,7 @@ bool is_tight(const qos::Estimate& monthly, double down_to);
 /// Receives the share of the work that is done, and returns whether to go on.
 using GoOn = std::function<bool(double done)>;
 
-/// The rates of these settings, indexed like the rows of a tally. Faults that do not recur are left
-/// out, and for pairs all crashes. The work has a limit, so an interval may not be tight. Returns
-/// nothing if `go_on` stops the work. REQUIRES: obstacle_in(scenario) is empty.
-std::optional<std::vector<Rate>> estimate(const scenario::Scenario& scenario,
-                                          const std::vector<scenario::JudgedSetting>& settings,
-                                          double down_to, const GoOn& go_on);
-
-/// About how many nanoseconds of one core estimate() takes.
+/// About how many nanoseconds of one core an estimate takes.
 double expected_ns(const scenario::Scenario& scenario, std::size_t settings);
 
 }  // namespace flatline::rare

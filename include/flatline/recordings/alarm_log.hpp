@@ -21,12 +21,6 @@ struct AlarmInput {
 /// The patterns for reading logs. Throws Failure if a pattern is invalid.
 trace::AlarmWords alarm_words(const AlarmInput& input);
 
-/// Whether the file is a log of alarms. Throws Failure(kInvalid) if it cannot be read.
-bool holds_alarms(const std::string& path, const trace::AlarmWords& words);
-
-/// One sentence for each likely cause of the alarms, such as an hour of the day, a node or a zone.
-std::vector<std::string> causes_in(const trace::AlarmLog& log);
-
 /// Sentences on how the log was read.
 std::vector<std::string> remarks_on(const trace::AlarmLog& log);
 

@@ -184,8 +184,4 @@ struct Conclusion {
 /// Fails as read_grid() does. To write a page later, the tables of `input` must stay readable.
 Result<Conclusion> conclude(GridInput input, Asked asked);
 
-/// The answer, the room that it has, a small table, the cautions and a next step, in lines of at
-/// most `width` columns.
-std::string summary_text(const Conclusion& conclusion, std::size_t width);
-
 }  // namespace flatline::report

@@ -1,5 +1,5 @@
 #pragma once
-// One HTML file, and one SVG per chart, from a folder of results.
+// The short simulations of single faults that the page of a results folder shows.
 
 #include <cstdint>
 #include <string>
@@ -26,12 +26,5 @@ struct Episode {
 /// The settings that episodes should show: the choice, and then a faster one and other detectors
 /// at the same interval. Empty if there is no choice, or it has no detection time.
 std::vector<GridPoint> episode_settings(const Conclusion& conclusion);
-
-/// Reads manifest.json, cells.csv, detection.csv, timeline.csv and scenario.json in `folder` and
-/// writes report.html and one .svg per chart beside them; each file appears whole or not at all.
-/// A chart that the results do not allow is left out, and the page says why. Fails on: a file that
-/// is missing or cannot be read or written, or does not have the columns of its kind.
-/// This page has no targets and no episodes.
-Result<WrittenPage> write_report(const std::string& folder);
 
 }  // namespace flatline::report

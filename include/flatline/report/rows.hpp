@@ -243,9 +243,6 @@ std::string setting_text(const Rows& rows, const Row& row);
 /// As setting_text, without the conditions of the world (see condition_text).
 std::string knob_text(const Rows& rows, const Row& row);
 
-/// Every parameter of the row, with all digits.
-std::string full_setting_text(const Rows& rows, const Row& row);
-
 /// The row's values of those conditions that vary: "loss 0.01"; empty if none does. Settings
 /// compare fairly only under the same condition.
 std::string condition_text(const Rows& rows, const Row& row);

@@ -17,7 +17,6 @@ struct Target {
   std::string text;     ///< As a scenario writes it: "detection_time p99 <= 30s".
   // Of a rate, how its author counts; answers count in the same way.
   bool says_whose = false;  ///< He said himself whether it is that of a node or of the cluster.
-  bool is_weekly = false;   ///< He thinks in weeks or less, and not in months.
   double count = 0;         ///< The number that he wrote: 3 of "3/90d".
 
   [[nodiscard]] bool is_rate() const { return !measure.starts_with("detection"); }

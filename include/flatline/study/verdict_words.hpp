@@ -19,9 +19,6 @@ std::string rounded_up(double value);
 /// "4.2 s", "10": as one types it, with a blank before the unit.
 std::string said(const detect::Value& value);
 
-/// "one", "12", "0.5"
-std::string counted(double count);
-
 enum class Period { week, month };
 
 /// How often something happens: "0.4 times a month", "once in 14 years". `count`: in each period.
@@ -32,8 +29,6 @@ bool says_how_often(const qos::Estimate& count);
 std::string often(const qos::Estimate& count, Period period = Period::month);
 /// Whether that interval is so wide that its upper end alone is told: "at most once in 2.5 months".
 bool is_wide(const qos::Estimate& count);
-/// For a whole cluster: "6 times a week", "once in 5 months".
-std::string often_in_cluster(double per_week);
 
 /// "33 minutes", "6 days", "365 days": in the unit that people would take, rounded to two digits
 /// unless it is a whole number of them.

@@ -213,22 +213,6 @@ Estimate rate_of_events(std::span<const std::int64_t> events, std::span<const do
   return estimate;
 }
 
-Estimate rate_of_trials(std::span<const std::int64_t> events, std::span<const double> trials,
-                        const Reach& reach) {
-  const Dispersion d = dispersion_of(events, trials);
-  // With one batch nothing is known of how trials depend on each other.
-  if (d.batches < 2 || d.total > d.exposure) return rate_of_events(events, trials, reach);
-  const double share = d.total / d.exposure;
-  double alike = reach.together;
-  if (share > 0 && share < 1) {
-    const double freedom = static_cast<double>(d.batches - 1);
-    alike = std::max(1.0, d.index / (1 - share) * variance_inflation(freedom, reach.level));
-  }
-  const Bounds bounds = clopper_pearson(d.total / alike, d.exposure / alike, reach.level);
-  if (d.total <= 0) return {{}, {}, bounds.hi};
-  return {share, bounds.lo, bounds.hi};
-}
-
 double independent_events(const Estimate& rate) {
   FLATLINE_CHECK(rate.lo && rate.hi && *rate.lo >= 0 && *rate.hi > *rate.lo,
                  "a rate has an interval");

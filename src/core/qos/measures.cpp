@@ -376,9 +376,4 @@ std::vector<Estimate> measure(const Tally& tally, std::size_t row, Duration dura
   return Measurer(tally).measure(row, duration, replications);
 }
 
-std::vector<DetectionPoint> detection_distribution(const Tally& tally, std::size_t row,
-                                                   std::size_t points) {
-  return Measurer(tally).distribution(row, points);
-}
-
 }  // namespace flatline::qos

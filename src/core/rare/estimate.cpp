@@ -259,17 +259,6 @@ double planned_ns(const Scenario& scenario, const std::vector<JudgedSetting>& se
   return WorldEstimate(steady, classes, settings, {down_to, {}}).work_left(precision);
 }
 
-std::optional<std::vector<Rate>> estimate(const Scenario& scenario,
-                                          const std::vector<JudgedSetting>& settings,
-                                          double down_to, const GoOn& go_on) {
-  const auto found = estimate_with_doubts(scenario, settings, {down_to, go_on});
-  if (!found) return std::nullopt;
-  std::vector<Rate> rates;
-  rates.reserve(found->size());
-  for (const VouchedRate& one : *found) rates.push_back(one.doubt.empty() ? one.rate : Rate{});
-  return rates;
-}
-
 double expected_ns(const Scenario& scenario, std::size_t settings) {
   if (is_coupled(scenario)) return expected_team_ns(scenario, settings);
   constexpr double kOfGroup = 2e8, kOfSetting = 1e6, kMostGroups = 6;

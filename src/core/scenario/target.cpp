@@ -100,7 +100,6 @@ Result<Target> rate_target(std::string_view text) {
                 std::string(kFalseAlarms) + " <= " + most +
                     (of_cluster ? " per cluster-week" : " per node-month"),
                 rate.of_cluster.has_value(),
-                rate.days < kDaysOfMonth,
                 rate.count};
 }
 

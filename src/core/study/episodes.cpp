@@ -1,6 +1,4 @@
 // Simulates one crash and one partition ("episodes") for the beat-by-beat charts of a page.
-#include "flatline/study/episodes.hpp"
-
 #include <algorithm>
 #include <cmath>
 #include <optional>
@@ -136,10 +134,6 @@ std::vector<Episode> episodes_in(const std::optional<sweep::Plan>& plan,
 }
 
 }  // namespace
-
-std::vector<Episode> episodes_of(const std::string& folder, const report::Conclusion& conclusion) {
-  return episodes_in(plan_in(folder), conclusion);
-}
 
 Result<report::WrittenPage> write_page_with_beats(const std::string& folder,
                                                   const report::Conclusion& conclusion,

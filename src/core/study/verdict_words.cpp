@@ -51,11 +51,6 @@ std::string said(const detect::Value& value) {
   return detect::format_value(value);
 }
 
-std::string counted(double count) {
-  const std::string text = rounded(count);
-  return text == "1" ? "one" : text;
-}
-
 std::string often(double count, Period period) {
   if (count <= 0) return "never";
   if (count < kRare) return "once in " + time_between(count, period);
@@ -89,11 +84,6 @@ std::string often(const qos::Estimate& e, Period period) {
            time_between(*e.lo, period) + ")";
   return often(*e.mean, period) + " (" + rounded(low_end(*e.lo, *e.mean)) + " to " +
          rounded(*e.hi) + ")";
-}
-
-std::string often_in_cluster(double per_week) {
-  if (per_week >= 1) return times(rounded(per_week)) + " a week";
-  return often(per_week * 30 / 7);
 }
 
 std::string long_time(double seconds) {

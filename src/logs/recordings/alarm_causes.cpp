@@ -338,10 +338,6 @@ bool is_to_blame(double alarms, double all, std::int64_t nodes) {
   return qos::clopper_pearson(std::min(alarms, all), all, 1 - 2 * kByChance * share).lo > share;
 }
 
-std::vector<std::string> causes_in(const trace::AlarmLog& log) {
-  return alarm_causes(log, {}).sentences;
-}
-
 std::string node_text(const trace::AlarmLog& log, const std::string& node) {
   constexpr std::size_t kShortestId = 15, kLongestShown = 16, kShortened = 8;
   if (node.size() < kShortestId || node.find_first_not_of("0123456789abcdef-") != std::string::npos)

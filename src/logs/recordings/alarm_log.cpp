@@ -88,10 +88,6 @@ trace::AlarmWords alarm_words(const AlarmInput& input) {
   return out;
 }
 
-bool holds_alarms(const std::string& path, const trace::AlarmWords& words) {
-  return value_or_fail(trace::tells_of_alarms(path, words), kInvalid);
-}
-
 std::string so_many(std::int64_t count, const std::string& noun) {
   return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
 }

@@ -199,7 +199,7 @@ TEST_CASE("nothing at all measured gives no estimate") {
   CHECK_FALSE(named(tally, "detection_time_max_s").mean);
   CHECK_FALSE(named(tally, "query_accuracy").mean);
   CHECK_FALSE(named(tally, "delivered_ratio").mean);
-  CHECK(detection_distribution(tally, 0, 100).empty());
+  CHECK(Measurer(tally).distribution(0, 100).empty());
 }
 
 TEST_CASE("load is per second of simulated time") {
@@ -213,7 +213,8 @@ TEST_CASE("load is per second of simulated time") {
 }
 
 TEST_CASE("the detection distribution rises to the whole, exact at each point") {
-  const auto points = detection_distribution(steady(), 0, 50);
+  const Tally tally = steady();
+  const auto points = Measurer(tally).distribution(0, 50);
   REQUIRE(points.size() >= 20);
   REQUIRE(points.size() <= 120);
   const auto total = static_cast<double>(points.back().total_ns);

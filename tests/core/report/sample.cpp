@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "report/html/shown_alarm.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::report::sample {
@@ -127,7 +128,14 @@ std::map<std::string, std::string> report(const std::string& cells, const result
   for (const auto& [name, bytes] : given)
     REQUIRE(results::write_file((folder / name).string(), bytes).ok());
   std::map<std::string, std::string> out;
-  if (const Result<WrittenPage> written = write_report(folder.string()); written.ok()) {
+  const auto page = [&]() -> Result<WrittenPage> {
+    Result<GridInput> input = grid_input(folder.string());
+    if (!input) return input.problems();
+    const Result<Conclusion> conclusion = conclude(std::move(input).value(), {});
+    if (!conclusion) return conclusion.problems();
+    return write_report(folder.string(), conclusion.value(), {}, std::nullopt, {});
+  };
+  if (const Result<WrittenPage> written = page(); written.ok()) {
     for (const std::string& path : written.value().files.paths)
       out[fs::path(path).filename().string()] = results::read_file(path).value();
   }

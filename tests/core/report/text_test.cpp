@@ -2,10 +2,27 @@
 
 #include <algorithm>
 
+#include "report/text/fitted_rows.hpp"
 #include "sample.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline::report;
+
+namespace {
+
+flatline::Result<std::string> text_of(const TableLots& lots) {
+  std::string text;
+  const auto done = print_rows_of(
+      {lots, {}, {}}, [&](std::string_view piece) { text += piece; }, TableStyle::plain);
+  if (!done) return done.problems();
+  return text;
+}
+
+flatline::Result<std::string> text_table(const flatline::results::Table& table) {
+  return text_of([&](const UseLot& use) { return use(table); });
+}
+
+}  // namespace
 
 TEST_CASE("the text table shows what varies, units and intervals") {
   const auto text = text_table(sample::table(sample::cells_csv()));
@@ -61,15 +78,6 @@ TEST_CASE("what concerns several nodes, or a target, has a column only where the
   CHECK(more.find("\n- ") != std::string::npos);
 }
 
-TEST_CASE("a row is named by what sets it apart") {
-  const flatline::results::Table table = sample::table(sample::cells_csv());
-  const TableLots lots = [&](const UseLot& use) { return use(table); };
-  CHECK(name_of_row(lots, {table.columns, {table.rows[0]}}).value() ==
-        "3x with interval 500 ms, timeout 2 s");
-  const TableLots alone = [&](const UseLot& use) { return use({table.columns, {table.rows[0]}}); };
-  CHECK(name_of_row(alone, {table.columns, {table.rows[0]}}).value() == "3x");
-}
-
 TEST_CASE("the setting column is absent if nothing varies") {
   std::string csv = sample::cells_csv();
   std::size_t end = csv.find('\n', csv.find('\n') + 1);
@@ -112,8 +120,7 @@ TEST_CASE("a text table printed in lots is that of the whole table") {
       }
       return flatline::Result<std::monostate>(std::monostate{});
     };
-    std::string text;
-    REQUIRE(print_text_table(lots, [&](std::string_view piece) { text += piece; }).ok());
+    const std::string text = text_of(lots).value();
     CHECK(text == text_table(whole).value());
   }
 }
@@ -128,8 +135,7 @@ TEST_CASE("a text table is the same whether it waits in memory or is read once m
       for (std::size_t i = 1; i < times; ++i) REQUIRE(use(lot).ok());
       return use(lot);
     };
-    std::string text;
-    REQUIRE(print_text_table(lots, [&](std::string_view piece) { text += piece; }).ok());
+    const std::string text = text_of(lots).value();
     CHECK(passes == expected_passes);
     return text;
   };

@@ -149,12 +149,4 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
   return write_page_files(folder, files);
 }
 
-Result<WrittenPage> write_report(const std::string& folder) {
-  Result<GridInput> input = grid_input(folder);
-  if (!input) return input.problems();
-  const Result<Conclusion> conclusion = conclude(std::move(input).value(), {});
-  if (!conclusion) return conclusion.problems();
-  return write_report(folder, conclusion.value(), {}, std::nullopt, {});
-}
-
 }  // namespace flatline::report

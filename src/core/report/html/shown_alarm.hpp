@@ -16,6 +16,8 @@ struct ShownAlarm {
   bool disconnects = false;  ///< Then it has no length.
 };
 
+/// Writes report.html and one .svg for each chart into a folder of results. Each file appears whole
+/// or not at all. A chart that the results do not allow is left out, and the page says why.
 Result<WrittenPage> write_report(const std::string& folder, const Conclusion& conclusion,
                                  const std::vector<Episode>& episodes,
                                  const std::optional<ShownAlarm>& alarm, const Story& story);

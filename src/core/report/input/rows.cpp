@@ -472,10 +472,6 @@ std::string knob_text(const Rows& rows, const Row& row) {
                          [](const Parameter& p) { return p.varies && !p.is_condition; });
 }
 
-std::string full_setting_text(const Rows& rows, const Row& row) {
-  return join_parameters(rows, row, parameter_value, [](const Parameter&) { return true; });
-}
-
 std::string condition_text(const Rows& rows, const Row& row) {
   return join_parameters(rows, row, short_parameter_value,
                          [](const Parameter& p) { return p.varies && p.is_condition; });

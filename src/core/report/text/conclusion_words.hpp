@@ -66,7 +66,8 @@ std::string verdict_word(const Conclusion& conclusion, const GridPoint& point);
 /// Narrows the columns of traffic, if a row of a short table does not fit on one line.
 PageTable on_single_lines(const PageTable& table, std::size_t width);
 
-/// summary_text(), after what has changed since an `earlier` sweep.
+/// What has changed since an `earlier` sweep, the answer, the room that it has, a small table, the
+/// cautions and a next step.
 std::string screen_text(const Conclusion& conclusion, std::size_t width,
                         const std::optional<Earlier>& earlier);
 /// The first lines of that, as far as the curves and the margins cannot change them.

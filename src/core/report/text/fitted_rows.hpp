@@ -13,7 +13,8 @@ Result<Facts> print_fitted_rows(const GridInput& input,
                                 const std::function<void(std::string_view)>& print,
                                 std::size_t width);
 
-/// print_text_table() in the words of the input's facts, which it returns.
+/// The rows of cells.csv as an aligned table, as plain text or Markdown. It reads them up to three
+/// times, and hands each piece of text to print(). Returns the facts whose words it has used.
 Result<Facts> print_rows_of(const GridInput& input,
                             const std::function<void(std::string_view)>& print, TableStyle style);
 

@@ -43,10 +43,6 @@ std::string screen_text(const Conclusion& c, std::size_t width,
   return out + summary_lines(words.cautions.text(), width) + summary_lines(words.step, width);
 }
 
-std::string summary_text(const Conclusion& conclusion, std::size_t width) {
-  return screen_text(conclusion, width, std::nullopt);
-}
-
 std::string details_text(const Conclusion& c, std::size_t width) {
   const ConclusionWords words = words_of(c);
   const Source& source = c.input.source;

@@ -320,14 +320,6 @@ std::string state_in_words(std::string_view state) {
   return "";
 }
 
-Result<std::monostate> print_text_table(const TableLots& lots,
-                                        const std::function<void(std::string_view)>& print,
-                                        TableStyle style) {
-  const Result<Facts> done = print_rows_of({lots, {}, {}}, print, style);
-  if (!done) return done.problems();
-  return std::monostate{};
-}
-
 Result<Facts> print_rows_of(const GridInput& input,
                             const std::function<void(std::string_view)>& print, TableStyle style) {
   const TableLots& lots = input.cells;
@@ -389,25 +381,6 @@ Result<Facts> print_fitted_rows(const GridInput& input,
       (is_brief ? "Only the main columns fit here. To see all, add: | less -S\n" : "");
   if (!notes.empty()) print(layout::lines(notes, width));
   return shape.value().facts;
-}
-
-Result<std::string> name_of_row(const TableLots& lots, const results::Table& row) {
-  const Result<Shape> shape = shape_of(lots);
-  if (!shape) return shape.problems();
-  Result<Rows> rows = read_rows(row);
-  if (!rows) return rows.problems();
-  rows.value().parameters = shape.value().parameters;
-  const Row& named = rows.value().rows.front();
-  const std::string setting = setting_text(rows.value(), named);
-  return printable(name_of(rows.value(), named) + (setting.empty() ? "" : " with " + setting));
-}
-
-Result<std::string> text_table(const results::Table& table, TableStyle style) {
-  std::string text;
-  const auto done = print_text_table([&](const UseLot& use) { return use(table); },
-                                     [&](std::string_view piece) { text += piece; }, style);
-  if (!done) return done.problems();
-  return text;
 }
 
 }  // namespace flatline::report
