@@ -88,7 +88,8 @@ class ByItself(ProgramTest):
         own, none = ([row[RATE] for row in self.rows(f"{one}/cells.csv")] for one in ("own", "none"))
         self.assertEqual(own[0], none[0])
         self.assertGreater(float(own[1]), 0)
-        self.assertEqual(self.estimated("own"), ["counted: the ordinary run has enough false alarms", "down to 1/year"])
+        self.assertEqual(self.estimated("own"), [
+            "down to 1/year; counted, because the ordinary run has enough false alarms", "down to 1/year"])
 
     def test_until_decided_takes_a_limit(self):
         self.write("s.json", {**GRID, "faults": []})

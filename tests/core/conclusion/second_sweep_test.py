@@ -52,5 +52,6 @@ class SecondSweep(ProgramTest):
                 self.assertTrue(said.startswith("You " + words), said)
         self.assertRegex(said, r"timeout 20 s, every 5 s [^>]*? before")
 
+
 if __name__ == "__main__":
     main()

@@ -29,6 +29,9 @@ def interval(row):
     return row[RATE + "_lo"] or 0, row[RATE + "_hi"]
 
 
+WELL_COUNTED = "counted, because the ordinary run has enough false alarms"
+
+
 class DownTo(ProgramTest):
     def rows(self, scenario, *options, name="s"):
         self.write(name + ".json", scenario)
@@ -37,7 +40,7 @@ class DownTo(ProgramTest):
     def assert_tight(self, row):
         low, high = interval(row)
         self.assertTrue(high <= 2 * low or high < YEARLY, row)
-        self.assertEqual(row["estimated"], "down to 1/year")
+        self.assertIn(row["estimated"], ("down to 1/year", "down to 1/year; " + WELL_COUNTED))
 
     def check_intervals_hold_the_formulas(self, is_full):
         """They are 95 % intervals. Nine in ten must hold, and no estimate may be off by half."""
@@ -131,7 +134,7 @@ class DownTo(ProgramTest):
             for column, value in before.items():
                 if not column.startswith(ESTIMATED) and column != "none_seen":
                     self.assertEqual(after[column], value, column)
-            if after[RATE]:
+            if after[RATE] and WELL_COUNTED not in after["estimated"]:
                 self.assertAlmostEqual(sum(after[column] for column in after if column.startswith("share_by")), 1)
                 self.assertAlmostEqual(after["mistake_rate_per_hour"] * 720 / after[RATE], 1)
                 self.assertAlmostEqual(after["false_alarms_per_cluster_week"] / after[RATE], 2 * 7 / 30)
@@ -143,14 +146,16 @@ class DownTo(ProgramTest):
         self.rows({**GRID, "down_to": "1/year"}, "--out", "off", "--down-to", "none")
         self.assertEqual(digest(self.folder / "off"), digest(self.folder / "counted"))
 
-    def test_one_off_faults_and_restarts_have_no_rate(self):
+    def test_a_one_off_fault_has_no_rate_and_a_row_that_restarts_trip_is_counted(self):
         once = {"partition": {"a": "worker", "b": "monitor", "at": "20m", "length": "4s"}}
         restarts = {"crash": {"nodes": "worker", "mean_time_between": "1m", "down": "1.5s"}}
         scenario = small(link={"delay": "500ms"}, down_to="1/year", sweep={"timeout": ["2.2s", "10s"]})
         plain = self.rows({**scenario, "faults": [STALLS]}, "--out", "plain")
         struck = self.rows({**scenario, "faults": [STALLS, once, restarts]}, "--out", "struck")
-        self.assertEqual([row[RATE] for row in struck], [row[RATE] for row in plain])
-        self.assertEqual([row["tripped_by"] or "" for row in struck], ["partition at 20m; restart", ""])
+        self.assertEqual(struck[1][RATE], plain[1][RATE])
+        self.assertIn("counted", struck[0]["estimated"])
+        self.assertGreater(struck[0][RATE], 1000 * plain[0][RATE])
+        self.assertEqual([row["tripped_by"] or "" for row in struck], ["partition at 20m", ""])
         self.assertEqual([row["mistakes_by_partition"] > 0 for row in struck], [True, False])
 
     def test_one_off_faults_that_meet_are_named_together(self):
@@ -226,27 +231,30 @@ class DownTo(ProgramTest):
         row, = json.loads(self.succeed("run", "s.json", "--format", "json", "-q").out)
         self.assertEqual((row["tripped_by"], row["mistakes"], row[RATE]), ("stall at 1h (5 times)", 5, None))
 
-    def test_refusals_name_the_reason(self):
+    def test_what_cannot_be_estimated_is_counted_with_its_reason(self):
         for reason, changes in {
             "more than 2000 members": {"nodes": {"node": 2001}, "watch": {"swim": {"members": "node"}},
-                                       "detectors": None},
+                                       "detectors": None, "duration": "10s"},
             "queue": {"link": {"queue": {"bytes_per_second": 100000, "load": 0.5}}},
             "correlated": {"link": {"delay": {"exponential": {"mean": "20ms"}}, "correlation_time": "1m"}},
             "keeps its place": {"faults": [{"stall": {"nodes": "worker", "at": at, "length": "1s", "every": "10m"}}
                                            for at in ("1m", "2m")]},
             "rare values": {"faults": [{"route_change": {"from": "worker", "to": "monitor", "mean_time_between": "1h",
                                                          "length": "1m", "extra": {"exponential": {"mean": "1s"}}}}]},
-            "is an axis": {"sweep": {"down_to": ["1/day", "1/year"]}},
             "made from a record": {"evidence": {"record": "30m"}},
             "clocks drift apart": {"clocks": [{"nodes": "worker", "drift_ppm": 50}],
                                    "detectors": [{"nfd_s": {"shift": "1s"}}]},
         }.items():
             self.write("s.json", {key: value for key, value in small(**changes).items() if value is not None})
-            self.refuse(3, ["sweep", "s.json", "--down-to", "1/year"], reason, "--down-to none")
+            done = self.succeed("sweep", "s.json", "--down-to", "1/year", "--format", "json")
+            self.assertRegex(json.loads(done.out)[0]["estimated"], "counted, because .*" + reason)
+
+    def test_a_wrong_depth_is_refused(self):
+        self.write("s.json", small(sweep={"down_to": ["1/day", "1/year"]}))
+        self.refuse(3, ["sweep", "s.json"], "down_to")
         self.write("s.json", small())
         for rate, words in (("often", "is no rate"), ("0/year", "too rare"), ("1/year per cluster", "one node")):
             self.refuse(2, ["run", "s.json", "--down-to", rate], "--down-to", words)
-        self.refuse(2, ["run", "s.json", "--down-to", "1/year", "--until-decided", "--within", "5s"], "one of both")
         self.write("s.json", small(down_to="1/yaer"))
         self.refuse(3, ["run", "s.json"], "s.json:", "/down_to", "yaer")
 

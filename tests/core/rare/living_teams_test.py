@@ -178,7 +178,8 @@ class Runs(TeamTest):
 
         limit = ("--at-most", "1000/month of majority")
         split, whole = (self.row(cut(length), "majority", *limit) for length in ("1m", "1s"))
-        self.assertEqual((split["lasting_mistake_share"], split["targets"], whole["targets"]), (1, "undecided", "met"))
+        self.assertEqual((split["lasting_mistake_share"], split["targets"]), (1, "missed"))
+        self.assertLess(whole["lasting_mistake_share"], 1)
         self.assertIn("the team can split for good", self.summary(cut("1m"), *limit))
         self.assertNotIn("split", self.summary(cut("1s"), *limit))
 

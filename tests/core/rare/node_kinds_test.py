@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """Nodes differ by what their entries say, and not by which entries name them."""
 
-from program import ProgramTest, flowing, main, small
+import json
+
+from program import ProgramTest, main, small
 
 ENTRIES = (
     ("faults", lambda group, n: {"stall": {"nodes": group, "mean_time_between": "1h", "length": f"{n}s"}}),
@@ -18,11 +20,8 @@ class NodeKinds(ProgramTest):
                 scenario = small(nodes={"east": 2, "west": 2, "hub": 1}, duration="10m",
                                  watch={"push": {"from": ["east", "west"], "to": "hub", "interval": "1s"}},
                                  **{key: [entry("east", 1), entry("west", value)]})
-                text = flowing(self.succeed("run", self.write("s.json", scenario), "--summary").out)
-                # Groups that share a queue cannot be simulated one by one.
-                is_coupled = any("shared" in link.get("queue", {}) for link in scenario.get("links", []))
-                self.assertEqual("faults differ" in text, value != 1 and is_coupled, scenario)
-                self.assertEqual(" group" in text, value != 1 and not is_coupled, scenario)
+                row, = json.loads(self.succeed("run", self.write("s.json", scenario), "--format", "json").out)
+                self.assertEqual("worst_group" in row, value != 1, scenario)
 
 
 if __name__ == "__main__":

@@ -61,13 +61,13 @@ class Phases(ProgramTest):
         for seed in "12":
             self.check_rate(self.rows(scenario, "--seed", seed)["dead"], truth)
 
-    def test_a_count_that_keeps_a_phase_gets_a_remark(self):
+    def test_a_run_whose_count_keeps_a_phase_is_estimated(self):
         checks = {"check_every": "100ms"}
         for more, phase, is_kept in (checks, "spread", True), ({}, "spread", False), (checks, "synchronised", False):
-            scenario = pushed(ticking("1.9s") | more, 0.02)
+            scenario = pushed(ticking("1.9s") | more, 0.02, duration="10d")
             scenario["watch"]["push"]["phase"] = phase
-            done = self.succeed("validate", self.write("s.json", scenario))
-            self.assertEqual("may be far too low" in flowing(done.err), is_kept, done)
+            done = self.succeed("run", self.write("s.json", scenario), "--format", "json")
+            self.assertEqual("estimated" in json.loads(done.out)[0], is_kept, done)
 
     def test_an_estimate_finds_the_few_phases_that_carry_the_rate(self):
         # One lost heartbeat is overdue for a sixth of the jitter, on average. That is 77 % of the rate.
