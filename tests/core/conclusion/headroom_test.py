@@ -32,7 +32,8 @@ class Headroom(Deciding):
     @slow
     def test_the_fastest_setting_with_headroom_wins_and_no_row_changes(self):
         fastest = next(one for one in TIMEOUTS if monthly(one, 1.5) < DAILY)
-        asked, plain = (self.ask(world(**GRID, headroom=1.5), *more) for more in ((), ("--headroom", "none")))
+        asked, plain = (self.ask(world(**GRID, headroom=1.5, prefer="fast"), *more)
+                        for more in ((), ("--headroom", "none")))
         self.assertEqual((asked.choice["set"], asked.choice["headroom"]), ([f"timeout={fastest}s"], 1.5))
         self.assertEqual((plain.choice["set"], plain.choice["headroom"]), (["timeout=14s"], None))
         self.assertEqual((asked.rows, asked.code), (plain.rows, plain.code))
@@ -61,14 +62,19 @@ class Headroom(Deciding):
             self.assertEqual("It holds only until" in found.text, is_fragile, found.text)
 
     @slow
-    def test_the_worst_group_is_named_and_decides_the_headroom(self):
-        found = self.ask(world(**GRID, **TWO_GROUPS), most="10/month")
+    def test_the_worst_group_is_named_and_decides_the_choice(self):
+        found = self.ask(world(**GRID, **TWO_GROUPS, prefer="fast"), most="10/month")
+        first = found.rows[0]
+        self.assertLess(first["false_alarms_per_node_month_hi"], 10)
+        self.assertEqual((first["worst_group"], first["targets"]), ("db", "missed"))
+        self.assertAlmostEqual(first["worst_group_false_alarms_per_node_month"] / monthly(14), 1, delta=0.15)
+        self.assertEqual(found.choice["set"], ["timeout=18s"])
         worst, other = found.json["groups"]
         self.assertEqual((worst["name"], other["name"], other["false_alarms_per_node_month"]), ("db", "web", None))
-        self.assertAlmostEqual(worst["false_alarms_per_node_month"] / monthly(14), 1, delta=0.15)
+        self.assertAlmostEqual(worst["false_alarms_per_node_month"] / monthly(18), 1, delta=0.15)
         for text in (found.text, found.verdict):
-            self.assertIn("Group db misses the rate limit, which the average meets", text)
-        each = self.ask(world(**GRID, **TWO_GROUPS), "--headroom", "1", most="10/month")
+            self.assertIn("The rate is that of the worst group, db.", text)
+        each = self.ask(world(**GRID, **TWO_GROUPS, prefer="fast"), "--headroom", "1", most="10/month")
         self.assertEqual(each.choice["set"], ["timeout=18s"])
 
     def test_a_small_group_without_a_counted_alarm_may_be_the_worst(self):
@@ -162,8 +168,8 @@ class Headroom(Deciding):
         for rival, headroom in (("14s", None), ("28s", 1.5)):
             found = self.ask(world(**{**GRID, "sweep": {"own.timeout": [f"{one}s" for one in TIMEOUTS],
                                                         "rival.timeout": ["14s", rival][:2 if headroom else 1]}},
-                                   headroom=1.5, detectors=[{"fixed_timeout": {"timeout": "9s"}, "label": label}
-                                                            for label in ("own", "rival")]))
+                                   headroom=1.5, prefer="fast",
+                                   detectors=[timeout("9s", label=label) for label in ("own", "rival")]))
             self.assertEqual([(one["set"], one["targets"], one["headroom"]) for one in found.json["contenders"]],
                              [([f"own.timeout={fastest}s"], "met", 1.5), ([f"rival.timeout={rival}"], "met", headroom)])
             self.assertEqual("no headroom" in found.text, headroom is None)

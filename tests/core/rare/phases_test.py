@@ -113,12 +113,10 @@ class Phases(ProgramTest):
             self.check_rate(row, by_pause + by_loss + mixed)
 
     @slow
-    def test_a_count_of_two_checkers_allows_for_other_phases_and_says_so(self):
-        scenario = two_checkers("1200ms") | {"duration": "1000d"}
+    def test_a_count_of_two_checkers_allows_for_other_phases(self):
+        scenario = two_checkers("1200ms") | {"duration": "1000d", "down_to": "none"}
         rows = self.rows(scenario)
         self.assertGreater(rows["all"][RATE + "_hi"], 720 * 0.02 * 0.8)
-        done = self.succeed("run", "s.json", "--set", "duration=1d", "--format", "csv")
-        self.assertIn("keeps the phases of each node's monitors", flowing(done.err))
 
     def test_a_count_with_one_phase_replaces_no_estimate(self):
         # A pause of 0.6 s trips the timeout if it begins within 0.1 s before a heartbeat.

@@ -18,6 +18,11 @@ constexpr int kReplayedWorlds = 40;
 scenario::Scenario world_to_record(std::uint64_t seed) {
   auto scenario = random_pair(seed);
   scenario.duration = scenario.push.interval * 1000;
+  // A heartbeat exactly on its deadline is late in a simulation, and in time in a recording.
+  if (scenario.push.jitter_of == protocol::JitterOf::none) {
+    scenario.push.jitter_of = protocol::JitterOf::grid;
+    scenario.push.jitter_ratio = 0.001;
+  }
   // A simulated monitor that is stalled suspects nobody meanwhile; a replay has no such monitor.
   std::erase_if(scenario.world.faults.random_stalls, [](const world::RandomStalls& stalls) {
     return stalls.target.stream.starts_with("stall/monitor");

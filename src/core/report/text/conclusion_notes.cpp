@@ -122,7 +122,7 @@ void add_crashes_and_splits(const Conclusion& c, ConclusionWords& out) {
         "time is that of the run's own crashes.");
   if (c.omits_restarts)
     out.cautions.add("The estimate leaves out crashes, although a restart can cause a " +
-                     alarm_word(c.grid) + " here. A long run without down_to counts those.");
+                     alarm_word(c.grid) + " here. A long run with --down-to none counts those.");
 }
 
 // A single setting that always suspects is usual in a grid. A whole detector is a mistake.

@@ -1,0 +1,85 @@
+#!/usr/bin/env python3
+"""A limit per node holds for the worst group, and a limit per cluster for the sum. Formulas give the truth."""
+
+from decisions import Deciding, timeout, world
+from program import main
+
+MONTH_S = 30 * 86400
+RATE, WORST = "false_alarms_per_node_month", "worst_group_false_alarms_per_node_month"
+TIMEOUTS = {"timeout": ["3.5s", "4.5s", "5.5s", "6.5s"]}
+
+
+def push(senders):
+    return {"push": {"from": senders, "to": "boss", "interval": "1s"}}
+
+
+def monthly(loss, timeout_s):
+    """One heartbeat arrives, and all those within the timeout are lost."""
+    return MONTH_S * (1 - loss) * loss ** int(timeout_s)
+
+
+def far_and_near(**more):
+    return world(**{"nodes": {"near": 200, "far": 1, "boss": 1}, "watch": push(["near", "far"]), "faults": [],
+                    "link": {"delay": "1ms..9ms", "loss": 0.001},
+                    "links": [{"from": "far", "to": "boss", "loss": 0.05}],
+                    "detectors": [timeout("4.5s")], "sweep": TIMEOUTS, "duration": "10m", "down_to": None, **more})
+
+
+class Groups(Deciding):
+    def test_one_far_node_misses_a_limit_that_the_average_meets(self):
+        found = self.decide(far_and_near(), "--no-margins", targets=("--at-most", "2/month"))
+        self.assertEqual([row["targets"] for row in found.rows], ["missed", "missed", "met", "met"])
+        self.assertEqual((found.code, found.choice["set"]), (0, ["timeout=5.5s"]))
+        for row in found.rows[:3]:
+            truth = monthly(0.05, row["fixed_timeout.timeout_s"])
+            self.assertEqual(row["worst_group"], "far")
+            self.assertAlmostEqual(row[WORST] / truth, 1, delta=0.3)
+        self.assertAlmostEqual(found.rows[0][RATE] / (monthly(0.05, 3.5) / 201), 1, delta=0.3)
+
+    def test_run_has_the_verdict_of_the_sweep(self):
+        found = self.decide(far_and_near(), "--no-margins", targets=("--at-most", "2/month"), command="run")
+        self.assertEqual((found.code, found.headline), (10, "The setting misses the targets."))
+        self.assertIn("worst group, far", found.text)
+
+    def test_a_count_judges_the_worst_group_too(self):
+        found = self.decide(far_and_near(down_to="none", duration="1d", nodes={"near": 40, "far": 1, "boss": 1}),
+                            "--set", "timeout=3.5s", targets=("--at-most", "50/month"), command="run")
+        row, = found.rows
+        self.assertLess(row[RATE + "_hi"], 50)
+        self.assertLess(row[WORST + "_lo"], monthly(0.05, 3.5))
+        self.assertGreater(row[WORST + "_hi"], monthly(0.05, 3.5))
+        self.assertEqual((row["targets"], found.code), ("missed", 10))
+
+    def test_a_limit_per_cluster_judges_the_sum_and_no_group(self):
+        found = self.decide(far_and_near(), "--no-margins", targets=("--at-most", "25/month per cluster"))
+        self.assertEqual([row["targets"] for row in found.rows], ["missed", "met", "met", "met"])
+
+    def test_planning_a_large_cluster_takes_no_step_for_each_pair(self):
+        """Ten billion pairs would take hours."""
+        stall = {"stall": {"node": "node/0", "mean_time_between": "1h", "length": "1s"}}
+        self.write("s.json", world(nodes={"node": 100_000}, faults=[stall], duration="1m",
+                                   watch={"all_to_all": {"members": "node", "interval": "1s"}}))
+        self.succeed("validate", "s.json")
+
+
+class Systems(Deciding):
+    def ask(self, most):
+        scenario = world(nodes={"a": 2, "b": 2, "boss": 1}, watch=[push("a"), push("b")], faults=[], sweep=TIMEOUTS,
+                         link={"delay": "1ms..9ms", "loss": 0.05}, duration="10m", down_to=None)
+        return self.decide(scenario, "--no-margins", targets=("--at-most", f"{most}/month per cluster"))
+
+    def test_a_limit_per_cluster_adds_up_the_entries(self):
+        of_node = monthly(0.05, 4.5)
+        self.assertEqual(self.ask(6 * of_node).choice["set"], ["timeout=4.5s"])
+        # Each entry alone has two nodes, and would keep this limit.
+        found = self.ask(3 * of_node)
+        self.assertEqual((found.code, found.choice["set"]), (0, ["timeout=5.5s"]))
+        self.assertEqual({row["targets"] for row in found.rows if row["fixed_timeout.timeout_s"] == 4.5}, {"missed"})
+
+    def test_messages_are_those_of_all_entries(self):
+        found = self.ask(1)
+        self.assertIn("All nodes together send 4 messages a second", found.text)
+
+
+if __name__ == "__main__":
+    main()
