@@ -292,16 +292,21 @@ std::optional<sweep::Cell> LineDial::at(double value) const {
 
 void add_curves(report::Conclusion& c, const FolderTable& table, const Judging& judging,
                 const Effort& effort) {
-  const random::KeptLaws kept;
   const bool only_counts = table.manifest.down_to || (table.plan && declines_estimate(*table.plan));
-  report::DialLines& lines = c.lines =
-      only_counts ? listed_lines(c) : stored_lines(table.folder, c);
+  c.lines = only_counts ? listed_lines(c) : stored_lines(table.folder, c);
+  if (!only_counts && table.plan) add_curves(c, *table.plan, judging, effort);
+}
+
+void add_curves(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
+                const Effort& effort) {
+  const random::KeptLaws kept;
+  report::DialLines& lines = c.lines;
+  if (lines.empty()) lines = listed_lines(c);
   // The line of one entry of a system does not tell the sum of all.
-  if (lines.empty() || lines.size() > kMostLines || only_counts || !table.plan ||
-      !can_be_rerun(c, *table.plan) || table.plan->base.evidence ||
+  if (lines.empty() || lines.size() > kMostLines || declines_estimate(plan) ||
+      !can_be_rerun(c, plan) || plan.base.evidence ||
       (c.grid.is_of_cluster && c.grid.facts.entries.is_system))
     return;
-  const sweep::Plan& plan = *table.plan;
   const auto is_listed = [](const DialLine& line) {
     return std::ranges::all_of(line.points, &DialPoint::is_listed);
   };

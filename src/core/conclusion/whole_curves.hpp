@@ -14,6 +14,9 @@ namespace flatline::study {
 /// Lines that the folder has are not measured again.
 void add_curves(report::Conclusion& conclusion, const FolderTable& table, const Judging& judging,
                 const Effort& effort);
+/// The same for rows in memory. Lines that the conclusion has are not measured again.
+void add_curves(report::Conclusion& conclusion, const sweep::Plan& plan, const Judging& judging,
+                const Effort& effort);
 
 /// The part of that work's progress that the lines get. The values that are not listed get the
 /// rest.
