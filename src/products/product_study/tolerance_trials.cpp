@@ -66,7 +66,6 @@ void quieten(world::LinkRule& link) {
 }
 
 scenario::Scenario quiet_copy(scenario::Scenario scenario) {
-  constexpr std::int64_t kApart = 1'000'000;
   scenario.seed = 1;
   scenario.replications = kTrialWorlds;
   scenario.times_all = true;
@@ -77,9 +76,6 @@ scenario::Scenario quiet_copy(scenario::Scenario scenario) {
   keep_few_of_team(scenario);
   keep_few_senders(scenario, kMostVictims);
   drop_unused_nodes(scenario);
-  // Stretch the interval slightly, so that a heartbeat that ties with a deadline comes too late.
-  Duration& interval = scenario.push.interval;
-  interval += std::max(nanoseconds(1), interval / kApart);
   return scenario;
 }
 
