@@ -45,6 +45,11 @@ def small(**changes):
     return {**copy.deepcopy(SMALL), **changes}
 
 
+def estimated(**changes):
+    """small() with the estimate that comes by itself."""
+    return {**{key: value for key, value in small().items() if key != "down_to"}, **changes}
+
+
 def digest(folder):
     return json.loads((Path(folder) / "manifest.json").read_text())["digest"]
 

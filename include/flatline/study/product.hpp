@@ -97,9 +97,6 @@ std::string scenario_axis(const systems::System& system, const std::string& axis
 /// as they are; else empty.
 std::string left_behind_by(const systems::System& system, const std::string& axis);
 
-/// Targets that name no state get that of the product's verdict.
-void judge_by_product(const systems::System& system, std::vector<scenario::Target>& targets);
-
 /// The steps from a crash until the product has acted, as text; empty if its file names none.
 std::string chain_text(const systems::System& system);
 std::string chain_text(const systems::System& system, std::size_t width);

@@ -42,7 +42,7 @@ struct NamedValue {
 struct JudgedFigure {
   qos::Estimate found;
   Standing standing = Standing::undecided;
-  bool is_by_allowance = false;  ///< The time is met only because `tune` allows 1 % more.
+  bool is_by_one_off = false;  ///< It would be met if no one-off fault tripped the setting.
 };
 
 /// What makes a setting broken, whatever the targets are.
@@ -101,6 +101,9 @@ struct Candidate {
   std::optional<double> survives_outage_s;  ///< Only for a lease: an outage of its store.
   /// How much more than an assumed `monthly` the network may add, if it showed no false alarm.
   double unseen = 0;
+  std::string tripped_by = {};   ///< The one-off faults that make a false alarm. Rates omit them.
+  std::string worst_group = {};  ///< The nodes that have `monthly`, if others have fewer.
+  double average = 0;            ///< With `worst_group`: `monthly` of an average node.
 
   [[nodiscard]] bool is_broken() const { return defect != Defect::none; }
   /// The kind of machines that `monthly` assumes; nothing if it rests on other pauses.
@@ -224,6 +227,7 @@ Advice advise(const TuneRequest& request);
 
 /// Judges the request's own setting without a search. It becomes `chosen`, and the request's
 /// choices follow as candidates. The choice with `whose` "now" runs today. Throws Failure.
+/// REQUIRES: the request has a product.
 Advice appraise(const TuneRequest& request, Bar bar);
 
 /// The answer of `tune` in all its forms.

@@ -76,7 +76,7 @@ struct TuneRequest {
   std::vector<sweep::Plan> plans;
   std::vector<scenario::Target> targets;
   bool search_interval = false, search_detector = false, search_window = false;
-  std::optional<Preference> prefer;  ///< Nothing: fast, or quiet if nothing bounds false alarms.
+  std::optional<Preference> prefer;  ///< Nothing: quiet, or fast if only false alarms have a limit.
   std::optional<Losses> losses;      ///< Instead of a preference.
   std::optional<Seen> seen;
   Origin origin;
@@ -91,8 +91,6 @@ struct TuneRequest {
   std::vector<detect::Value> dial_values;  ///< Of a product's dial, if only these may be chosen.
   sweep::ExecuteOptions execute;
   std::function<void(const std::string&)> on_look;  ///< Before each round of simulations.
-  /// Gets the answer before what would break it is simulated, which often takes longest.
-  std::function<void(const Answer&)> on_draft = {};
   std::vector<systems::Silence> survives = {};  ///< Further targets: each must make no false alarm.
   std::vector<std::string> now = {};  ///< KEY=VALUE: what runs today; empty: as `seen` says.
   /// False alarms are counted there in place of being simulated, wherever it can tell them.
@@ -124,17 +122,6 @@ bool is_setting(const systems::System& system, const std::string& name);
 
 /// Whether tune() searches what `key` sets, in the words of --set: a timeout, a threshold.
 bool is_dial(const Loaded& loaded, const std::string& key);
-
-/// What a setting does, and how it stands to each target.
-struct Assessment {
-  std::vector<qos::Estimate> asked;  ///< One for each target, as the next.
-  std::vector<Standing> standings;
-  qos::Estimate detection_mean, detection_p99;  ///< Seconds.
-  qos::Estimate monthly;                        ///< False alarms of one node.
-};
-
-/// Of the setting as the request's plan has it; nothing is searched. Throws Failure.
-Assessment assess(const TuneRequest& request);
 
 /// Finds the setting, and says what it costs. Throws Failure.
 Answer tune(const TuneRequest& request);

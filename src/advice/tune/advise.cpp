@@ -10,7 +10,6 @@
 #include "product_study/store_outage.hpp"
 #include "report/text/robustness_words.hpp"
 #include "scenario/lost_majority.hpp"
-#include "scenario/node_sample.hpp"
 #include "tune/output/answer_standing.hpp"
 #include "tune/output/details.hpp"
 #include "tune/output/reasons.hpp"
@@ -27,7 +26,6 @@
 #include "tune/settings/space.hpp"
 #include "tune/trials/frequency.hpp"
 #include "tune/trials/swept_grid.hpp"
-#include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
 namespace {
@@ -60,27 +58,17 @@ class Adviser {
     if (!request_.in_detail || advice_.form != Advice::Form::verdict || !advice_.chosen ||
         has_alarms())
       return std::move(advice_);
-    if (request_.on_draft) request_.on_draft(answer_of(advice_));
     add_details(request_, question_, options_, evaluator_, settings, advice_);
     return std::move(advice_);
   }
 
   Advice appraise() {
-    if (request_.system) {
-      const std::vector<std::string> turned = request_.system->turned();
-      chosen_ = evaluator_.add(
-          trial_setting(*request_.system, setup_of_product(request_), turned, *request_.system));
-      rows_ = {{*chosen_, 0}};
-      for (const Choice& choice : request_.choices)
-        rows_.emplace_back(add_choice(choice, turned, *request_.system), 0);
-    } else {
-      const Space space = space_of(request_, longest_time(request_, question_), {});
-      const SettingRange& range = space.lines.front();
-      chosen_ = evaluator_.add(
-          trial_setting(request_, std::make_shared<const ClusterSetup>(space.sites.front()), range,
-                        range.judged));
-      rows_ = {{*chosen_, 0}};
-    }
+    const std::vector<std::string> turned = request_.system->turned();
+    chosen_ = evaluator_.add(
+        trial_setting(*request_.system, setup_of_product(request_), turned, *request_.system));
+    rows_ = {{*chosen_, 0}};
+    for (const Choice& choice : request_.choices)
+      rows_.emplace_back(add_choice(choice, turned, *request_.system), 0);
     finish();
     return std::move(advice_);
   }
@@ -100,7 +88,7 @@ class Adviser {
   TrialOptions scaled_options() {
     TrialOptions out = options_for(request_, question_);
     show_states_of_targets(request_, out);
-    out.grid = estimated_grid(request_, given_, out);
+    out.grid = grid_of(request_, given_, out);
     if (!request_.seen || (request_.system && !request_.evidence())) return out;
     out.troubles = frequency_of(request_, out);
     request_.times = out.troubles.times;
@@ -254,7 +242,7 @@ class Adviser {
                (request_.seen && !request_.search_interval && !request_.losses)) {
       pick_across_ranges(today ? &*today : nullptr);
     } else {
-      take(with_useful_interval(best_setting(request_, given_, question_, options_)));
+      take(with_useful_interval(best_setting(request_, question_, options_)));
     }
   }
 
@@ -290,7 +278,7 @@ class Adviser {
       return searched;
     TuneRequest as_it_is = request_;
     as_it_is.search_interval = false;
-    Selection plain = best_setting(as_it_is, given_, question_, options_);
+    Selection plain = best_setting(as_it_is, question_, options_);
     const Shown& own = plain.all[plain.chosen];
     if (own.setting.setup->interval() != given || own.figures.always_suspects ||
         question_.standing(own.figures, false) != Standing::met ||
@@ -326,12 +314,8 @@ class Adviser {
     constexpr double kNotable = 1.15;
     const Shown& taken = selection.all[selection.chosen];
     // Ways to watch may differ in how many nodes they watch.
-    if (taken.figures.is_swept && !request_.evidence()) {
-      request_.cluster = 0;
-      for (const WeightedWorld& weighted : taken.setting.setup->worlds)
-        request_.cluster =
-            std::max<std::size_t>(*request_.cluster, watched_in_all(weighted.world.scenario));
-    }
+    if (taken.figures.is_swept && !request_.evidence())
+      request_.cluster = taken.setting.setup->nodes();
     for (const Shown& one : selection.all) {
       const SettingEvaluator::Id id = evaluator_.add(one.setting, one.figures);
       if (&one == &taken) chosen_ = id;
@@ -433,9 +417,9 @@ class Adviser {
   }
 
   void describe_choice() {
-    if (searched_.concluded) advice_.candidates[*advice_.chosen].standing = *searched_.concluded;
-    advice_.sweep_headline = searched_.headline;
-    advice_.standing = standing_of_answer(request_, advice_, searched_.concluded.has_value());
+    if (searched_.is_swept) advice_.candidates[*advice_.chosen].standing = searched_.told.standing;
+    advice_.sweep_headline = searched_.told.headline;
+    advice_.standing = standing_of_answer(request_, advice_, searched_.is_swept);
     if (outlasting_) add_outlasting(evaluator_, *outlasting_, advice_);
     add_defects(request_, advice_);
     if (is_at_bottom_) advice_.reasons.push_back(why_no_quicker(advice_));
@@ -444,13 +428,13 @@ class Adviser {
         [&] { return evaluator_.tolerance(*chosen_, Interruption::cut); },
         request_.system && request_.system->lacks_jvm());
     advice_.cautions = evaluator_.cautions(*chosen_);
+    const std::string told =
+        searched_.told.cautions.empty() ? sentence_on_one_offs(advice_) : searched_.told.cautions;
+    if (!told.empty()) advice_.reasons.push_back(told);
     if (!request_.system && !request_.record) {
-      Figures figures = evaluator_.figures(*chosen_);
-      const TrialSetting& setting = evaluator_.setting(*chosen_);
-      if (figures.method >= Method::count && !figures.is_swept && figures.tripped_by.empty())
-        figures.tripped_by =
-            tripping_one_offs(*setting.setup, setting.range->judged, figures.rate_state);
-      add_robustness(request_, options_, {setting, figures}, searched_, advice_);
+      const Figures& figures = evaluator_.figures(*chosen_);
+      add_robustness(request_, options_, {evaluator_.setting(*chosen_), figures}, searched_,
+                     advice_);
       add_condition_remarks(request_, options_, searched_, advice_);
       add_scenario_remarks(request_, figures, searched_, advice_);
     }

@@ -65,16 +65,6 @@ const char* name_of(Shipping shipping) {
   return kNames.at(static_cast<std::size_t>(shipping));
 }
 
-Assessment assess(const TuneRequest& request) {
-  const Candidate one = appraise(request, Bar::proof).choice();
-  Assessment out{{}, {}, one.detection_mean, one.detection_p99, one.monthly};
-  for (std::size_t t = 0; t < request.targets.size(); ++t) {
-    out.asked.push_back(one.targets[t].found);
-    out.standings.push_back(one.targets[t].standing);
-  }
-  return out;
-}
-
 Answer tune(const TuneRequest& request) {
   const Advice advice = advise(request);
   Answer answer = answer_of(advice);

@@ -312,11 +312,10 @@ study::TuneRequest request_on_alarms(const po::variables_map& values, const Tune
                      " is of no use with a log of alarms, which counts them itself; expected "
                      "--now, --set, --axis, --survives, --within or --at-most");
   }
-  (void)preference_of(values);
   for (const std::string& name : texts_of(values, "detector")) (void)study::detector_named(name);
   study::AlarmTuneRequest asked;
   asked.input = alarms_of(values);
-  asked.more_now = texts_of(values, "now");
+  asked.now = texts_of(values, "now");
   asked.overrides = simulation.overrides;
   asked.targets = targets_of(values);
   const study::SaidExtent said = extent_of(values);
@@ -324,8 +323,9 @@ study::TuneRequest request_on_alarms(const po::variables_map& values, const Tune
   asked.nodes = said.nodes;
   study::TuneRequest request = study::request_on_alarms(asked, input.observed);
   request.survives = silences_of(values);
-  if (const auto option = first_given(values, {"prefer", "detector"}))
-    request.origin.remarks.push_back(*option + " is not used with a log of alarms");
+  request.prefer = preference_of(values);
+  if (values.contains("detector"))
+    request.origin.remarks.emplace_back("--detector is not used with a log of alarms");
   return request;
 }
 

@@ -258,10 +258,6 @@ std::string product_json(const systems::System& system, const std::vector<std::s
   return out.dump(-1, ' ', false, ordered_json::error_handler_t::replace);
 }
 
-void judge_by_product(const systems::System& system, std::vector<scenario::Target>& targets) {
-  set_default_state(targets, system.dial().state);
-}
-
 void require_own_name(const systems::System& system, const std::string& place,
                       const std::string& option, const std::string& text) {
   const std::string own = own_name(system, place);

@@ -7,7 +7,7 @@ import re
 import unittest
 
 import browser
-from program import ProgramTest, main, small
+from program import ProgramTest, estimated, main
 from tiers import slow
 
 MOST_BYTES = 150_000
@@ -26,9 +26,9 @@ def seconds(text):
 class Page(ProgramTest):
     def setUp(self):
         super().setUp()
-        lossy = small(nodes={"worker": 3, "monitor": 1}, detectors=[{"fixed_timeout": {"timeout": "5s"}}],
-                      link={"delay": {"exponential": {"mean": "20ms"}}, "loss": 0.1},
-                      faults=[{"stall": {"nodes": "worker", "mean_time_between": "5d", "length": "6s"}}])
+        lossy = estimated(nodes={"worker": 3, "monitor": 1}, detectors=[{"fixed_timeout": {"timeout": "5s"}}],
+                          link={"delay": {"exponential": {"mean": "20ms"}}, "loss": 0.1},
+                          faults=[{"stall": {"nodes": "worker", "mean_time_between": "5d", "length": "6s"}}])
         self.succeed("tune", self.write("s.json", lossy), "--within", "30s", "--at-most", "3000/month", "--out",
                      "out")
         self.page = self.folder / "out/report.html"

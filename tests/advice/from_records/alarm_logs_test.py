@@ -73,6 +73,15 @@ class TuneWithAlarms(ProgramTest):
         self.assertEqual((found["verdict"], found["snippet"]), ("missed", None))
 
     @slow
+    def test_a_time_limit_spares_all_the_alarms_that_it_can(self):
+        self.write("events.json", events_of([(n, b * 6, length, what) for n, b, length, what in TRUTH]))
+        asked = ("events.json", "--at-most", "10/month per cluster", "--within", "10m")
+        self.assertGreater(self.tune(*asked, "--prefer", "fast")["false_alarms"], 0)
+        quiet = self.tune(*asked)
+        self.assertEqual(quiet["false_alarms"], 0)
+        self.assertLess(quiet["detection_time_s"]["mean"], 1.5 * (50 + LENGTHS[-1]))
+
+    @slow
     def test_a_limit_for_each_node_counts_all_nodes_of_the_cluster(self):
         self.write("events.json", events_of([(n, b * 6, length, what) for n, b, length, what in TRUTH]))
         named = self.flatline("tune", "events.json", "--at-most", "0.5/month", "-q")

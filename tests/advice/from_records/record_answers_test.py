@@ -6,7 +6,7 @@ import math
 import random
 import re
 
-from program import ProgramTest, flowing, main, small
+from program import ProgramTest, estimated, flowing, main
 from tiers import slow
 
 # A ping every 20 ms. A burst of loss begins with the first chance, and goes on with the second.
@@ -107,20 +107,17 @@ class Bursts(RecordTest):
         self.assertIn("Sending more often does not help, because losses come in bursts.", told)
 
     @slow
-    def test_the_allowance_is_named_and_the_longest_time_has_none(self):
-        self.assert_allowance("ping.txt", "--axis", "timeout=500ms,600ms", limit="600ms", shorter="500ms")
+    def test_a_timeout_at_the_limit_is_too_slow_by_the_delay(self):
+        self.assert_too_slow("ping.txt", "--axis", "timeout=500ms,600ms", limit="600ms", shorter="500ms")
 
     @slow
     def test_the_same_holds_in_a_scenario(self):
-        self.write("small.json", small(link={"delay": "20ms", "loss": 0.05}))
-        self.assert_allowance("small.json", "--axis", "timeout=4s,5s", limit="5s", shorter="4s")
+        self.write("small.json", estimated(link={"delay": "20ms", "loss": 0.05}))
+        self.assert_too_slow("small.json", "--axis", "timeout=4s,5s", limit="5s", shorter="4s")
 
-    def assert_allowance(self, *asked, limit, shorter):
-        answer = self.data(*asked, "--within", limit)
-        self.assertEqual((answer["setting"]["timeout"], answer["targets"][0]["by_allowance"]), (limit, True))
-        self.assertIn("tune allows 1 % more", " ".join(answer["sentences"]))
-        hard = self.data(*asked, "--within", f"max:{limit}")
-        self.assertEqual((hard["setting"]["timeout"], hard["targets"][0]["by_allowance"]), (shorter, False))
+    def assert_too_slow(self, *asked, limit, shorter):
+        for within in (limit, f"max:{limit}"):
+            self.assertEqual(self.data(*asked, "--within", within)["setting"]["timeout"], shorter)
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@
 
 import json
 
-from program import ProgramTest, main, small
+from program import ProgramTest, estimated, main
 from tiers import slow
 
 TIMEOUT = {"fixed_timeout": {"timeout": "3s"}}
@@ -13,7 +13,7 @@ TARGETS = ("--within", "20s", "--at-most", "20/day")
 
 
 def world(**changes):
-    keys = small(**{"link": {"delay": "5ms"}, "detectors": [TIMEOUT], "duration": "1d", **changes})
+    keys = estimated(**{"link": {"delay": "5ms"}, "detectors": [TIMEOUT], "duration": "1d", **changes})
     return {key: value for key, value in keys.items() if value is not None}
 
 
@@ -75,24 +75,17 @@ class ExactSetting(ProgramTest):
         self.assertEqual(answer["verdict"], "missed")
         self.assertIn("on all 8 nodes", " ".join(answer["sentences"]))
 
-    def test_the_estimate_takes_over_only_where_the_count_proves_nothing(self):
-        scenario = world(faults=[PAUSES], sweep={"timeout": ["4500ms"]})
-        for limit, is_counted in (("20/day", True), ("1/month", False)):
-            answer = self.tuned(scenario, targets=["--at-most", limit])
-            self.assertEqual(answer["verdict"], "met")
-            self.assertEqual("counted, as in a sweep" in " ".join(answer["sentences"]), is_counted)
-
     @slow
     def test_members_have_no_rate_from_a_one_off_fault(self):
-        """The count proves the first limit, and only the estimate the second."""
         faults = [{"stall": {"nodes": "worker/0", "at": "10m", "length": "1m"}},
                   {"crash": {"nodes": "worker", "mean_time_between": "1h", "down": "2m"}}]
         scenario = world(watch={"gossip": {"members": "worker", "fail_after": "9s"}}, detectors=None, faults=faults,
                          duration="2h")
-        for limit in ("200/day", "5/day"):
-            answer = self.tuned(scenario, targets=["--at-most", limit])
-            self.assertEqual(answer["verdict"], "met")
-            self.assertRegex(answer["sentences"][1], "has false alarms during the stall at 10")
+        answer = self.tuned(scenario, targets=["--at-most", "5/day"])
+        self.assertEqual(answer["verdict"], "missed")
+        self.assertLess(answer["false_alarms_per_node_month"]["hi"], 150)
+        self.assertRegex(answer["sentences"][0], "^The setting misses the targets, because of the stall at 10")
+        self.assertRegex(answer["sentences"][1], "has false alarms during the stall at 10")
 
     @slow
     def test_the_scenario_of_the_answer_has_the_chosen_wait(self):

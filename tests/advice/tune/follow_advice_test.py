@@ -9,7 +9,7 @@ import os
 import re
 import shlex
 import subprocess
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from advice_cases import Case, Drawing, kind_of
 from program import WIDE, ProgramTest, main
@@ -18,8 +18,6 @@ from tiers import slow
 USUAL_SEEDS = (1002, 1008, 1013)
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
 LONGEST_PROPOSAL_S = 30
-ALLOWANCE = 1.01
-REFUSED = 3
 COMMAND = r"flatline ((?:tune|sweep|run|report) (?:\S+\.json|out\d+).*)"
 OPTION = r"--(?:until-decided|(?:set|axis|down-to|duration|replications|search) (?:'[^']*'|\"[^\"]*\"|\S*[^\s.,;:)]))"
 
@@ -40,20 +38,6 @@ def setting_in(detector, pairs, keys):
 
 def setting_of_row(row, case):
     return setting_in(row["kind"], reversed(row.items()), case.keys)
-
-
-def verdict_of(row):
-    """The verdict of a row without one-off faults, as `tune` gives it."""
-    return row.get("targets_recurring") or row["targets"]
-
-
-def with_allowance(case):
-    """The case in which `sweep` allows as much time as `tune` does."""
-    options = list(case.options)
-    at = options.index("--within") + 1
-    measure, colon, limit = options[at].rpartition(":")
-    options[at] = f"{measure}{colon}{ALLOWANCE * float(comparable('within', limit)):.9g}s"
-    return replace(case, options=options)
 
 
 @dataclass
@@ -106,43 +90,16 @@ class FollowAdvice(ProgramTest):
             except subprocess.TimeoutExpired:  # A far longer run may be good advice, and a refusal comes at once.
                 self.cut_short.append(shlex.join(words))
 
-    def can_estimate(self, file):
-        done = self.flatline("run", file, "--down-to", "1/day", "--jobs", "1", "--out", self.new_folder())
-        self.assertIn(done.code, (0, 10, REFUSED), f"exit code {done.code} from run --down-to: {done.err[-300:]}")
-        return done.code != REFUSED
-
     def check_tune(self, file, case, swept):
-        """`tune` answers as a sweep with the same allowance and the same method does."""
         tuned = json.loads(self.answer("tune", file, *case.options, "--format", "json").out)
         own = setting_in(tuned["setting"]["detector"], tuned["setting"].items(), case.keys), tuned["verdict"]
-        if any(target["by_allowance"] for target in tuned["targets"]):
-            case = with_allowance(case)
-            swept = self.sweep(file, case)
-        # Where the count proves nothing, tune goes on with the estimate, or else with a longer count.
-        is_open = swept.choice["targets"] == "undecided" or "may be quieter" in swept.text
-        counts_longer = is_open and "down_to" not in case.scenario
-        if counts_longer and self.can_estimate(file):
-            swept, counts_longer = self.sweep(file, case, "--down-to", "1/year"), False
-        if counts_longer and tuned["verdict"] != "undecided":
-            self.check_longer_count(file, case, *own, swept)
-        else:
-            self.assertEqual(own, swept.answer(), f"tune: {own}, sweep: {swept.answer()}")
-
-    def check_longer_count(self, file, case, setting, verdict, swept):
-        """A longer count may decide what the sweep leaves open, but may not reverse what the sweep has proved."""
-        rows = json.loads(self.answer("sweep", file, *case.options, "--format", "json", "--out", self.new_folder()).out)
-        verdicts = [verdict_of(row) for row in rows if setting_of_row(row, case) == setting]
-        self.assertTrue(any(verdicts), f"sweep does not judge {setting}, which tune names")
-        if verdict == "met":
-            self.assertNotIn("missed", verdicts, f"tune meets the targets with {setting}, but sweep misses them")
-        else:
-            self.assertNotEqual(swept.choice["targets"], "met", f"tune: {verdict}, sweep: {swept.answer()}")
+        self.assertEqual(own, swept.answer(), f"tune: {own}, sweep: {swept.answer()}")
 
     def check_run(self, file, case, choice):
         """`met` and `missed` each need a whole 95 % interval, so chance all but never gives both."""
         assignments = [word for one in choice["set"] for word in ("--set", one)]
         rows = json.loads(self.answer("run", file, *case.options, *assignments, "--format", "json").out)
-        verdicts = [verdict_of(row) for row in rows if row["label"] == choice["label"]]
+        verdicts = [row["targets"] for row in rows if row["label"] == choice["label"]]
         self.assertTrue(any(verdicts), f"run judges no row {choice['label']}")
         if choice["targets"] == "met":
             self.assertNotIn("missed", verdicts, f"run misses with {choice['set']}")

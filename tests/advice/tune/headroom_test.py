@@ -30,7 +30,7 @@ class Tune(Deciding):
     @slow
     def test_a_search_finds_headroom(self):
         # By the formula of core/conclusion/headroom_test.py, 12.4 s meet the target, and 18.9 s have headroom.
-        found = self.tune(world(sweep=None), "--at-most", "1/day", "--headroom", "1.5")
+        found = self.tune(world(sweep=None, down_to=None), "--at-most", "1/day", "--headroom", "1.5")
         self.assertEqual(found["headroom"], 1.5)
         self.assertTrue(18.5 < found["detection_time_s"]["p99"] < 26, found["setting"])
 

@@ -35,6 +35,7 @@ Reply ask(const World& world, std::uint64_t seed) {
   TuneRequest request;
   request.plans = {plan_of_world(world, seed)};
   request.targets = {scenario::parse_at_most(world.at_most).value()};
+  request.prefer = study::Preference::fast;
   if (world.within > 0)
     request.targets.push_back(scenario::parse_within(duration_text(world.within)).value());
   request.execute.engine = sweep::suitable_engine(request.plans.front());

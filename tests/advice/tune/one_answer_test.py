@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A scenario that the estimate serves has one answer, whether tune or sweep is asked."""
+"""A scenario has one answer, whether tune or sweep is asked."""
 
 import json
 import re
@@ -14,6 +14,7 @@ CUTS = {"partition": {"a": "worker", "b": "monitor", "mean_time_between": "10d",
                       "length": {"exponential": {"mean": "2s"}}}}
 BURSTS = {"loss": {"gilbert_elliott": {"good_mean": "1d", "bad_mean": "1.5s"}}}
 TCP = {"delay": "10ms", "loss": 0.05, "transport": "tcp"}
+CORRELATED = {"delay": {"exponential": {"mean": "5ms"}}, "correlation_time": "1m"}
 THREE = {"worker": 1, "monitor": 3}
 TIMEOUTS = {"timeout": ["2500ms", "4500ms", "6500ms", "9500ms"]}
 MONTHLY = ["--at-most", "1/month"]
@@ -86,6 +87,8 @@ SLOW = {
         grid(nodes={"worker": 900, "robot": 100, "monitor": 1}, sample_nodes=5,
              watch={"push": {"from": ["worker", "robot"], "to": "monitor", "interval": "1s"}}), MONTHLY),
     "two conditions": (grid(link={"loss": 0.01}, sweep={**TIMEOUTS, "loss": [0, 0.1]}), MONTHLY),
+    "only counted": (grid(down_to="none"), MONTHLY),
+    "links that the estimate refuses": (grid(link=CORRELATED), MONTHLY),
     "a run that is shortened": (grid(duration="7000d", link={"delay": "5ms"}), MONTHLY),
     "losses, and another seed": (grid(link={"loss": 0.02}), [*MONTHLY, "--seed", "7"]),
 }
@@ -101,7 +104,7 @@ class OneAnswer(ProgramTest):
         """Both commands have the same exit code, setting and figures. The tolerance is that of ten digits."""
         self.write("s.json", scenario)
         code, answer = self.tuned(*arguments)
-        sweep = ["sweep", "s.json", *arguments, "--down-to", "1/year", "--out", f"r{number}", "--jobs", "1", "-q"]
+        sweep = ["sweep", "s.json", *arguments, "--out", f"r{number}", "--jobs", "1", "-q"]
         swept = self.flatline(*sweep, "--format", "json")
         self.assertEqual(code, swept.code, swept)
         rows = json.loads(swept.out)
@@ -109,9 +112,13 @@ class OneAnswer(ProgramTest):
             rate = one["false_alarms_per_node_month"]
             p99 = one["detection_time_s"]["p99"] if one is answer else one["detection_time_p99_s"]
             self.assertIn(p99, [row["detection_time_p99_s"] for row in rows])
-            self.assertIn([rate["value"], rate["lo"], rate["hi"]], [[row[f] for f in RATE] for row in rows])
+            self.assertIn([rate["value"], rate["lo"], rate["hi"]],
+                          [[row.get(f"worst_group_{f}", row[f]) for f in RATE] for row in rows])
         page = self.flatline(*sweep, "--summary", COLUMNS="200").out
         marked = re.search(r"^> (.*?)  ", page, re.MULTILINE)[1]
+        if unlisted := re.search(r"^No listed setting .* but (.*) does", page):
+            self.assertIn(unlisted[1], answer["sentences"][0])
+            marked = re.search(r"the best is (.*?)\.(?: |\n)", page)[1]
         for name in set(scenario.get("sweep", ["timeout"])) - {"loss"}:
             if name in answer["setting"]:
                 self.assertRegex(marked, rf"(?<![\d.]){re.escape(as_told(answer['setting'][name]))}(?![\d.])")
@@ -157,21 +164,23 @@ class OneAnswer(ProgramTest):
         self.write("s.json", grid(faults=[{"stall": {"nodes": "worker", "at": "1m", "length": "110m"}}]))
         self.assertEqual(self.tuned(*MONTHLY)[0], self.flatline("sweep", "s.json", *MONTHLY).code)
 
-    def test_only_the_allowance_sets_them_apart(self):
+    def test_a_time_just_above_the_limit_misses(self):
         # The last heartbeat is 20 ms on its way, so a timeout of 6.5 s needs 6.51 s.
         self.write("s.json", grid(link={"delay": "20ms"}))
         asked = ["--within", "6500ms", "--at-most", "0.2/month"]
-        code, answer = self.tuned(*asked)
-        self.assertEqual((code, answer["setting"]["timeout"]), (0, "6.5s"))
-        self.assertEqual(self.flatline("sweep", "s.json", *asked, "-q").code, 10)
+        self.assertEqual((self.tuned(*asked)[0], self.flatline("sweep", "s.json", *asked, "-q").code), (10, 10))
 
     @slow
-    def test_a_better_value_between_the_listed_ones_is_named_and_can_be_taken(self):
+    def test_a_better_value_between_the_listed_ones_is_that_of_the_sweep(self):
         # 720 pauses a month, of which 0.6 (exp(-(t - 1 s) / 0.6 s) - exp(-t / 0.6 s)) outlast t: one at 4.52 s.
         self.write("s.json", grid(link={"delay": "1ms"}, sweep={"timeout": ["2s", "12s"]}))
-        listed = self.tuned(*MONTHLY)[1]
-        self.assertEqual(listed["setting"]["timeout"], "12s")
-        self.assertRegex(" ".join(listed["sentences"]), r"timeout 4\.[5-7]\d? s is not listed.*--search between")
+        for seed in "123":
+            asked = [*MONTHLY, "--seed", seed]
+            listed = self.tuned(*asked)[1]
+            self.assertEqual(listed["setting"]["timeout"], "12s")
+            value = re.search(r"--axis timeout=2s,(4\.[6-9])s,12s", " ".join(listed["sentences"]))[1]
+            page = self.succeed("sweep", "s.json", *asked, "--summary", "--no-margins", "--out", f"r{seed}").out
+            self.assertRegex(page, rf"{value} s .* not listed")
         between = self.tuned(*MONTHLY, "--search", "between")[1]
         self.assertTrue(4.52 <= float(between["setting"]["timeout"].removesuffix("s")) <= 4.75, between["setting"])
 
@@ -204,7 +213,8 @@ class OneAnswer(ProgramTest):
 
     def test_spelling_out_the_default_preference_changes_nothing(self):
         self.write("s.json", grid(sweep={"interval": ["250ms", "1s"], "timeout": ["4900ms", "8s", "9s"]}))
-        for asked, usual in ((["--within", "10s"], "quiet"), (MONTHLY, "fast")):
+        for asked, usual in ((["--within", "10s"], "quiet"), (["--within", "10s", *MONTHLY], "quiet"),
+                             (MONTHLY, "fast")):
             plain, spelled = self.tuned(*asked)[1], self.tuned(*asked, "--prefer", usual)[1]
             self.assertEqual((plain["setting"], plain["sentences"]), (spelled["setting"], spelled["sentences"]))
 
@@ -236,10 +246,9 @@ class OneAnswer(ProgramTest):
         self.assertEqual(self.tuned("--at-most", "0.01/year", "--set", "down_to=0.01/year")[0], 0)
 
     def test_where_the_estimate_cannot_serve_the_answer_says_why(self):
-        self.write("s.json", grid(link={"delay": {"exponential": {"mean": "5ms"}}, "correlation_time": "1m"},
-                                  sweep={"timeout": ["6500ms"]}))
+        self.write("s.json", grid(link=CORRELATED, sweep={"timeout": ["6500ms"]}))
         told = flowing(self.flatline("tune", "s.json", "--at-most", "100/month", "--why", "-q").out)
-        self.assertIn("cannot serve here: the delays of a link are correlated", told)
+        self.assertIn("counted, not estimated, because the delays of a link are correlated", told)
 
 
 def as_told(value):

@@ -3,7 +3,7 @@
 
 import json
 
-from program import SOURCE, WIDE, ProgramTest, flowing, main, small
+from program import ProgramTest, SOURCE, WIDE, estimated, flowing, main
 from tiers import slow
 
 HOST = str(SOURCE / "scenarios/traces/busy-host.csv.gz")
@@ -28,7 +28,7 @@ class Asking(ProgramTest):
         self.assertIn(sentence, flowing(done.out + done.err))
 
     def scenario(self, **changes):
-        return self.write("s.json", small(**changes))
+        return self.write("s.json", estimated(**changes))
 
     def log(self):
         """Six members fail, and the last two are not seen again."""
@@ -103,11 +103,6 @@ class Tune(Asking):
     def test_a_one_off_fault_is_named(self):
         faults = [{"stall": {"nodes": "worker/0", "at": "10m", "length": "1m"}}]
         self.says("This setting has false alarms during", "tune", self.scenario(faults=faults), *TARGETS)
-
-    def test_a_tie_at_the_deadline_is_named(self):
-        self.says("comes exactly at the deadline is in time", "tune",
-                  self.scenario(link={"delay": "1ms", "loss": 0.01}, sweep={"timeout": ["2s", "3s"]},
-                                down_to="1/year"), *TARGETS, "--false-alarm-costs", "1m", "--crashes", "1/30d")
 
     @slow
     def test_headroom_needs_met_targets(self):

@@ -4,7 +4,7 @@
 import json
 import math
 
-from program import ProgramTest, flowing, main, small
+from program import ProgramTest, estimated, flowing, main
 from tiers import slow
 
 CALM = {"delay": "1ms"}
@@ -22,14 +22,14 @@ def seconds(text):
 
 class Rare(ProgramTest):
     def tuned(self, faults, *wish):
-        self.write("s.json", small(link=CALM, faults=faults))
+        self.write("s.json", estimated(link=CALM, faults=faults))
         return json.loads(self.flatline("tune", "s.json", *wish, "--format", "json", "-q").out)
 
     @slow
     def test_a_wide_range_of_settings_cuts_no_trouble_short(self):
         # 1.5 cuts a month, of which exp(-(timeout - 0.5 s) / 40 s) outlast the timeout: 0.3 a month at 65 s.
         for within in ("10m", "30m"):
-            answer = self.tuned([CUTS], "--within", within, "--at-most", "0.3/month")
+            answer = self.tuned([CUTS], "--within", within, "--at-most", "0.3/month", "--prefer", "fast")
             self.assertEqual(answer["verdict"], "met")
             timeout = seconds(answer["setting"]["timeout"])
             self.assertTrue(0.25 < 1.5 * math.exp(-(timeout - 0.5) / 40) <= 0.3, timeout)
@@ -51,7 +51,7 @@ class Rare(ProgramTest):
     @slow
     def test_runs_that_end_before_the_first_trouble_prove_nothing(self):
         # 30 days have 4.3 backups, and each is a false alarm.
-        self.write("s.json", small(link=CALM, faults=[BACKUPS], duration="1d", replications=60))
+        self.write("s.json", estimated(link=CALM, faults=[BACKUPS], duration="1d", replications=60, down_to="none"))
         asked = ["run", "s.json", "--at-most", "2/month", "--format", "json"]
         done = self.flatline(*asked, "--out", "short")
         self.assertEqual(json.loads(done.out)[0]["targets"], "undecided")

@@ -4,7 +4,7 @@
 import json
 import math
 
-from program import ProgramTest, flowing, main, small
+from program import ProgramTest, estimated, flowing, main
 from tiers import exhaustive, slow
 
 MEAN_S = 0.6
@@ -24,7 +24,7 @@ def seconds(answer, key):
 
 class RefusedByEstimate(ProgramTest):
     def tuned(self, *arguments, **changes):
-        self.write("s.json", small(**{"faults": [PAUSES], **WORLD, **changes}))
+        self.write("s.json", estimated(**{"faults": [PAUSES], **WORLD, **changes}))
         done = self.flatline("tune", "s.json", "--at-most", "1/month", *arguments, "--format", "json", "-q")
         return json.loads(done.out)
 
@@ -46,18 +46,18 @@ class RefusedByEstimate(ProgramTest):
     @slow
     def test_the_faults_are_estimated_where_only_the_links_need_a_count(self):
         """Delays of about 1 ms change nothing, so the formula holds."""
-        self.write("s.json", small(faults=[PAUSES], link={**WORLD["link"], "correlation_time": "1m"}))
-        done = self.succeed("tune", "s.json", "--at-most", "1/month", "--axis", "timeout=4500ms,4900ms,6s", "--why")
-        self.assertIn("Set timeout to 4.9 s.", done.out)
+        self.write("s.json", estimated(faults=[PAUSES], link={**WORLD["link"], "correlation_time": "1m"}))
+        done = self.succeed("tune", "s.json", "--at-most", "1/month", "--now", "timeout=4900ms", "--why")
+        self.assertRegex(done.out, r"^Set timeout to 4\.[5-8]\d? s\.")  # The formula gives 4.52 s.
         self.assertIn("those of the links were counted", flowing(done.out))
-        self.assertRegex(flowing(done.out), r"about [5-7](\.\d)? times a year")  # The formula gives 6.4.
+        self.assertRegex(flowing(done.out), r"4\.9 s, now .{0,20} [5-7](\.\d)? a year")  # The formula gives 6.4.
 
     @slow
     def test_false_alarms_that_only_the_count_of_the_links_can_find_are_not_missed(self):
         """A slow swell of the delay makes false alarms that no forced fault shows. A long plain run is the truth."""
         link = {"delay": {"exponential": {"mean": "500ms"}}, "correlation_time": "15s"}
-        self.write("s.json", small(faults=[], link=link, duration="300d",
-                                   detectors=[{"fixed_timeout": {"timeout": "2600ms"}}]))
+        self.write("s.json", estimated(faults=[], link=link, duration="300d",
+                                       detectors=[{"fixed_timeout": {"timeout": "2600ms"}}]))
         (row,) = json.loads(self.succeed("run", "s.json", "--format", "json", "-q").out)
         done = self.flatline("tune", "s.json", "--at-most", "0.1/month", "--survives", "1s", "--axis", "timeout=2600ms",
                              "--format", "json", "-q")

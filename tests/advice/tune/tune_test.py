@@ -7,7 +7,7 @@ import re
 import subprocess
 
 import program
-from program import ProgramTest, main, small
+from program import ProgramTest, estimated, main
 from tiers import slow
 
 MONTH = 30 * 86400
@@ -16,9 +16,9 @@ STALLS = {"stall": {"nodes": "worker", "mean_time_between": "10m", "length": {"e
 
 
 def lossy(**changes):
-    return small(**{"nodes": {"worker": 1, "monitor": 1},
-                    "link": {"delay": {"exponential": {"mean": "20ms"}}, "loss": 0.1},
-                    "detectors": [{"fixed_timeout": {"timeout": "5s"}}], **changes})
+    return estimated(**{"nodes": {"worker": 1, "monitor": 1},
+                        "link": {"delay": {"exponential": {"mean": "20ms"}}, "loss": 0.1},
+                        "detectors": [{"fixed_timeout": {"timeout": "5s"}}], **changes})
 
 
 class Tune(ProgramTest):
@@ -29,7 +29,7 @@ class Tune(ProgramTest):
 
     @slow
     def test_the_answer_has_the_promised_shape(self):
-        answer = self.tuned(lossy(), "--within", "30s", "--at-most", "300/month")
+        answer = self.tuned(lossy(), "--within", "30s", "--at-most", "300/month", "--prefer", "fast")
         self.assertEqual(list(answer)[:6], ["verdict", "setting", "targets", "binds", "neighbours", "snippet"])
         self.assertEqual(answer["verdict"], "met")
         self.assertEqual(answer["setting"]["interval"], "1s")
@@ -53,7 +53,7 @@ class Tune(ProgramTest):
     @slow
     def test_a_person_reads_what_to_set_and_what_it_costs(self):
         done = self.succeed("tune", self.write("s.json", lossy()), "--within", "30s", "--at-most", "300/month",
-                            "--quiet")
+                            "--prefer", "fast", "--quiet")
         self.assertRegex(done.out, r"^Set timeout to 4\.1 s\.\nIt detects 99 % of crashes within 4\.2 s and "
                                    r"survives a pause of 3(\.\d)? s\.")
         self.assertRegex(done.out, r"\nFalse alarms: about 8 times a day \(7 to 9\); your limit is 10 times a day\.\n")
@@ -73,7 +73,7 @@ class Tune(ProgramTest):
                             code=10)
         self.assertEqual(answer["verdict"], "beyond_evidence")
         timeout = float(answer["setting"]["timeout"].removesuffix("s"))
-        self.assertEqual(timeout, 30)  # 50 ms on the way are not held against it
+        self.assertEqual(timeout, 29)  # With 50 ms on the way, 30 s would be too slow.
         text = " ".join(answer["sentences"])
         self.assertIn("33 minutes", text)
         self.assertIn("at most 4,800 a month", text)
@@ -94,7 +94,7 @@ class Tune(ProgramTest):
         done = self.flatline("tune", path, "--within", "30s", "--at-most", "1/month", "--quiet")
         self.assertEqual(done.code, 10, done)
         text = " ".join(done.out.split())
-        self.assertRegex(text, r"^The record is too short[^.]*\. The nearest is timeout 30 s, which may not be enough")
+        self.assertRegex(text, r"^The record is too short[^.]*\. The nearest is timeout 29 s, which may not be enough")
         self.assertIn("The longest silence was 7 s,", text)
         self.assertIn("in 33 minutes of ping to one host: none. That is at most 4,800 a month", text)
         self.assertIn("To prove your limit, watch 1 node for 120 days", text)
@@ -247,7 +247,7 @@ class Tune(ProgramTest):
                              '--seen "360/month per cluster"' in words, is_asked, told)
 
     def test_members_need_no_crash_for_a_detection_time(self):
-        scenario = small(nodes={"member": 3}, watch={"raft": {"members": "member"}}, link={}, duration="1m")
+        scenario = estimated(nodes={"member": 3}, watch={"raft": {"members": "member"}}, link={}, duration="1m")
         del scenario["detectors"]
         told = self.succeed("tune", self.write("s.json", scenario), "--within", "9s").out
         self.assertRegex(told, r"within 1\.8[0-3] s")  # Two neighbouring bins of the histogram.

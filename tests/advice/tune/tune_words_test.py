@@ -8,7 +8,7 @@ import re
 import subprocess
 
 import program
-from program import ProgramTest, flowing, main, small
+from program import ProgramTest, estimated, flowing, main
 from tiers import slow
 
 GRACE = "node-monitor-grace-period"
@@ -17,8 +17,8 @@ GRACE = "node-monitor-grace-period"
 def stalling(nodes=1, every="10m"):
     # 4320 pauses a month; exp(-t / 5 s) of them last longer than t. Rarer ones would take as much longer to count.
     stall = {"nodes": "worker", "mean_time_between": every, "length": {"exponential": {"mean": "5s"}}}
-    return small(nodes={"worker": nodes, "monitor": 1}, link={"delay": "1ms"}, faults=[{"stall": stall}],
-                 detectors=[{"fixed_timeout": {"timeout": "10s"}}])
+    return estimated(nodes={"worker": nodes, "monitor": 1}, link={"delay": "1ms"}, faults=[{"stall": stall}],
+                     detectors=[{"fixed_timeout": {"timeout": "10s"}}])
 
 
 class Told(ProgramTest):

@@ -71,7 +71,7 @@ class Freezes(ProductTest):
         self.assertEqual(rows[1]["survives_s"], float(f"{self.explained('kafka-consumer')['survives_s']:.10g}"))
         self.assertRegex(self.succeed(*sweep, "--summary").out, r"timeout 45 s .* 42 s ")
         self.assertIn("survives", (self.folder / "swept" / "report.html").read_text())
-        self.assertEqual(self.succeed(*sweep, "--format", "csv").out, (self.folder / "swept/estimate.csv").read_text())
+        self.assertEqual(self.succeed(*sweep, "--format", "csv").out, (self.folder / "swept/cells.csv").read_text())
 
     @slow
     def test_the_first_of_many_erlang_nodes_notices_a_crash_sooner_than_a_given_one(self):

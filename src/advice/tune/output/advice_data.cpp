@@ -207,7 +207,6 @@ void add_targets(const Advice& advice, Json& out) {
     Json target = target_json(advice, t, portable_number);
     target["met"] = one.targets[t].standing == Standing::met;
     target["standing"] = name_of(one.targets[t].standing);
-    target["by_allowance"] = one.targets[t].is_by_allowance;
     const bool asks_patience = is_silence || advice.targets[t].is_rate();
     target["rests_on"] = asks_patience && !is_silence ? basis_name(advice, one) : "simulated";
     out["targets"].push_back(target);

@@ -7,6 +7,7 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "report/text/robustness_words.hpp"
@@ -96,12 +97,13 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   // An offer gives no order, so it has more need of its table and of what was recorded.
   if (!is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one));
   say_other_times(one);
-  say_allowances(one);
   const bool is_in_table = is_offer_from_record() ||
                            (advice_.basis == Basis::assumed && advice_.standing == Standing::met);
   if (!one.always_suspects || one.monthly.mean)
     say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
   if (is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one), Need::little);
+  say(out_.lead,
+      report::worst_group_sentence(one.worst_group, one.average * report::kOnceAMonth, false));
   if (advice_.standing == Standing::met)
     say(out_.lead, report::slow_group_sentence(advice_.groups));
   if (advice_.headroom)
@@ -213,6 +215,14 @@ std::string AdviceWriter::headline(const Candidate& one) const {
   const std::string beyond =
       is_unshipped(advice_, one) ? ", which is " + beyond_text(*one.system) : "";
   if (is_missed) {
+    const auto holds = [](const JudgedFigure& target) {
+      return target.standing == Standing::met || target.is_by_one_off;
+    };
+    if (!one.tripped_by.empty() && one.standing == Standing::missed &&
+        std::ranges::all_of(one.targets, holds))
+      return fmt::format(
+          "No setting meets {0}, because of {1}. Apart from {1}, the best is {2}{3}.",
+          your_targets(), one.tripped_by, name, beyond);
     if (one.is_broken() && one.standing != Standing::missed)
       return fmt::format("No usable setting meets {}. The nearest is {}{}.", your_targets(), name,
                          beyond);
@@ -346,18 +356,6 @@ void AdviceWriter::say_other_times(const Candidate& one) {
           fmt::format("It survives a cut of the network of {}; {} takes {}.",
                       survives_text(one.targets[advice_.targets.size() + s].found.mean),
                       advice_.survives[s].what, rounded_time(advice_.survives[s].length)));
-  }
-}
-
-void AdviceWriter::say_allowances(const Candidate& one) {
-  for (std::size_t t = 0; t < advice_.targets.size(); ++t) {
-    if (!one.targets[t].is_by_allowance) continue;
-    const Duration limit{std::llround(advice_.targets[t].most * 1e9)};
-    say(out_.lead,
-        fmt::format("The detection time {} just over your limit of {}, but tune allows 1 % more. "
-                    "For a hard limit:  --within max:{}",
-                    one.targets[t].found.mean > advice_.targets[t].most ? "is" : "may be",
-                    set_time(limit), format_duration(limit)));
   }
 }
 

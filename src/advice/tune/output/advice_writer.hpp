@@ -63,7 +63,6 @@ class AdviceWriter {
   [[nodiscard]] std::string logged_text() const;
   [[nodiscard]] std::string rate_sentence(const Candidate& one) const;
   [[nodiscard]] std::string other_end(const Candidate& other) const;
-  void say_allowances(const Candidate& one);
   [[nodiscard]] std::string margin_sentence(const Candidate& one) const;
   [[nodiscard]] std::string assumed_need(const Candidate& one) const;
   void close_on_causes();

@@ -12,7 +12,6 @@
 #include "report/text/traffic_words.hpp"
 #include "sweep/axes.hpp"
 #include "tune/output/views.hpp"
-#include "tune/request/prepared.hpp"
 #include "tune/trials/swept_grid.hpp"
 #include "world/link_rules.hpp"
 
@@ -29,35 +28,21 @@ std::string remark_on_states(const TuneRequest& request, const Figures& figures)
       figures.time_state, figures.rate_state);
 }
 
-std::string remark_on_unlisted(const Shown& unlisted, const Advice& advice) {
-  const bool is_met = advice.standing == Standing::met;
-  return fmt::format(
-      "{} is not listed, but meets your target{}{}: it detects 99 % of crashes within {}. To take "
-      "such values, add  --search between",
-      "The setting with " + name_of(unlisted.setting.candidate, &advice.choice()),
-      advice.targets.size() == 1 ? "" : "s", is_met ? " too" : "",
-      time_text(advice, unlisted.figures.detection_p99.mean));
-}
-
-// The grid keeps the scenario's "down_to", so that its figures are those of a sweep.
-std::string remark_on_depth(const TuneRequest& request, const Figures& figures,
-                            const Selection& searched, Standing standing) {
-  if (!request.base().down_to) return "";
-  if (searched.is_counted)
-    return "The false alarms are counted, as in a sweep. To estimate rarer ones, add  --set "
-           "down_to=" +
-           *request.base().down_to;
-  if (!figures.is_swept || standing == Standing::met) return "";
-  const double limit = question_of(request).monthly;
-  const std::string& own = *request.base().down_to;
-  const bool is_too_coarse = limit < scenario::parse_down_to(own).value() &&
-                             figures.monthly.lo.value_or(0) <= limit && figures.monthly.hi > limit;
-  if (!is_too_coarse || depth_for(limit) == own) return "";
-  return fmt::format("The scenario estimates rates only down to {}. Add  --set down_to={}", own,
-                     depth_for(limit));
-}
-
 }  // namespace
+
+std::string sentence_on_one_offs(const Advice& advice) {
+  const Candidate& chosen = advice.choice();
+  if (!chosen.tripped_by.empty())
+    return "This setting has false alarms during " + chosen.tripped_by + ", which the rates omit.";
+  // Otherwise the table would not show what is wrong with the faster settings.
+  for (std::size_t i = *advice.chosen; i-- > 0;) {
+    const Candidate& one = advice.candidates[i];
+    if (one.rank < Candidate::kAside && !one.tripped_by.empty())
+      return fmt::format("This setting outlasts {}, but {} does not.", one.tripped_by,
+                         name_of(one, &chosen));
+  }
+  return "";
+}
 
 void show_states_of_targets(const TuneRequest& request, TrialOptions& options) {
   const std::vector<scenario::Target>& all = request.targets;
@@ -106,20 +91,10 @@ void add_condition_remarks(const TuneRequest& request, const TrialOptions& optio
 
 void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
                           const Selection& searched, Advice& advice) {
-  std::vector<std::string> all{remark_on_states(request, figures),
-                               remark_on_depth(request, figures, searched, advice.standing)};
+  std::vector<std::string> all{remark_on_states(request, figures)};
   if (!figures.counted_because.empty())
     all.push_back("These false alarms were counted, not estimated, because " +
                   figures.counted_because + ".");
-  if (!searched.cautions.empty())
-    advice.reasons.push_back(searched.cautions);
-  else if (!figures.tripped_by.empty())
-    advice.reasons.push_back("This setting has false alarms during " + figures.tripped_by +
-                             ". The rates omit such one-off faults.");
-  if (searched.rests_on_tie)
-    all.emplace_back(
-        "This holds only because a heartbeat that comes exactly at the deadline is in time. With "
-        "any jitter the limit is missed, so wait a little longer.");
   const world::Model& model = request.base().world;
   if (has_tcp(model) && !model.faults.random_partitions.empty() && !request.base().headroom)
     all.emplace_back(
@@ -133,7 +108,7 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
         "Some entries of watch share nodes, so all are compared as alternatives. The answer leaves "
         "out the nodes that only other entries watch.");
   all.push_back(report::idle_sentence(figures.interval.seconds(), !has_tcp(model)));
-  if (searched.unlisted) all.push_back(remark_on_unlisted(*searched.unlisted, advice));
+  all.push_back(searched.told.step);
   std::erase(all, "");
   advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());
   const std::string why = rare::obstacle_in(request.base());

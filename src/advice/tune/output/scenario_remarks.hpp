@@ -5,6 +5,9 @@
 
 namespace flatline::study {
 
+/// Whether one-off faults trip the chosen setting, or a faster one. May be empty.
+std::string sentence_on_one_offs(const Advice& advice);
+
 /// Lets the figures of a scenario be those of the states that its targets name. As in a sweep, one
 /// kind of target alone decides for both times and rates.
 void show_states_of_targets(const TuneRequest& request, TrialOptions& options);

@@ -64,7 +64,7 @@ class Picker {
     std::size_t wanted = past_broken(first_long_enough(from));
     if (!is_quick(wanted)) return last_quick(wanted);
     if (request_.losses) wanted = least_loss(wanted);
-    if (wants_margin()) wanted = with_margin(wanted);
+    if (wants_margin(wanted)) wanted = with_margin(wanted);
     const bool is_held_up = wanted == least && least > 0 &&
                             evaluator_.basis() == Basis::recording && !ladder_.is_given &&
                             waits_long_enough(least - 1);
@@ -329,7 +329,7 @@ class Picker {
       wanted += slow - from;
       const std::size_t enough =
           first_where(from, slow, slow, [&](std::size_t i) { return waits_long_enough(i); });
-      if (enough < slow) return {wants_margin() ? with_margin(enough) : enough};
+      if (enough < slow) return {wants_margin(enough) ? with_margin(enough) : enough};
     }
     if (waits_long_enough(slow - 1)) return {slow - 1};
     Pick out{slow - 1, other_end(slow - 1, wanted)};
@@ -341,26 +341,37 @@ class Picker {
     return out;
   }
 
-  // Whether to use all the time that the user allows. Without a product's default as a guide, that
-  // is the best margin against faults that no limit and no record covers.
-  [[nodiscard]] bool wants_margin() const {
+  // Whether to go on from a step that waits long enough, and use the time that the user allows.
+  // That is the best margin against faults that no limit and no record covers.
+  [[nodiscard]] bool wants_margin(std::size_t enough) const {
     if (request_.losses) return false;
     const bool has_end =
         ladder_.is_given || (evaluator_.basis() == Basis::assumed && request_.system->shipped());
     if (request_.prefer == Preference::quiet) return asks(false) || has_end;
     if (!asks(false)) return false;
-    if (request_.system)
-      return !stays() && !request_.prefer && !asks(true) && request_.survives.empty();
-    return !evaluator_.can_prove() ||
-           (!request_.prefer && !asks(true) && request_.survives.empty() && !stays());
+    if (!request_.system && !evaluator_.can_prove()) return true;
+    return !request_.prefer && !(stays() && enough == ladder_.start);
   }
 
   std::size_t with_margin(std::size_t from) {
-    const auto is_too_much = [&](std::size_t i) { return is_unshipped(i) || !is_quick(i); };
+    const auto is_too_much = [&](std::size_t i) {
+      // Evidence may lead above what vendors ship, but a margin that nobody asked for does not.
+      const bool is_unasked = !request_.prefer && !ladder_.is_given && system(i) &&
+                              shipping_of(*system(i)) == Shipping::above;
+      return is_unasked || is_unshipped(i) || !is_quick(i);
+    };
     const std::size_t end = first_where(from + 1, size(), from + 1, is_too_much);
+    // A longer wait that spares no alarm of the log is no gain.
+    if (evaluator_.basis() == Basis::alarms)
+      return first_where(from, end - 1, from,
+                         [&](std::size_t i) { return remaining(i) <= remaining(end - 1); });
+    if (!request_.prefer && question_.negligible && evaluator_.basis() != Basis::recording)
+      return first_where(from, end - 1, from, [&](std::size_t i) {
+        return question_.is_negligible(evaluator_.monthly(id(i)));
+      });
     // A record shows what each further millisecond spares, so a round value is no reason to stop.
-    const bool is_finer =
-        evaluator_.basis() == Basis::recording && ladder_.between && end < size() && !is_refined_;
+    const bool is_finer = evaluator_.basis() == Basis::recording && ladder_.between &&
+                          end < size() && !is_refined_ && !is_quick(end);
     return (is_finer ? add_finer_steps(end) : end) - 1;
   }
 

@@ -119,8 +119,7 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   if (is_set("nodes") && system.has("nodes"))
     extent.cluster = parse_count(value_in(system, "nodes")).value();
   system = with_logged_cluster(system, Record(observed, system, extent));
-  out.now = request.more_now;
-  if (!request.now.empty()) out.now.insert(out.now.begin(), request.now);
+  out.now = request.now;
   if (out.now.empty() && is_set(system.dial().name))
     out.now = {system.dial().name + "=" + value_in(system, system.dial().name)};
   out.origin.left_aside = observed->left_aside(trace::Kind::alarms);
@@ -145,7 +144,6 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   out.cluster = static_cast<std::size_t>(out.record->extent().nodes);
   if (std::string note = note_on_size(system, *out.record); !note.empty())
     out.origin.left_aside.push_back(std::move(note));
-  if (request.on_product) request.on_product(system, *out.cluster);
 
   Loaded loaded = load(system, rest);
   out.plans = {plan_of(loaded, false)};
@@ -153,19 +151,7 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   out.set_besides = rest.set;
   out.choices = choices_along(system, request.overrides.axes, rest);
   out.targets = request.targets;
-  if (request.execute) out.execute = request.execute(out.plans.front());
-  out.on_look = request.on_look;
   return out;
-}
-
-Answer tune_alarms(const AlarmTuneRequest& request) {
-  std::vector<TraceInput> files;
-  files.reserve(request.files.size());
-  for (const std::string& path : request.files) files.push_back({path, {}, "auto"});
-  AlarmInput input = request.input;
-  input.kind = trace::Kind::alarms;
-  return tune(
-      request_on_alarms(request, std::make_shared<const Observed>(std::move(files), input)));
 }
 
 }  // namespace flatline::study

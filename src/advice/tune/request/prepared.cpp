@@ -6,10 +6,10 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/study/failure.hpp"
-#include "scenario/node_sample.hpp"
+#include "study/question_plan.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/never_trusted.hpp"
-#include "tune/request/question.hpp"
+#include "tune/settings/space.hpp"
 #include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
@@ -39,21 +39,14 @@ void refuse_unanswered_checks(const TuneRequest& request) {
 // Gives the plan of a scenario a "down_to" if the estimate serves it: the scenario's own, or else
 // one for its targets. A very long run is then shortened, as in a sweep.
 void plan_with_estimate(TuneRequest& request) {
-  if (request.system || request.plans.size() != 1) return;
-  const std::string down_to =
-      request.base().down_to.value_or(depth_for(question_of(request).monthly));
-  sweep::Plan plan = sweep::with_estimate(request.plans.front(), down_to);
-  plan.estimates_by_itself = false;
+  const sweep::Plan& given = request.plans.front();
+  if (request.system || request.plans.size() != 1 || declines_estimate(given)) return;
+  sweep::Plan plan =
+      with_estimate(given, given.base.down_to.value_or(depth_for(given, request.targets)));
   if (plan.not_estimable.empty()) request.plans.front() = shortened(std::move(plan));
 }
 
 }  // namespace
-
-std::string depth_for(double monthly) {
-  constexpr double kMonthsOfYear = 365.0 / 30, kRarestYearly = 0.001;
-  constexpr int kDigits = 3;
-  return format_number(std::clamp(monthly * kMonthsOfYear, kRarestYearly, 1.0), kDigits) + "/year";
-}
 
 bool is_estimated(const TuneRequest& request) {
   return request.base().down_to && request.plans.front().not_estimable.empty();
@@ -67,11 +60,10 @@ TuneRequest prepared(TuneRequest request) {
       (request.seen || request.search_interval || !request.plans.front().world_axes.empty()))
     request.record = nullptr;
   // A limit of the cluster has to hold for the largest one that an axis asks about.
-  const sweep::Plan& plan = request.plans.front();
-  if ((request.system || !request.seen) && !request.evidence() && !plan.world_axes.empty()) {
-    for (std::size_t w = 0; w < plan.worlds.size(); ++w)
-      request.cluster =
-          std::max(request.cluster.value_or(0), watched_in_all(plan.world(w).scenario));
+  if ((request.system || !request.seen) && !request.evidence() &&
+      !request.plans.front().world_axes.empty()) {
+    for (const ClusterSetup& setup : sites_of(request))
+      request.cluster = std::max(request.cluster.value_or(0), setup.nodes());
   }
   if (!request.system) refuse_unanswered_checks(request);
   plan_with_estimate(request);

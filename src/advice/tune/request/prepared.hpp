@@ -9,10 +9,7 @@ namespace flatline::study {
 /// Throws Failure.
 TuneRequest prepared(TuneRequest request);
 
-/// Whether a sweep of the scenario of a prepared request would estimate its rates.
+/// Whether the estimate serves the scenario of a prepared request.
 bool is_estimated(const TuneRequest& request);
-
-/// The "down_to" that can prove a limit of so many false alarms per node and month.
-std::string depth_for(double monthly);
 
 }  // namespace flatline::study

@@ -14,8 +14,6 @@
 namespace flatline::study {
 namespace {
 
-using qos::Estimate;
-
 // Adjusts a limit that is rarer than the record behind the scenario can prove.
 void ask_within_evidence(Asked& asked, double rarest, bool has_time) {
   // Without an observed alarm, the simulation adds its own uncertainty to that of the record.
@@ -29,14 +27,6 @@ void ask_within_evidence(Asked& asked, double rarest, bool has_time) {
   asked.target.most = rarest * kUncertainty;
 }
 
-// A user who asks for detection within 10 s expects a timeout of 10 s to pass, although the last
-// heartbeat took 20 ms to arrive.
-constexpr double kTimeAllowance = 1.01;
-
-bool is_hard_limit(const scenario::Target& target) {
-  return target.measure == "detection_time_max_s";
-}
-
 bool chooses_interval(const TuneRequest& request) {
   return request.search_interval || sweeps_interval(request, sites_of(request));
 }
@@ -48,19 +38,14 @@ Question question_of(const TuneRequest& request) {
   Question question;
   std::optional<double> monthly;
   const bool has_time = !std::ranges::all_of(request.targets, &scenario::Target::is_rate);
-  bool is_bounded = false;  // a limit that can be judged bounds the false alarms
   bool is_beyond = false;
   for (const scenario::Target& target : request.targets) {
     Asked& asked = question.asked.emplace_back(Asked{target, target.most, {}, false, true});
-    if (!target.is_rate()) {
-      if (!request.system && !is_hard_limit(target)) asked.target.most *= kTimeAllowance;
-      continue;
-    }
+    if (!target.is_rate()) continue;
     const double unit = monthly_per(target, request.nodes());
     if (evidence && !request.seen)
       ask_within_evidence(asked, evidence->rarest_per_hour * kHoursOfMonth / unit, has_time);
     monthly = std::min(monthly.value_or(asked.target.most * unit), asked.target.most * unit);
-    is_bounded = is_bounded || asked.decides;
     is_beyond = is_beyond || !asked.decides;
   }
   // With losses, the rate of interest is the one that costs as much as detecting each crash ten
@@ -72,13 +57,19 @@ Question question_of(const TuneRequest& request) {
   }
   // No simulation can prove a rate of zero, so the lowest limit is one in a thousand years.
   question.monthly = std::max(monthly.value_or(1), 1.0 / 12'000);
-  // Without a bound on false alarms, the fastest setting would be useless, so the quietest is
-  // preferred.
-  question.prefer = request.prefer.value_or(is_bounded ? Preference::fast : Preference::quiet);
+  // Without a limit on false alarms, the fastest setting would be useless.
+  const bool limits_only_rates = !has_time && !request.targets.empty();
+  question.prefer =
+      request.prefer.value_or(limits_only_rates ? Preference::fast : Preference::quiet);
   if (is_beyond) question.prefer = Preference::quiet;
   // With one interval all settings cost the same.
   if (question.prefer == Preference::cheap && !chooses_interval(request))
     question.prefer = Preference::fast;
+  // As in a sweep. A record tells nothing of so rare false alarms.
+  if (has_time && (monthly || !request.survives.empty() || request.system) && !evidence) {
+    const std::string depth = request.base().down_to.value_or("1/year");
+    question.negligible = std::min(question.monthly, scenario::parse_down_to(depth).value());
+  }
   if (!is_beyond) question.losses = request.losses;
   return question;
 }
@@ -87,16 +78,18 @@ Standing Question::standing(const Figures& figures, std::optional<bool> of_rates
   Standing worst = Standing::met;
   for (std::size_t t = 0; t < asked.size(); ++t) {
     if (!asked[t].decides || (of_rates && asked[t].target.is_rate() != *of_rates)) continue;
+    if (is_tripped(figures, t)) return Standing::missed;
     worst = std::max(worst, standing_of_target(figures, t));
   }
   return worst;
 }
 
 Standing Question::standing_of_target(const Figures& figures, std::size_t t) const {
-  const Estimate& seen = figures.asked[t];
-  // standing_of() forgives the error of a histogram, which the longest time does not have.
-  if (is_hard_limit(asked[t].target) && seen.mean > asked[t].target.most) return Standing::missed;
-  return standing_of(asked[t].target, seen, asked[t].rarest);
+  return standing_of(asked[t].target, figures.asked[t], asked[t].rarest);
+}
+
+bool Question::is_tripped(const Figures& figures, std::size_t t) const {
+  return counts_one_offs && asked[t].target.is_rate() && !figures.tripped_by.empty();
 }
 
 Standing Question::standing_of_wish(const Figures& figures, std::size_t t) const {
@@ -129,7 +122,7 @@ bool Question::is_within(const Figures& figures, std::optional<bool> of_rates) c
     if (!asked[t].decides || (of_rates && is_rate != *of_rates)) continue;
     const bool holds = is_rate ? figures.asked[t].mean.value_or(0) <= asked[t].target.most
                                : standing_of_target(figures, t) == Standing::met;
-    if (!holds) return false;
+    if (!holds || is_tripped(figures, t)) return false;
   }
   return true;
 }
@@ -150,6 +143,7 @@ double Question::rank(const Figures& figures) const {
     case Preference::fast:
       return p99;
     case Preference::quiet:
+      if (is_negligible(figures.monthly)) return -1 / p99;
       // Of settings with equally many false alarms, or without any, the slowest is the quietest.
       return seen > 0 ? seen * (1 - 1e-12 * std::min(p99, 1e9)) : -p99;
     case Preference::cheap:
@@ -168,10 +162,12 @@ std::size_t Question::best_of(const std::vector<Rival>& rivals) const {
     report::GridPoint& point = grid.points.emplace_back();
     point.index = point.detector = static_cast<std::uint32_t>(grid.detectors.size());
     grid.detectors.emplace_back().kind = kind;
-    // Each range offers its longest wait then, so the times differ only by the gaps of its values.
-    const Figures& timed = prefer == Preference::quiet ? *rivals.front().figures : *figures;
+    // If each range offers its longest wait, the times differ only by the gaps of its values.
+    const bool is_at_limit = prefer == Preference::quiet && !negligible;
+    const Figures& timed = is_at_limit ? *rivals.front().figures : *figures;
     point.time.mean = timed.detection_p99.mean.value_or(report::kAbsent);
-    point.rate.mean = figures->monthly.mean.value_or(0) / kMonth;
+    const bool is_none = prefer == Preference::quiet && is_negligible(figures->monthly);
+    point.rate.mean = is_none ? 0 : figures->monthly.mean.value_or(0) / kMonth;
     point.messages = 1 / figures->interval.seconds();
   }
   return report::pick(grid, prefer, report::candidates_in(grid.points))->index;

@@ -30,16 +30,22 @@ struct Question {
   Preference prefer = Preference::fast;
   std::optional<Losses> losses;
   double monthly = 1;  ///< The rate per node that the trials must resolve.
+  /// For `quiet`, rates up to this one count as equal, so the time decides among them. Without it,
+  /// the longest wait in time is the quietest.
+  std::optional<double> negligible;
+  bool counts_one_offs = true;  ///< A setting that one trips misses a limit on false alarms.
 
   /// How a setting stands. `of_rates` selects the targets: true for false alarms, false for
   /// detection times, and nothing for all.
   [[nodiscard]] Standing standing(const Figures& figures,
                                   std::optional<bool> of_rates = std::nullopt) const;
-  /// The same for one target.
+  /// The same for one target, apart from one-off faults.
   [[nodiscard]] Standing standing_of_target(const Figures& figures, std::size_t t) const;
   /// The same for the user's own limit. A record that is too short to prove the limit may still
   /// refute it.
   [[nodiscard]] Standing standing_of_wish(const Figures& figures, std::size_t t) const;
+  /// Whether a one-off fault makes the setting miss this target.
+  [[nodiscard]] bool is_tripped(const Figures& figures, std::size_t t) const;
   /// Whether any target is rarer than the record can tell.
   [[nodiscard]] bool is_beyond() const;
   /// Whether the record by itself shows more false alarms than were asked for.
@@ -47,6 +53,9 @@ struct Question {
   /// Whether the figures by themselves are within the targets, whatever their intervals.
   [[nodiscard]] bool is_within(const Figures& figures,
                                std::optional<bool> of_rates = std::nullopt) const;
+  [[nodiscard]] bool is_negligible(const qos::Estimate& rate) const {
+    return negligible && rate.hi && rate.mean.value_or(0) <= *negligible;
+  }
   /// Guides a search along one range of settings: the smaller, the better.
   [[nodiscard]] double rank(const Figures& figures) const;
 

@@ -132,9 +132,10 @@ std::optional<std::size_t> Narrower::best_on(std::size_t range) const {
   const std::vector<Figures>& figures = found_.figures[range];
   std::optional<std::size_t> out;
   for (std::size_t i = 0; i < figures.size(); ++i) {
-    if (meets(figures[i]) &&
-        (!out || wants_quiet() || question_.rank(figures[i]) < question_.rank(figures[*out])))
+    if (!meets(figures[i])) continue;
+    if (!out || wants_quiet() || question_.rank(figures[i]) < question_.rank(figures[*out]))
       out = i;
+    if (wants_quiet() && question_.is_negligible(figures[i].monthly)) break;
   }
   return out;
 }
@@ -145,10 +146,11 @@ std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t range) const {
   if (const auto best = question_.losses ? best_on(range) : std::nullopt)
     return Bracket{range, *best - std::min<std::size_t>(*best, 1),
                    std::min(*best + 1, figures.size() - 1)};
-  // The first value that is too slow, or that is quiet enough where the fastest is wanted.
+  // The first value that is too slow, or that is quiet enough for the preference.
   const auto end = std::ranges::find_if(figures, [&](const Figures& one) {
-    return !one.always_suspects && (question_.standing(one, false) == Standing::missed ||
-                                    (!wants_quiet() && meets(one, true)));
+    const bool is_enough = !wants_quiet() || question_.is_negligible(one.monthly);
+    return !one.always_suspects &&
+           (question_.standing(one, false) == Standing::missed || (is_enough && meets(one, true)));
   });
   if (end == figures.begin() || end == figures.end()) return std::nullopt;
   const auto last = static_cast<std::size_t>(end - figures.begin());
@@ -163,15 +165,22 @@ std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t range) const {
 
 std::vector<Narrower::Bracket> Narrower::promising() const {
   constexpr std::size_t kMostRanges = 4;
+  constexpr double kNearlyAsFast = 1.1;
   const std::optional<Place> known = best();
   std::vector<std::pair<std::pair<double, double>, Bracket>> all;
   for (std::size_t l = 0; l < found_.ranges.size(); ++l) {
     const std::optional<Bracket> bracket = bracket_on(l);
     if (!bracket) continue;
     const Figures &first = found_.at({l, bracket->first}), &last = found_.at({l, bracket->last});
+    Figures at_best = first;
+    at_best.monthly = last.monthly;
+    // A fixed timeout wins if it is nearly as fast.
+    if (found_.rival({l, 0}).kind == "fixed_timeout")
+      at_best.detection_p99.mean = detection_p99_s(first) / kNearlyAsFast;
+    const bool is_at_limit = wants_quiet() && !question_.is_negligible(last.monthly);
     const bool is_beaten =
         known && known->line != l && !question_.losses &&
-        question_.rank(wants_quiet() ? last : first) > question_.rank(found_.at(*known));
+        question_.rank(is_at_limit ? last : at_best) > question_.rank(found_.at(*known));
     if (is_beaten) continue;
     const double excess = known && known->line == l ? -1
                           : meets(last, true)       ? 0
@@ -296,6 +305,7 @@ Place Narrower::add_slider_values(Place place) {
 }
 
 Place Narrower::rounded(Place place) const {
+  constexpr double kRoundGap = 1.05, kSameRate = 1.5;
   const SettingRange& range = found_.ranges[place.line];
   if (!range.dial || range.given) return place;
   const detect::Value& value = range.values[place.value];
@@ -308,12 +318,16 @@ Place Narrower::rounded(Place place) const {
     if (at == range.values.end()) continue;
     const Place other{place.line, static_cast<std::size_t>(at - range.values.begin())};
     const double ratio = detection_p99_s(found_.at(other)) / detection_p99_s(found_.at(place));
+    const Figures &here = found_.at(place), &there = found_.at(other);
+    // For the quietest, a round value is worth a wider gap, unless it has clearly more false
+    // alarms.
+    const bool is_as_quiet =
+        there.monthly.mean.value_or(0) <= kSameRate * here.monthly.mean.value_or(0);
+    const double gap = wants_quiet() && is_as_quiet ? kRoundGap : kFineGap;
     // A value of the grid is never given up for a worse one.
-    const bool may_yield = !found_.at(place).is_swept;
-    // The allowance on the time limit serves only a value that is proved.
-    const bool is_as_good = question_.standing(found_.at(other)) <= own ||
-                            (one == time && one < value && own != Standing::met);
-    if (may_yield && is_as_good && std::max(ratio, 1 / ratio) <= kFineGap) return other;
+    if (!here.is_swept && question_.standing(there) <= own && std::max(ratio, 1 / ratio) <= gap &&
+        question_.standing(there, false) <= question_.standing(here, false))
+      return other;
   }
   return place;
 }

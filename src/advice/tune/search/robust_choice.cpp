@@ -10,8 +10,10 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
+#include "rare/scripted.hpp"
 #include "sweep/axes.hpp"
 #include "tune/request/prepared.hpp"
+#include "tune/trials/cell_figures.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
@@ -24,8 +26,7 @@ std::vector<sweep::World> worlds_at(const TuneRequest& request, const ClusterSet
   std::vector<sweep::World> worlds;
   for (const WeightedWorld& weighted : setup.worlds) {
     sweep::World world{{}, weighted.world.scenario, {}, {}};
-    world.scenario.down_to =
-        is_estimated(request) ? std::optional(depth_for(options.down_to)) : std::nullopt;
+    world.scenario.down_to = is_estimated(request) ? std::optional(options.down_to) : std::nullopt;
     for (const scenario::JudgedSetting& judged : settings) world.cells.push_back({0, judged});
     world.warm_up = warm_up_for_cells(world);
     worlds.push_back(std::move(world));
@@ -53,6 +54,29 @@ std::string why_no_headroom(const TuneRequest& request, Standing standing) {
   if (standing != Standing::met) return "it needs a setting that surely meets the targets";
   if (request.seen || !request.survives.empty()) return "--seen and --survives choose without it";
   return "this scenario needs a grid for it, and flatline sweep";
+}
+
+Place proved_by_run(const TuneRequest& request, const Question& question,
+                    const TrialOptions& options, const Narrower& narrower, Place chosen) {
+  constexpr double kClose = 0.75;
+  constexpr std::size_t kMostSteps = 8;
+  const SettingRange& range = narrower.found().ranges[chosen.line];
+  const ClusterSetup& setup = narrower.setup_of(chosen.line);
+  for (std::size_t i = chosen.value; i < std::min(range.size(), chosen.value + kMostSteps); ++i) {
+    const Figures& own = narrower.found().at({chosen.line, i});
+    if (question.standing(own) != Standing::met) continue;
+    bool is_close = false;
+    for (std::size_t t = 0; t < own.asked.size(); ++t)
+      is_close |=
+          request.targets[t].is_rate() && own.asked[t].hi > kClose * request.targets[t].most;
+    if (!is_close || own.is_swept) return {chosen.line, i};
+    std::vector<sweep::World> worlds = worlds_at(request, setup, {range.setting(i)}, options);
+    for (sweep::World& world : worlds) world.scenario = rare::without_one_offs(world.scenario);
+    const Figures run =
+        under_all_conditions(setup, estimated_figures(worlds, options, {}), options);
+    if (question.standing(run, true) == Standing::met) return {chosen.line, i};
+  }
+  return chosen;
 }
 
 report::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
@@ -101,7 +125,7 @@ void add_robustness(const TuneRequest& request, const TrialOptions& options, con
                     const Selection& searched, Advice& out) {
   const Standing standing = out.standing;
   std::tie(out.headroom, out.groups, out.incident) =
-      std::tie(searched.headroom, searched.groups, searched.incident);
+      std::tie(searched.told.headroom, searched.told.groups, searched.told.incident);
   if (request.base().headroom && !out.headroom)
     out.headroom = {*request.base().headroom, why_no_headroom(request, standing)};
   out.conditions = conditions_of(request.plans.front());
@@ -112,11 +136,11 @@ void add_robustness(const TuneRequest& request, const TrialOptions& options, con
   const Effort effort = effort_of(request);
   const std::vector<sweep::World> worlds =
       worlds_at(request, *chosen.setting.setup, {chosen.setting.range->judged}, options);
-  if (!searched.concluded) out.groups = group_rates(worlds, judging, figures.rate_state, effort);
-  if (!searched.concluded && figures.monthly.mean && figures.detection_p99.mean &&
+  if (!searched.is_swept) out.groups = group_rates(worlds, judging, figures.rate_state, effort);
+  if (!searched.is_swept && figures.monthly.mean && figures.detection_p99.mean &&
       worlds.size() == 1)
     out.incident = incident_in(worlds.front(), figures.rate_state, *figures.detection_p99.mean,
-                               *figures.monthly.mean);
+                               figures.average);
   if (!out.headroom && standing == Standing::met && searched.all.size() > 1 &&
       is_estimated(request) && std::ranges::any_of(judging.targets, &scenario::Target::is_rate))
     out.is_fragile = is_fragile(worlds, judging, effort);

@@ -13,6 +13,12 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
                                   const TrialOptions& options, const Narrower& narrower,
                                   Place& chosen);
 
+/// The search pools its estimates, and so proves rates that are too close to their limit for one
+/// `run`. This gives the next setting that such a run proves too, or else `chosen`. REQUIRES:
+/// `chosen` meets the targets, and the estimate serves the scenario.
+Place proved_by_run(const TuneRequest& request, const Question& question,
+                    const TrialOptions& options, const Narrower& narrower, Place chosen);
+
 /// A clause, for a choice that was made without the headroom that the scenario asks for.
 std::string why_no_headroom(const TuneRequest& request, Standing standing);
 

@@ -1,6 +1,5 @@
 // Finds the best setting for a scenario. If the scenario lists all values, the choice is that of
-// `sweep`: first by counted false alarms, then by estimated ones if the count proves nothing.
-// Otherwise a Narrower searches the values, beginning with a coarse list.
+// `sweep`. Otherwise a Narrower searches the values, beginning with a coarse list.
 
 #include "tune/search/tuner.hpp"
 
@@ -17,7 +16,6 @@
 #include "tune/request/prepared.hpp"
 #include "tune/search/narrower.hpp"
 #include "tune/search/robust_choice.hpp"
-#include "tune/trials/swept_grid.hpp"
 
 namespace flatline::study {
 namespace {
@@ -65,6 +63,19 @@ std::string never_trusted_by(const TuneRequest& request) {
   return joined(never_trusted_names(sweep::world_of_cell(plan, plan.cells - 1), ""), " and ");
 }
 
+// Where no setting meets all targets, the longest wait that is quick enough is named.
+void take_quick_end(const Question& question, Selection& selection) {
+  const auto is_quick = [&](const Figures& one) {
+    return !one.always_suspects && question.standing(one, false) == Standing::met;
+  };
+  const Figures& own = selection.all[selection.chosen].figures;
+  if (question.standing(own) != Standing::missed && !question.is_refuted(own)) return;
+  if (is_quick(own)) return;
+  for (std::size_t i = 0; i < selection.all.size(); ++i) {
+    if (is_quick(selection.all[i].figures)) selection.chosen = i;
+  }
+}
+
 class ScenarioSearch {
  public:
   ScenarioSearch(const TuneRequest& request, const Question& question, const TrialOptions& options)
@@ -77,44 +88,24 @@ class ScenarioSearch {
     const bool is_cheap = request_.search_interval && question_.prefer == Preference::cheap &&
                           !sweeps_interval(request_, sites_of(request_));
     Selection out = is_cheap ? cheapest() : selection_of(narrower_of(whole_space()));
-    out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
+    take_quick_end(question_, out);
     return out;
   }
 
-  // The setting that a sweep names. If its count leaves the verdict open, this takes the estimate
-  // where that serves. Nothing if losses decide, or if more than the grid is searched.
-  [[nodiscard]] std::optional<Selection> as_swept(const std::shared_ptr<SweptGrid>& counted) const {
-    if ((!options_.grid && !counted) || request_.losses || question_.is_beyond())
-      return std::nullopt;
+  // The setting that a sweep names. Nothing if losses decide, or if more than the grid is searched.
+  [[nodiscard]] std::optional<Selection> as_swept() const {
+    if (!options_.grid || request_.losses) return std::nullopt;
     const Space space = whole_space();
-    TrialOptions swept = options_;
-    std::optional<SweptGrid::Decision> decision;
-    for (const auto& grid : {counted, options_.grid}) {
-      if (!grid || (decision && !decision->is_open)) continue;
-      auto own = grid->decide(request_, question_, space);
-      if (decision && own && own->place && is_refuted_by(*counted, space, *own->place)) continue;
-      swept.grid = grid;
-      decision = std::move(own);
-    }
-    if (!decision) return std::nullopt;
-    const Narrower narrower(request_, question_, swept, space);
+    std::optional<SweepChoice> choice = options_.grid->choose(request_, space);
+    if (!choice) return std::nullopt;
+    const Narrower narrower(request_, question_, options_, space);
     const Place last = last_of(narrower);
-    if (!decision->place && !narrower.nearest() && !rare::has_one_offs(request_.base()) &&
+    if (!choice->place && !narrower.nearest() && !rare::has_one_offs(request_.base()) &&
         !narrower.found().at(last).never_trusts)
       fail_as_useless(request_);
-    const Place place = decision->place.value_or(last);
-    Selection out = around(narrower, place);
-    out.concluded = decision->standing;
-    out.is_counted = swept.grid == counted;
-    out.headline = decision->headline;
-    out.cautions = decision->cautions;
-    out.headroom = decision->headroom;
-    out.groups = decision->groups;
-    out.incident = decision->incident;
-    if (!is_estimated(request_)) return out;
-    out.rests_on_tie = rests_on_tie(out.all[out.chosen]);
-    const bool has_headroom = request_.base().headroom && decision->standing == Standing::met;
-    if (!out.is_counted && !has_headroom) out.unlisted = unlisted_beside(narrower, place);
+    Selection out = around(narrower, choice->place.value_or(last));
+    out.is_swept = true;
+    out.told = *std::move(choice);
     return out;
   }
 
@@ -123,67 +114,8 @@ class ScenarioSearch {
     return space_of(request_, longest_, longest_time(request_, question_));
   }
 
-  // The count has faults that repeat a few times, and the estimate leaves them out.
-  [[nodiscard]] bool is_refuted_by(SweptGrid& count, const Space& space, Place place) const {
-    const SettingRange& range = space.lines[place.line];
-    const Figures counted = count.figures(space.sites[range.setup], range, place.value);
-    const Figures estimated = options_.grid->figures(space.sites[range.setup], range, place.value);
-    return counted.monthly.lo > estimated.monthly.hi && !estimated.tripped_by.empty();
-  }
-
   [[nodiscard]] Narrower narrower_of(Space space) const {
     return {request_, question_, options_, coarsen(std::move(space), question_, options_)};
-  }
-
-  // Whether the setting meets the targets only because a heartbeat that comes exactly at the
-  // deadline is in time. That needs a link whose delay never varies.
-  [[nodiscard]] bool rests_on_tie(const Shown& one) const {
-    const scenario::Scenario& scenario = one.setting.setup->scenario();
-    const auto& delay = scenario.world.default_link.delay;
-    const auto& dial = one.setting.candidate.dial;
-    const Duration* wait = dial ? std::get_if<Duration>(&*dial) : nullptr;
-    if (!one.figures.is_swept || question_.standing(one.figures) != Standing::met ||
-        wait == nullptr || wait->ns % scenario.push.interval.ns != 0 ||
-        scenario.push.jitter_of != protocol::JitterOf::none ||
-        (delay && delay->family != random::Family::constant))
-      return false;
-    TrialOptions off_grid = options_;
-    off_grid.grid = nullptr;
-    const auto [setup, range] = one.setting.setup_and_range();
-    const Figures late = try_out({setup}, {range}, 0, off_grid)[0][0];
-    return question_.standing(late, true) == Standing::missed;
-  }
-
-  // A value that is not listed, but does notably better than the chosen one.
-  [[nodiscard]] std::optional<Shown> unlisted_beside(const Narrower& listed, Place chosen) const {
-    constexpr double kNotablyFaster = 0.95;
-    constexpr int kLooksBetween = 1;
-    const Figures& own = listed.found().at(chosen);
-    const bool is_met = question_.standing(own) == Standing::met;
-    if (is_met && question_.prefer != Preference::fast) return std::nullopt;
-    TuneRequest open = request_;
-    open.search_between = true;
-    Space space = coarsen(space_of(open, longest_, longest_), question_, options_);
-    if (is_met) {
-      SettingRange range = space.lines[chosen.line];
-      std::erase_if(range.values, [&](const detect::Value& value) {
-        return range.listed.size() < 2 || value > range.listed[chosen.value] ||
-               (chosen.value > 0 && value < range.listed[chosen.value - 1]);
-      });
-      space.lines = {std::move(range)};
-    }
-    // A user who lists one value asks about that value.
-    std::erase_if(space.lines, [](const SettingRange& range) { return range.listed.size() < 2; });
-    if (space.lines.empty()) return std::nullopt;
-    Narrower between(request_, question_, options_, std::move(space));
-    between.narrow(kLooksBetween);
-    const std::optional<Place> best = between.best();
-    if (!best) return std::nullopt;
-    const Figures& found = between.found().at(*best);
-    if (found.is_swept || (is_met && question_.rank(found) > kNotablyFaster * question_.rank(own)))
-      return std::nullopt;
-    return shown(between, *best,
-                 std::make_shared<const ClusterSetup>(between.setup_of(best->line)));
   }
 
   // Looks only until a setting meets the targets at this interval, or none can.
@@ -243,18 +175,20 @@ class ScenarioSearch {
     if (!chosen) {
       if (!narrower.found().at(last_of(narrower)).never_trusts) fail_as_useless(request_);
       Selection out = around(narrower, last_of(narrower));
-      out.cautions = "The nodes of " + never_trusted_by(request_) + " are never trusted.";
+      out.told.cautions = "The nodes of " + never_trusted_by(request_) + " are never trusted.";
       return out;
     }
     // Then people ask how slow a setting would have to be.
     if (!best) narrower.extend(chosen->line);
     std::optional<report::Headroom> headroom;
-    if (best && request_.base().headroom && !request_.targets.empty() && !request_.seen &&
-        is_estimated(request_))
-      headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
+    if (best && !request_.targets.empty() && !request_.seen && is_estimated(request_)) {
+      chosen = proved_by_run(request_, question_, options_, narrower, *chosen);
+      if (request_.base().headroom)
+        headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
+    }
     const Place place = request_.in_detail ? narrower.add_slider_values(*chosen) : *chosen;
     Selection out = around(narrower, place);
-    out.headroom = headroom;
+    out.told.headroom = headroom;
     return out;
   }
 
@@ -318,23 +252,6 @@ class ScenarioSearch {
   Duration longest_;
 };
 
-// Where no setting meets all targets, the longest wait that is quick enough is named.
-void take_quick_end(const Question& question, Selection& selection) {
-  const auto is_quick = [&](const Figures& one) {
-    return !one.always_suspects && question.standing(one, false) == Standing::met;
-  };
-  const Figures& own = selection.all[selection.chosen].figures;
-  if (question.standing(own) != Standing::missed && !question.is_refuted(own)) return;
-  if (is_quick(own)) return;
-  for (std::size_t i = 0; i < selection.all.size(); ++i) {
-    if (!is_quick(selection.all[i].figures)) continue;
-    selection.chosen = i;
-    // The allowance on the time limit serves only a value that is proved.
-    const std::optional<detect::Value>& dial = selection.all[i].setting.candidate.dial;
-    if (dial && dial == time_asked(question, *dial)) return;
-  }
-}
-
 }  // namespace
 
 Duration longest_time(const TuneRequest& request, const Question& question) {
@@ -358,17 +275,17 @@ void fail_as_useless(const TuneRequest& request) {
        "lets more heartbeats through, or longer times allowed by --within");
 }
 
-Selection best_setting(const TuneRequest& request, const sweep::Plan& given,
-                       const Question& question, const TrialOptions& options) {
+Selection best_setting(const TuneRequest& request, const Question& question,
+                       const TrialOptions& options) {
   const ScenarioSearch search(request, question, options);
-  std::optional<Selection> swept = search.as_swept(counted_grid(request, given, options));
-  if (swept && (options.grid || swept->concluded != Standing::undecided)) return *std::move(swept);
+  if (std::optional<Selection> swept = search.as_swept()) return *std::move(swept);
   Selection out = search.select();
-  take_quick_end(question, out);
-  // A longer simulation replaces the choice of a sweep only if it decides.
-  if (swept && question.standing(out.all[out.chosen].figures) == Standing::undecided)
-    return *std::move(swept);
-  return out;
+  Question recurring = question;
+  recurring.counts_one_offs = false;
+  const Figures& own = out.all[out.chosen].figures;
+  // If no setting in time outlasts a one-off fault, the best one apart from that fault is named.
+  const bool is_tripped = !own.tripped_by.empty() && question.standing(own) == Standing::missed;
+  return is_tripped ? ScenarioSearch(request, recurring, options).select() : out;
 }
 
 }  // namespace flatline::study

@@ -2,7 +2,30 @@
 
 #include "tune/settings/cluster_setup.hpp"
 
+#include <algorithm>
+
+#include "scenario/node_sample.hpp"
+
 namespace flatline::study {
+
+std::vector<std::size_t> ClusterSetup::entries_with(std::size_t world) const {
+  if (worlds[world].system.empty()) return {world};
+  std::vector<std::size_t> out;
+  for (std::size_t w = 0; w < worlds.size(); ++w) {
+    if (worlds[w].system == worlds[world].system) out.push_back(w);
+  }
+  return out;
+}
+
+std::size_t ClusterSetup::nodes() const {
+  std::size_t most = 0;
+  for (std::size_t w = 0; w < worlds.size(); ++w) {
+    std::size_t all = 0;
+    for (const std::size_t e : entries_with(w)) all += watched_in_all(worlds[e].world.scenario);
+    most = std::max(most, all);
+  }
+  return most;
+}
 
 scenario::JudgedSetting SettingRange::setting(std::size_t i) const {
   scenario::JudgedSetting out = judged;

@@ -17,6 +17,8 @@ struct WeightedWorld {
   sweep::World world;         ///< Its cells are filled in when it is simulated.
   std::size_t condition = 0;  ///< Worlds of one condition are hosts of one network, and add up.
   double share = 1;           ///< The world gets this share of its condition's simulated time.
+  /// Empty, or the same for the entries of `watch` that make one cluster under one condition.
+  std::string system = {};
 };
 
 /// Holds the name and the value of each axis that an operator sets.
@@ -34,6 +36,10 @@ struct ClusterSetup {
 
   [[nodiscard]] const scenario::Scenario& scenario() const { return worlds.front().world.scenario; }
   [[nodiscard]] Duration interval() const { return scenario().push.interval; }
+  /// The worlds that make one cluster with this one, which is among them.
+  [[nodiscard]] std::vector<std::size_t> entries_with(std::size_t world) const;
+  /// The watched nodes of the largest cluster.
+  [[nodiscard]] std::size_t nodes() const;
 };
 
 /// A range holds settings of one detector in one setup. They differ only in the tuned parameter

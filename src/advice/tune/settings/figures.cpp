@@ -59,6 +59,8 @@ bool is_too_rare(const Figures& figures, const std::vector<scenario::Target>& ta
 
 void take_worst(Figures& worst, const Figures& other) {
   for (std::size_t t = 0; t < worst.asked.size(); ++t) take_larger(worst.asked[t], other.asked[t]);
+  if (other.monthly.mean > worst.monthly.mean) worst.worst_group = other.worst_group;
+  worst.average = std::max(worst.average, other.average);
   take_larger(worst, other);
   worst.method = std::max(worst.method, other.method);
   worst.is_repeatable = worst.is_repeatable && other.is_repeatable;
@@ -85,7 +87,7 @@ void pool(Figures& known, Figures next, const std::vector<scenario::Target>& tar
     for_each_rate(known, next, targets, [&](qos::Estimate& rate, const qos::Estimate& other) {
       pool_rate(rate, other, known.estimates);
     });
-    ++known.estimates;
+    known.average += (next.average - known.average) / ++known.estimates;
   }
 }
 

@@ -51,6 +51,8 @@ struct Figures : MainFigures {
   int estimates = 1;            ///< How many independent ones are pooled.
   std::string counted_because;  ///< For the user: why a count has replaced the estimate.
   std::string tripped_by;       ///< Faults without a rate that make a false alarm.
+  std::string worst_group;      ///< The nodes that have `monthly`, if others have fewer.
+  double average = 0;           ///< The mean of `monthly` for an average node.
 };
 
 /// Calls `use` with each rate of `figures`, and the same rate of `other`.

@@ -331,7 +331,11 @@ std::vector<ClusterSetup> sites_of(const TuneRequest& request) {
       sample_in_proportion(world.scenario);
       world.scenario.evidence = evidence;
       come_more_often(world.scenario, request.times, request.more_often);
-      sites[at->second].worlds.push_back({std::move(world), conditions[at->second]++, share});
+      std::string system;
+      for (std::size_t a = 0; summary_of(plan).entries.is_system && a < world.values.size(); ++a)
+        system += (scenario::is_axis_of_ways(plan.world_axes[a]) ? "" : world.values[a]) + "\n";
+      sites[at->second].worlds.push_back(
+          {std::move(world), conditions[at->second]++, share, system});
     }
   }
   const auto is_unsafe = [](const ClusterSetup& site) {

@@ -10,12 +10,14 @@
 
 #include "conclusion/lot_judge.hpp"
 #include "flatline/base/words.hpp"
+#include "flatline/qos/scaled.hpp"
+#include "flatline/rare/estimate.hpp"
 #include "flatline/report/rows.hpp"
 #include "flatline/study/failure.hpp"
 #include "results/consequence.hpp"
+#include "scenario/node_sample.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/measure.hpp"
-#include "tune/request/prepared.hpp"
 
 namespace flatline::study {
 namespace {
@@ -38,8 +40,10 @@ class CellRows {
     const report::Row& timed = or_usual(options.state);
     const report::Row& rated = or_usual(options.state_of_rates());
     Figures out;
-    static_cast<MainFigures&>(out) = main_figures(timed);
-    out.monthly = main_figures(rated).monthly;
+    static_cast<MainFigures&>(out) = main_figures(timed, options);
+    out.monthly = main_figures(rated, options).monthly;
+    out.average = rated.measured(Measure::alarms_of_node).mean.value_or(0);
+    if (!options.shows_average) out.worst_group = rated.worst_group;
     out.time_state = timed.state;
     out.rate_state = rated.state;
     const LotJudge judge(rows_, judging);
@@ -57,13 +61,14 @@ class CellRows {
       out.by_cause[c] = std::llround(kCauseParts * shares[c]);
     const report::Row* majority = find("majority");
     if (options.state.empty() && majority != nullptr && majority != &rated)
-      out.majority = main_figures(*majority);
+      out.majority = main_figures(*majority, options);
     out.counted_because = rated.counted_because;
     out.method = rated.estimated.empty()       ? Method::count
                  : out.counted_because.empty() ? Method::estimate
                                                : Method::short_count;
     std::vector<std::string> tripping = rated.tripping_faults;
-    if (rated.is_tripped_by_restarts) tripping.emplace_back("the restart");
+    if (rated.is_tripped_by_restarts && rated.recurring && rated.recurring->one_off_mistakes > 0)
+      tripping.emplace_back("the restart");
     out.tripped_by = joined(tripping, " and ");
     return out;
   }
@@ -75,7 +80,10 @@ class CellRows {
     return row != nullptr ? *row : rows_.front();
   }
 
-  static MainFigures main_figures(const report::Row& row) {
+  static MainFigures main_figures(report::Row row, const TrialOptions& options) {
+    if (!options.shows_average)
+      row.measures[static_cast<std::size_t>(Measure::alarms_of_node)] =
+          row.judged(Measure::alarms_of_node);
     return {row.measured(Measure::detection_mean), row.measured(Measure::detection_p99),
             row.measured(Measure::alarms_of_node)};
   }
@@ -83,6 +91,35 @@ class CellRows {
   std::span<const report::Row> rows_;
   std::vector<std::string> states_;
 };
+
+// The figures of one entry of `watch`, with what its whole cluster has. One fault may strike all
+// entries, so the ends of the intervals add up as the means do.
+Figures in_cluster(const ClusterSetup& setup, const std::vector<Figures>& each, std::size_t entry,
+                   const TrialOptions& options) {
+  Figures out = each[entry];
+  if (each.size() != setup.worlds.size() || setup.worlds[entry].system.empty()) return out;
+  const auto plus = [](std::optional<double> a, std::optional<double> b) {
+    return a && b ? *a + *b : a ? a : b;
+  };
+  const auto add = [&](qos::Estimate& sum, const qos::Estimate& one) {
+    sum = {plus(sum.mean, one.mean), plus(sum.lo, one.lo),
+           sum.hi && one.hi ? plus(sum.hi, one.hi) : std::nullopt};
+  };
+  qos::Estimate of_all{{}, {}, 0};
+  double nodes = 0, alarms = 0;
+  for (const std::size_t e : setup.entries_with(entry)) {
+    const auto own = static_cast<double>(watched_in_all(setup.worlds[e].world.scenario));
+    nodes += own;
+    alarms += own * each[e].average;
+    add(of_all, qos::times(each[e].monthly, own));
+    for (std::size_t t = 0; e != entry && t < out.asked.size(); ++t) {
+      if ((*options.targets)[t].of_cluster()) add(out.asked[t], each[e].asked[t]);
+    }
+  }
+  out.average = alarms / nodes;
+  if (options.shows_average) out.monthly = qos::times(of_all, 1 / nodes);
+  return out;
+}
 
 [[noreturn]] void fail_as_interrupted(const TrialOptions& options) {
   fail(kInterrupted, options.execute.together == nullptr
@@ -122,6 +159,26 @@ std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions&
   return out;
 }
 
+Figures under_all_conditions(const ClusterSetup& setup, const std::vector<Figures>& each,
+                             const TrialOptions& options) {
+  Figures out = in_cluster(setup, each, 0, options);
+  for (std::size_t c = 1; c < each.size(); ++c)
+    take_worst(out, in_cluster(setup, each, c, options));
+  out.interval = setup.interval();
+  return out;
+}
+
+std::vector<Figures> estimated_figures(std::vector<sweep::World> worlds,
+                                       const TrialOptions& options,
+                                       const std::vector<sweep::WantedRate>& wanted) {
+  for (sweep::World& world : worlds) world.scenario.down_to = options.down_to;
+  sweep::Plan plan = sweep::plan_of(worlds);
+  plan.base.down_to = options.down_to;
+  for (std::size_t w = 0; w < worlds.size(); ++w)
+    plan.worlds[w].estimate_ns = rare::expected_ns(worlds[w].scenario, worlds[w].cells.size());
+  return figures_in(cells_of(plan, options, wanted), options);
+}
+
 std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>>& groups,
                                      const TrialOptions& options) {
   std::vector<sweep::Plan> plans;
@@ -139,7 +196,7 @@ std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>
     for (const sweep::World& host : std::span(groups[g]).subspan(1))
       world.scenario.duration += host.scenario.duration;
     // The crash experiments then get the work that they have in a sweep with --down-to.
-    if (options.is_patient) world.scenario.down_to = depth_for(options.down_to);
+    if (options.is_patient) world.scenario.down_to = options.down_to;
     sweep::Measured measured{{{}, std::move(sums[g])}};
     measure(world, {.one_offs = false, .rates = false, .is_patient = options.is_patient}, measured);
     tables[g] = sweep::cells_with(plans[g], world, measured);

@@ -12,11 +12,21 @@ namespace flatline::study {
 
 /// cells.csv of a plan. Throws Failure(kInterrupted).
 results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
-                        const std::vector<sweep::WantedRate>& wanted);
+                        const std::vector<sweep::WantedRate>& wanted = {});
 
 /// The figures of each cell of such a table. Throws Failure(kInvalid) if no cell has the state that
-/// a target names. With `facts`, ties count as in the conclusion that they come from.
+/// a target names.
 std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options);
+
+/// The worst figures of a setting, from those under each condition of its setup. The entries of one
+/// system add up for a limit per cluster.
+Figures under_all_conditions(const ClusterSetup& setup, const std::vector<Figures>& each,
+                             const TrialOptions& options);
+
+/// The figures of each cell of these worlds, with estimated rates. Throws Failure.
+std::vector<Figures> estimated_figures(std::vector<sweep::World> worlds,
+                                       const TrialOptions& options,
+                                       const std::vector<sweep::WantedRate>& wanted);
 
 /// The counted figures of each cell of each group of worlds. The worlds of a group are hosts of one
 /// network: they have the same cells, and their runs add up. Throws Failure.

@@ -4,15 +4,19 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <span>
 #include <utility>
 
 #include "flatline/qos/scaled.hpp"
 #include "flatline/rare/estimate.hpp"
 #include "flatline/rare/one_offs.hpp"
+#include "flatline/report/rates.hpp"
 #include "flatline/study/months.hpp"
 #include "rare/teams/team_estimate.hpp"
+#include "report/text/grid_words.hpp"
 #include "scenario/node_sample.hpp"
+#include "sweep/estimated_plan.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/trials/cell_figures.hpp"
 #include "tune/trials/rate_sources.hpp"
@@ -54,8 +58,7 @@ class MeasuredRanges {
       found_.emplace_back(ranges[l].size());
       for (std::size_t i = 0; i < ranges[l].size(); ++i) {
         if (options.grid && options.grid->has(setups[ranges[l].setup], ranges[l], i)) {
-          found_[l][i] = options.grid->figures(setups[ranges[l].setup], ranges[l], i,
-                                               wanted_rates(options, false));
+          found_[l][i] = options.grid->figures(setups[ranges[l].setup], ranges[l], i);
         } else {
           open_[l].push_back(i);
         }
@@ -87,6 +90,7 @@ class MeasuredRanges {
     for (std::size_t l = 0; l < ranges_.size(); ++l) {
       for (const std::size_t i : all[l])
         hold_against_evidence(found_[l][i], setups_.front().scenario(), options_);
+      if (!options_.is_of_product) add_trips(l, all[l]);
     }
     return std::move(found_);
   }
@@ -113,6 +117,18 @@ class MeasuredRanges {
     }
   }
 
+  // The trials leave one-off faults out.
+  void add_trips(std::size_t l, const std::vector<std::size_t>& values) {
+    if (values.empty()) return;
+    std::vector<sweep::Cell> cells;
+    cells.reserve(values.size());
+    for (const std::size_t i : values) cells.push_back({0, ranges_[l].setting(i)});
+    const std::vector<std::string> trips =
+        tripping_one_offs(setups_[ranges_[l].setup], cells, found_[l][values.front()].rate_state,
+                          method_ != Method::count);
+    for (std::size_t v = 0; v < values.size(); ++v) found_[l][values[v]].tripped_by = trips[v];
+  }
+
   void take_counts(const ByRange& values) {
     for (std::size_t l = 0; l < ranges_.size(); ++l) {
       for (const std::size_t i : values[l])
@@ -120,11 +136,11 @@ class MeasuredRanges {
     }
   }
 
-  // Whether a rate is surely more than `times` its limit.
-  [[nodiscard]] bool is_too_noisy(const Figures& one, double times) const {
+  // Whether a rate is surely more than twice its limit.
+  [[nodiscard]] bool is_far_too_noisy(const Figures& one) const {
     for (std::size_t t = 0; t < one.asked.size(); ++t) {
       const scenario::Target& target = (*options_.targets)[t];
-      if (target.is_rate() && one.asked[t].lo > times * target.most) return true;
+      if (target.is_rate() && one.asked[t].lo > 2 * target.most) return true;
     }
     return false;
   }
@@ -134,7 +150,7 @@ class MeasuredRanges {
     constexpr double kOfHeartbeat = 1e-3;
     if (method_ != Method::estimate)
       return counted.monthly.lo > kOfHeartbeat * kMonth / counted.interval.seconds();
-    return needs_only_verdict(options_) && is_too_noisy(counted, 2) &&
+    return needs_only_verdict(options_) && is_far_too_noisy(counted) &&
            rare::is_tight(counted.monthly, 0) && !has_set_times();
   }
 
@@ -143,28 +159,12 @@ class MeasuredRanges {
     return rare::last_set_time(setups_.front().scenario()).ns > 0;
   }
 
-  [[nodiscard]] bool keeps_limits(const Figures& one, bool only_of_rates) const {
+  [[nodiscard]] bool keeps_limits(const Figures& one) const {
     for (std::size_t t = 0; t < one.asked.size(); ++t) {
       const scenario::Target& target = (*options_.targets)[t];
-      if ((target.is_rate() || !only_of_rates) && one.asked[t].hi.value_or(1e300) > target.most)
-        return false;
+      if (target.is_rate() && one.asked[t].hi.value_or(1e300) > target.most) return false;
     }
     return true;
-  }
-
-  // Whether a setting of the grid in another range meets all targets, and is faster.
-  [[nodiscard]] bool is_beaten(std::size_t l, std::size_t i) const {
-    const auto beats = [&](const Figures& one) {
-      return one.is_swept && !one.always_suspects && one.detection_p99.mean &&
-             keeps_limits(one, false) && one.detection_p99.mean < found_[l][i].detection_p99.mean &&
-             one.detection_mean.mean < found_[l][i].detection_mean.mean;
-    };
-    for (std::size_t other = 0; other < ranges_.size() && needs_only_verdict(options_); ++other) {
-      if (other != l && ranges_[other].setup == ranges_[l].setup &&
-          std::ranges::any_of(found_[other], beats))
-        return true;
-    }
-    return false;
   }
 
   ByRange next_stage() {
@@ -172,10 +172,6 @@ class MeasuredRanges {
     ByRange stage(ranges_.size());
     for (std::size_t l = 0; l < ranges_.size(); ++l) {
       std::vector<std::size_t>& open = open_[l];
-      // A range that is still too noisy where it falls behind cannot win. Its counts will do.
-      if (const std::size_t i = open.empty() ? 0 : open.front();
-          i > 0 && is_beaten(l, i - 1) && is_too_noisy(found_[l][i - 1], 1))
-        open.clear();
       if (open.empty()) continue;
       const auto detection_s = [&](std::size_t i) {
         return found_[l][i].detection_mean.mean.value_or(1e300);
@@ -217,8 +213,8 @@ class MeasuredRanges {
   [[nodiscard]] bool is_far_too_slow(std::size_t l, std::size_t last) const {
     constexpr double kFarFaster = 8;
     const auto suffices = [&](const Figures& one) {
-      return keeps_limits(one, true) && kFarFaster * one.detection_p99.mean.value_or(1e300) <
-                                            found_[l][last].detection_p99.mean;
+      return keeps_limits(one) && kFarFaster * one.detection_p99.mean.value_or(1e300) <
+                                      found_[l][last].detection_p99.mean;
     };
     return options_.wants_fastest &&
            std::ranges::any_of(std::span(found_[l]).first(last), suffices);
@@ -235,6 +231,8 @@ class MeasuredRanges {
                     });
       found_[l][i].majority.reset();
       found_[l][i].by_cause = {};
+      found_[l][i].worst_group.clear();
+      found_[l][i].average = 0;
       found_[l][i].method = known.method;
     }
   }
@@ -243,7 +241,6 @@ class MeasuredRanges {
   struct Origin {
     std::size_t range = 0, value = 0;
     double of_cluster = 1;  // the watched nodes over those that are simulated
-    bool is_first = true;   // of the conditions
   };
 
   void measure(const ByRange& wanted, Purpose purpose, AllFigures& out) const {
@@ -272,8 +269,7 @@ class MeasuredRanges {
         const double of_cluster =
             (whole.evidence ? options_.nodes : static_cast<double>(watched_in_all(whole))) /
             static_cast<double>(watched_at_once(hosts.front().scenario));
-        for (const Origin& one : of_setup[s])
-          origins.push_back({one.range, one.value, of_cluster, condition == 0});
+        for (const Origin& one : of_setup[s]) origins.push_back({one.range, one.value, of_cluster});
         groups.push_back(std::move(hosts));
         ++condition;
       }
@@ -281,37 +277,30 @@ class MeasuredRanges {
     if (groups.empty()) return;
     std::vector<Figures> all = purpose == Purpose::estimate ? estimated(std::move(groups))
                                                             : counted_figures(groups, options_);
+    std::map<std::pair<std::size_t, std::size_t>, std::vector<Figures>> by_condition;
     for (std::size_t c = 0; c < all.size(); ++c) {
       if (purpose == Purpose::timing) all[c].method = Method::short_count;
       all[c].is_repeatable =
           all[c].method != Method::short_count && !setups_.front().scenario().evidence;
-      take(origins[c], std::move(all[c]), out);
+      for (std::size_t t = 0; t < all[c].asked.size(); ++t) {
+        if ((*options_.targets)[t].of_cluster())
+          all[c].asked[t] = qos::times(all[c].asked[t], origins[c].of_cluster);
+      }
+      by_condition[{origins[c].range, origins[c].value}].push_back(std::move(all[c]));
     }
+    for (const auto& [at, each] : by_condition)
+      out[at.first][at.second] =
+          under_all_conditions(setups_[ranges_[at.first].setup], each, options_);
   }
 
   // REQUIRES: each group has one world.
   [[nodiscard]] std::vector<Figures> estimated(
       std::vector<std::vector<sweep::World>> groups) const {
-    const std::string down_to = depth_for(options_.down_to);
     std::vector<sweep::World> worlds;
-    for (std::vector<sweep::World>& hosts : groups)
-      worlds.emplace_back(std::move(hosts.front())).scenario.down_to = down_to;
-    sweep::Plan plan = sweep::plan_of(worlds);
-    plan.base.down_to = down_to;
-    for (std::size_t w = 0; w < worlds.size(); ++w)
-      plan.worlds[w].estimate_ns = rare::expected_ns(worlds[w].scenario, worlds[w].cells.size());
+    worlds.reserve(groups.size());
+    for (std::vector<sweep::World>& hosts : groups) worlds.push_back(std::move(hosts.front()));
     const bool is_coupled = rare::is_coupled(worlds.front().scenario);
-    return figures_in(cells_of(plan, options_, wanted_rates(options_, is_coupled)), options_);
-  }
-
-  void take(const Origin& origin, Figures here, AllFigures& out) const {
-    here.interval = setups_[ranges_[origin.range].setup].interval();
-    for (std::size_t t = 0; t < here.asked.size(); ++t) {
-      if ((*options_.targets)[t].of_cluster())
-        here.asked[t] = qos::times(here.asked[t], origin.of_cluster);
-    }
-    Figures& known = out[origin.range][origin.value];
-    origin.is_first ? void(known = std::move(here)) : take_worst(known, here);
+    return estimated_figures(std::move(worlds), options_, wanted_rates(options_, is_coupled));
   }
 
   const std::vector<ClusterSetup>& setups_;
@@ -334,18 +323,24 @@ TrialOptions options_for(const TuneRequest& request, const Question& question) {
     options.silences = &request.origin.silences;
     options.record_s = request.evidence()->record.seconds();
   }
-  options.monthly = options.down_to = question.monthly;
+  double depth = options.monthly = question.monthly;
   if (request.system) {
     // Tables show 0.001 a month on all nodes, and an estimate reaches a tenth of its depth.
     constexpr double kOnAllNodes = 0.01;
     options.state = request.system->dial().state;
-    options.down_to = std::min(options.down_to, kOnAllNodes / options.nodes);
+    depth = std::min(depth, kOnAllNodes / options.nodes);
     options.is_of_product = true;
   } else if (is_estimated(request)) {
     // Off the grid, the limit counts if it is rarer than the scenario's "down_to".
-    options.down_to =
-        std::min(options.down_to, scenario::parse_down_to(*request.base().down_to).value());
+    depth = std::min(depth, scenario::parse_down_to(*request.base().down_to).value());
   }
+  options.down_to = report::format_depth(depth * report::kOnceAMonth);
+  options.only_counts = declines_estimate(request.plans.front());
+  // The user's count, the time that is lost and a limit per cluster concern all nodes alike.
+  const auto limit = std::ranges::find_if(request.targets, &scenario::Target::is_rate);
+  options.shows_average =
+      request.seen ||
+      (limit == request.targets.end() ? request.losses.has_value() : limit->of_cluster());
   return options;
 }
 

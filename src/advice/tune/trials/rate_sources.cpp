@@ -57,12 +57,18 @@ void take_count(Figures& figures, const Figures& counted, Method method,
                   [](qos::Estimate& rate, const qos::Estimate& own) { rate = own; });
     if (figures.majority) figures.majority->monthly = counted.majority->monthly;
     figures.by_cause = counted.by_cause;
+    figures.worst_group = counted.worst_group;
+    figures.average = counted.average;
     figures.method = method;
     figures.is_repeatable = counted.is_repeatable;
     return;
   }
   const double of_links = share_with(figures, {qos::Cause::loss, qos::Cause::delay}).value_or(0);
-  if (counted.monthly.mean > figures.monthly.mean) figures.by_cause = counted.by_cause;
+  if (counted.monthly.mean > figures.monthly.mean) {
+    figures.by_cause = counted.by_cause;
+    figures.worst_group = counted.worst_group;
+  }
+  figures.average += std::max(0.0, counted.average - of_links * figures.average);
   const auto raise = [&](std::optional<double>& end, const std::optional<double>& by_count) {
     if (by_count) end = end.value_or(0) + std::max(0.0, *by_count - of_links * end.value_or(0));
   };
@@ -94,6 +100,7 @@ void hold_against_evidence(Figures& figures, const scenario::Scenario& scenario,
     if (rate.hi) *rate.hi *= 1 + share * (by.hi - 1);
   };
   hold(figures.monthly, 1);
+  if (scenario.evidence) figures.average = figures.monthly.mean.value_or(0);
   if (figures.majority) hold(figures.majority->monthly, 1);
   for (std::size_t t = 0; t < figures.asked.size(); ++t) {
     const scenario::Target& target = (*options.targets)[t];

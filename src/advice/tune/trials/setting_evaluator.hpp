@@ -111,6 +111,7 @@ class SettingEvaluator {
     std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
     std::optional<Count> count = {};
     std::optional<Tried> tried = {};
+    std::optional<std::string> tripped_by = {};
     std::optional<qos::Estimate> assumed = {};
     std::optional<ByMachines> assumed_on_machines = {};
     std::optional<std::optional<ReplayedCrashes::Times>> replayed = {};
@@ -140,6 +141,7 @@ class SettingEvaluator {
   double share_by_lengths(Id id);
   [[nodiscard]] double allowed(const scenario::Target& target) const;
   std::optional<double> estimate(Id id);
+  const std::string& tripped_by(Id id);
   Defect defect(Id id);
   JudgedFigure judged_time(Id id, std::size_t target);
   JudgedFigure judged_rate(Id id, std::size_t target);

@@ -2,12 +2,16 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
+#include <utility>
 
 #include "flatline/qos/scaled.hpp"
 #include "flatline/study/months.hpp"
 #include "product_study/store_outage.hpp"
+#include "rare/scripted.hpp"
 #include "tune/settings/setting_rules.hpp"
 #include "tune/trials/setting_evaluator.hpp"
+#include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
 namespace {
@@ -33,7 +37,7 @@ Defect SettingEvaluator::defect(Id id) {
     const bool is_sure = count(id).expected >= kEnough || rate.lo > hourly;
     return is_sure && rate.mean > hourly ? Defect::hourly : Defect::none;
   }
-  if (rate.mean > hourly) return Defect::hourly;
+  if ((basis_ == Basis::scenario ? figures(id).average : rate.mean) > hourly) return Defect::hourly;
   if (rate.mean > kMonth / kDay && !judges_alarms()) return Defect::daily;
   return counts_pauses_apart_ && tolerance(id).survives_s() == 0.0 ? Defect::no_pause
                                                                    : Defect::none;
@@ -49,10 +53,18 @@ double SettingEvaluator::time_lost(Id id) {
 
 JudgedFigure SettingEvaluator::judged_time(Id id, std::size_t t) {
   if (has_no_time(figures(id))) return {{}, Standing::undecided};
-  JudgedFigure out{figures(id).asked[t], question_.standing_of_target(figures(id), t)};
-  out.is_by_allowance = out.standing == Standing::met &&
-                        standing_of(request_.targets[t], out.found, std::nullopt) != Standing::met;
-  return out;
+  return {figures(id).asked[t], question_.standing_of_target(figures(id), t)};
+}
+
+// A product's trials leave its pauses out, so one-off faults get their own.
+const std::string& SettingEvaluator::tripped_by(Id id) {
+  if (!counts_pauses_apart_) return figures(id).tripped_by;
+  std::optional<std::string>& known = entries_[id].tripped_by;
+  if (known) return *known;
+  if (!rare::has_one_offs(setting(id).setup->scenario())) return known.emplace();
+  const auto [setup, range] = setting(id).setup_and_range();
+  return known.emplace(
+      tripping_one_offs(setup, {{0, range.setting(0)}}, figures(id).rate_state, false).front());
 }
 
 JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
@@ -143,6 +155,7 @@ bool SettingEvaluator::is_quiet(Id id) {
   for (std::size_t t = 0; t < request_.targets.size(); ++t) {
     const scenario::Target& target = request_.targets[t];
     if (!target.is_rate()) continue;
+    if (!tripped_by(id).empty()) return false;
     bool holds = false;
     if (basis_ == Basis::scenario) {
       holds = question_.standing(figures(id), true) == Standing::met;
@@ -203,8 +216,14 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
   if (node_months_) out.count = count(id);
   if (const auto alarms = can_prove() ? std::nullopt : estimate(id))
     out.estimate = *alarms / *node_months_;
+  out.tripped_by = tripped_by(id);
+  if (basis_ == Basis::scenario)
+    std::tie(out.worst_group, out.average) = std::tie(found.worst_group, found.average);
   for (std::size_t t = 0; t < request_.targets.size(); ++t) {
-    out.targets.push_back(request_.targets[t].is_rate() ? judged_rate(id, t) : judged_time(id, t));
+    const bool is_rate = request_.targets[t].is_rate();
+    JudgedFigure& one = out.targets.emplace_back(is_rate ? judged_rate(id, t) : judged_time(id, t));
+    if (is_rate && !out.tripped_by.empty())
+      one.is_by_one_off = std::exchange(one.standing, Standing::missed) == Standing::met;
   }
   for (const systems::Silence& silence : request_.survives)
     out.targets.push_back(judged_silence(id, silence));

@@ -11,13 +11,19 @@
 
 #include "conclusion/decision.hpp"
 #include "conclusion/further_crashes.hpp"
+#include "conclusion/whole_curves.hpp"
+#include "flatline/base/shell.hpp"
 #include "flatline/study/dial.hpp"
+#include "flatline/study/failure.hpp"
+#include "flatline/study/verdict_words.hpp"
+#include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/one_off_words.hpp"
+#include "study/question_plan.hpp"
 #include "sweep/axes.hpp"
-#include "tune/request/prepared.hpp"
+#include "sweep/estimated_plan.hpp"
 #include "tune/settings/setting.hpp"
 #include "tune/trials/cell_figures.hpp"
 
@@ -32,56 +38,70 @@ bool has_grid(const sweep::Plan& plan) {
   return !plan.base.sweep.axes.empty() || !std::ranges::all_of(plan.base.detectors, is_free);
 }
 
+// The unlisted value of a sweep, or else its next step, with the options of `tune`.
+std::string step_of(const report::Conclusion& c) {
+  using Step = report::NextStep::Kind;
+  if (const std::optional<report::Unlisted>& value = c.unlisted()) {
+    const char* gain = c.next && c.next->kind == Step::headroom_value ? "has the headroom"
+                       : value->time_s < c.choice.best->time.mean     ? "is faster"
+                                                                      : "is quieter";
+    const std::string better =
+        is_proved(c.choice) ? fmt::format("{} is not listed, but meets your targets too, and {}. ",
+                                          capital(value->setting), gain)
+                            : "";
+    return better + "To list that value, add  --axis " + for_shell(value->axis);
+  }
+  if (c.next && c.next->kind == Step::estimate)
+    return "To estimate rarer false alarms, add  --set down_to=" + c.next->add.back();
+  if (c.next && c.next->kind == Step::longer_run)
+    return "A longer run can tell more:  --set " + c.next->add.back();
+  return "";
+}
+
 }  // namespace
 
-std::shared_ptr<SweptGrid> estimated_grid(const TuneRequest& request, const sweep::Plan& given,
-                                          const TrialOptions& options) {
+std::shared_ptr<SweptGrid> grid_of(const TuneRequest& request, const sweep::Plan& given,
+                                   const TrialOptions& options) {
   // The user's count changes the faults, so the rows of a sweep do not apply.
-  if (request.system || request.seen || !is_estimated(request) || !has_grid(given)) return nullptr;
-  // Without a "down_to" of the scenario's own, no sweep of it has these figures.
-  return std::make_shared<SweptGrid>(request.plans.front(), options, !given.base.down_to);
-}
-
-std::shared_ptr<SweptGrid> counted_grid(const TuneRequest& request, const sweep::Plan& given,
-                                        const TrialOptions& options) {
-  const bool is_scenario =
-      !request.system && !request.seen && request.plans.size() == 1 && request.origin.files.empty();
-  // The estimate shortens a run whose count would take minutes.
-  if (!is_scenario || !has_grid(given) || given.base.down_to ||
-      given.base.duration != request.base().duration)
+  if (request.system || request.seen || !request.origin.files.empty() || request.plans.size() > 1 ||
+      !has_grid(given))
     return nullptr;
-  return std::make_shared<SweptGrid>(given, options, false);
+  sweep::Plan plan = shortened(given);
+  plan.base.targets = request.targets;
+  plan.base.prefer = request.prefer;
+  return std::make_shared<SweptGrid>(with_needed_estimate(std::move(plan)), options);
 }
 
-SweptGrid::SweptGrid(const sweep::Plan& plan, TrialOptions options, bool may_be_rough)
-    : plan_(plan), options_(std::move(options)), may_be_rough_(may_be_rough) {
-  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
-    const sweep::World world = plan.world(w);
+SweptGrid::SweptGrid(sweep::Plan plan, TrialOptions options)
+    : plan_(std::move(plan)), options_(std::move(options)) {
+  for (std::size_t w = 0; w < plan_.worlds.size(); ++w) {
+    const sweep::World world = plan_.world(w);
     for (std::size_t c = 0; c < world.cells.size(); ++c) {
       const sweep::Cell& cell = world.cells[c];
-      const Chosen chosen = chosen_in(plan, cell.values.empty() ? world.values : cell.values);
+      const Chosen chosen = chosen_in(plan_, cell.values.empty() ? world.values : cell.values);
       cells_[setting_key(chosen, cell.detector, cell.judged)].push_back(world.first_cell + c);
     }
   }
 }
 
 bool SweptGrid::has(const ClusterSetup& setup, const SettingRange& range, std::size_t i) const {
-  return cells_.contains(setting_key(setup.chosen, range.detector, range.setting(i)));
+  const bool is_estimated = plan_.base.down_to && plan_.not_estimable.empty();
+  return (is_estimated || !figures_.empty()) &&
+         cells_.contains(setting_key(setup.chosen, range.detector, range.setting(i)));
 }
 
-void SweptGrid::measure(const std::vector<sweep::WantedRate>& wanted) {
+void SweptGrid::measure() {
   if (!figures_.empty()) return;
-  table_ = cells_of(plan_, options_, wanted);
+  table_ = cells_of(plan_, options_);
   figures_ = figures_in(table_, options_);
 }
 
-Figures SweptGrid::figures(const ClusterSetup& setup, const SettingRange& range, std::size_t i,
-                           const std::vector<sweep::WantedRate>& wanted) {
-  may_be_rough_ ? measure(wanted) : measure();
-  const auto& cells = cells_.at(setting_key(setup.chosen, range.detector, range.setting(i)));
-  Figures out = figures_[cells.front()];
-  for (std::size_t c = 1; c < cells.size(); ++c) take_worst(out, figures_[cells[c]]);
-  out.interval = setup.interval();
+Figures SweptGrid::figures(const ClusterSetup& setup, const SettingRange& range, std::size_t i) {
+  measure();
+  std::vector<Figures> each;
+  for (const auto cell : cells_.at(setting_key(setup.chosen, range.detector, range.setting(i))))
+    each.push_back(figures_[cell]);
+  Figures out = under_all_conditions(setup, each, options_);
   out.is_swept = true;
   return out;
 }
@@ -101,8 +121,7 @@ std::map<std::string, Figures> SweptGrid::by_condition(const ClusterSetup& setup
   return out;
 }
 
-std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
-                                                     const Question& question, const Space& space) {
+std::optional<SweepChoice> SweptGrid::choose(const TuneRequest& request, const Space& space) {
   std::map<std::size_t, Place> place_of_cell;
   for (std::size_t l = 0; l < space.lines.size(); ++l) {
     const SettingRange& range = space.lines[l];
@@ -116,30 +135,34 @@ std::optional<SweptGrid::Decision> SweptGrid::decide(const TuneRequest& request,
   }
   if (request.on_look) request.on_look("simulating the grid");
   measure();
-  const Judging judging = judging_for(plan_.base, question);
+  const Judging judging = judging_of(plan_.base, true);
+  const Effort effort = effort_of(request);
+  if (take_times(further_times(plan_, table_, judging, effort), table_))
+    figures_ = figures_in(table_, options_);
   const auto batches = [&](const report::UseLot& use) { return use(table_); };
-  const bool has_new_times =
-      take_times(further_times(plan_, table_, judging, effort_of(request)), table_);
-  const report::Conclusion conclusion = conclude(plan_, batches, judging, effort_of(request));
-  if (has_new_times) figures_ = figures_in(table_, options_);
-  const std::optional<report::GridPoint>& best = conclusion.choice.best;
-  if (!best) return Decision{{}, Standing::missed, report::verdict_sentences(conclusion)};
-  const auto place = place_of_cell.find(static_cast<std::size_t>(best->cell));
+  report::Conclusion c = conclude(plan_, batches, judging, effort);
+  if (!c.choice.best) return SweepChoice{{}, Standing::missed, report::verdict_sentences(c)};
+  const auto place = place_of_cell.find(static_cast<std::size_t>(c.choice.best->cell));
   if (place == place_of_cell.end()) return std::nullopt;
-  const bool would_estimate = !plan_.base.down_to;
-  std::vector cautions{report::outlasting_sentences(conclusion),
-                       report::never_trusted_sentence(conclusion),
-                       report::two_holders_sentence(conclusion)};
+  // No value can be quieter than one whose false alarms are too rare to have a figure.
+  if (!declines_estimate(plan_) && (c.headroom || !is_quietest_unknown(c))) {
+    if (request.on_look) request.on_look("trying values that are not listed");
+    add_curves(c, plan_, for_rows(judging, c.input), effort);
+  }
+  if (effort.stop != nullptr && *effort.stop) fail(kInterrupted, "interrupted; nothing was saved");
+  std::vector cautions{report::outlasting_sentences(c), report::never_trusted_sentence(c),
+                       report::two_holders_sentence(c)};
   std::erase(cautions, "");
-  return Decision{place->second,
-                  best->verdict.standing,
-                  fmt::format("{}", fmt::join(cautions, " ")),
-                  would_estimate || best->verdict.standing == Standing::undecided ||
-                      report::is_quietest_unknown(conclusion),
-                  conclusion.headroom,
-                  conclusion.groups,
-                  conclusion.incident,
-                  report::opening_sentences(conclusion)};
+  const Standing own = c.choice.best->verdict.standing;
+  // Where a record proves nothing, tune's own headline says so.
+  return SweepChoice{place->second,
+                     own == Standing::met && !is_proved(c.choice) ? Standing::missed : own,
+                     fmt::format("{}", fmt::join(cautions, " ")),
+                     own == Standing::beyond_evidence ? "" : report::opening_sentences(c),
+                     step_of(c),
+                     c.headroom,
+                     c.groups,
+                     c.incident};
 }
 
 }  // namespace flatline::study

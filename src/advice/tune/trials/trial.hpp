@@ -45,7 +45,9 @@ struct TrialOptions {
   bool is_rough = false;    ///< One digit of a rate is enough.
   bool is_final = false;    ///< What is said of a setting, not what it is chosen by.
   sweep::ExecuteOptions execute;
-  double down_to = 0;               ///< The monthly rate down to which the estimate has figures.
+  std::string down_to;              ///< The depth of the estimate.
+  bool only_counts = false;         ///< The scenario says "down_to": "none".
+  bool shows_average = false;       ///< Otherwise Figures::monthly is that of the worst group.
   bool wants_fastest = false;       ///< Values far slower than a quiet one get only an upper bound.
   bool is_of_product = false;       ///< The length of its scenario's run is no wish of the user.
   std::shared_ptr<SweptGrid> grid;  ///< Has the figures of the scenario's own settings, if any.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
@@ -19,6 +20,7 @@
 #include "report/adapter/one_offs.hpp"
 #include "study/small_cluster.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/measure.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
@@ -129,7 +131,6 @@ void set_ordinary_run(Scenario& scenario, bool keeps_length, double share) {
 sweep::World trial_world(const WeightedWorld& weighted, const std::vector<sweep::Cell>& cells,
                          const TrialRun& run, const TrialOptions& options) {
   constexpr std::uint64_t kOtherSeed = 0x9e3779b97f4a7c15ULL;
-  constexpr std::int64_t kApart = 1'000'000;
   const Scenario& given = weighted.world.scenario;
   const bool is_short = run.purpose == Purpose::timing || run.purpose == Purpose::estimate;
   // News takes longer among all members than in a sample. Only a product has a run for times alone.
@@ -137,8 +138,7 @@ sweep::World trial_world(const WeightedWorld& weighted, const std::vector<sweep:
   sweep::World world{{}, with_few_nodes(given, samples_team), {}, cells};
   Scenario& scenario = world.scenario;
   scenario.down_to.reset();
-  // The estimate leaves the one-off faults out by itself, and names those that cause alarms.
-  if (run.purpose != Purpose::estimate) scenario = rare::without_one_offs(std::move(scenario));
+  scenario = rare::without_one_offs(std::move(scenario));
   if (run.purpose == Purpose::count_of_links) scenario.world.faults = {};
   world.times_detection = is_short && options.needs_times;
   if (is_short) {
@@ -165,9 +165,35 @@ sweep::World trial_world(const WeightedWorld& weighted, const std::vector<sweep:
     if (cell.detector >= scenario.detectors.size()) cell.detector = 0;
   }
   world.warm_up = warm_up_for_cells(world);
-  // A heartbeat that is due exactly at a deadline is late then, so no choice rests on a tie.
-  scenario.push.interval += std::max(nanoseconds(1), scenario.push.interval / kApart);
   return world;
+}
+
+// By row of a tally, "restart" if a node that restarts once is given up after its return. Only a
+// run shows that.
+std::vector<std::vector<std::string>> tripped_by_restart(sweep::World world) {
+  constexpr std::int64_t kIntervalsAfter = 1000;
+  Scenario& scenario = world.scenario;
+  std::vector<world::ScheduledCrash> crashes = scenario.world.faults.scheduled_crashes;
+  std::erase_if(crashes, [](const auto& one) {
+    return !one.recover_after || (one.repeat.every.ns > 0 && one.repeat.times != 1);
+  });
+  std::vector<std::vector<std::string>> out(judged_rows(world).size());
+  if (crashes.empty()) return out;
+  Duration back{};
+  for (const auto& one : crashes)
+    back = std::max(back, one.at + *one.recover_after + one.slow_start);
+  scenario.duration = std::min(scenario.duration, back + scenario.push.interval * kIntervalsAfter);
+  scenario.world.faults = {};
+  const qos::Tally calm = sweep::count_world(world).value();
+  scenario.world.faults.scheduled_crashes = std::move(crashes);
+  const qos::Tally struck = sweep::count_world(world).value();
+  const auto alarms = [](const qos::RowTally& row) {
+    return std::reduce(row.causes.begin(), row.causes.end());
+  };
+  for (std::size_t row = 0; row < out.size(); ++row) {
+    if (alarms(struck.rows[row]) > alarms(calm.rows[row])) out[row] = {"restart"};
+  }
+  return out;
 }
 
 }  // namespace
@@ -184,6 +210,7 @@ double ns_of_node_second(const Scenario& scenario, std::size_t judges) {
 }
 
 Method method_for(const std::vector<ClusterSetup>& setups, const TrialOptions& options) {
+  if (options.only_counts) return Method::count;
   rare::Reach reach = rare::Reach::all;
   bool is_refused = false;
   double count_ns = 0;
@@ -233,21 +260,32 @@ bool may_alarm_by_itself(const Scenario& scenario) {
          std::ranges::any_of(list_of(model.faults), may_alarm);
 }
 
-std::string tripping_one_offs(const ClusterSetup& setup, const scenario::JudgedSetting& judged,
-                              const std::string& state) {
-  std::vector<std::string> names;
+std::vector<std::string> tripping_one_offs(const ClusterSetup& setup,
+                                           const std::vector<sweep::Cell>& cells,
+                                           const std::string& state, bool is_estimated) {
+  std::vector<std::vector<std::string>> names(cells.size());
   for (const WeightedWorld& weighted : setup.worlds) {
-    const scenario::Scenario& scenario = weighted.world.scenario;
-    const auto tripped = rare::tripped_in_trials(scenario, {judged}, weighted.world.warm_up);
-    for (const sim::JudgedRow& row :
-         sim::rows_of({judged}, sim::has_several_monitors(scenario.push))) {
-      for (const std::string& name : tripped[row.tallied]) {
-        if (name_of(row.state) == state && !holds(names, name)) names.push_back(name);
+    const Scenario& scenario = weighted.world.scenario;
+    if (!rare::has_one_offs(scenario) && rare::last_set_time(scenario) == Duration{}) continue;
+    sweep::World world{{}, scenario, {}, cells};
+    world.warm_up = warm_up_for_cells(world);
+    const auto add = [&](const std::vector<std::vector<std::string>>& tripped) {
+      for (const sim::JudgedRow& row : judged_rows(world)) {
+        for (const std::string& fault : tripped[row.tallied]) {
+          const std::string name = report::format_triggering_fault(fault);
+          if (name_of(row.state) == state && !holds(names[row.setting], name))
+            names[row.setting].push_back(name);
+        }
       }
-    }
+    };
+    add(rare::tripped_in_trials(scenario, settings_in(cells), world.warm_up));
+    if (is_estimated) add(rare::tripped_by(scenario, settings_in(cells), world.warm_up));
+    add(tripped_by_restart(world));
   }
-  for (std::string& name : names) name = report::format_triggering_fault(name);
-  return joined(names, " and ");
+  std::vector<std::string> out;
+  out.reserve(names.size());
+  for (const std::vector<std::string>& own : names) out.push_back(joined(own, " and "));
+  return out;
 }
 
 }  // namespace flatline::study

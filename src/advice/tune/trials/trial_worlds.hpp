@@ -44,9 +44,10 @@ Duration warm_up_for_cells(const sweep::World& world);
 /// Whether the network or a fault can make a false alarm. Crashes cannot.
 bool may_alarm_by_itself(const scenario::Scenario& scenario);
 
-/// The one-off faults that a count leaves out, and that make a false alarm in this state: "stall at
-/// 10m". Empty if there is none.
-std::string tripping_one_offs(const ClusterSetup& setup, const scenario::JudgedSetting& judged,
-                              const std::string& state);
+/// For each cell, the one-off faults that make a false alarm in this state: "the stall at 10 min".
+/// For an estimate, faults that repeat a few times are among them.
+std::vector<std::string> tripping_one_offs(const ClusterSetup& setup,
+                                           const std::vector<sweep::Cell>& cells,
+                                           const std::string& state, bool is_estimated);
 
 }  // namespace flatline::study
