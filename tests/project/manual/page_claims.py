@@ -71,7 +71,7 @@ def cassandra(reader):
 
 
 def own_cluster(reader):
-    yield "the fastest setting fails the US", "Group us misses" in reader.text("--summary --prefer fast")
+    yield "the US is the worst group", "the worst group, us" in reader.text("sweep zones.json --summary")
     careful = json.loads((reader.folder / "results/two-zones/conclusion.json").read_text())
     us, eu = (group["false_alarms_per_node_month"] for group in careful["groups"])
     yield f"with headroom, the US has {us} a month and Europe {eu}", 1 > us > eu
