@@ -51,9 +51,7 @@ struct AlarmExtent {
   bool is_said = false;       ///< The user gave the number of nodes.
   bool knows_nodes = true;    ///< False if the log names sessions and the user gave no number.
 
-  /// How many false alarms the target allows for this time and these nodes.
-  [[nodiscard]] double allowed(const scenario::Target& target) const;
-  /// Whether allowed() is only a lower bound, because the number of nodes is not known.
+  /// Whether the target may allow more false alarms than `nodes` suggests, which is a lower bound.
   [[nodiscard]] bool may_allow_more(const scenario::Target& target) const;
 };
 

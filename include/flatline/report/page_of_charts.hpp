@@ -210,21 +210,14 @@ struct ChartPage {
 /// The name of the page in a folder.
 inline constexpr const char* kPageFile = "report.html";
 
-/// What write_chart_page wrote.
 struct WrittenPage {
   std::string html;                 ///< Path of the page.
   std::vector<std::string> charts;  ///< Paths of the SVG files.
   results::Written files = {};      ///< All of them, with remarks on the files that were kept.
 };
 
-/// Writes `folder`/report.html and each chart as SVG; each file appears whole or not at all. The
-/// page loads nothing, forbids every load, and can be read without its script. Equal input gives
-/// equal bytes. Unchanged charts of an earlier page are deleted. If report.html is a user's or was
-/// edited, nothing is written, and results::is_refusal holds for the problems.
-/// REQUIRES: `folder` exists.
-Result<WrittenPage> write_chart_page(const std::string& folder, const ChartPage& page);
-
-/// The files that write_chart_page writes, for a caller that writes them together with others.
+/// report.html, and each chart as SVG. The page loads nothing, forbids every load, and can be read
+/// without its script. Equal input gives equal bytes.
 std::vector<results::OwnFile> chart_page_files(const ChartPage& page);
 
 /// The same page as one file with nothing beside it; as text.

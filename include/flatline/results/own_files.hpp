@@ -34,8 +34,6 @@ bool has_changed_scenario(const std::string& folder);
 
 /// The problem of a file that the rule protects. REQUIRES: `origin` is changed or foreign.
 Problem refusal(const std::string& path, Origin origin);
-/// Whether a write failed because of the rule, and not because of the disk.
-bool is_refusal(const Problems& problems);
 
 enum class Comments : std::uint8_t { html, yaml };
 /// `text` with its seal as the second line. REQUIRES: a comment may follow the first line.

@@ -45,13 +45,6 @@ std::vector<std::string> set_besides(const systems::System& system,
 /// Sentences: what the product's file takes for granted, and what the user set (set_besides).
 std::string assumptions(const systems::System& system, const std::vector<std::string>& besides);
 
-/// How an answer begins that rests on nothing but the product's file.
-inline constexpr std::string_view kUsualTrouble =
-    "Nothing is known of your cluster, so its usual faults are assumed.";
-
-/// Whether the user has said how its nodes pause.
-bool has_own_pauses(const systems::System& system);
-
 /// The file that tells of the user's own cluster, and the command that makes it, if one must.
 struct OwnRecord {
   std::string file, command;
@@ -98,7 +91,6 @@ std::string scenario_axis(const systems::System& system, const std::string& axis
 std::string left_behind_by(const systems::System& system, const std::string& axis);
 
 /// The steps from a crash until the product has acted, as text; empty if its file names none.
-std::string chain_text(const systems::System& system);
 std::string chain_text(const systems::System& system, std::size_t width);
 
 }  // namespace flatline::study

@@ -120,12 +120,6 @@ Problem refusal(const std::string& path, Origin origin) {
                       std::string(kRemedy));
 }
 
-bool is_refusal(const Problems& problems) {
-  return !problems.empty() && std::ranges::all_of(problems, [](const Problem& problem) {
-    return problem.expected == kRemedy;
-  });
-}
-
 OwnFiles::OwnFiles(std::string folder, std::string group)
     : folder_(std::move(folder)), group_(std::move(group)) {}
 

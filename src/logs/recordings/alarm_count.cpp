@@ -109,11 +109,6 @@ void require_extent(const SaidExtent& said, double seconds, std::int64_t nodes) 
          "--on: the evidence names " + std::to_string(nodes) + " nodes; expected at least that");
 }
 
-double AlarmExtent::allowed(const scenario::Target& target) const {
-  return target.most * monthly_per(target, static_cast<std::size_t>(nodes)) *
-         static_cast<double>(nodes) * seconds / kMonth;
-}
-
 bool AlarmExtent::may_allow_more(const scenario::Target& target) const {
   return !knows_nodes && !target.of_cluster();
 }

@@ -90,10 +90,6 @@ nlohmann::ordered_json add_lines(const std::vector<trace::TakenLine>& lines, Ans
 
 }  // namespace
 
-Answer inspect(const std::vector<TraceInput>& files, const AlarmInput& alarms) {
-  return inspect(Observed(files, alarms), false);
-}
-
 Answer inspect(const Observed& observed, bool lists_lines) {
   observed.require_times();
   Inspected found = inspected(observed, observed.kind());

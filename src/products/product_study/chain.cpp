@@ -152,10 +152,6 @@ void add_chain(const systems::System& system, const std::vector<ChainStep>& chai
   page.waterfall = picture_of(system, chain);
 }
 
-std::string chain_text(const systems::System& system) {
-  return chain_text(system, layout::kUsualWidth);
-}
-
 std::string chain_text(const systems::System& system, std::size_t width) {
   const std::vector<ChainStep> chain = chain_of(system);
   report::ChartPage page;

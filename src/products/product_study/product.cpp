@@ -192,14 +192,6 @@ std::string assumptions(const systems::System& system, const std::vector<std::st
   return out + ". All other assumptions still apply.";
 }
 
-bool has_own_pauses(const systems::System& system) {
-  if (system.has("machines") && !system.machines()) return true;
-  const std::vector<systems::Parameter> all = system.parameters();
-  return std::any_of(all.begin(), all.end(), [](const systems::Parameter& one) {
-    return one.name.starts_with("pause_") && one.value != one.usual;
-  });
-}
-
 OwnRecord own_record(const systems::System& system) {
   // A ping is what every host has.
   const std::string record =

@@ -12,6 +12,7 @@
 #include "report/drawing/axis.hpp"
 #include "report/drawing/line_chart.hpp"
 #include "report/drawing/thinning.hpp"
+#include "report/html/page_files.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline::report;
@@ -19,6 +20,10 @@ using namespace flatline::report;
 namespace {
 
 const double kNan = std::numeric_limits<double>::quiet_NaN();
+
+flatline::Result<WrittenPage> write_chart_page(const std::string& folder, const ChartPage& page) {
+  return write_page_files(folder, chart_page_files(page));
+}
 
 LineChart tail_chart() {
   LineChart chart;

@@ -16,11 +16,11 @@ TEST_CASE("OwnFiles: a refusal writes nothing, and differs from a failure of the
   REQUIRE(write_file(folder / "b", "mine").ok());
   const auto refused = files.replace({{"a", "1"}, {"b", "2"}});
   REQUIRE_FALSE(refused.ok());
-  CHECK(is_refusal(refused.problems()));
+  CHECK(refused.problems().front().message == refusal(folder / "b", Origin::foreign).message);
   CHECK_FALSE(std::filesystem::exists(folder / "a"));
   const auto failed = OwnFiles(folder / "missing", "test").replace({{"a", "1"}});
   REQUIRE_FALSE(failed.ok());
-  CHECK_FALSE(is_refusal(failed.problems()));
+  CHECK(failed.problems().front().expected != refused.problems().front().expected);
 }
 
 TEST_CASE("OwnFiles: a write that stops leaves old and new files known") {

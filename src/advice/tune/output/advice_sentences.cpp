@@ -102,8 +102,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (!one.always_suspects || one.monthly.mean)
     say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
   if (is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one), Need::little);
-  say(out_.lead,
-      report::worst_group_sentence(one.worst_group, one.average * report::kOnceAMonth, false));
+  say(out_.lead, report::worst_group_sentence(one.worst_group, one.average * report::kOnceAMonth));
   if (advice_.standing == Standing::met)
     say(out_.lead, report::slow_group_sentence(advice_.groups));
   if (advice_.headroom)

@@ -199,8 +199,4 @@ std::string chart_page_html(const ChartPage& page) {
   return page_html(page, charts_of(page), false);
 }
 
-Result<WrittenPage> write_chart_page(const std::string& folder, const ChartPage& page) {
-  return write_page_files(folder, chart_page_files(page));
-}
-
 }  // namespace flatline::report

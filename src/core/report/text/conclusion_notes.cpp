@@ -170,7 +170,7 @@ void add_nodes(const Conclusion& c, const GridPoint& best, ConclusionWords& out)
   const Grid& grid = c.grid;
   if (!grid.is_of_cluster)
     (best.rate.lo > best.average ? out.cautions : out.details)
-        .add(worst_group_sentence(grid.groups[best.group], best.average, grid.is_per_hour));
+        .add(worst_group_sentence(grid.groups[best.group], best.average));
   if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.groups));
   if (!grid.has_worst_groups && c.asked.unlike_nodes > 0 && !grid.is_of_cluster)
     out.cautions.add("The rate is the average over " + plural(c.asked.unlike_nodes, "node") +

@@ -65,14 +65,11 @@ std::string headroom_sentence(const Headroom& headroom, bool has_others) {
          holds + tail;
 }
 
-std::string worst_group_sentence(const std::string& group, double average, bool is_per_hour) {
-  constexpr double kFewest = 1e-3;
-  const double count = average / (is_per_hour ? kOnceAnHour : kOnceAMonth);
+std::string worst_group_sentence(const std::string& group, double average) {
+  constexpr double kFewest = kOnceAYear / 100;
   if (group.empty()) return "";
   return "The rate is that of the worst group, " + group + "." +
-         (count > kFewest ? " An average node has " + plain_number(in_digits(count, 2)) +
-                                (is_per_hour ? " an hour." : " a month.")
-                          : "");
+         (average > kFewest ? " For an average node it is " + times_said(average) + "." : "");
 }
 
 std::string slow_group_sentence(const std::vector<GroupRate>& groups) {

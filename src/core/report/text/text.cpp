@@ -136,6 +136,7 @@ std::vector<Column> columns_of(Rows rows, const Shape& shape, bool is_brief) {
   if (!is_brief && shape.has_groups) {
     add("in the\nworst group", true, [](const Row& row) {
       const Estimate& rate = row.judged(Measure::alarms_of_node);
+      if (row.worst_group.empty() && !(rate.hi > row.monthly().hi)) return std::string("-");
       return (rate.has_mean() ? readable_number(rate) : rate_text(row, rate)) +
              (row.worst_group.empty() ? "" : " " + printable(row.worst_group));
     });
