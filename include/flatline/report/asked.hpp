@@ -67,10 +67,6 @@ struct Asked {
   std::function<std::string(const std::string&)> dial_of;
   /// Why the run cannot tell how soon a crash is noticed; empty if it can.
   std::string no_crashes;
-  bool can_estimate = false;  ///< --down-to supports this scenario, so advice may suggest it.
-  /// The watched nodes, if their links or faults differ. Before edition 15 a table has their
-  /// average.
-  std::size_t unlike_nodes = 0;
   /// The upper bound on a row's false alarms per hour if there were no one-off faults. It applies
   /// to a row whose false alarms, if any, all come from such faults. NaN if unknown. May be unset.
   /// Only tables up to edition 5 need it.

@@ -90,8 +90,8 @@ struct Grid {
   std::string state;  ///< The state that the rates refer to.
   Measure time_measure = Measure::detection_p99;
   bool is_of_cluster = false;  ///< Rates count all nodes together.
-  bool is_estimated = false;   ///< Some rates come from --down-to.
-  double down_to = kAbsent;    ///< The rate given to --down-to, per second.
+  bool is_estimated = false;   ///< Some rates are estimates.
+  double down_to = kAbsent;    ///< The depth of the estimate, per second.
   /// The number of settings whose rates may still include false alarms of one-off faults.
   std::size_t mixed = 0;
   /// The most gray failures that any setting met, and the most that any setting noticed.

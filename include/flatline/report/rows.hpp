@@ -126,8 +126,8 @@ struct Row {
   bool counts = false;    ///< Its state is the one that counts of its setting.
   bool is_alone = false;  ///< One monitor watched, where other rows have several.
 
-  // With --down-to, rates are estimates, and counts come from the ordinary run.
-  std::string estimated = {};  ///< "down to 1/year"; empty without --down-to.
+  // If rates are estimates, counts still come from the ordinary run.
+  std::string estimated = {};  ///< "down to 1/year"; empty in a counted table.
   std::vector<double> shares =
       {};                       ///< Estimated share of each of Rows::causes; NaN without a rate.
   std::string tripped_by = {};  ///< "partition at 1h; restart": what the rates leave out.

@@ -36,7 +36,8 @@ struct Source {
   std::string digest;
   bool complete = true;
   bool has_detection = true;  ///< The run wrote detection.csv.
-  bool earlier = false;       ///< An earlier edition of flatline made the results.
+  bool earlier = false;       ///< An edition before 12 made the results, so nothing is rerun.
+  bool understates = false;   ///< Its edition gave this scenario lower rates than today's does.
   /// Name and value, for "how to reproduce".
   std::vector<std::pair<std::string, std::string>> facts;
   std::string scenario;  ///< The JSON as it stands in the folder.

@@ -74,7 +74,7 @@ std::string remark_on_estimates(const report::TableLots& table, bool shows_rows)
   for (const auto& [reason, rows] : counted)
     out += "In " + report::plural(rows, "row") + " false alarms are only counted, because " +
            reason + ". ";
-  if (!counted.empty()) out += "A longer duration narrows such an interval. ";
+  if (!counted.empty()) out += "A longer duration narrows a counted interval. ";
   if (unheard > 0)
     out += "In " + report::plural(unheard, "row") +
            " no heartbeat ever arrives, so false alarms have no rate. Check the loss and the "

@@ -11,8 +11,7 @@
 
 namespace flatline::cli {
 
-/// Throws Failure(kUsage) if the scenario has a program that --program has not named, or if
-/// --down-to is asked of one.
+/// Throws Failure(kUsage) if the scenario has a program that --program has not named.
 void require_programs(const scenario::Scenario& scenario);
 
 /// Asks each program for a sample of the plan's heartbeats. Its answers tell it from another

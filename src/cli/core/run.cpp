@@ -31,6 +31,7 @@
 #include "story/story.hpp"
 #include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
 
@@ -349,7 +350,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     study::set_default_state(loaded.scenario.targets, loaded.product->verdict_state());
   sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
-  if (const std::string rare = request.view.quiet || plan.base.down_to ? "" : sim::too_short(plan.base);
+  if (const std::string rare = request.view.quiet || has_estimate(plan) ? "" : sim::too_short(plan.base);
       !rare.empty())
     print_remark("This run is too short to say how often false alarms come: " + rare + ".");
   if (request.dry_run) {

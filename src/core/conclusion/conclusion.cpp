@@ -96,7 +96,6 @@ report::Conclusion decide(report::GridInput input, const add_on::Survival* survi
   }
   const scenario::Scenario world = sweep::world_of_cell(*plan, cell).scenario;
   describe_faults(world, c.input.source);
-  c.asked.unlike_nodes = unlike_nodes_of(world);
   c.asked.no_crashes = missing_crashes(world);
   if (const auto deaf = std::ranges::find_if(c.grid.points, &report::GridPoint::never_trusts);
       deaf != c.grid.points.end()) {
@@ -146,11 +145,7 @@ report::Asked asked_by(const Judging& given) {
   out.dial_of = dial_of_kind;
   out.prefer = given.prefer;
   out.no_crashes = given.missing;
-  out.can_estimate = given.can_estimate;
-  if (given.scenario) {
-    out.unlike_nodes = unlike_nodes_of(*given.scenario);
-    out.bound_without_one_offs = bound_without_one_offs(*given.scenario);
-  }
+  if (given.scenario) out.bound_without_one_offs = bound_without_one_offs(*given.scenario);
   return out;
 }
 

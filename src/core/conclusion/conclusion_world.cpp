@@ -105,10 +105,6 @@ double times_to_bound(const scenario::Scenario* scenario, const scenario::Target
   return kFarLonger;
 }
 
-std::size_t unlike_nodes_of(const scenario::Scenario& scenario) {
-  return unlike_groups(scenario).empty() ? 0 : watched_in_all(scenario);
-}
-
 std::function<double(const report::Row&)> bound_without_one_offs(
     const scenario::Scenario& scenario) {
   const std::vector<scenario::Axis>& axes = scenario.sweep.axes;

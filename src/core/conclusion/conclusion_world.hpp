@@ -17,9 +17,6 @@ std::string name_of_nodes(const world::Cluster& cluster, const std::vector<NodeI
 /// `scenario` is null for a trace.
 double times_to_bound(const scenario::Scenario* scenario, const scenario::Target& target);
 
-/// The number of watched nodes, or 0 if they are all alike.
-std::size_t unlike_nodes_of(const scenario::Scenario& scenario);
-
 /// The function for Asked::bound_without_one_offs, which only tables up to edition 5 need. Empty if
 /// the scenario has no one-off fault, or if the bound cannot be computed.
 std::function<double(const report::Row&)> bound_without_one_offs(

@@ -22,6 +22,7 @@
 #include "rare/teams/team_estimate.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/grid_gap.hpp"
+#include "study/question_plan.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {
@@ -92,6 +93,7 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
   std::vector<std::vector<std::size_t>> cells;
   std::map<std::vector<std::size_t>, std::size_t> families;
   Contest contest;
+  contest.is_proved = !c.input.source.understates;
   for (const GridPoint& point : settings) {
     all.push_back(&point);
     if (!is_met(point) || (c.asked.limits.empty() && !surely_keeps(point, report::kOnceAMonth)))
@@ -143,6 +145,26 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
   c.asked.preferred = meeting[found.setting]->cell;
   if (c.choice.best->cell != c.asked.preferred) c.without_headroom = c.choice.best;
   c.choice = choose(c.grid, c.asked, all);
+}
+
+// Where an older table understates rates, only a setting that holds in today's simulation is met.
+void confirm_older(report::Conclusion& c, const sweep::Plan& plan, Judging judging,
+                   const Effort& effort) {
+  const bool wants_headroom = judging.headroom.has_value();
+  judging.headroom = judging.headroom.value_or(1);
+  choose_for_headroom(c, with_needed_estimate(plan), judging, effort);
+  const bool has_none = !c.headroom->factor;
+  if (wants_headroom && !has_none) return;
+  const auto doubt = [&](GridPoint& point) {
+    if (is_met(point) && (has_none || c.lacks_headroom(point.cell)))
+      point.verdict.standing = point.verdict.recurring = Standing::undecided;
+  };
+  std::ranges::for_each(c.grid.points, doubt);
+  doubt(*c.choice.best);
+  if (has_none) c.choice.ground = report::Ground::open;
+  c.has_headroom.clear();
+  c.headroom.reset();
+  c.without_headroom.reset();
 }
 
 void add_details(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
@@ -221,6 +243,9 @@ void add_robustness(report::Conclusion& c, const sweep::Plan* plan, const Judgin
     c.headroom = {*judging.headroom, obstacle};
   } else if (judging.headroom && !is_proved(c.choice)) {
     c.headroom = {*judging.headroom, "it needs a setting that surely meets the targets"};
+  } else if (source.understates && obstacle.empty() && is_proved(c.choice) &&
+             std::ranges::any_of(judging.targets, &scenario::Target::is_rate)) {
+    confirm_older(c, *plan, judging, effort);
   } else if (judging.headroom && plan != nullptr) {
     choose_for_headroom(c, *plan, judging, effort);
   }

@@ -150,7 +150,7 @@ class HeadroomSearch {
     for (const std::size_t s : batch) tried_[s] = {true, is_possible, is_possible, 0, {}};
     if (!is_possible) return;
     std::vector<Stress> stresses = stresses_in(worlds, judging_);
-    if (factor == 1 && stresses.size() == worlds.size()) {
+    if (factor == 1 && contest_.is_proved && stresses.size() == worlds.size()) {
       // These are the scenario's own worlds, in which these settings meet the targets.
       for (const std::size_t s : batch) tried_[s].load = contest_.settings[s].rate;
       return;

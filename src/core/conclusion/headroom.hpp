@@ -32,6 +32,7 @@ struct Contest {
   /// the order of the rules must not depend on `chosen_rule`.
   std::vector<Rule> further_rules = {};
   std::size_t chosen_rule = 0;  ///< 0 is `best_of`, and 1 the first further rule.
+  bool is_proved = true;        ///< Otherwise the scenario itself is simulated again too.
 };
 
 /// One of the worlds in which a setting has to meet the targets.

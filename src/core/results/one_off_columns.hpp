@@ -20,8 +20,6 @@ inline constexpr std::uint64_t kFirstWithEstimate = 12;
 inline constexpr std::uint64_t kFirstWithOneTable = 15;
 
 inline constexpr const char* kOneOffMistakes = "one_off_mistakes";
-/// A table that has this column has all of kRecurringMeasures.
-inline constexpr const char* kRecurringRate = "recurring_mistake_rate_per_hour";
 /// These measures, "mistakes" and its causes stand a second time, from a run without such faults.
 inline constexpr std::array<std::string_view, 6> kRecurringMeasures{"mistake_rate_per_hour",
                                                                     "false_alarms_per_node_month",

@@ -63,7 +63,8 @@ class Edits {
   Edits(const Json& before, const Json& after) {
     for (const std::string& key : keys_in(before, after)) {
       const Json old = before.value(key, Json()), now = after.value(key, Json());
-      if (old == now || key == "name" || key == "why" || key == "expect") continue;
+      if (old == now || key == "name" || key == "why" || key == "expect" || key == "prefer")
+        continue;
       if (key == "targets" || key == "evidence") {
         changed_.push_back("the " + key);
       } else if (key == "sweep") {

@@ -14,6 +14,7 @@
 #include "results/one_off_columns.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/estimated_plan.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::study {
 namespace {
@@ -79,6 +80,18 @@ std::optional<Table> estimate_beside_count(const std::string& folder,
   return std::move(read).value();
 }
 
+// Whether a heartbeat may arrive exactly on a deadline, which these editions took as in time.
+bool may_tie(const scenario::Scenario& scenario) {
+  const world::Model& model = scenario.world;
+  const auto is_constant = [](const auto& delay) {
+    return delay && delay->family == random::Family::constant;
+  };
+  return scenario.push.jitter_of == protocol::JitterOf::none &&
+         (!model.default_link.delay ||
+          (model.zones && (!model.zones->jitter || is_constant(model.zones->jitter))) ||
+          any_link_rule(model, [&](const auto& rule) { return is_constant(rule.delay); }));
+}
+
 }  // namespace
 
 FolderTable table_of_folder(const std::string& folder, std::optional<sweep::Plan> plan) {
@@ -94,6 +107,9 @@ FolderTable table_of_folder(const std::string& folder, std::optional<sweep::Plan
       plan = with_estimate(*std::move(plan), estimate ? std::optional(depth) : std::nullopt);
   }
   report::GridInput input = input_of(folder, plan ? &*plan : nullptr);
+  input.source.understates = manifest.edition < results::kFirstWithOneTable && plan &&
+                             (plan->has_groups || may_tie(plan->base) ||
+                              (!plan->base.down_to && counts_few_phases(*plan)));
   if (estimate) {
     input.source.rows_file = kEstimateFile;
     input.cells = [rows = std::make_shared<Table>(*std::move(estimate))](

@@ -6,6 +6,7 @@
 
 #include "build_info.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/results/own_files.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
@@ -55,8 +56,11 @@ Claimed claim_folder(const std::string& out, const sweep::Plan& plan, const Dige
     if (known.has_other_depth) {
       // The same scenario keeps its folder, and is measured as today's question needs it.
       sha256 = digest(results::kEdition);
-      if (folder.ok() && folder.value().complete() && !shard)
+      if (folder.ok() && folder.value().complete() && !shard) {
+        for (const char* outdated : {"report", "pictures"})
+          value_or_fail(results::OwnFiles(path, outdated).replace({}), kInputOutput);
         value_or_fail(folder.value().reopen(sha256), kInputOutput);
+      }
       folder = ResultsFolder::open(path, sha256);
     }
     if (folder.ok() && known.is_older() && !folder.value().complete()) {

@@ -127,27 +127,32 @@ struct Count {
   }
 };
 
+bool omits_crashes(const scenario::Scenario& scenario) {
+  return !rare::is_coupled(scenario) ||
+         rare::recurring_part(scenario).world.faults.scheduled_crashes.size() <
+             scenario.world.faults.scheduled_crashes.size();
+}
+
 // Two 95 % intervals lie apart now and then, and a sweep has many rows. So the gap must be wide,
 // and a count of a few false alarms must be very unlikely too.
 std::string disagreement(const qos::Estimate& estimate, const Count& count, bool is_tripped,
                          const scenario::Scenario& scenario) {
   constexpr double kApart = 1.25;
   const qos::Estimate& counted = monthly_of(count.measures);
-  if (!estimate.hi || !counted.hi || count.has_few_phases) return "";
+  // Few phases explain any count, unless crashes that the estimate leaves out explain it too.
+  const world::Faults& faults = scenario.world.faults;
+  const bool has_crashes = !faults.random_crashes.empty() || !faults.scheduled_crashes.empty();
+  if (!estimate.hi || !counted.hi ||
+      (count.has_few_phases && !(has_crashes && omits_crashes(scenario))))
+    return "";
   if (*counted.hi * kApart < estimate.lo.value_or(0) && !count.may_be_too_low(scenario) &&
-      sim::too_short(scenario).empty())
+      !count.has_few_phases && sim::too_short(scenario).empty())
     return "the ordinary run had far fewer false alarms than the estimate";
   const double events = count.exposure.events;
   const bool has_more = counted.lo > kApart * *estimate.hi && !is_tripped &&
                         (2 * events >= qos::BatchPlan::kBatches ||
                          is_too_many(events, *estimate.hi * count.exposure.months));
   return has_more ? "the ordinary run had far more false alarms than the estimate" : "";
-}
-
-bool omits_crashes(const scenario::Scenario& scenario) {
-  return !rare::is_coupled(scenario) ||
-         rare::recurring_part(scenario).world.faults.scheduled_crashes.size() <
-             scenario.world.faults.scheduled_crashes.size();
 }
 
 // Some settings of a world. Each of their rows has a number of its own, and one in the world.

@@ -88,7 +88,7 @@ Plan with_affordable_estimate(Plan plan, const std::string& down_to) {
   }
   plan.base.down_to = down_to;
   plan.estimates_by_itself = true;
-  plan.not_estimable = "the estimate would take long, and no --down-to asked for it";
+  plan.not_estimable = "the estimate would take so long that it needs --down-to";
   return plan;
 }
 

@@ -71,6 +71,8 @@ class ByItself(ProgramTest):
         for options, is_estimated in ([], True), (["--down-to", "none"], False), ([], True):
             self.sweep(f"fresh-{is_estimated}", *options)
             self.sweep("a", *options)
+            self.assertEqual([path.name for kind in ("html", "svg", "png") for path in self.folder.glob(f"a/*.{kind}")],
+                             [])
             self.succeed("report", "a", "--no-margins")
             self.assertEqual(self.conclusion("a")["estimated"], is_estimated)
             self.assertEqual(self.rows("a/cells.csv"), self.rows(f"fresh-{is_estimated}/cells.csv"))
@@ -90,6 +92,16 @@ class ByItself(ProgramTest):
         self.assertGreater(float(own[1]), 0)
         self.assertEqual(self.estimated("own"), [
             "down to 1/year; counted, because the ordinary run has enough false alarms", "down to 1/year"])
+
+    def test_a_count_with_far_more_alarms_from_restarts_refutes_the_estimate(self):
+        """After each of 72 restarts a day, a slow start can confuse phi. The estimate has no crashes."""
+        crash = {"nodes": "worker", "at": "10m", "every": "20m", "recover_after": "30s", "slow_start": "20s"}
+        self.write("s.json", small(link={"round_trip": "2ms", "jitter": "200us"}, faults=[{"crash": crash}],
+                                   detectors=[{"phi_normal": {"threshold": 8}}], duration="1d", down_to="1/year"))
+        done = self.flatline("run", "s.json", "--at-most", "1/month", "--format", "json")
+        row, = json.loads(done.out)
+        self.assertGreater(row["mistakes"], 5)
+        self.assertEqual((done.code, row["targets"]), (10, "missed"))
 
     def test_until_decided_takes_a_limit(self):
         self.write("s.json", {**GRID, "faults": []})

@@ -105,6 +105,18 @@ class EveryEdition(ProgramTest):
         for scenario, timeout in ((folder / "scenario.json", "3.5 s"), (folder.with_name("limits.json"), "6.5 s")):
             self.assertIn(f"timeout of {timeout}", self.succeed("sweep", scenario, "--summary", "--no-margins").out)
 
+    def test_a_choice_from_understated_rates_must_hold_today(self):
+        """The far node has 2.6 false alarms a month with 3.5 s, and with 4 s if a tie is late. The rows say 0.1."""
+        folder = self.unpack(DATA / "folders-edition-14.tar.gz")[-1]
+        choice = self.reported(folder)["choice"]
+        self.assertEqual((choice["set"], choice["targets"]), (["timeout=5s"], "met"))
+        done = self.answer("sweep", folder.with_name("ties.json"), "--out", folder, "--no-detection-csv",
+                           "--at-most", "1/month", "--summary", "--no-margins")
+        self.assertIn("may be too low", " ".join(done.out.split()))
+        self.succeed("report", folder, "--no-margins", "--within", "4.5s")
+        choice = json.loads((folder / "conclusion.json").read_text())["choice"]
+        self.assertEqual(choice["targets"], "undecided")
+
     def test_an_edited_estimate_is_left_aside(self):
         for edition in (12, 14):
             self.unpack(DATA / f"folders-edition-{edition}.tar.gz")
@@ -115,7 +127,7 @@ class EveryEdition(ProgramTest):
             self.assertFalse(self.reported(path.parent)["estimated"])
 
     def test_a_gate_tests_the_counts_of_older_folders(self):
-        counted, deep, estimated, _ = self.unpack(DATA / "folders-edition-14.tar.gz")
+        counted, deep, estimated, *_ = self.unpack(DATA / "folders-edition-14.tar.gz")
         self.answer("sweep", counted.with_name("limits.json"), "--set", "loss=0.1", "--down-to", "none", "--out", "b")
         found = [json.loads(self.flatline("compare", one, "b", "--fail-if", "worse", "--format", "json").out)
                  for one in (counted, deep, estimated)]
@@ -125,7 +137,7 @@ class EveryEdition(ProgramTest):
                                    round(pair["ratio"]["lo"] or 0, 4)) for pair in pairs}), 1, pairs)
 
     def test_finished_shards_of_edition_14_merge_and_half_done_ones_begin_again(self):
-        counted, _, estimated, _ = self.unpack(DATA / "folders-edition-14.tar.gz")
+        counted, _, estimated, *_ = self.unpack(DATA / "folders-edition-14.tar.gz")
         shards, half_done = counted.with_name("shards"), counted.with_name("half-done")
         self.assertIn("an earlier flatline", self.answer("merge", shards).err)
         self.assertEqual((shards / "cells.csv").read_bytes(), (estimated / "cells.csv").read_bytes())

@@ -36,6 +36,12 @@ class Groups(Deciding):
             self.assertAlmostEqual(row[WORST] / truth, 1, delta=0.3)
         self.assertAlmostEqual(found.rows[0][RATE] / (monthly(0.05, 3.5) / 201), 1, delta=0.3)
 
+    def test_the_screen_names_the_group_even_if_the_choice_has_only_a_bound(self):
+        found = self.decide(far_and_near(sweep={"timeout": ["3.5s", "12s"]}), "--no-margins",
+                            targets=("--at-most", "2/month", "--within", "20s"))
+        self.assertEqual(found.choice["set"], ["timeout=12s"])
+        self.assertIn("worst group, far", found.verdict)
+
     def test_run_has_the_verdict_of_the_sweep(self):
         found = self.decide(far_and_near(), "--no-margins", targets=("--at-most", "2/month"), command="run")
         self.assertEqual((found.code, found.headline), (10, "The setting misses the targets."))

@@ -137,6 +137,10 @@ class HiddenFailures(ProgramTest):
         self.assertRegex(text, "^Use lease with give_up_after 14 s.* the lease has two holders")
         code, text = self.summary(world, "--axis", "give_up_after=20s,30s", "--within", "30s")
         self.assertRegex(text, "Use lease with .* two holders. Shorten give_up_after")
+        # The only setting that meets the targets has the verdict that a run of it has.
+        code, text = self.summary(world, "--set", "give_up_after=20s", "--axis", "ttl=15s,2m", "--within", "30s")
+        self.assertEqual(code, 0)
+        self.assertRegex(text, "Use lease with ttl 15 s.* two holders. Shorten give_up_after")
 
     def test_a_lease_that_a_late_answer_brings_back_can_be_lost_again(self):
         stall = {"stall": {"node": "store", "mean_time_between": "1h", "length": "8s"}}

@@ -159,10 +159,13 @@ class GridReader {
     grid_.groups.resize(groups_.size());
     for (const auto& [name, id] : groups_) grid_.groups[id] = name;
     take_facts();
-    const bool has_safe = std::ranges::any_of(grid_.points, [](const GridPoint& point) {
-      return !point.has_two_holders && !point.always_suspects;
-    });
-    for (GridPoint& point : grid_.points) point.is_ruled_out = has_safe && point.has_two_holders;
+    std::optional<Standing> safe;  // the best verdict of a setting with one holder
+    for (const GridPoint& point : grid_.points) {
+      if (!point.has_two_holders && !point.always_suspects)
+        safe = std::min(safe.value_or(Standing::missed), point.verdict.standing);
+    }
+    for (GridPoint& point : grid_.points)
+      point.is_ruled_out = point.has_two_holders && safe && *safe <= point.verdict.standing;
     name_points();
     assign_roles(grid_, asked_);
     add_up_entries(grid_);

@@ -18,7 +18,6 @@ Source source_of(const results::Manifest& manifest, const std::string& scenario)
   out.digest = manifest.digest;
   out.complete = manifest.complete;
   out.has_detection = manifest.has_detection();
-  // Since that edition, only the draws of estimates have changed.
   out.earlier = manifest.edition < results::kFirstWithEstimate;
   out.scenario = scenario;
   out.replayed = manifest.engine == "replay";

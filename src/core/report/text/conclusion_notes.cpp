@@ -168,13 +168,16 @@ std::string with_settings(const Grid& grid, bool GridPoint::*flag) {
 void add_nodes(const Conclusion& c, const GridPoint& best, ConclusionWords& out) {
   constexpr double kSeveral = 1.5, kMany = 30;
   const Grid& grid = c.grid;
+  // Without a rate, the choice names no group, but other rows may.
+  const GridPoint& worst =
+      best.group != 0 ? best : *std::ranges::max_element(grid.points, {}, &GridPoint::group);
   if (!grid.is_of_cluster)
-    (best.rate.lo > best.average ? out.cautions : out.details)
-        .add(worst_group_sentence(grid.groups[best.group], best.average));
+    out.cautions.add(worst_group_sentence(grid.groups[worst.group], best.average));
   if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.groups));
-  if (!grid.has_worst_groups && c.asked.unlike_nodes > 0 && !grid.is_of_cluster)
-    out.cautions.add("The rate is the average over " + plural(c.asked.unlike_nodes, "node") +
-                     " whose links or faults differ. A new run judges the worst of them.");
+  if (c.input.source.understates)
+    out.cautions.add(
+        "These rates of an earlier flatline may be too low for the worst nodes, or for a heartbeat "
+        "on its deadline. For today's, sweep again with a new --out.");
   out.cautions.add(incident_sentence(c.incident));
   if (is_fleet(c)) return out.cautions.add(fleet_sentence(c, best));
   if (!best.cluster_rate.has_mean() || !(best.watched > kSeveral) || grid.is_of_cluster) return;
@@ -222,7 +225,7 @@ std::string two_holders_sentence(const Conclusion& c) {
   if (with.empty()) return "";
   const bool is_ruled_out = std::ranges::any_of(c.grid.points, &GridPoint::is_ruled_out);
   return with + "a holder that is cut off serves on past the ttl, so the lease has two holders. " +
-         (is_ruled_out ? "Such a setting is never chosen." : "Shorten give_up_after.");
+         (is_ruled_out ? "Such a setting is chosen last." : "Shorten give_up_after.");
 }
 
 void add_notes(const Conclusion& c, ConclusionWords& out) {

@@ -286,6 +286,7 @@ class ConclusionWriter {
 
   [[nodiscard]] std::string may_stay(const GridPoint& best) const {
     const ShortRow* const now = row_with(rows_, Role::now);
+    if (best.has_two_holders) return "";
     if (now == &rows_.front()) return "It is your current setting, which may stay.";
     if (now == nullptr || proved_among(c_.asked, {&now->at}).empty() ||
         fails_on_record(grid_, now->at) || (best.outlasts && !now->at.outlasts))
@@ -318,8 +319,8 @@ class ConclusionWriter {
     if (choice_.meeting == 1) return "That is the only listed setting that surely " + meets + ".";
     if (headroom && headroom->is_short())
       return "No listed setting that " + meets + " has more headroom.";
-    const std::string which =
-        "listed setting that " + meets + (c_.asked.preferred ? " with headroom" : "");
+    const std::string which = "listed setting that " + meets +
+                              (c_.asked.preferred && c_.headroom ? " with headroom" : "");
     if (is_quietest_unknown(c_) && !best.is_estimated)
       return "That is the fastest " + which + " and had no " + alarm_word(grid_) + ".";
     if (rule_of(c_) == Preference::fast && !c_.asked.preferred &&

@@ -100,6 +100,10 @@ std::string outlasting_sentences(const Conclusion& c) {
     return "In this run, " + format_faults(names) + " added no " + alarm_word(c.grid) +
            " to this setting. Whether that always holds is unknown.";
   if (best.outlasts) return "This setting outlasts " + format_faults(names) + " in all trials.";
+  // If the answer names a value that is not listed, "this setting" would seem to mean that one.
+  if (c.unlisted() && !is_proved(c.choice))
+    return "The rates omit " + format_faults(names) + ", which trips " +
+           name_in_sentence(c.grid, best) + ".";
   // To replace a leader that is cut off for long is no needless election.
   if (const auto& done = consequence_in(c.grid, c.grid.state); done.result != nullptr)
     return "With this setting, " + std::string(done.mistake) + " during " + format_faults(names) +

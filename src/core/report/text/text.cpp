@@ -36,7 +36,7 @@ struct Shape {
   bool has_two_verdicts = false;  // with them and without
   bool has_groups = false;        // the worst of which is judged
   bool has_splits = false;    // false alarms that never ended
-  std::string estimated;      // "down to 1/year"
+  std::string estimated;      // "1/year"
   std::size_t counted = 0;    // rows for which the estimate cannot vouch
   std::set<std::string> states;
   std::map<std::string, Row> distrusting;  // by label, a row with a P_A surely below 0.5
@@ -203,7 +203,7 @@ class Sample {
     if (row.mostly_suspects()) shape_.distrusting.try_emplace(row.label, row);
     shape_.has_splits = shape_.has_splits || row.splits();
     shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
-    if (row.is_estimated()) shape_.estimated = row.estimated;
+    if (row.is_estimated()) shape_.estimated = row.estimated.substr(row.estimated.rfind(' ') + 1);
     shape_.counted += row.is_counted ? 1U : 0U;
     shape_.is_judged = shape_.is_judged || !row.targets.empty();
     // How many nodes, or pairs, are up and watched at once.
@@ -266,7 +266,7 @@ std::string notes_on(const Shape& shape) {
   if (shape.has_assumed)
     out += "assumed: the record behind this scenario is too short to know so rare a rate.\n";
   if (!shape.estimated.empty())
-    out += "Rates are estimated " + printable(shape.estimated) +
+    out += "Rates are estimated down to " + printable(shape.estimated) +
            (shape.counted > 0 ? ", and counted in " + plural(shape.counted, "row") : "") +
            "; \"seen\" counts the ordinary run.\n";
   return out;
