@@ -743,7 +743,7 @@ def curves(rows: Any, within: Any = None, at_most: Any = None) -> list[Any]:
     given, rows = rows, recurring(_rows(rows, NOTICED, ALARMS))
     within, at_most, is_of_cluster = _targets(main_state(rows), within, at_most)
     rows = rows if is_of_cluster else _judged(rows)
-    between = _between(given, rows)
+    between = _between(given, WORST in rows[0] and not is_of_cluster)
     panels = _panels(main_state(rows))
     if not panels:
         raise ValueError(f"nothing to draw: no row has {NOTICED} and {ALARMS}, or a bound of it")
@@ -795,7 +795,7 @@ def _panels(rows: list[Row]) -> dict[tuple[str, Optional[str]], dict[str, list[R
     return panels
 
 
-def _between(given: Any, drawn: list[Row]) -> list[Row]:
+def _between(given: Any, of_worst: bool) -> list[Row]:
     """The points of curves.csv that are no listed settings. A result without a page measures them now."""
     if isinstance(given, (str, os.PathLike)) and not isinstance(given, _Results) and os.path.isdir(given):
         given = read(given)
@@ -805,12 +805,9 @@ def _between(given: Any, drawn: list[Row]) -> list[Row]:
         given.lines = read_rows(given.folder / "curves.csv")
     elif not hasattr(given, "lines"):
         given._shown()
-    lines, rates = getattr(given, "lines", []), {(row["cell"], row["state"]): _height(row, ALARMS) for row in drawn}
-    # Where groups differ, the lines are of the worst one or of the average, as the folder's own limit needs it.
-    if WORST in drawn[0] and any(not math.isclose(rates[row["cell"], row["state"]], _height(row, ALARMS), rel_tol=1e-6)
-                                 for row in lines if (row["cell"], row["state"]) in rates):
-        return []
-    return [row for row in lines if row["cell"] is None]
+    points = [row for row in getattr(given, "lines", []) if row["cell"] is None]
+    # Under a limit per cluster, the worst group is not measured between the settings.
+    return _judged([row for row in points if row.get(WORST + "_hi")]) if of_worst else points
 
 
 def _on_line(between: list[Row], line: list[Row]) -> list[Row]:
@@ -873,7 +870,8 @@ def plot(rows, x=NOTICED, y=ALARMS, by=None, joined=False, axes=None):
     given, rows = rows, _placed(main_state(_judged(_rows(rows, x, y))), x, y)
     if not rows:
         raise ValueError(f"nothing to draw: no row has {x} and {y}, or a bound of it")
-    between = _between(given, rows) if joined and y == ALARMS and x in (NOTICED, "detection_time_mean_s") else []
+    has_curves = joined and y == ALARMS and x in (NOTICED, "detection_time_mean_s")
+    between = _between(given, WORST in rows[0]) if has_curves else []
     import matplotlib.pyplot as plt
 
     has_conditions = len(_by_condition(rows, x)) > 1

@@ -11,8 +11,6 @@
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/lot_judge.hpp"
-#include "conclusion/node_groups.hpp"
-#include "conclusion/outlasting.hpp"
 #include "conclusion/rerun.hpp"
 #include "conclusion/whole_curves.hpp"
 #include "detect/program.hpp"
@@ -20,8 +18,10 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
+#include "flatline/rare/one_offs.hpp"
 #include "flatline/report/rates.hpp"
 #include "rare/scripted.hpp"
+#include "report/adapter/one_offs.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "sweep/axes.hpp"
@@ -41,9 +41,7 @@ struct Prospect {
   std::vector<const report::DialLine*> lines;
   std::vector<double> values;
 
-  [[nodiscard]] const report::GridPoint& setting() const {
-    return lines.front()->points.front().at;
-  }
+  [[nodiscard]] const GridPoint& setting() const { return lines.front()->points.front().at; }
   [[nodiscard]] double time_at(double value) const {
     double worst = 0;
     for (const report::DialLine* line : lines) {
@@ -90,9 +88,7 @@ struct Prospect {
             std::ranges::lower_bound(line->points, kOffEdge * value, {}, &DialPoint::value);
         return next != line->points.end() && (std::isnan(most) || seems_to_keep(next->at, most));
       };
-      const auto is_listed = [&](const DialPoint& one) {
-        return one.is_listed && one.value == value;
-      };
+      const auto is_listed = [&](const auto& one) { return one.is_listed && one.value == value; };
       if (!holds(values, value) && value >= all.front().value && value <= all.back().value &&
           std::ranges::none_of(all, is_listed) && std::ranges::all_of(lines, is_quiet))
         values.push_back(value);
@@ -185,6 +181,16 @@ void keep_with_headroom(CandidateBatch& batch, double factor, const Judging& jud
   batch.candidates = std::move(holding);
 }
 
+// Whether one-off faults trip the world's only setting in trials. A restart has no trials, so it
+// counts if it trips any setting of the grid.
+bool may_be_tripped(const sweep::World& world, const report::Grid& grid) {
+  const auto restarts = [](const auto& all) { return holds(all, std::string(report::kRestarts)); };
+  const auto trips = rare::tripped_by(world.scenario, settings_in(world.cells), world.warm_up);
+  const auto state_of = [](const sim::JudgedRow& row) { return name_of(row.state); };
+  return !trips[row_in_state(judged_rows(world), grid.state, state_of).tallied].empty() ||
+         std::ranges::any_of(grid.trips, restarts);
+}
+
 std::string text_for(const sweep::ParameterColumn& column, double value) {
   return column.is_time ? format_duration(Duration{std::llround(value * 1e9)})
                         : format_number(value);
@@ -244,12 +250,9 @@ class ValueSearch {
         return best && one.time_s >= kFaster * best->time_s;
       });
       std::ranges::stable_sort(batch.candidates, {}, &Candidate::time_s);
-      const auto has_groups = [](const auto& world) {
-        return !unlike_groups(world.scenario).empty();
-      };
       // Most candidates fail in a worse world, and the others are quickly proved in their own.
-      if (!batch.candidates.empty() && (headroom || std::ranges::any_of(batch.worlds, has_groups)))
-        keep_with_headroom(batch, headroom.value_or(1), judging_, effort_);
+      if (headroom && !batch.candidates.empty())
+        keep_with_headroom(batch, *headroom, judging_, effort_);
       keep_proved(batch, judging_, effort_);
       if (!batch.candidates.empty()) best = batch.candidates.front();
     }
@@ -357,8 +360,12 @@ class ValueSearch {
           (limits_rate() || (c_.choice.best && c_.choice.best->outlasts)) &&
           (c_.grid.trips.size() > 1 || rare::has_one_offs(dial->world().scenario));
       std::erase_if(own.candidates, [&](const Candidate& one) {
-        return (must_outlast && !outlasts_at(*line, one.value)) || !dial->at(one.value) ||
-               !dial->at(kOffEdge * one.value);
+        // A rerun omits one-off faults, so a lower listed value must show that this outlasts them.
+        const auto outlasts = [&](const DialPoint& lower) {
+          return lower.is_listed && lower.value <= one.value && lower.at.outlasts;
+        };
+        return (must_outlast && std::ranges::none_of(line->points, outlasts)) ||
+               !dial->at(one.value) || !dial->at(kOffEdge * one.value);
       });
       for (Candidate& one : own.candidates) {
         one.cells.push_back(dial->at(one.value).value());
@@ -421,7 +428,7 @@ class ValueSearch {
           std::fmax(time_s, row_in_state(rows, c_.grid.time_state).of(c_.grid.time_measure).mean);
     }
     const Contest alone{{Contest::Setting{}}, [&](const auto&) { return worlds; }, std::identity()};
-    if (those_with_headroom(alone, headroom.value_or(1), judging_, effort_).empty())
+    if (headroom && those_with_headroom(alone, *headroom, judging_, effort_).empty())
       return std::nullopt;
     return time_s;
   }

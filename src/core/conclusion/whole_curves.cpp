@@ -1,6 +1,5 @@
 // The true curve of a timeout is a staircase. A first round spreads points evenly along each line,
-// and a second adds points where the rate falls. In each round, a short count gives the detection
-// times and the frequent false alarms, and one estimate of the judged state gives the rare ones.
+// and a second adds points where the rate falls. Each round measures one short world.
 
 #include "conclusion/whole_curves.hpp"
 
@@ -16,16 +15,13 @@
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/evenly.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/rare/one_offs.hpp"
-#include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
-#include "flatline/study/dial.hpp"
 #include "report/grid/dial_lines.hpp"
+#include "report/grid/system_sums.hpp"
 #include "scenario/node_sample.hpp"
-#include "sim/uncertainty/phases.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/measure.hpp"
@@ -49,12 +45,9 @@ double log_distance(double a, double b) {
   return a > 0 && b > 0 && std::isfinite(a + b) ? std::fabs(plain_log(a / b)) : 0;
 }
 
-double height_of(const DialPoint& point) {
-  return point.monthly.has_mean() ? point.monthly.mean : point.monthly.hi;
-}
-
 // The values of a round. `reach` is the monthly rate at which a line ends.
-std::vector<double> further_values(const DialLine& line, bool is_first, double reach) {
+std::vector<double> further_values(const report::Grid& grid, const DialLine& line, bool is_first,
+                                   double reach) {
   constexpr double kAround = 3, kOfTime = 0.07, kOfRate = 1.2, kSteep = 0.8, kFewest = 16,
                    kMost = 32;
   std::vector<DialPoint> known = line.points;
@@ -64,7 +57,10 @@ std::vector<double> further_values(const DialLine& line, bool is_first, double r
     for (double step = 0; step <= kMost && own > 0; ++step)
       out.push_back(value_along(own / kAround, own * kAround, step / kMost));
   }
-  const auto is_beyond = [&](const DialPoint& point) { return !(point.monthly.mean > reach); };
+  const auto is_beyond = [&](const DialPoint& one) { return !(own_rate(grid, one).mean > reach); };
+  const auto height_of = [&](const DialPoint& one) {
+    return own_rate(grid, one).has_mean() ? own_rate(grid, one).mean : own_rate(grid, one).hi;
+  };
   while (known.size() > 1 && is_beyond(known.back()) && is_beyond(known.end()[-2]))
     known.pop_back();
   for (std::size_t i = 1; i < known.size(); ++i) {
@@ -100,44 +96,16 @@ void shrink(sweep::World& world) {
   scenario.replications = 1;
 }
 
-// A point for each cell. A rate that cannot be vouched for stays empty. Empty if the work is
-// stopped.
+// A point for each cell, or none if the work is stopped. A doubtful rate stays empty.
 std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> points,
                                      const std::string& state, bool is_of_cluster, double most_ns,
                                      const Effort& effort, sweep::Cores& cores) {
-  constexpr double kPrecise = 1.5;
-  constexpr report::Measure kRate = report::Measure::alarms_of_node;
-  const auto rate_of = [&](const report::Row& row) {
-    return is_of_cluster ? row.of(kRate) : row.judged(kRate);
-  };
   shrink(world);
-  const auto counted =
-      count_ns(world) > most_ns ? std::nullopt : rerun(world, {}, {1, effort.stop});
-  if (!counted) return {};
-  // A short count knows nothing of rare faults, and meets few phases.
-  const auto judged = static_cast<State>(std::ranges::find(kStates, state) - kStates.begin());
-  const auto is_counted = [&](const sweep::Cell& cell, const report::Estimate& rate) {
-    return !world.scenario.down_to ||
-           (rate.hi < kPrecise * rate.lo &&
-            !sim::counts_few_phases(world.scenario, cell.judged, judged));
-  };
-  const std::vector<sweep::Cell> all = std::exchange(world.cells, {});
-  std::vector<DialPoint*> rare_points;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const report::Row& row = row_in_state(counted->cells[i], state);
-    if (row.never_trusts()) continue;
-    points[i].mean_s = row.of(report::Measure::detection_mean).mean;
-    points[i].p99_s = row.of(report::Measure::detection_p99).mean;
-    points[i].monthly = rate_of(row);
-    if (points[i].is_listed || is_counted(all[i], points[i].monthly)) continue;
-    world.cells.push_back(all[i]);
-    rare_points.push_back(&points[i]);
-  }
-  if (rare_points.empty()) return points;
-  const sweep::WantedRate wanted{state, rare::Precision::of_curve, 0, false};
-  std::optional<qos::Tally> tally = count_world(world, {{}, 1, effort.stop, {}});
+  std::optional<qos::Tally> tally =
+      count_ns(world) > most_ns ? std::nullopt : count_world(world, {{}, 1, effort.stop, {}});
   if (!tally) return {};
   sweep::Measured found{{{}, *std::move(tally)}};
+  const sweep::WantedRate wanted{state, rare::Precision::of_curve, 0, false};
   const auto go_on = [&](double) { return effort.stop == nullptr || !*effort.stop; };
   if (!measure(world, {.groups = !is_of_cluster, .states = {wanted}, .most_ns = most_ns}, found,
                {go_on, &cores}))
@@ -145,7 +113,12 @@ std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> 
   const RowsOfCells rows = measured_rows(world, found);
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const report::Row& row = row_in_state(rows[i], state);
-    rare_points[i]->monthly = row.counted_because.empty() ? rate_of(row) : report::Estimate{};
+    if (row.never_trusts()) continue;
+    points[i].mean_s = row.of(report::Measure::detection_mean).mean;
+    points[i].p99_s = row.of(report::Measure::detection_p99).mean;
+    if (!row.counted_because.empty()) continue;
+    points[i].monthly = row.of(report::Measure::alarms_of_node);
+    points[i].at.node_rate = row.worst.value_or(report::Estimate{});
   }
   return points;
 }
@@ -162,17 +135,19 @@ bool extend_line(const report::Grid& grid, std::span<const DialPoint> found, Dia
   for (DialPoint point : found.subspan(errors.size())) {
     point.mean_s += interpolated(errors, point.value, std::mem_fn(&DialPoint::mean_s));
     point.p99_s += interpolated(errors, point.value, std::mem_fn(&DialPoint::p99_s));
-    for (double* figure :
-         {&point.mean_s, &point.p99_s, &point.monthly.mean, &point.monthly.lo, &point.monthly.hi})
+    report::Estimate &all = point.monthly, &worst = point.at.node_rate;
+    for (double* figure : {&point.mean_s, &point.p99_s, &all.mean, &all.lo, &all.hi, &worst.mean,
+                           &worst.lo, &worst.hi})
       *figure =
           std::isfinite(*figure) ? report::in_digits(*figure, kPointDigits + 1) : report::kAbsent;
-    if (point.monthly.has_hi()) more.push_back(point);
+    worst = report::scaled_by(worst, report::kOnceAMonth);
+    if (own_rate(grid, point).has_hi()) more.push_back(point);
   }
   const std::size_t tried = found.size() - errors.size(), failed = tried - more.size();
   add_points(grid, std::move(more), line);
   // One point that has only a bound shows where the line ends.
-  const auto repeats = [](const DialPoint& a, const DialPoint& b) {
-    return !a.monthly.has_mean() && !b.monthly.has_mean() && !b.is_listed;
+  const auto repeats = [&](const DialPoint& a, const DialPoint& b) {
+    return !own_rate(grid, a).has_mean() && !own_rate(grid, b).has_mean() && !b.is_listed;
   };
   for (std::size_t i = line.points.size(); i-- > 1;) {
     if (repeats(line.points[i - 1], line.points[i]))
@@ -195,7 +170,7 @@ void measure_world(const report::Grid& grid, LinesOfWorld lines, double most_ns,
     std::vector<std::size_t> ends{0};
     for (const auto& [line, dial] : lines) {
       std::vector<DialPoint> own = line->listed();
-      for (const double value : further_values(*line, is_first, reach))
+      for (const double value : further_values(grid, *line, is_first, reach))
         own.push_back({{}, false, value});
       for (const DialPoint& point : own) {
         const std::optional<sweep::Cell> cell = dial.at(point.value);
@@ -222,8 +197,8 @@ void measure_world(const report::Grid& grid, LinesOfWorld lines, double most_ns,
 void measure_lines(const sweep::Plan& plan, const report::Grid& grid, report::DialLines& lines,
                    const Effort& effort) {
   constexpr double kWellCounted = 4;
-  const auto is_known = [](const DialPoint& one) {
-    return one.at.is_estimated || one.monthly.hi < kWellCounted * one.monthly.lo;
+  const auto is_known = [&](const DialPoint& one) {
+    return one.at.is_estimated || own_rate(grid, one).hi < kWellCounted * own_rate(grid, one).lo;
   };
   std::map<std::pair<std::size_t, std::string>, LinesOfWorld> by_world;
   for (DialLine& line : lines) {
@@ -242,6 +217,7 @@ void measure_lines(const sweep::Plan& plan, const report::Grid& grid, report::Di
     const std::lock_guard lock(telling);
     if (effort.on_progress) effort.on_progress(kShareOfLines * ++done / worlds);
   });
+  add_up_lines(grid, lines);
 }
 
 }  // namespace
@@ -302,14 +278,10 @@ void add_curves(report::Conclusion& c, const sweep::Plan& plan, const Judging& j
   const random::KeptLaws kept;
   report::DialLines& lines = c.lines;
   if (lines.empty()) lines = listed_lines(c);
-  // The line of one entry of a system does not tell the sum of all.
   if (lines.empty() || lines.size() > kMostLines || declines_estimate(plan) ||
-      !can_be_rerun(c, plan) || plan.base.evidence ||
-      (c.grid.is_of_cluster && c.grid.facts.entries.is_system))
+      !can_be_rerun(c, plan) || plan.base.evidence)
     return;
-  const auto is_listed = [](const DialLine& line) {
-    return std::ranges::all_of(line.points, &DialPoint::is_listed);
-  };
+  const auto is_listed = [](const auto& one) { return one.listed().size() == one.points.size(); };
   if (std::ranges::all_of(lines, is_listed) && price_of(plan).estimate_ns < kMostCurvesNs)
     measure_lines(plan, c.grid, lines, effort);
   // A product has names and units of its own, and `tune` knows which values it takes.

@@ -181,10 +181,11 @@ class PanelMaker {
         line->listed().size() != points.size() || line->points.size() > most)
       return {};
     const double shift = time_of(*points.back()) - points.back()->from_crash.mean;
+    constexpr double kUnit = report::kOnceAMonth;
     std::vector<report::FigurePoint> out;
     for (const report::DialPoint& point : line->points) {
-      const auto [mean, lo, hi] = point.monthly;
-      constexpr double kUnit = report::kOnceAMonth;
+      const auto [mean, lo, hi] =
+          points[0]->average ? report::scaled_by(point.at.node_rate, 1 / kUnit) : point.monthly;
       if (mean > 0 && point.mean_s + shift > 0 && std::isfinite(point.mean_s))
         out.push_back({point.mean_s + shift, {mean * kUnit, lo * kUnit, hi * kUnit}});
     }

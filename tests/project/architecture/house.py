@@ -117,6 +117,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "scenario/resolve.hpp",
           "product_study/store_outage.hpp", "tune/request/logged_cluster.hpp",
           "study/folder_table.hpp", "report/grid/dial_lines.hpp", "conclusion/whole_curves.hpp",
+          "report/grid/system_sums.hpp",
           "sweep/never_trusted.hpp", "rare/teams/team_links.hpp", "report/text/conclusion_notes.hpp"}
 
 # The folders of a module that has layers, from the lowest up. A file includes only its own folder and lower ones.

@@ -35,10 +35,13 @@ class Pandas(unittest.TestCase):
         worst, average = ([row[name] for row in results.rows] for name in (flatline.WORST, flatline.ALARMS))
         self.assertGreater(worst[0], 1.5 * average[0])
         self.assertEqual(list(flatline.overview(results)[flatline.ALARMS]), worst)
-        for limit, rates, has_line in (("1/day", worst, True), ("1/day per cluster", average, False)):
+        for limit, rates in (("1/day", worst), ("1/day per cluster", average)):
             (axes,) = flatline.curves(results, at_most=limit)
             self.assertEqual(list(axes.collections[1].get_offsets()[:, 1]), rates)
-            self.assertEqual(len(axes.lines) > 1, has_line)
+            # The rate is level between 2.5 s and 3 s, and the worst group's is twice the average.
+            near = [y for line in axes.lines for x, y in line.get_xydata() if 2.55 < x < 2.9]
+            self.assertTrue(near)
+            self.assertAlmostEqual(np.median(near) / rates[0], 1, delta=0.25)
 
     def test_values(self):
         times = np.array([500, 1100, 2100, 3100, 60_000], "timedelta64[ms]")

@@ -5,26 +5,20 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <utility>
 
 #include "flatline/base/text.hpp"
 #include "flatline/report/rates.hpp"
 #include "flatline/results/own_files.hpp"
 #include "flatline/results/store.hpp"
 #include "report/grid/grid_counter.hpp"
+#include "report/grid/system_sums.hpp"
+#include "results/counted_mark.hpp"
 
 namespace flatline::report {
 namespace {
 
 constexpr std::size_t kLeadingColumns = 4;
-
-// False alarms a second in the unit of the grid, for one a month of one node.
-double unit_at(const Grid& grid, const GridPoint& point) {
-  return kOnceAMonth * (grid.is_of_cluster ? point.watched : 1);
-}
-
-Estimate scaled_by(const Estimate& rate, double factor) {
-  return {rate.mean * factor, rate.lo * factor, rate.hi * factor};
-}
 
 // If the scenario varies no setting, each detector has a line around its own value.
 std::optional<std::size_t> dial_of_line(const Conclusion& c, const GridDetector& detector) {
@@ -59,24 +53,32 @@ bool DialLine::is_measured() const {
 }
 
 std::vector<DialPoint> DialLine::listed() const {
-  std::vector<DialPoint> out;
-  std::ranges::copy_if(points, std::back_inserter(out),
-                       [](const DialPoint& point) { return point.is_listed; });
+  std::vector<DialPoint> out = points;
+  std::erase_if(out, [](const DialPoint& point) { return !point.is_listed; });
   return out;
+}
+
+Estimate own_rate(const Grid& grid, const DialPoint& point) {
+  const bool is_worst = grid.has_worst_groups && !grid.is_of_cluster;
+  return is_worst ? scaled_by(point.at.node_rate, 1 / kOnceAMonth) : point.monthly;
 }
 
 DialLines listed_lines(const Conclusion& c) {
   constexpr std::size_t kMostRows = 20'000;
   const Grid& grid = c.grid;
   if (grid.facts.is_run || c.input.source.replayed || grid.rows > kMostRows) return {};
-  std::map<std::int64_t, std::vector<std::tuple<std::string, double, double>>>
-      times;  // by cell and row
+  std::map<std::int64_t, std::vector<std::pair<std::string, DialPoint>>> rows;  // by cell
   const auto done = c.input.cells([&](const results::Table& batch) -> Result<std::monostate> {
     const Result<Rows> read = read_rows(batch);
     if (!read) return read.problems();
-    for (const Row& row : read.value().rows)
-      times[row.cell].emplace_back(row.state, row.of(Measure::detection_mean).mean,
-                                   row.of(Measure::detection_p99).mean);
+    for (const Row& row : read.value().rows) {
+      DialPoint& own = rows[row.cell].emplace_back(row.state, DialPoint{{}, true}).second;
+      own.mean_s = row.of(Measure::detection_mean).mean;
+      own.p99_s = row.of(Measure::detection_p99).mean;
+      own.monthly = without_one_offs(row).of(Measure::alarms_of_node);
+      own.at.watched = row.of(Measure::alarms_of_cluster).hi * kOnceAWeek /
+                       (row.of(Measure::alarms_of_node).hi * kOnceAMonth);
+    }
     return std::monostate{};
   });
   if (!done) return {};
@@ -89,10 +91,12 @@ DialLines listed_lines(const Conclusion& c) {
     if (detector.line) key.push_back(grid.id_of(point, *detector.line));
     DialLine& line = lines[key];
     line.dial = dial_of_line(c, detector);
-    DialPoint& own = line.points.emplace_back(DialPoint{point, true});
+    DialPoint& own = line.points.emplace_back();
+    std::tie(line.state, own) = rows.at(point.cell).at(point.row);
+    own.at.watched = std::exchange(own.at, point).watched;
     if (line.dial) own.value = grid.value_of(point, *line.dial).number;
-    std::tie(line.state, own.mean_s, own.p99_s) = times.at(point.cell).at(point.row);
-    own.monthly = scaled_by(point.rate, 1 / unit_at(grid, point));
+    // In old tables, only the grid has the rate without one-off faults.
+    if (!grid.has_worst_groups) own.monthly = scaled_by(point.node_rate, 1 / kOnceAMonth);
   }
   DialLines out;
   for (auto& [key, line] : lines) add_points(grid, {}, out.emplace_back(std::move(line)));
@@ -107,9 +111,10 @@ void add_points(const Grid& grid, std::vector<DialPoint> more, DialLine& line) {
   for (DialPoint& point : more) {
     const auto next = std::ranges::upper_bound(listed, point.value, {}, &DialPoint::value);
     const DialPoint& before = next == listed.begin() ? *next : next[-1];
-    point.at = before.at;
+    point.at.node_rate = std::exchange(point.at, before.at).node_rate;
     point.at.time = {point.p99_s + interpolated(listed, point.value, beyond_p99)};
-    point.at.rate = scaled_by(point.monthly, unit_at(grid, before.at));
+    const double nodes = grid.is_of_cluster ? point.at.watched : 1;
+    point.at.rate = scaled_by(own_rate(grid, point), kOnceAMonth * nodes);
     point.at.always_suspects &= point.monthly.mean > kUsable * before.monthly.mean;
     line.points.push_back(point);
   }
@@ -119,16 +124,19 @@ void add_points(const Grid& grid, std::vector<DialPoint> more, DialLine& line) {
 std::string curves_csv(const Grid& grid, const DialLines& lines) {
   std::vector<std::string> columns{"cell", "kind", "label", "state"};
   for (const Parameter& parameter : grid.table.parameters) columns.push_back(parameter.column);
-  columns.insert(columns.end(),
-                 {"detection_time_mean_s", "detection_time_p99_s", "false_alarms_per_node_month",
-                  "false_alarms_per_node_month_lo", "false_alarms_per_node_month_hi"});
+  columns.insert(columns.end(), {"detection_time_mean_s", "detection_time_p99_s"});
+  for (const std::string rate : {"false_alarms_per_node_month", results::kWorstGroupRate})
+    columns.insert(columns.end(), {rate, rate + "_lo", rate + "_hi"});
+  if (!grid.has_worst_groups) columns.resize(columns.size() - 3);
   std::string csv = results::write_csv({columns, {}});
   for (const DialLine& line : lines) {
     for (const DialPoint& point : line.points) {
       std::vector<results::Cell> row = naming_cells(grid, line, point);
+      const Estimate all = point.monthly, worst = scaled_by(point.at.node_rate, 1 / kOnceAMonth);
       for (const double figure :
-           {point.mean_s, point.p99_s, point.monthly.mean, point.monthly.lo, point.monthly.hi})
+           {point.mean_s, point.p99_s, all.mean, all.lo, all.hi, worst.mean, worst.lo, worst.hi})
         row.push_back(std::isnan(figure) ? results::Cell() : results::Cell(figure));
+      row.resize(columns.size());
       results::append_csv_row(csv, row);
     }
   }
@@ -143,35 +151,40 @@ DialLines stored_lines(const std::string& folder, const Conclusion& c) {
   if (!text) return listed;
   const Result<results::Table> table = results::read_csv(text.value());
   const std::size_t named = kLeadingColumns + c.grid.values.size();
-  if (!table || table.value().columns.size() != named + 5) return listed;
+  if (!table || table.value().columns.size() < named) return listed;
   DialLines lines = listed;
   auto row = table.value().rows.begin();
   const auto number = [&](std::size_t column) {
-    return results::cell_number((*row)[column]).value_or(kAbsent);
+    return column < row->size() ? results::cell_number((*row)[column]).value_or(kAbsent) : kAbsent;
+  };
+  const auto rate = [&](std::size_t at) {
+    return Estimate{number(at), number(at + 1), number(at + 2)};
   };
   for (DialLine& line : lines) {
     std::vector<DialPoint> more;
     for (std::size_t seen = 0; row != table.value().rows.end(); ++row) {
       if (!std::isnan(number(0))) {
-        if (seen++ == line.points.size()) break;
+        if (seen == line.points.size()) break;
+        // Release 1.3 has derived this rate from the cluster's, so its last digit may differ.
+        Estimate& own = line.points[seen++].monthly;
+        if (std::fabs(number(named + 4) / own.hi - 1) < 1e-8) own = rate(named + 2);
         continue;
       }
-      const DialPoint point{line.points.front().at,
-                            false,
-                            number(kLeadingColumns + line.dial.value_or(0)),
-                            number(named),
-                            number(named + 1),
-                            {number(named + 2), number(named + 3), number(named + 4)}};
+      const double value = number(kLeadingColumns + line.dial.value_or(0));
+      DialPoint point{line.points[0].at, false,          value, number(named),
+                      number(named + 1), rate(named + 2)};
+      point.at.node_rate = scaled_by(rate(named + 5), kOnceAMonth);
       const std::vector<results::Cell> own =
-          naming_cells(c.grid, line, std::isnan(point.value) ? line.points.front() : point);
+          naming_cells(c.grid, line, std::isnan(value) ? line.points.front() : point);
       const auto is_same = [](const auto& a, const auto& b) {
         return results::cell_text(a) == results::cell_text(b);
       };
       if (!std::equal(own.begin(), own.end(), row->begin(), is_same)) break;
-      more.push_back(point);
+      if (own_rate(c.grid, point).has_hi()) more.push_back(point);
     }
     add_points(c.grid, std::move(more), line);
   }
+  add_up_lines(c.grid, lines);
   // The file has the listed settings too, so it shows itself whether it is stale.
   return curves_csv(c.grid, lines) == text.value() ? lines : listed;
 }

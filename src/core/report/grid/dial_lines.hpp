@@ -1,6 +1,7 @@
 #pragma once
 // The lines of a grid, with the points that were measured between its listed settings. A line is
 // the settings under one condition that differ in one dial. curves.csv stores all of them.
+// A point's `monthly` is the average of its own nodes, and `at.watched` counts only those.
 
 #include <optional>
 #include <string>
@@ -21,6 +22,13 @@ double interpolated(const std::vector<DialPoint>& points, double value, const Of
   const DialPoint &a = points[next - 1], &b = points[next];
   return of(a) + (of(b) - of(a)) * (value - a.value) / (b.value - a.value);
 }
+
+inline Estimate scaled_by(const Estimate& rate, double factor) {
+  return {rate.mean * factor, rate.lo * factor, rate.hi * factor};
+}
+
+/// The monthly rate of a node that the grid judges: the worst group's, or else the average.
+Estimate own_rate(const Grid& grid, const DialPoint& point);
 
 /// The lines with their listed settings alone. Empty for a run, a replay or a very large grid.
 DialLines listed_lines(const Conclusion& conclusion);

@@ -4,60 +4,102 @@
 #include <map>
 #include <vector>
 
+#include "flatline/report/rates.hpp"
+#include "report/grid/dial_lines.hpp"
+
 namespace flatline::report {
 namespace {
 
-struct OfCluster {
-  Estimate rate;
-  double messages = kAbsent, bytes = kAbsent, watched = kAbsent;
+using Numbers = std::vector<std::uint32_t>;
 
-  void take_least(const GridPoint& point, bool is_first) {
-    const Estimate& own = point.cluster_rate;
-    if (is_first || own.hi < rate.hi || (own.has_hi() && !rate.has_hi())) rate = own;
-    messages = std::fmin(messages, point.messages);
-    bytes = std::fmin(bytes, point.bytes);
-    watched = std::fmin(watched, point.watched);
+// For each point, those of other entries in its world for which is_same_setting() holds either way.
+std::vector<Numbers> partners_in(const Grid& grid) {
+  const results::WatchEntries& entries = grid.facts.entries;
+  using Asks = std::pair<bool, std::vector<std::size_t>>;  // the same detector, and these values
+  const auto key_of = [&](const Asks& asks, const GridPoint& point) {
+    Numbers key{asks.first ? point.detector : 0};
+    for (const std::size_t p : asks.second) key.push_back(grid.id_of(point, p));
+    return key;
+  };
+  std::map<Asks, std::map<Numbers, Numbers>> asking;
+  for (const GridPoint& point : grid.points) {
+    Asks asks{!entries.of(point.cell).has_one_detector, grid.detectors[point.detector].named};
+    std::erase_if(asks.second, [&](std::size_t p) {
+      return grid.id_of(point, p) == 0 || !grid.table.parameters[p].varies;
+    });
+    for (std::size_t p = 0; p < grid.values.size(); ++p) {
+      const Parameter& parameter = grid.table.parameters[p];
+      if (parameter.is_condition && parameter.column != "watch") asks.second.push_back(p);
+    }
+    asking[asks][key_of(asks, point)].push_back(point.index);
   }
+  std::vector<Numbers> out(grid.points.size());
+  for (auto& [asks, by_key] : asking) {
+    for (const GridPoint& point : grid.points) {
+      for (const std::uint32_t other : by_key[key_of(asks, point)]) {
+        if (&entries.of(grid.points[other].cell) == &entries.of(point.cell)) continue;
+        out[other].push_back(point.index);
+        out[point.index].push_back(other);
+      }
+    }
+  }
+  return out;
+}
 
-  // One fault may strike all entries, so the ends of the intervals add up as the means do.
-  void add_to(GridPoint& point) const {
-    const auto seen = [](double a, double b) { return std::isnan(a) ? b : a + std::fmax(b, 0); };
-    Estimate& sum = point.cluster_rate;
-    sum = {seen(sum.mean, rate.mean), seen(sum.lo, rate.lo), sum.hi + rate.hi};
-    point.messages += messages;
-    point.bytes += bytes;
-    point.watched += watched;
+// One fault may strike all entries, so the ends of the intervals add up as the means do.
+template <typename PointAt>
+void add_partners(const Grid& grid, const Numbers& partners, const PointAt& at, GridPoint& sum) {
+  const auto figures = {&GridPoint::messages, &GridPoint::bytes, &GridPoint::watched};
+  std::map<const results::WatchEntry*, GridPoint> others;
+  for (const std::uint32_t partner : partners) {
+    const GridPoint own = at(partner);
+    GridPoint& least = others.try_emplace(&grid.facts.entries.of(own.cell), own).first->second;
+    if (own.cluster_rate.hi < least.cluster_rate.hi || !least.cluster_rate.has_hi())
+      least.cluster_rate = own.cluster_rate;
+    for (const auto figure : figures) least.*figure = std::fmin(least.*figure, own.*figure);
   }
-};
+  const auto seen = [](double a, double b) { return std::isnan(a) ? b : a + std::fmax(b, 0); };
+  for (const auto& [entry, least] : others) {
+    const Estimate a = sum.cluster_rate, b = least.cluster_rate;
+    sum.cluster_rate = {seen(a.mean, b.mean), seen(a.lo, b.lo), a.hi + b.hi};
+    for (const auto figure : figures) sum.*figure += least.*figure;
+  }
+}
 
 }  // namespace
 
 void add_up_entries(Grid& grid) {
-  const results::WatchEntries& entries = grid.facts.entries;
-  if (!entries.is_system) return;
-  // By the conditions other than the entry.
-  std::map<std::vector<std::uint32_t>, std::vector<GridPoint>> worlds;
-  for (const GridPoint& point : grid.points) {
-    std::vector<std::uint32_t> key;
-    for (std::size_t p = 0; p < grid.values.size(); ++p) {
-      const Parameter& parameter = grid.table.parameters[p];
-      if (parameter.is_condition && parameter.column != "watch")
-        key.push_back(grid.id_of(point, p));
-    }
-    worlds[key].push_back(point);
+  if (!grid.facts.entries.is_system) return;
+  const std::vector<Numbers> partners = partners_in(grid);
+  const auto at = [own = grid.points](std::uint32_t index) { return own[index]; };
+  for (GridPoint& point : grid.points) add_partners(grid, partners[point.index], at, point);
+}
+
+void add_up_lines(const Grid& grid, DialLines& lines) {
+  if (!grid.facts.entries.is_system || !grid.is_of_cluster) return;
+  const std::vector<Numbers> partners = partners_in(grid);
+  std::map<std::uint32_t, std::pair<const DialLine*, const DialPoint*>> listed;
+  for (const DialLine& line : lines) {
+    for (const DialPoint& one : line.points)
+      if (one.is_listed) listed[one.at.index] = {&line, &one};
   }
-  for (const auto& [key, points] : worlds) {
-    for (const GridPoint& point : points) {
-      std::map<std::int64_t, OfCluster> others;  // by the first cell of their entry
-      for (const GridPoint& other : points) {
-        const std::int64_t entry = entries.of(other.cell).first_cell;
-        if (entry == entries.of(point.cell).first_cell ||
-            !(is_same_setting(grid, other, point) || is_same_setting(grid, point, other)))
-          continue;
-        const auto [least, is_first] = others.try_emplace(entry);
-        least->second.take_least(other, is_first);
-      }
-      for (const auto& [entry, least] : others) least.add_to(grid.points[point.index]);
+  for (DialLine& line : lines) {
+    for (DialPoint& point : line.points) {
+      if (point.is_listed) continue;
+      const auto at = [&](std::uint32_t index) {
+        const auto [other, own] = listed.at(index);
+        GridPoint out = own->at;
+        const double value = other->dial == line.dial ? point.value : own->value;
+        for (const auto end : {&Estimate::mean, &Estimate::lo, &Estimate::hi}) {
+          const auto of = [&](const DialPoint& one) { return one.monthly.*end; };
+          out.cluster_rate.*end =
+              kOnceAMonth * out.watched * interpolated(other->points, value, of);
+        }
+        return out;
+      };
+      GridPoint sum = at(point.at.index);
+      add_partners(grid, partners[sum.index], at, sum);
+      point.at.rate = sum.cluster_rate;
     }
   }
 }
