@@ -43,9 +43,11 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
     print_cells(table, judging, view.format, view.quiet || view.summary);
   if (!view.summary && judging.targets.empty()) return kOk;
   const study::Effort brief{view.jobs, &interrupted(), {}, false, false};
+  // The exit code needs no further simulation, unless an older table understates its rates.
+  const bool needs_choice = !view.quiet || table.input.source.understates;
   const report::Conclusion conclusion =
       view.summary ? whole_conclusion(table, judging, view)
-                   : study::conclude(table, judging, view.quiet ? nullptr : &brief);
+                   : study::conclude(table, judging, needs_choice ? &brief : nullptr);
   if (interrupted())
     fail(kInterrupted, "interrupted; the results are saved in " + folder.path() +
                            ", the same command shows them");

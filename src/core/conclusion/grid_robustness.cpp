@@ -157,7 +157,7 @@ void confirm_older(report::Conclusion& c, const sweep::Plan& plan, Judging judgi
   if (wants_headroom && !has_none) return;
   const auto doubt = [&](GridPoint& point) {
     if (is_met(point) && (has_none || c.lacks_headroom(point.cell)))
-      point.verdict.standing = point.verdict.recurring = Standing::undecided;
+      point.verdict.standing = point.verdict.recurring = report::Standing::undecided;
   };
   std::ranges::for_each(c.grid.points, doubt);
   doubt(*c.choice.best);

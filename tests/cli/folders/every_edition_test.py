@@ -110,9 +110,9 @@ class EveryEdition(ProgramTest):
         folder = self.unpack(DATA / "folders-edition-14.tar.gz")[-1]
         choice = self.reported(folder)["choice"]
         self.assertEqual((choice["set"], choice["targets"]), (["timeout=5s"], "met"))
-        done = self.answer("sweep", folder.with_name("ties.json"), "--out", folder, "--no-detection-csv",
-                           "--at-most", "1/month", "--summary", "--no-margins")
-        self.assertIn("may be too low", " ".join(done.out.split()))
+        again = ("sweep", folder.with_name("ties.json"), "--out", folder, "--no-detection-csv", "--at-most", "1/month")
+        self.assertIn("may be too low", " ".join(self.succeed(*again, "--summary", "--no-margins").out.split()))
+        self.assertEqual([self.answer(*again, "--within", "4.5s", *view).code for view in ([], ["--quiet"])], [10, 10])
         self.succeed("report", folder, "--no-margins", "--within", "4.5s")
         choice = json.loads((folder / "conclusion.json").read_text())["choice"]
         self.assertEqual(choice["targets"], "undecided")
