@@ -19,11 +19,6 @@ struct ClockLine {
     std::int64_t size_ns = 0;  ///< What received - sent has more from there on.
   };
   double drift = 0;  ///< Of the receiver's clock against the sender's, seconds per second.
-  /// 95 % bounds: Sen's interval (1968) for the slope of the lowest points of up to 40 blocks of
-  /// the record, which needs no law of delays but that the blocks are alike; widened to hold
-  /// `drift`. Infinite with fewer than 6 points.
-  double drift_lo = 0;
-  double drift_hi = 0;
   std::int64_t first_sent_ns = 0;  ///< The first send time, where the line begins.
   std::int64_t origin_ns = 0;      ///< received - sent that the line has there.
   std::vector<Step> steps;         ///< In order of time; taken out before the line is drawn.
@@ -36,9 +31,5 @@ ClockLine fit_clock(std::span<const std::int64_t> sent_ns,
 /// A delay beyond the least one: received - sent - line, never negative, rounded down to whole
 /// nanoseconds so that hours do not lose digits.
 std::int64_t delay_above(const ClockLine& line, std::int64_t sent_ns, std::int64_t received_ns);
-
-/// The same for all heartbeats of a record.
-std::vector<std::int64_t> delays_above(const ClockLine& line, std::span<const std::int64_t> sent_ns,
-                                       std::span<const std::int64_t> received_ns);
 
 }  // namespace flatline::fit

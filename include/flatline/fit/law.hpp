@@ -73,11 +73,9 @@ std::vector<LawFit> fit_laws(std::span<const std::int64_t> sorted_ns,
                              const LawOptions& options = {});
 inline constexpr std::size_t kLeastValues = 20;
 
-/// Pr(duration <= ns) of a law, `plus` included; closed form, empirical laws as steps.
-double cdf(const random::Distribution& law, double ns);
-/// Pr(duration > ns), without cancellation in the upper tail.
+/// Pr(duration > ns), `plus` included, without cancellation in the upper tail.
 double survival(const random::Distribution& law, double ns);
-/// The least ns with cdf >= p; 0 < p < 1.
+/// The least ns with Pr(duration <= ns) >= p; 0 < p < 1.
 double quantile(const random::Distribution& law, double p);
 
 /// The least of the recorded values that at least this share of them do not exceed. REQUIRES:

@@ -135,12 +135,4 @@ struct AlarmWords {
   bool may_guess = true;
 };
 
-/// Whether observe() would choose alarms as the file's first kind. Fails if the file cannot be
-/// opened.
-Result<bool> tells_of_alarms(const std::string& path, const AlarmWords& words);
-
-/// Reads all files as one record. Fails, with file and line, on files of different forms, on one
-/// that names no node, and on what it cannot read.
-Result<AlarmLog> read_alarms(const std::vector<std::string>& paths, const AlarmWords& words);
-
 }  // namespace flatline::trace

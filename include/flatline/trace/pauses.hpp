@@ -81,7 +81,6 @@ struct PauseLog {
 /// is not known, fewer pauses than asked for, and pauses that all have the length 0. Some may.
 Result<PauseLog> read_pauses(const std::vector<std::string>& paths,
                              const PauseOptions& options = {});
-Result<PauseLog> read_pauses(const std::string& path, const PauseOptions& options = {});
 
 /// The places of files, those of one host together: logs of pauses whose names differ only by a
 /// rotation. Any other file is alone.

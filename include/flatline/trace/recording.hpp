@@ -76,8 +76,6 @@ class RecordingWriter {
   Result<bool> flush();
   /// Writes the last line, syncs and renames. REQUIRES: not finished yet.
   Result<bool> finish(const RecordingEnd& end);
-  /// Removes PATH.part: for a recording that never began. REQUIRES: not finished yet.
-  void discard();
 
  private:
   struct State;

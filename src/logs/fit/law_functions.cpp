@@ -141,10 +141,6 @@ double LawFunctions::quantile(double p, bool upper) const {
   return closed_.quantile(p, upper);
 }
 
-double cdf(const Distribution& law, double ns) {
-  return LawFunctions(law).tails(ns).lower;
-}
-
 double survival(const Distribution& law, double ns) {
   return LawFunctions(law).tails(ns).upper;
 }

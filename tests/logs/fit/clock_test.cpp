@@ -1,6 +1,4 @@
-// Offset and drift against planted ones. Seeds are fixed. An interval that covers with 95 % does so
-// in 180 to 198 of 200 traces (90 % to 99 %) but for a chance of 2e-3 below and 3e-3 above
-// (binomial); one that covers with 88 % fails there with probability 0.8.
+// Offset and drift against planted ones. Seeds are fixed.
 
 #include "flatline/fit/clock.hpp"
 
@@ -9,7 +7,6 @@
 #include <vector>
 
 #include "flatline/random/stream.hpp"
-#include "planted.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;
@@ -40,23 +37,24 @@ Record planted(std::uint64_t seed, std::size_t beats, std::int64_t drift_ppb, do
   return record;
 }
 
+std::vector<std::int64_t> delays_above(const ClockLine& line, const std::vector<std::int64_t>& sent,
+                                       const std::vector<std::int64_t>& received) {
+  std::vector<std::int64_t> delays(sent.size());
+  for (std::size_t i = 0; i < sent.size(); ++i) delays[i] = delay_above(line, sent[i], received[i]);
+  return delays;
+}
+
 }  // namespace
 
-TEST_CASE("the interval of the drift covers a planted 20 ppm in nine of ten traces or more",
-          "[slow]") {
+TEST_CASE("a planted drift of 20 ppm is found to a tenth in all of 400 traces", "[slow]") {
   for (const double sigma : {0.5, 1.0}) {
-    int covered = 0;
     double worst = 0;
     for (std::uint64_t seed = 0; seed < 200; ++seed) {
       const Record record = planted(seed, 6000, 20'000, sigma);
       const ClockLine line = fit_clock(record.sent, record.received);
-      if (line.drift_lo <= 20e-6 && 20e-6 <= line.drift_hi) ++covered;
       worst = std::max(worst, std::abs(line.drift - 20e-6));
-      REQUIRE(line.drift_lo <= line.drift);
-      REQUIRE(line.drift <= line.drift_hi);
     }
-    INFO("sigma " << sigma << " covered " << covered);
-    CHECK(fair(covered));
+    INFO("sigma " << sigma);
     // The least of 3000 delays strays by tenths of a millisecond over the 300 s between halves.
     CHECK(worst < 2e-6);
   }
@@ -109,8 +107,6 @@ TEST_CASE("the line lies below every point and does not depend on their order") 
   }
   const ClockLine shuffled = fit_clock(record.sent, record.received);
   CHECK(shuffled.drift == line.drift);
-  CHECK(shuffled.drift_lo == line.drift_lo);
-  CHECK(shuffled.drift_hi == line.drift_hi);
   CHECK(shuffled.origin_ns == line.origin_ns);
 }
 
@@ -121,14 +117,12 @@ TEST_CASE("a step up of delay in the last tenth does not move the line by much")
   CHECK(std::abs(line.drift - 20e-6) < 1e-6);
 }
 
-TEST_CASE("too few points give a line and no bounds") {
+TEST_CASE("three points give a line") {
   const std::vector<std::int64_t> sent{0, 1'000'000'000, 2'000'000'000};
   const std::vector<std::int64_t> received{500, 1'000'000'700, 2'000'000'500};
   const ClockLine line = fit_clock(sent, received);
   CHECK(line.drift == 0);
   CHECK(line.origin_ns == 500);
-  CHECK(std::isinf(line.drift_lo));
-  CHECK(std::isinf(line.drift_hi));
   CHECK(delays_above(line, sent, received) == std::vector<std::int64_t>{0, 200, 0});
 }
 

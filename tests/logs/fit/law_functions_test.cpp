@@ -3,6 +3,7 @@
 #include <cmath>
 #include <limits>
 
+#include "fit/law_functions.hpp"
 #include "law_traces.hpp"
 #include "support/catch.hpp"
 
@@ -10,6 +11,10 @@ namespace flatline::fit {
 namespace {
 
 using namespace traces;
+
+double cdf(const Distribution& d, double ns) {
+  return LawFunctions(d).tails(ns).lower;
+}
 
 // Relative difference of doubles, 0 if both are 0.
 double off(double value, double truth) {

@@ -30,8 +30,9 @@ double slow_distance(const Distribution& d, const std::vector<std::int64_t>& val
   const auto n = static_cast<double>(values.size());
   for (std::size_t i = 0; i < values.size(); ++i) {
     const auto x = static_cast<double>(values[i]);
-    largest = std::max({largest, std::abs(cdf(d, x + 0.5) - static_cast<double>(i + 1) / n),
-                        std::abs(cdf(d, x - 0.5) - static_cast<double>(i) / n)});
+    const double to = 1 - survival(d, x + 0.5), before = 1 - survival(d, x - 0.5);
+    largest = std::max({largest, std::abs(to - static_cast<double>(i + 1) / n),
+                        std::abs(before - static_cast<double>(i) / n)});
   }
   return largest;
 }

@@ -13,7 +13,7 @@ TEST_CASE("a form is told by all lines, whatever stands first") {
               "[1.500s][info][gc] GC(0) Pause Young (Normal) 24M->4M(64M) 3.456ms\n"
               "[2.500s][info][gc] GC(1) Pause Young (Normal) 24M->4M(64M) 4.567ms\n");
   CHECK(trace::format_of(folder / "x").value() == trace::Format::gc_unified);
-  const auto log = trace::read_pauses(folder / "x");
+  const auto log = trace::read_pauses({folder / "x"});
   REQUIRE(log.ok());
   CHECK(log.value().pauses.size() == 2);
 }

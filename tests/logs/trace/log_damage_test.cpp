@@ -87,7 +87,7 @@ bool read_log(const std::string& path) {
   const Result<Format> format = format_of(path);
   if (!format) return checked(format.problems(), path);
   if (is_pause_log(format.value())) {
-    const Result<PauseLog> log = read_pauses(path, {});
+    const Result<PauseLog> log = read_pauses({path}, {});
     if (!log) return checked(log.problems(), path);
     REQUIRE(log.value().pauses.size() >= 2);
     for (const Pause& pause : log.value().pauses) REQUIRE(pause.length_ns >= 0);

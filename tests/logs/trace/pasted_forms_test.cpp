@@ -5,6 +5,7 @@
 
 #include "flatline/trace/alarms.hpp"
 #include "flatline/trace/arrivals.hpp"
+#include "flatline/trace/observe.hpp"
 #include "logs/trace/pause_files.hpp"
 
 using flatline::Result;
@@ -158,10 +159,10 @@ TEST_CASE("promtool prints a series and its samples") {
     text += std::string(i == 5 || i == 6 ? "0" : "1") + " @[" +
             std::to_string(1793812125 + 15 * i) + "]\n";
   write_plain(folder / "p", text);
-  const auto log = trace::read_alarms({folder / "p"}, {});
-  REQUIRE(log.ok());
-  CHECK(log.value().nodes == 1);
-  CHECK(log.value().step == flatline::seconds(15));
+  const auto seen = trace::observe({folder / "p"}, {{}, {}, trace::Kind::alarms});
+  REQUIRE(seen.ok());
+  CHECK(seen.value().alarms->nodes == 1);
+  CHECK(seen.value().alarms->step == flatline::seconds(15));
 }
 
 TEST_CASE("a time may stand above what was told then, as date writes it in a loop") {
@@ -212,11 +213,11 @@ TEST_CASE("exports of alarms: JSON objects, alerts by column, rows of both state
   const TemporaryFolder folder;
   const auto alarms_in = [&](const std::string& text) {
     write_plain(folder / "p", text);
-    REQUIRE(trace::tells_of_alarms(folder / "p", {}).value());
-    const auto log = trace::read_alarms({folder / "p"}, {});
-    REQUIRE(log.ok());
+    const auto seen = trace::observe({folder / "p"}, {});
+    REQUIRE(seen.ok());
+    REQUIRE(seen.value().kind() == trace::Kind::alarms);
     std::vector<std::int64_t> lengths;
-    for (const trace::Alarm& alarm : log.value().alarms)
+    for (const trace::Alarm& alarm : seen.value().alarms->alarms)
       lengths.push_back(alarm.length_ns / 1'000'000'000);
     return lengths;
   };

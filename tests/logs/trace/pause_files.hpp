@@ -28,7 +28,7 @@ struct ReadPauses {
 inline ReadPauses read_pauses_of(const std::string& text, const trace::PauseOptions& options = {}) {
   const TemporaryFolder folder;
   write_plain(folder / "p", text);
-  Result<trace::PauseLog> log = trace::read_pauses(folder / "p", options);
+  Result<trace::PauseLog> log = trace::read_pauses({folder / "p"}, options);
   ReadPauses out;
   if (log) {
     out.log = std::move(log).value();

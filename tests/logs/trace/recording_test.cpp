@@ -171,12 +171,6 @@ TEST_CASE("RecordingWriter: never overwrites, says what the system says, and dis
   CHECK(bytes_of(folder / "late.part").find("# end: sent unknown, dropped unknown\n") !=
         std::string::npos);
   CHECK_THROWS_AS(writer.value().finish({}), ContractViolation);
-
-  Result<RecordingWriter> gone = RecordingWriter::create(folder / "gone", header);
-  REQUIRE(gone.ok());
-  gone.value().discard();
-  CHECK_FALSE(std::filesystem::exists(folder / "gone.part"));
-  CHECK_FALSE(std::filesystem::exists(folder / "gone"));
 }
 
 TEST_CASE("RecordingWriter: a disk that takes no more is told by flush and by finish") {

@@ -204,11 +204,4 @@ Result<bool> RecordingWriter::finish(const RecordingEnd& end) {
   return x_->finish(end);
 }
 
-void RecordingWriter::discard() {
-  FLATLINE_CHECK(!x_->done, "discard() after the end");
-  x_->done = true;
-  x_->close_all();
-  unlink(x_->part.c_str());
-}
-
 }  // namespace flatline::trace

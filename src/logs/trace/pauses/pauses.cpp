@@ -201,10 +201,6 @@ Result<PauseLog> read_pauses(const std::vector<std::string>& paths, const PauseO
   return log;
 }
 
-Result<PauseLog> read_pauses(const std::string& path, const PauseOptions& options) {
-  return read_pauses(std::vector<std::string>{path}, options);
-}
-
 Result<std::vector<std::vector<std::size_t>>> files_by_host(const std::vector<std::string>& paths) {
   std::vector<std::vector<std::size_t>> out;
   for (const std::vector<std::size_t>& places : rotated_together(paths)) {

@@ -87,8 +87,9 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string_view text = text_of(data, size);
   const MemoryFile file(text);
   for (const bool are_given : {false, true}) {
-    const auto log = trace::read_alarms({file.path(), file.path()}, {known(), are_given});
-    if (log.ok()) check(log.value());
+    const auto log =
+        trace::observe({file.path(), file.path()}, {{known(), are_given}, {}, trace::Kind::alarms});
+    if (log.ok()) check(*log.value().alarms);
     if (!log.ok()) expect_words(log.problems());
   }
   const auto seen = trace::observe({file.path()}, {{known()}, {}, {}, true});

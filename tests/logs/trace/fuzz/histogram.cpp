@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     options.unit = "ns";
     // Half a day of values at each millisecond takes the sanitizers too long.
     if (!mark.empty()) options.resolution = milliseconds(100);
-    const auto log = trace::read_pauses(file.path(), options);
+    const auto log = trace::read_pauses({file.path()}, options);
     if (!log) {
       expect_words(log.problems());
       continue;

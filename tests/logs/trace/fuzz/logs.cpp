@@ -22,7 +22,7 @@ bool taken(const Result<T>& read, const MemoryFile& file) {
 }
 
 void check_pauses(const MemoryFile& file, const trace::PauseOptions& options) {
-  const auto log = trace::read_pauses(file.path(), options);
+  const auto log = trace::read_pauses({file.path()}, options);
   if (!taken(log, file)) return;
   const std::vector<trace::Pause>& pauses = log.value().pauses;
   expect(pauses.size() >= 2, "a log has two pauses");
