@@ -158,8 +158,12 @@ void measure(CurrentSetting& setting, const CheckRequest& request) {
         std::ranges::find(c.grid.points, judge.row(rows.first).cell, &report::GridPoint::cell);
     for (std::size_t t = 0; point != c.grid.points.end() && t < judging.targets.size(); ++t) {
       ScenarioFigure one{judge.judge(rows, t), c.grid.conditions[point->condition], point->index};
-      if (one.row && judging.targets[t].is_rate())
-        one.trips = judge.row(*one.row).tripping_faults.size();
+      if (one.row && judging.targets[t].is_rate()) {
+        const report::Row& row = judge.row(*one.row);
+        one.trips = row.tripping_faults.size();
+        one.of_node = row.measured(report::Measure::alarms_of_node);
+        one.of_all = row.measured(report::Measure::alarms_of_cluster);
+      }
       setting.figures.push_back(std::move(one));
     }
   }

@@ -18,6 +18,7 @@ struct ScenarioFigure : TargetJudged {
   std::string condition;  ///< Empty if there is only one.
   std::size_t point = 0;  ///< In Grid::points.
   std::size_t trips = 0;  ///< The one-off faults that trip it, if the target limits false alarms.
+  qos::Estimate of_node = {}, of_all = {};  ///< For such a target: the average node, and the sum.
 };
 
 /// The first detector, or else the protocol, without the axes that an operator sets.

@@ -38,8 +38,17 @@ const ScenarioFigure* earlier_figure(const CurrentSetting& before, const Scenari
   return best == before.figures.end() ? nullptr : &*best;
 }
 
+// A worst group that stays as it is hides the other nodes. Fewer quiet nodes raise the average too,
+// but not the sum.
+bool is_worse_on_average(const ScenarioFigure& before, const ScenarioFigure& now) {
+  return now.recurring == Standing::missed && now.of_node.mean && now.of_all.mean &&
+         change_of(before.of_node, now.of_node, true) == Change::worse &&
+         change_of(before.of_all, now.of_all, true) == Change::worse;
+}
+
 Change change_in(const ScenarioFigure& before, const ScenarioFigure& now, bool is_rate) {
   if (now.trips > before.trips || now.standing > before.standing) return Change::worse;
+  if (is_worse_on_average(before, now)) return Change::worse;
   if (now.recurring == Standing::met) return Change::no_worse;
   const Change change = change_of(known_part(before), known_part(now), is_rate);
   // A few false alarms, or none, cannot show a difference.
@@ -48,8 +57,8 @@ Change change_in(const ScenarioFigure& before, const ScenarioFigure& now, bool i
   return is_blind ? std::max(change, Change::unsure) : change;
 }
 
-std::string figure_text(const ScenarioFigure& figure, const report::Limit& limit) {
-  const auto& [mean, lo, hi] = figure.measured;
+std::string figure_text(const qos::Estimate& figure, const report::Limit& limit) {
+  const auto& [mean, lo, hi] = figure;
   const double unit = !limit.is_rate()                                   ? 1
                       : limit.measure == report::Measure::alarms_of_node ? report::kOnceAMonth
                                                                          : report::kOnceAWeek;
@@ -73,7 +82,8 @@ std::string clause_on(const CurrentSetting& now, const ScenarioFigure& figure) {
                      target.is_rate() ? report::alarm_word(c.grid) + "s" + state + " come"
                      : share.empty()  ? "the mean time" + state + " is"
                                       : "the time for " + share + " of crashes" + state + " is",
-                     figure_text(figure, c.asked.limits[figure.target]), limit_text(target),
+                     figure_text(figure.measured, c.asked.limits[figure.target]),
+                     limit_text(target),
                      figure.standing == Standing::beyond_evidence
                          ? " The record is too short to promise that."
                      : figure.standing == Standing::undecided ? " The run cannot decide that."
@@ -99,6 +109,11 @@ std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest)
                                 clause_on(one.now, *weakest));
   if (!one.is_excused && at.promise < promise_of(weakest->standing))
     out += " The change may have made that worse.";
+  const ScenarioFigure* const old = one.before ? earlier_figure(*one.before, *weakest) : nullptr;
+  if (old != nullptr && old->of_node.mean < old->measured.mean &&
+      limit.measure == report::Measure::alarms_of_node && is_worse_on_average(*old, *weakest))
+    out += fmt::format(" For an average node, they come {}; before, they came {}.",
+                       figure_text(weakest->of_node, limit), figure_text(old->of_node, limit));
   return out;
 }
 

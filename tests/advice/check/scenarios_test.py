@@ -44,6 +44,14 @@ class CurrentSetting(ScenarioTest):
         self.assertEqual((time["value"], time["standing"]), (row["detection_time_p99_s"], "met"))
         self.assertEqual((rate["value"], rate["standing"]), (row["false_alarms_per_node_month"], "missed"))
 
+    def test_a_sweep_differs_only_by_chance(self):
+        self.scenario(link={"delay": "1ms", "loss": 0.01}, sweep={"timeout": ["2500ms", "3500ms"]})
+        rate, = self.judged(BROKEN, "s.json", *QUIET, "--seed", "7")["targets"]
+        row = json.loads(self.flatline("sweep", "s.json", *QUIET, "--seed", "7", "--format", "json").out)[1]
+        self.assertEqual(row["targets"], rate["standing"])
+        # Each estimate is good to about a tenth.
+        self.assertAlmostEqual(row["false_alarms_per_node_month"] / rate["value"], 1, delta=0.3)
+
     def test_it_must_hold_under_every_condition(self):
         self.scenario(sweep={"loss": [0.001, 0.05]})
         answer = self.judged(BROKEN, "s.json", *QUIET)
@@ -98,6 +106,19 @@ class Against(ScenarioTest):
         self.scenario(name="old.json", sweep={"loss": [0.001, 0.05]})
         for losses, code in (([0.002, 0.05], HELD), ([0.001, 0.1], BROKEN)):
             self.judged(code, self.scenario(sweep={"loss": losses}), "--against", "old.json", *QUIET)
+
+    def test_the_worst_group_hides_no_other_nodes(self):
+        def fleet(name, near, loss):
+            return self.scenario(name=name, nodes={"near": near, "far": 1, "monitor": 1}, duration="1h",
+                                 watch={"push": {**PUSH["push"], "from": ["near", "far"]}},
+                                 link={"delay": "1ms", "loss": loss},
+                                 links=[{"from": "far", "to": "monitor", "loss": 0.05}])
+        against = ["--against", fleet("old.json", 9, 0.001), *QUIET]
+        # The average grows fivefold, first by more false alarms, and then by fewer quiet nodes.
+        answer = self.judged(BROKEN, fleet("s.json", 9, 0.04), *against)
+        self.assertIn("For an average node, they come", answer["sentence"])
+        self.judged(HELD, fleet("s.json", 1, 0.001), *against)
+        self.judged(HELD, fleet("s.json", 9, 0.002), *against)
 
     def test_no_false_alarms_show_no_difference(self):
         self.scenario("20s", "old.json")
