@@ -49,6 +49,16 @@ class FreeValues(ProgramTest):
         restart = {"crash": {"nodes": "worker/0", "at": "10m", "recover_after": "2s", "slow_start": "8s"}}
         self.assertGreater(seconds_of(self.tuned(estimated(link=LINK, faults=[restart, PAUSES]), *MONTHLY)), 10)
 
+    def test_a_restart_that_trips_every_value_in_time_is_named(self):
+        restart = {"crash": {"nodes": "worker/0", "at": "10m", "recover_after": "2s", "slow_start": "20s"}}
+        answer = self.tuned(estimated(link=LINK, faults=[restart, PAUSES]), *MONTHLY, "--within", "8s", code=10)
+        self.assertIn("because of the restart", answer["sentences"][0])
+
+    def test_the_figures_beside_an_unlisted_value_name_their_setting(self):
+        scenario = estimated(link=LINK, faults=[STALL_ONCE], sweep={"timeout": ["5s", "10s", "60s"]})
+        answer = self.data(self.write("s.json", scenario), *MONTHLY, "--within", "40s", code=10)
+        self.assertRegex(" ".join(answer["sentences"]), r"With timeout (5|10) s, it detects")
+
     def test_a_one_off_fault_that_no_value_in_time_outlasts_comes_first(self):
         scenario = estimated(link=LINK, faults=[STALL_ONCE, PAUSES])
         answer = self.tuned(scenario, *MONTHLY, "--within", "10s", code=10)

@@ -84,12 +84,14 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   say(out_.lead, advice_.lost_majority);
   say(out_.lead, headline(one));
   for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
-  // If the sentences so far have also spoken of today's setting, "it" could be either.
+  // If the sentences so far have also spoken of another setting, "it" could be either.
   const bool follows_base = base_ != nullptr && base_ != &one &&
                             (advice_.calls_base_broken ||
                              (advice_.standing == Standing::met && is_unshipped(advice_, *base_)));
+  const bool is_swept = !advice_.sweep_headline.empty();
+  const bool follows_other = follows_base || (!one.tripped_by.empty() && is_swept);
   std::string facts =
-      fmt::format("{} {}.", follows_base ? "With " + name_of(one, base_) + ", it" : "It",
+      fmt::format("{} {}.", follows_other ? "With " + name_of(one, base_) + ", it" : "It",
                   facts_of(advice_, one));
   if (const std::string more = comparison_with_silences(advice_); !more.empty())
     facts += " " + more;

@@ -22,7 +22,7 @@ inline constexpr double kCauseParts = 1e6;
 
 /// Where a simulated rate of false alarms comes from. Each method tells less than the one before.
 enum class Method : std::uint8_t {
-  estimate,            ///< The module `rare`, as in a sweep with --down-to.
+  estimate,            ///< The module `rare`, as in a sweep.
   estimate_and_count,  ///< The estimate for the faults, and a count for links that it cannot force.
   count,               ///< A long run, or that of a sweep.
   short_count          ///< The run that times the crashes, for lack of anything better.

@@ -67,8 +67,7 @@ class CellRows {
                  : out.counted_because.empty() ? Method::estimate
                                                : Method::short_count;
     std::vector<std::string> tripping = rated.tripping_faults;
-    if (rated.is_tripped_by_restarts && rated.recurring && rated.recurring->one_off_mistakes > 0)
-      tripping.emplace_back("the restart");
+    if (rated.is_tripped_by_restarts) tripping.emplace_back("the restart");
     out.tripped_by = joined(tripping, " and ");
     return out;
   }
@@ -195,7 +194,7 @@ std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>
     sweep::World world = plans[g].world(0);
     for (const sweep::World& host : std::span(groups[g]).subspan(1))
       world.scenario.duration += host.scenario.duration;
-    // The crash experiments then get the work that they have in a sweep with --down-to.
+    // The crash experiments then get the work that they have in a sweep that estimates.
     if (options.is_patient) world.scenario.down_to = options.down_to;
     sweep::Measured measured{{{}, std::move(sums[g])}};
     measure(world, {.one_offs = false, .rates = false, .is_patient = options.is_patient}, measured);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <utility>
 
 #include "flatline/base/holds.hpp"
 #include "flatline/base/words.hpp"
@@ -173,20 +174,17 @@ sweep::World trial_world(const WeightedWorld& weighted, const std::vector<sweep:
 std::vector<std::vector<std::string>> tripped_by_restart(sweep::World world) {
   constexpr std::int64_t kIntervalsAfter = 1000;
   Scenario& scenario = world.scenario;
-  std::vector<world::ScheduledCrash> crashes = scenario.world.faults.scheduled_crashes;
-  std::erase_if(crashes, [](const auto& one) {
-    return !one.recover_after || (one.repeat.every.ns > 0 && one.repeat.times != 1);
-  });
   std::vector<std::vector<std::string>> out(judged_rows(world).size());
-  if (crashes.empty()) return out;
+  world::Faults& faults = scenario.world.faults;
+  faults.scheduled_crashes = std::exchange(faults, {}).scheduled_crashes;
+  if (!rare::has_one_offs(scenario)) return out;
   Duration back{};
-  for (const auto& one : crashes)
-    back = std::max(back, one.at + *one.recover_after + one.slow_start);
+  for (const auto& one : faults.scheduled_crashes)
+    if (one.recover_after) back = std::max(back, one.at + *one.recover_after + one.slow_start);
   scenario.duration = std::min(scenario.duration, back + scenario.push.interval * kIntervalsAfter);
-  scenario.world.faults = {};
-  const qos::Tally calm = sweep::count_world(world).value();
-  scenario.world.faults.scheduled_crashes = std::move(crashes);
   const qos::Tally struck = sweep::count_world(world).value();
+  scenario = rare::without_one_offs(std::move(scenario));
+  const qos::Tally calm = sweep::count_world(world).value();
   const auto alarms = [](const qos::RowTally& row) {
     return std::reduce(row.causes.begin(), row.causes.end());
   };
