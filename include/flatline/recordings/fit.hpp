@@ -19,7 +19,6 @@ struct FitRequest {
   fit::TraceFitOptions options;
   Duration interval{};    ///< The sender's; 0: not given.
   Duration resolution{};  ///< Of a log of histograms; 0: not given.
-  bool needs_identity = true;  ///< Fitted::identity takes another pass over the file.
   std::int64_t fewest_beats = kFewestBeats;  ///< Less if other senders add their heartbeats.
   /// The scenario is for people: it has round values, and is held against a replay of the trace.
   bool checks_itself = false;

@@ -90,7 +90,6 @@ struct TraceScan {
 TraceScan scan(const TraceInput& input);
 
 /// Fails (kInvalid) on a trace whose sender waits for answers: it says nothing of silences.
-void expect_silences(const TraceInput& input, const TraceScan& scan);
 void expect_silences(const std::string& path, const trace::TraceFacts& facts);
 
 /// What a user should know of a trace, a sentence each.

@@ -19,12 +19,9 @@ struct Recorded {
   std::vector<detect::Value> dial_values = {};  ///< What --axis gives for the product's dial.
 };
 
-/// Throws Failure(kUsage), with the nearest name, if there is no such detector.
-const detect::DetectorInfo& detector_named(const std::string& name);
-
 /// What the traces tell, judged by detectors of these names; or by a product, which then brings its
 /// own detector and heartbeats to the recorded network. `overrides` are those of the command line.
-/// Throws Failure.
+/// Throws Failure. REQUIRES: the detectors exist.
 Recorded recorded(const std::vector<FitRequest>& traces, const std::vector<std::string>& detectors,
                   const Overrides& overrides,
                   const std::optional<systems::System>& system = std::nullopt);

@@ -12,6 +12,7 @@
 #include "cli/core/folder.hpp"
 #include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
+#include "cli/core/plugins.hpp"
 #include "cli/core/program_runs.hpp"
 #include "cli/core/shard.hpp"
 #include "cli/core/simulation.hpp"
@@ -279,6 +280,7 @@ void take_traces(const po::variables_map& values,
     }
     Texts detectors = texts_of(values, "detector");
     if (detectors.empty()) detectors = {"fixed_timeout"};
+    for (const std::string& name : detectors) detector_named(name);
     study::Recorded recorded = study::recorded(traces, detectors, overrides, system);
     request.plans = std::move(recorded.plans);
     request.origin = std::move(recorded.origin);
@@ -312,7 +314,7 @@ study::TuneRequest request_on_alarms(const po::variables_map& values, const Tune
                      " is of no use with a log of alarms, which counts them itself; expected "
                      "--now, --set, --axis, --survives, --within or --at-most");
   }
-  for (const std::string& name : texts_of(values, "detector")) (void)study::detector_named(name);
+  for (const std::string& name : texts_of(values, "detector")) detector_named(name);
   study::AlarmTuneRequest asked;
   asked.input = alarms_of(values);
   asked.now = texts_of(values, "now");

@@ -26,7 +26,7 @@ std::vector<Scanned> scanned_senders(const FitRequest& request) {
     out.push_back({sender, scan(sender)});
     if (const TraceInput alive = without_crashes(sender); alive.heard != sender.heard)
       out.back() = {alive, scan(alive)};
-    expect_silences(sender, out.back().scan);
+    expect_silences(sender.path, out.back().scan.facts);
     beats += out.back().scan.arrivals;
   }
   if (beats > kMostBeats) {

@@ -90,7 +90,7 @@ FitName name_of_fit(const FitRequest& request) {
 Fitted put_together(const FitRequest& request, FitParts parts) {
   Fitted out;
   out.name = name_of_fit(request).slug;
-  if (request.needs_identity) out.identity = identity_of(request);
+  out.identity = identity_of(request);
   Answer& answer = out.answer;
   std::string remarks;
   for (const std::string& remark : parts.remarks) remarks += remark + "\n";

@@ -167,7 +167,7 @@ void Replay::add_parts(std::size_t trace, std::size_t& senders) {
 }
 
 void Replay::find_span(Part& part) const {
-  expect_silences(part.input, part.scan);
+  expect_silences(part.input.path, part.scan.facts);
   part.interval = interval_for(settings_, judged_.interval, part.scan.facts);
   if (!part.scan.has_sent) refuse_send_times(settings_);
   const auto zero =

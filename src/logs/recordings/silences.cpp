@@ -106,7 +106,7 @@ void Silences::take_heartbeats(const Observed& observed) {
         hardly_heard.push_back(failure);
         continue;
       }
-      expect_silences(sender, senders_.back().second);
+      expect_silences(sender.path, senders_.back().second.facts);
       zero_ = std::min(zero_, senders_.back().second.first);
     }
   }

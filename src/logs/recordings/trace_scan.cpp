@@ -311,10 +311,6 @@ TraceScan scan(const TraceInput& input) {
   return Scanner(input).run();
 }
 
-void expect_silences(const TraceInput& input, const TraceScan& scan) {
-  expect_silences(input.path, scan.facts);
-}
-
 void expect_silences(const std::string& path, const trace::TraceFacts& facts) {
   if (!facts.waits) return;
   fail(kInvalid,

@@ -72,7 +72,7 @@ std::string detectors_json(const std::vector<std::string>& names) {
   std::string out;
   for (const std::string& name : names) {
     std::string parameters;
-    for (const detect::ParameterInfo& parameter : detector_named(name).parameters) {
+    for (const detect::ParameterInfo& parameter : detect::find_detector(name)->parameters) {
       if (parameter.default_value || parameter.optional) continue;
       if (!parameter.dial) {
         fail(kUsage, name + " needs " + parameter.name +
@@ -247,16 +247,6 @@ void add_remarks_of(std::size_t which, const std::vector<FitRequest>& traces,
 }
 
 }  // namespace
-
-const detect::DetectorInfo& detector_named(const std::string& name) {
-  if (const detect::DetectorInfo* info = detect::find_detector(name)) return *info;
-  std::vector<std::string> known;
-  for (const detect::DetectorInfo& one : detect::detectors()) known.push_back(one.name);
-  const std::string nearest = nearest_name(name, known);
-  fail(kUsage, "there is no detector \"" + name + "\"" +
-                   (nearest.empty() ? "; see flatline list detectors"
-                                    : "; did you mean \"" + nearest + "\"?"));
-}
 
 Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::string>& detectors,
                   const Overrides& given, const std::optional<systems::System>& product) {
