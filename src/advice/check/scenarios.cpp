@@ -78,16 +78,15 @@ std::string clause_on(const CurrentSetting& now, const ScenarioFigure& figure) {
     headline[0] = small_letter(headline[0]);
     return headline + ".";
   }
-  return fmt::format("{} {}; the limit is {}.{}",
-                     target.is_rate() ? report::alarm_word(c.grid) + "s" + state + " come"
-                     : share.empty()  ? "the mean time" + state + " is"
-                                      : "the time for " + share + " of crashes" + state + " is",
-                     figure_text(figure.measured, c.asked.limits[figure.target]),
-                     limit_text(target),
-                     figure.standing == Standing::beyond_evidence
-                         ? " The record is too short to promise that."
-                     : figure.standing == Standing::undecided ? " The run cannot decide that."
-                                                              : "");
+  return fmt::format(
+      "{} {}; the limit is {}.{}",
+      target.is_rate() ? report::alarm_word(c.grid) + "s" + state + " come"
+      : share.empty()  ? "the mean time" + state + " is"
+                       : "the time for " + share + " of crashes" + state + " is",
+      figure_text(figure.measured, c.asked.limits[figure.target]), limit_text(target),
+      figure.standing == Standing::beyond_evidence ? " The record is too short to promise that."
+      : figure.standing == Standing::undecided     ? " The run cannot decide that."
+                                                   : "");
 }
 
 std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest) {
