@@ -11,6 +11,7 @@ target_compile_definitions(bench_pings PRIVATE FLATLINE_PROGRAM="$<TARGET_FILE:f
                                                FLATLINE_PINGS="${CMAKE_CURRENT_SOURCE_DIR}/pings.json")
 add_dependencies(bench_pings flatline)
 add_executable(bench_hold hold.cpp)
+target_include_directories(bench_hold PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(bench_hold PRIVATE flatline_engine flatline_random flatline_build_flags)
 add_executable(bench_draws draws.cpp)
 target_link_libraries(bench_draws PRIVATE flatline_protocol flatline_world flatline_random flatline_build_flags)

@@ -12,6 +12,7 @@
 
 #include "flatline/engine/event_queue.hpp"
 #include "flatline/random/stream.hpp"
+#include "support/heap_queue.hpp"
 #include "timing.hpp"
 
 namespace {

@@ -3,13 +3,11 @@
 //
 // EventQueue is a multi-level bucket queue (a hierarchical timing wheel whose small buckets are
 // sorted): an event lies at the level of the highest 6-bit digit in which its instant differs from
-// the current one, so each event moves down at most once per digit. HeapQueue keeps the same
-// contract with a binary heap; it is the test twin.
+// the current one, so each event moves down at most once per digit.
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <queue>
 #include <vector>
 
 #include "flatline/base/check.hpp"
@@ -172,26 +170,6 @@ class EventQueue {
   std::array<std::uint64_t, kDigits> occupied_{};
   std::array<std::array<Bucket, kBuckets>, kDigits> buckets_;
   Bucket moving_;
-};
-
-/// The same contract on std::priority_queue: slower, obviously right.
-class HeapQueue {
- public:
-  void push(const Event& event) { heap_.push(event); }
-  [[nodiscard]] const Event& top() { return heap_.top(); }
-  Event pop() {
-    const Event event = heap_.top();
-    heap_.pop();
-    return event;
-  }
-  [[nodiscard]] bool empty() const { return heap_.empty(); }
-  [[nodiscard]] std::size_t size() const { return heap_.size(); }
-
- private:
-  struct Later {
-    bool operator()(const Event& a, const Event& b) const { return comes_before(b, a); }
-  };
-  std::priority_queue<Event, std::vector<Event>, Later> heap_;
 };
 
 }  // namespace flatline::engine

@@ -11,8 +11,8 @@
 
 #include "flatline/base/text.hpp"
 #include "flatline/oracle/gilbert_elliott.hpp"
-#include "flatline/oracle/pauses.hpp"
 #include "flatline/oracle/simple_timeout.hpp"
+#include "support/pause_formulas.hpp"
 
 namespace flatline::study::known {
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "support/catch.hpp"
+#include "support/heap_queue.hpp"
 
 using namespace flatline::engine;
 

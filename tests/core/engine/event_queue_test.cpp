@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "support/catch.hpp"
+#include "support/heap_queue.hpp"
 
 using flatline::engine::comes_before;
 using flatline::engine::Event;

@@ -3,7 +3,7 @@
 #include "core/oracle/printed.hpp"
 #include "flatline/detect/registry.hpp"
 #include "flatline/oracle/nfd_s.hpp"
-#include "flatline/oracle/phi.hpp"
+#include "support/phi_formulas.hpp"
 #include "flatline/random/stream.hpp"
 #include "support/batch_error.hpp"
 #include "support/catch.hpp"

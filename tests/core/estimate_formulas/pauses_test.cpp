@@ -1,6 +1,6 @@
 // Stalls of the sender, one per long gap: how many of them end in a suspicion.
 
-#include "flatline/oracle/pauses.hpp"
+#include "support/pause_formulas.hpp"
 
 #include "core/oracle/printed.hpp"
 #include "flatline/world/timeline.hpp"

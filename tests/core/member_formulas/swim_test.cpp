@@ -20,6 +20,19 @@ using protocol::SwimSettings;
 
 namespace {
 
+// Mean number of messages of one probe: ping, ack, and what the helpers send.
+double swim_messages(double arrives, int helpers) {
+  const double q = arrives;
+  return 1 + q + (1 - q * q) * helpers * (1 + q + q * q + q * q * q);
+}
+
+// Mean number of whole periods until somebody probes a given one of `members` who all probe at the
+// same instants, each going round in an order of its own.
+double swim_periods_to_probe(std::uint32_t members) {
+  const double others = members - 1.0;
+  return 1 / (1 - std::pow(1 - 1 / others, others));
+}
+
 SwimSettings swim(std::int64_t helpers, protocol::Phase phase = protocol::Phase::spread) {
   SwimSettings settings;
   settings.indirect = helpers;
@@ -49,12 +62,12 @@ TEST_CASE("swim: false alarms and messages of each period as in closed form", "[
     const double alarms = run.value(TeamRun::kFirst, "suspicions_per_member_hour") / 3600 * periods;
     CHECK(std::abs(alarms - each.exact * periods) <= 4 * std::sqrt(alarms));
     const double messages = run.value(TeamRun::kFirst, "messages_per_s") / 30;
-    CHECK(messages == Approx(oracle::swim_messages(1 - each.loss, helpers)).epsilon(0.003));
+    CHECK(messages == Approx(swim_messages(1 - each.loss, helpers)).epsilon(0.003));
   }
 }
 
 TEST_CASE("swim: the first knows of a crash after as many periods as the analysis says", "[slow]") {
-  CHECK(oracle::swim_periods_to_probe(1000) == Approx(1.58152).epsilon(1e-5));
+  CHECK(swim_periods_to_probe(1000) == Approx(1.58152).epsilon(1e-5));
   struct Case {
     std::uint32_t members;
     double periods;  // from a crash until a ping is sent to it, members being out of step

@@ -1,4 +1,4 @@
-#include "flatline/oracle/pauses.hpp"
+#include "support/pause_formulas.hpp"
 
 #include "flatline/base/check.hpp"
 #include "printed.hpp"

@@ -1,4 +1,4 @@
-#include "flatline/oracle/phi.hpp"
+#include "support/phi_formulas.hpp"
 
 #include <cmath>
 
