@@ -150,13 +150,10 @@ struct Conclusion {
   /// a limit, it is much quieter.
   std::optional<Unlisted> safer = {};
   std::optional<NextStep> next = {};
-  std::optional<std::int64_t> lost_in_a_row =
-      {};  ///< The heartbeats that a fixed timeout can miss.
-  std::vector<std::string> without_margin =
-      {};  ///< The recurring faults that cannot be made worse.
-  std::optional<GridPoint> without_headroom =
-      {};                          ///< The choice without headroom, if that is another.
-  bool counts_loss = false;        ///< The estimate of its team cannot force loss.
+  std::optional<std::int64_t> lost_in_a_row = {};  ///< The heartbeats that a timeout can miss.
+  std::vector<std::string> without_margin = {};    ///< Recurring faults that cannot be made worse.
+  std::optional<GridPoint> without_headroom = {};  ///< The choice without it, if that is another.
+  bool counts_loss = false;                        ///< The estimate of its team cannot force loss.
   bool omits_restarts = false;     ///< The estimate leaves out crashes that can cause false alarms.
   std::string lost_majority = {};  ///< Why some crashes have no failover, if that is plain.
   /// The groups that the first setting with GridPoint::never_trusts never trusts.
@@ -164,10 +161,8 @@ struct Conclusion {
   std::vector<GridPoint> worse_line = {};  ///< The choice and its neighbours in a worse world.
   /// By cell: the settings that headroom has picked for the contenders that lost.
   std::map<std::int64_t, RivalHeadroom> rivals = {};
-  std::map<Preference, std::int64_t> picks =
-      {};  ///< The cell that headroom picks by each preference.
-  std::map<std::int64_t, bool> has_headroom =
-      {};  ///< By cell, if it was tried with all that was asked.
+  std::map<Preference, std::int64_t> picks = {};   ///< The cell that headroom picks by each rule.
+  std::map<std::int64_t, bool> has_headroom = {};  ///< By cell, if all that was asked was tried.
   /// By cell: what Choice::set would be for each contender, and for each row of the shortlist.
   std::map<std::int64_t, std::optional<std::vector<std::string>>> sets = {};
 

@@ -104,6 +104,10 @@ struct Parameter {
 /// The column that has the verdict without one-off faults, as "targets" has it with them.
 inline constexpr const char* kRecurringTargets = "targets_recurring";
 
+/// Convert between the two forms of a figure, whose unknown parts are empty or NaN.
+qos::Estimate known_parts(const Estimate& figure, double times = 1);
+Estimate figure_of(const qos::Estimate& known, double times = 1);
+
 struct Row {
   /// The columns of the run without one-off faults.
   struct Recurring {
@@ -164,7 +168,7 @@ struct Row {
     return m == Measure::alarms_of_node && worst ? *worst : of(m);
   }
   /// The same as the measures have it: empty where the results hold nothing.
-  [[nodiscard]] qos::Estimate measured(Measure m) const;
+  [[nodiscard]] qos::Estimate measured(Measure m) const { return known_parts(of(m)); }
   /// Mistakes seen; NaN if the results do not say.
   [[nodiscard]] double mistakes() const { return of(Measure::mistakes).mean; }
   /// False alarms of a node, or of a pair, in 30 days.

@@ -100,7 +100,4 @@ Relations relations_of(const std::vector<Layer>& layers);
 /// The conflicts that these settings would have with the usual neighbours at their defaults.
 std::vector<Conflict> conflicts_with_usual_neighbours(const System& system);
 
-/// What is wrong with the files of scenarios/layers; empty in every release.
-Problems problems_of_relations();
-
 }  // namespace flatline::systems

@@ -146,14 +146,12 @@ class Link {
   /// Sends message `index` of `bytes` (headers included) at `t`. Arrival is at least 1 ns later.
   Passage transmit(SimInstant t, std::uint64_t index, std::int64_t bytes);
 
-  /// Whether transmit_run() may be used: always.
-  [[nodiscard]] bool runs() const;
   /// When the link is next cut, held up, or steered one message at a time: `t` if it is, never() if
   /// it will never be. A connection stays interrupted while messages wait for one that was cut off
   /// or held up. REQUIRES: `t` never goes back.
   [[nodiscard]] SimInstant next_interruption(SimInstant t);
   /// transmit() of messages `first`, `first` + 1 ... sent at `sent`: when each arrives, or never()
-  /// if it is lost. It tells nothing of copies. REQUIRES: runs(), and the last is sent before
+  /// if it is lost. It tells nothing of copies. REQUIRES: the last is sent before
   /// next_interruption().
   void transmit_run(std::span<const SimInstant> sent, std::uint64_t first, std::int64_t bytes,
                     std::span<SimInstant> arrival);

@@ -12,8 +12,6 @@
 #include "flatline/base/words.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/verdict_words.hpp"
 #include "tune/request/logged_cluster.hpp"
 #include "tune/request/set_values.hpp"
 

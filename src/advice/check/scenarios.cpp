@@ -58,12 +58,10 @@ Change change_in(const ScenarioFigure& before, const ScenarioFigure& now, bool i
 }
 
 std::string figure_text(const qos::Estimate& figure, const report::Limit& limit) {
-  const auto& [mean, lo, hi] = figure;
   const double unit = !limit.is_rate()                                   ? 1
                       : limit.measure == report::Measure::alarms_of_node ? report::kOnceAMonth
                                                                          : report::kOnceAWeek;
-  const auto in_unit = [&](const auto& value) { return unit * value.value_or(report::kAbsent); };
-  const report::Estimate value{in_unit(mean), in_unit(lo), in_unit(hi)};
+  const report::Estimate value = report::figure_of(figure, unit);
   return limit.is_rate() ? report::rate_phrase(limit.is_per_hour, value)
                          : report::format_detection_time(value, limit.most);
 }

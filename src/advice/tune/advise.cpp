@@ -22,7 +22,6 @@
 #include "tune/search/offer.hpp"
 #include "tune/search/robust_choice.hpp"
 #include "tune/search/tuner.hpp"
-#include "tune/settings/setting_rules.hpp"
 #include "tune/settings/space.hpp"
 #include "tune/trials/frequency.hpp"
 #include "tune/trials/swept_grid.hpp"

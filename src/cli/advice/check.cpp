@@ -14,7 +14,6 @@
 #include "cli/core/deliver.hpp"
 #include "cli/core/down_to.hpp"
 #include "cli/core/estimate.hpp"
-#include "cli/core/folder.hpp"
 #include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/simulation.hpp"

@@ -24,7 +24,6 @@
 #include "flatline/base/text.hpp"
 #include "flatline/recordings/record.hpp"
 #include "flatline/shards/shared_work.hpp"
-#include "flatline/shards/submit.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/product.hpp"
 #include "flatline/tune/alarms.hpp"

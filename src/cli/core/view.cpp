@@ -16,7 +16,6 @@
 #include "conclusion/two_sweeps.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/report/grid.hpp"
 #include "flatline/report/text.hpp"
 #include "flatline/results/own_files.hpp"
 #include "story/story.hpp"

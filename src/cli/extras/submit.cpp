@@ -10,7 +10,6 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
-#include <filesystem>
 #include <iostream>
 #include <optional>
 
@@ -29,7 +28,6 @@
 #include "flatline/shards/shards.hpp"
 #include "flatline/study/input_file.hpp"
 #include "flatline/study/product.hpp"
-#include "flatline/study/results_folder.hpp"
 #include "flatline/study/shipped.hpp"
 #include "report/text/traffic_words.hpp"
 #include "study/add_ons.hpp"

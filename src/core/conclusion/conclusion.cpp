@@ -4,7 +4,6 @@
 #include "flatline/tune/conclusion.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <memory>
 
 #include "conclusion/conclusion_world.hpp"
@@ -19,26 +18,20 @@
 #include "flatline/base/holds.hpp"
 #include "flatline/base/printable.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/rare/estimate.hpp"
 #include "flatline/report/grid.hpp"
-#include "flatline/report/report.hpp"
 #include "flatline/study/answer.hpp"
 #include "flatline/study/dial.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/verdict_words.hpp"
-#include "flatline/sweep/rows.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/text/conclusion_json.hpp"
-#include "report/text/conclusion_words.hpp"
 #include "scenario/fault_facts.hpp"
 #include "scenario/lost_majority.hpp"
 #include "scenario/target_period.hpp"
-#include "story/story.hpp"
 #include "study/add_ons.hpp"
-#include "study/listed_alarm.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/axes.hpp"
 
@@ -126,21 +119,15 @@ report::Asked asked_by(const Judging& given) {
                           target.is_rate() && scenario::period_of(target).is_hour});
   out.judge = [judging](std::span<const report::Row> rows) {
     const TargetJudged worst = LotJudge(rows, *judging).worst({0, rows.size()});
-    return report::Fit{
-        worst.standing,
-        static_cast<std::uint32_t>(worst.target),
-        worst.excess,
-        {worst.measured.mean.value_or(report::kAbsent), worst.measured.lo.value_or(report::kAbsent),
-         worst.measured.hi.value_or(report::kAbsent)},
-        worst.rarest.value_or(report::kAbsent),
-        worst.recurring};
+    return report::Fit{worst.standing,
+                       static_cast<std::uint32_t>(worst.target),
+                       worst.excess,
+                       report::figure_of(worst.measured),
+                       worst.rarest.value_or(report::kAbsent),
+                       worst.recurring};
   };
   out.to_decide = [judging](std::size_t target, const report::Estimate& measured) {
-    const auto known = [](double value) {
-      return std::isnan(value) ? std::nullopt : std::optional(value);
-    };
-    return to_decide(*judging, target,
-                     {known(measured.mean), known(measured.lo), known(measured.hi)});
+    return to_decide(*judging, target, known_parts(measured));
   };
   out.dial_of = dial_of_kind;
   out.prefer = given.prefer;

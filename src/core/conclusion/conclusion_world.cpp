@@ -7,7 +7,6 @@
 #include <memory>
 #include <set>
 
-#include "conclusion/node_groups.hpp"
 #include "flatline/qos/troubles.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/study/verdict_words.hpp"

@@ -1,7 +1,6 @@
 #include "conclusion/lot_judge.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <limits>
 #include <string_view>
 #include <tuple>
@@ -20,13 +19,6 @@ using results::Table;
 
 namespace {
 
-qos::Estimate with_known_parts(const report::Estimate& figure, double times = 1) {
-  const auto known = [&](double value) {
-    return std::isnan(value) ? std::nullopt : std::optional(times * value);
-  };
-  return {known(figure.mean), known(figure.lo), known(figure.hi)};
-}
-
 // Tables before edition 15 also name restarts that recur. Their rate is unknown there.
 Standing standing_to_one_offs(const report::Row& row) {
   const bool has_own = row.recurring && row.recurring->one_off_mistakes > 0;
@@ -38,7 +30,7 @@ Standing standing_to_one_offs(const report::Row& row) {
 // A row's measure, in a form that standing_of() does not take for exact unless it is.
 qos::Estimate measured_in(const report::Row& row, const scenario::Target& target) {
   const Measure measure = report::measure_named(target.measure);
-  qos::Estimate out = with_known_parts(row.judged(measure));
+  qos::Estimate out = known_parts(row.judged(measure));
   if (!out.mean || out.lo) return out;
   out.lo = out.mean;
   // The longest time has no interval. It is a bound only if the run bounds the time that one crash
@@ -64,8 +56,8 @@ qos::Estimate LotJudge::measured(const report::Row& row, const scenario::Target&
   if (!target.of_cluster() || !judging_.of_system) return measured_in(row, target);
   const auto sum = judging_.of_system->find({target.state, row.cell});
   return sum != judging_.of_system->end()
-             ? with_known_parts(sum->second)
-             : with_known_parts(row.of(Measure::alarms_of_node), judging_.nodes_of_system / kWeeksOfMonth);
+             ? known_parts(sum->second)
+             : known_parts(row.of(Measure::alarms_of_node), judging_.nodes_of_system / kWeeksOfMonth);
 }
 
 std::vector<SettingRows> LotJudge::settings() const {

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <deque>
 
 #include "base/shell_path.hpp"
 #include "conclusion/conclusion_world.hpp"
@@ -18,7 +17,6 @@
 #include "flatline/study/verdict_words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
-#include "report/text/grid_words.hpp"
 #include "scenario/target_period.hpp"
 #include "study/add_ons.hpp"
 #include "study/question_plan.hpp"

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <span>
 #include <utility>
 
 #include "conclusion/lot_judge.hpp"
@@ -14,7 +13,6 @@
 #include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/sweep/execute.hpp"
 #include "flatline/world/fault_list.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
@@ -59,10 +57,6 @@ RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& meas
   const qos::Tally& tally = measured.count.tally;
   const std::optional<sweep::Estimated>& estimated = measured.rates;
   const sweep::WorldMeasurer measurer(world, tally, measured.crashes, measured.never_trusted);
-  const auto figure_of = [](const qos::Estimate& one) {
-    return report::Estimate{one.mean.value_or(report::kAbsent), one.lo.value_or(report::kAbsent),
-                            one.hi.value_or(report::kAbsent)};
-  };
   RowsOfCells rows(world.cells.size());
   for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
     const std::vector<qos::Estimate> all = measurer.measure(judged.tallied, 0, estimated).measures;
@@ -70,8 +64,9 @@ RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& meas
     row.cell = -1;
     row.state = name_of(judged.state);
     for (std::size_t m = 0; m < row.measures.size(); ++m)
-      row.measures[m] = figure_of(all[qos::measure_index(report::kMeasureColumns[m])]);
-    if (!measured.worst.empty()) row.worst = figure_of(measured.worst[judged.tallied].monthly);
+      row.measures[m] = report::figure_of(all[qos::measure_index(report::kMeasureColumns[m])]);
+    if (!measured.worst.empty())
+      row.worst = report::figure_of(measured.worst[judged.tallied].monthly);
     for (const auto count : tally.rows[judged.tallied].causes)
       row.causes.push_back(static_cast<double>(count));
     if (!estimated) continue;

@@ -1,8 +1,6 @@
 #include "conclusion/two_sweeps.hpp"
 
 #include <algorithm>
-#include <cmath>
-#include <deque>
 #include <map>
 
 #include "conclusion/decision.hpp"

@@ -19,7 +19,6 @@
 #include "flatline/base/plain_math.hpp"
 #include "flatline/base/text.hpp"
 #include "flatline/rare/one_offs.hpp"
-#include "flatline/report/rates.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/choosing.hpp"

@@ -1,7 +1,6 @@
 #include "flatline/qos/measures.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <limits>
 #include <numeric>

@@ -5,7 +5,6 @@
 
 #include "detect/program.hpp"
 #include "flatline/random/distribution.hpp"
-#include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "study/listed_alarm.hpp"

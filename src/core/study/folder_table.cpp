@@ -7,7 +7,6 @@
 
 #include "flatline/results/own_files.hpp"
 #include "flatline/results/sha256.hpp"
-#include "flatline/study/answer.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
 #include "results/counted_mark.hpp"

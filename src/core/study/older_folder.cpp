@@ -13,7 +13,6 @@
 #include "flatline/scenario/node.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/rows.hpp"
 #include "results/one_off_columns.hpp"
 #include "scenario/places.hpp"
 #include "study/add_ons.hpp"

@@ -98,8 +98,9 @@ bool measure(const World& world, const Want& want, Measured& measured, Work work
     averages[row.tallied] = monthly_of(measurer.measure(row.tallied, 0, measured.rates).measures);
   work.go_on = [&](double done) { return go_on(share + share * done); };
   auto worst = worst_groups(recurring, averages, want.states, work, most_ns);
-  if (worst) measured.worst = *std::move(worst);
-  return worst.has_value();
+  if (!worst) return false;
+  measured.worst = *std::move(worst);
+  return true;
 }
 
 }  // namespace flatline::sweep

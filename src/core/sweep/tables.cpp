@@ -12,7 +12,6 @@
 #include "flatline/results/sha256.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "flatline/sweep/slice.hpp"
-#include "flatline/sweep/timeline.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 #include "sweep/axes.hpp"

@@ -230,11 +230,6 @@ void Link::Part::transmit(std::int64_t bytes, SimInstant* arrival, Incidents& in
   keep_order(arrival, 0, sent_.size());
 }
 
-// NOLINTNEXTLINE(readability-convert-member-functions-to-static): it is released as a member.
-bool Link::runs() const {
-  return true;
-}
-
 SimInstant Link::next_interruption(SimInstant t) {
   if (extras_ && extras_->connection) return extras_->connection->next_interruption(t);
   if (extras_ && extras_->asked) return extras_->asked->next_interruption(t);

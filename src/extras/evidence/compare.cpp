@@ -9,7 +9,6 @@
 #include "evidence/numbers_json.hpp"
 #include "flatline/report/units.hpp"
 #include "flatline/study/failure.hpp"
-#include "flatline/study/results_folder.hpp"
 
 namespace flatline::study {
 namespace {

@@ -17,7 +17,6 @@
 #include "flatline/sim/knowledge.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/months.hpp"
-#include "flatline/study/results_folder.hpp"
 #include "flatline/sweep/rows.hpp"
 #include "scenario/node_sample.hpp"
 #include "study/folder_table.hpp"
@@ -53,8 +52,7 @@ void add_count(const report::Row& row, SideRow& out) {
                                                row.of(Measure::mistakes_per_heartbeat).hi / rate.hi;
   out.false_alarms = row.mistakes() > 0 ? std::llround(row.mistakes()) : 0;
   out.watched_s = std::isfinite(months) ? months * kMonth : 0;
-  const auto known = [](double value) { return std::isnan(value) ? std::nullopt : std::optional(value); };
-  out.monthly = {known(counted.mean), known(counted.lo), known(counted.hi)};
+  out.monthly = known_parts(counted);
   if (is_known || out.watched_s <= 0) return;
   // Its false alarms may have come in clusters, so the interval also takes in the estimate's.
   const qos::Bounds alone = qos::garwood(out.false_alarms, months);

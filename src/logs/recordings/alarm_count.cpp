@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
 #include "flatline/study/verdict_words.hpp"
 #include "recordings/regular_alarms.hpp"
 

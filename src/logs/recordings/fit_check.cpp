@@ -16,6 +16,7 @@
 #include "flatline/base/text.hpp"
 #include "flatline/qos/measures.hpp"
 #include "flatline/recordings/replay.hpp"
+#include "flatline/report/rows.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "recordings/left_out.hpp"
@@ -96,8 +97,7 @@ std::string replay_curve(const TraceInput& input, ComparedCurve& curve) try {
   for (std::size_t i = 0; i < cells.size(); ++i) {
     const qos::Estimate rate = qos::rate_of_events(cells[i].alarms, cells[i].hours);
     curve.points[i].recorded = cells[i].sum();
-    curve.points[i].hourly = {rate.mean.value_or(report::kAbsent),
-                              rate.lo.value_or(report::kAbsent), rate.hi.value_or(report::kAbsent)};
+    curve.points[i].hourly = report::figure_of(rate);
   }
   curve.hours = cells.front().all_hours();
   if (curve.detection) {

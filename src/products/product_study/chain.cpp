@@ -1,11 +1,8 @@
 #include "flatline/study/chain.hpp"
 
 #include <algorithm>
-#include <cmath>
 
-#include "flatline/base/layout.hpp"
 #include "flatline/base/text.hpp"
-#include "flatline/report/text.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/load.hpp"
 #include "flatline/study/product.hpp"

@@ -19,7 +19,6 @@
 #include "flatline/study/shipped.hpp"
 #include "flatline/study/starter.hpp"
 #include "scenario/time_range.hpp"
-#include "study/loading.hpp"
 
 namespace flatline::study {
 namespace {

@@ -283,17 +283,4 @@ std::vector<Relation> relations_with(const std::vector<std::string>& products) {
   return out;
 }
 
-Problems problems_of_relations() {
-  Problems problems;
-  for (const Relation& relation : read_relations(System::names(), problems)) {
-    for (const Role& role : relation.roles) {
-      for (const std::string& product : role.products) {
-        if (const auto found = System::find(product); !found.ok())
-          problems.push_back(found.problems().front());
-      }
-    }
-  }
-  return problems;
-}
-
 }  // namespace flatline::systems

@@ -83,6 +83,7 @@ TEST_CASE("all engines agree on ties") {
   settings.push_back(judged("missed_beats", {{"misses", "2"}, {"up_after", "3"}}));
   settings.push_back(judged("phi_normal", {{"threshold", "8"}, {"window", "5"}}));
   std::vector<JudgedSetting> grid;
+  grid.reserve(40);
   for (int i = 0; i < 40; ++i) grid.push_back(timeout(std::to_string(2000 + 100 * i) + "ms"));
   for (const std::uint32_t monitors : {1U, 3U}) {
     scenario::Scenario scenario = steady_world(kLoss);

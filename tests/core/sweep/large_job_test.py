@@ -87,7 +87,7 @@ class LargeJobs(ProgramTest):
     def test_files_that_are_too_large_for_the_memory_are_passed_over(self):
         answer = self.succeed("sweep", self.write("s.json", small(sweep={"timeout": ["3s", "9s"]})), "--summary",
                               "--out", "o").out
-        for name in "curves.csv", ".flatline-estimate":
+        for name in "curves.csv", ".flatline-findings":
             with open(self.folder / "o" / name, "ab") as file:
                 file.truncate(300 * 10**6)
         done = subprocess.run([program.FLATLINE, "report", "o", "--summary", "-j1"], cwd=self.folder, text=True,

@@ -151,7 +151,6 @@ void compare_link(std::uint64_t seed, MetInRuns& met) {
   const std::vector<SimInstant> sent = some_sends(choose, begin);
   Link link(law, choose.streams, "link/a/0/b/0", conditions, begin);
   Link single(law, choose.streams, "link/a/0/b/0", conditions, begin);
-  REQUIRE(link.runs());
   for (std::size_t i = 0; i < sent.size();) {
     const auto next = sent.begin() + static_cast<std::ptrdiff_t>(i);
     const auto end = std::lower_bound(next, sent.end(), link.next_interruption(*next));

@@ -96,7 +96,6 @@ TEST_CASE("a run of messages meets the losses and delays of messages sent one by
       random::use_instruction_set(set);
       INFO(each.name << " with " << random::name_of(set));
       Link link = link_of(each.rule);
-      CHECK(link.runs());
       std::vector<SimInstant> arrival(sent.size(), SimInstant{-1});
       // Runs of every length, single messages between them: each leaves the link as the other does.
       const std::size_t lengths[] = {1, 0, 7, 512, 3, 1024, 64, 513, 2, 100, 31};

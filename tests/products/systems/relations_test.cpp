@@ -1,8 +1,21 @@
-#include "flatline/systems/layers.hpp"
+#include "flatline/systems/system.hpp"
 #include "support/catch.hpp"
+#include "systems/relation.hpp"
 
+namespace flatline::systems {
+
+// relations_with() throws if a file has a problem.
 TEST_CASE("the built-in relations are valid and name only known products") {
-  for (const flatline::Problem& problem : flatline::systems::problems_of_relations())
-    FAIL_CHECK(problem.file << ":" << problem.line << ": " << problem.message);
-  SUCCEED();
+  const std::vector<Relation> all = relations_with(System::names());
+  REQUIRE_FALSE(all.empty());
+  for (const Relation& relation : all) {
+    for (const Role& role : relation.roles) {
+      for (const std::string& product : role.products) {
+        CAPTURE(product);
+        CHECK(System::find(product).ok());
+      }
+    }
+  }
 }
+
+}  // namespace flatline::systems

@@ -14,10 +14,8 @@
 #include "results/consequence.hpp"
 #include "tune/output/advice_writer.hpp"
 #include "tune/output/reasons.hpp"
-#include "tune/output/shown_figures.hpp"
 #include "tune/products/pace.hpp"
 #include "tune/settings/setting_rules.hpp"
-#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

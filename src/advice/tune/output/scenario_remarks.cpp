@@ -7,12 +7,10 @@
 #include <algorithm>
 
 #include "flatline/rare/estimate.hpp"
-#include "flatline/report/conclusion.hpp"
 #include "flatline/tune/advice_words.hpp"
 #include "report/text/traffic_words.hpp"
 #include "sweep/axes.hpp"
 #include "tune/output/views.hpp"
-#include "tune/trials/swept_grid.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {

@@ -3,7 +3,6 @@
 #include "tune/request/question.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <limits>
 
 #include "flatline/qos/intervals.hpp"

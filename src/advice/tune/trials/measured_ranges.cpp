@@ -3,7 +3,6 @@
 // matter.
 
 #include <algorithm>
-#include <cmath>
 #include <map>
 #include <span>
 #include <utility>
@@ -20,7 +19,6 @@
 #include "tune/request/prepared.hpp"
 #include "tune/trials/cell_figures.hpp"
 #include "tune/trials/rate_sources.hpp"
-#include "tune/trials/swept_grid.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {

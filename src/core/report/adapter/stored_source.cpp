@@ -1,7 +1,6 @@
 // The faults, nodes and texts of a stored scenario.
 #include <algorithm>
 
-#include "flatline/report/grid.hpp"
 #include "flatline/report/rates.hpp"
 #include "qos/fault_kinds.hpp"
 #include "report/adapter/json_members.hpp"

@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "flatline/base/check.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
 
 namespace flatline::report {

@@ -11,7 +11,6 @@
 
 #include "flatline/base/holds.hpp"
 #include "flatline/report/rates.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {

@@ -10,7 +10,6 @@
 #include "flatline/base/evenly.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
-#include "report/grid/grid_counter.hpp"
 
 namespace flatline::report {
 namespace {

@@ -1,12 +1,9 @@
 // Finds untried values next to the chosen setting, among which a better setting may lie.
 #include "report/choice/grid_gap.hpp"
 
-#include <algorithm>
 #include <cmath>
 
-#include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 
 namespace flatline::report {

@@ -8,7 +8,6 @@
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
-#include "report/grid/grid_counter.hpp"
 
 namespace flatline::report {
 namespace {

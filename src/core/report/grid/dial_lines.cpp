@@ -11,7 +11,6 @@
 #include "flatline/report/rates.hpp"
 #include "flatline/results/own_files.hpp"
 #include "flatline/results/store.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/grid/system_sums.hpp"
 #include "results/counted_mark.hpp"
 

@@ -7,7 +7,6 @@
 
 #include "flatline/base/evenly.hpp"
 #include "flatline/results/store.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
 #include "report/html/page_files.hpp"
 #include "report/adapter/one_offs.hpp"

@@ -321,11 +321,14 @@ Measure measure_named(std::string_view column) {
   return static_cast<Measure>(found - kMeasureColumns.begin());
 }
 
-qos::Estimate Row::measured(Measure m) const {
-  const auto known = [](double value) {
-    return std::isnan(value) ? std::nullopt : std::optional(value);
-  };
-  return {known(of(m).mean), known(of(m).lo), known(of(m).hi)};
+qos::Estimate known_parts(const Estimate& figure, double times) {
+  const auto known = [&](double x) { return std::isnan(x) ? std::nullopt : std::optional(times * x); };
+  return {known(figure.mean), known(figure.lo), known(figure.hi)};
+}
+
+Estimate figure_of(const qos::Estimate& known, double times) {
+  const auto figure = [&](std::optional<double> part) { return times * part.value_or(kAbsent); };
+  return {figure(known.mean), figure(known.lo), figure(known.hi)};
 }
 
 std::vector<double> Row::cause_shares() const {

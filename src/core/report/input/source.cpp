@@ -2,7 +2,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "flatline/report/grid.hpp"
 #include "results/one_off_columns.hpp"
 
 namespace flatline::report {

@@ -7,7 +7,6 @@
 #include <functional>
 
 #include "flatline/base/words.hpp"
-#include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"

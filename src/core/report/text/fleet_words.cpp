@@ -1,11 +1,9 @@
 #include "report/text/fleet_words.hpp"
 
-#include <algorithm>
 #include <cmath>
 
 #include "flatline/report/rates.hpp"
 #include "report/grid/grid_counter.hpp"
-#include "report/text/conclusion_notes.hpp"
 #include "report/text/traffic_words.hpp"
 
 namespace flatline::report {

@@ -8,6 +8,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/report/conclusion.hpp"
 #include "report/adapter/one_offs.hpp"
+#include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/outside_kind.hpp"

@@ -7,7 +7,6 @@
 #include "flatline/base/text.hpp"
 #include "flatline/base/words.hpp"
 #include "flatline/report/rates.hpp"
-#include "report/text/grid_words.hpp"
 
 namespace flatline::report {
 namespace {

@@ -2,7 +2,6 @@
 
 #include "flatline/base/words.hpp"
 #include "report/choice/choosing.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/table_fitting.hpp"
 

@@ -6,11 +6,9 @@
 #include "flatline/base/check.hpp"
 #include "flatline/trace/rotated.hpp"
 #include "trace/forms.hpp"
-#include "trace/heartbeats/source.hpp"
 #include "trace/pauses/pause_source.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/local_decimal.hpp"
-#include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
 namespace {
