@@ -158,7 +158,7 @@ void confirm_older(report::Conclusion& c, const sweep::Plan& plan, Judging judgi
     if (is_met(point) && (has_none || c.lacks_headroom(point.cell)))
       point.verdict.standing = point.verdict.recurring = report::Standing::undecided;
   };
-  std::ranges::for_each(c.grid.points, doubt);
+  for (GridPoint& point : c.grid.points) doubt(point);
   doubt(*c.choice.best);
   if (has_none) c.choice.ground = report::Ground::open;
   c.has_headroom.clear();

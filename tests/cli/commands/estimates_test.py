@@ -38,12 +38,13 @@ class Estimates(ProgramTest):
         self.succeed("run", "s.json", "--down-to", "1/year", "--out", "short")
         self.assertIn("Verified", self.succeed("verify", "short").out)
 
-    def test_a_gate_of_compare_refuses_estimates(self):
+    def test_a_gate_of_compare_tests_the_counts_of_an_estimated_folder(self):
         self.write("s.json", GRID)
         self.succeed("sweep", "s.json", "--out", "counted")
         self.succeed("sweep", "s.json", "--out", "estimated", "--down-to", "once a year")
-        self.refuse(3, ["compare", "counted", "estimated", "--fail-if", "worse"], "are estimated",
-                    "estimated/scenario.json")
+        self.succeed("sweep", "s.json", "--out", "lossy", "--down-to", "once a year", "--set", "loss=0.2")
+        self.assertEqual([self.flatline("compare", "counted", other, "--fail-if", "worse").code
+                          for other in ("estimated", "lossy")], [0, 10])
 
 
 if __name__ == "__main__":
