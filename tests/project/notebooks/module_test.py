@@ -177,9 +177,9 @@ class Module(unittest.TestCase):
     def test_tune(self):
         # One in 50 is lost. Half of the times one loss makes a silence above 2 s, two in a row one above 3 s: that is
         # 864 and 17 a day.
-        asked = {"axis": {"timeout": ["2s", "3s", "4s"]}, "within": "5s", "at_most": "50/day"}
+        asked = {"axis": {"timeout": ["2s", "3s", "4s"]}, "within": "3.5s", "at_most": "50/day"}
         answer = flatline.tune(self.single, **asked, out=self.folder / "answer")
-        told = said("tune", self.single, "--axis", "timeout=2s,3s,4s", "--within", "5s", "--at-most", "50/day")
+        told = said("tune", self.single, "--axis", "timeout=2s,3s,4s", "--within", "3.5s", "--at-most", "50/day")
         self.assertEqual({key: value for key, value in vars(answer).items() if key != "settings"}, told)
         self.assertEqual((answer.verdict, answer.setting["timeout"]), ("met", "3s"))
         self.assertEqual([row["timeout"] for row in answer.settings if row["chosen"]], ["3s"])

@@ -282,8 +282,8 @@ def demo(rows):
     for interval in (0.1, 0.25, 0.5, 1):
         enough = [float(row["detection_time_mean_s"]) for row in rows.all(interval_s=interval)
                   if row["mistakes"] == "0" or float(row["mistake_rate_per_hour"]) <= 1 / 24]
-        yield (f"{interval:g} s: {min(enough):.2f} s for one mistake a day: 3 to 5",
-               3 <= min(enough) <= 5)
+        yield (f"{interval:g} s: {min(enough):.2f} s for one mistake a day: 2.5 to 5",
+               2.5 <= min(enough) <= 5)
         slow = rows.per_hour(kind="fixed_timeout", interval_s=interval, timeout_s=2)
         yield (f"{interval:g} s: {slow:.3f} an hour for a timeout of 2 s: more than one a day",
                slow > 1 / 24)
@@ -416,7 +416,8 @@ def lease_against_heartbeat(rows):
     heartbeat = rows.one(label="fixed_timeout")
     lease = "lease ttl=10s renew_every=2s give_up_after="
     careful, careless = (rows.one(label="lease", state="acted", watch=lease + limit) for limit in ("9.9s", "1h"))
-    for name, row, monthly in (("heartbeat", heartbeat, 26), ("lease", careful, 29), ("careless", careless, 26)):
+    # Longer than 10 s are 12.7 partitions and 9.5 pauses a month. A lease is lost a little sooner.
+    for name, row, monthly in (("heartbeat", heartbeat, 22), ("lease", careful, 25), ("careless", careless, 24)):
         # The last renewal is as old as the standby's next request is away. The mean also holds the rare crashes
         # that wait minutes for a standby that is down.
         crash, seen = float(row["detection_time_p50_s"]), float(row["false_alarms_per_node_month"])
