@@ -13,6 +13,7 @@
 #include "flatline/sim/last_heartbeat.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/study/input_file.hpp"
+#include "recordings/given_detector.hpp"
 
 namespace flatline::study {
 namespace {

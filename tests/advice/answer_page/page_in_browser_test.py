@@ -29,8 +29,8 @@ class Page(ProgramTest):
         lossy = estimated(nodes={"worker": 3, "monitor": 1}, detectors=[{"fixed_timeout": {"timeout": "5s"}}],
                           link={"delay": {"exponential": {"mean": "20ms"}}, "loss": 0.1},
                           faults=[{"stall": {"nodes": "worker", "mean_time_between": "5d", "length": "6s"}}])
-        self.succeed("tune", self.write("s.json", lossy), "--within", "30s", "--at-most", "3000/month", "--out",
-                     "out")
+        self.succeed("tune", self.write("s.json", lossy), "--within", "30s", "--at-most", "3000/month",
+                     "--prefer", "fast", "--out", "out")
         self.page = self.folder / "out/report.html"
 
     def test_the_slider_shows_what_run_gives_for_the_scenario_beside_the_page(self):
