@@ -10,7 +10,7 @@ add_library(flatline_test_support STATIC support/main.cpp support/source_folder.
 # others between checkouts.
 set_source_files_properties(support/main.cpp PROPERTIES COMPILE_OPTIONS -Og)
 set_source_files_properties(support/source_folder.cpp PROPERTIES COMPILE_DEFINITIONS FLATLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_include_directories(flatline_test_support PUBLIC ${tests})
+target_include_directories(flatline_test_support PUBLIC ${tests} PRIVATE ${PROJECT_SOURCE_DIR}/include)
 target_link_libraries(flatline_test_support PUBLIC Catch2::Catch2)
 set_target_properties(flatline_test_support PROPERTIES UNITY_BUILD OFF)
 

@@ -19,6 +19,7 @@
 #include "tune/request/prepared.hpp"
 #include "tune/trials/cell_figures.hpp"
 #include "tune/trials/rate_sources.hpp"
+#include "tune/trials/swept_grid.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {

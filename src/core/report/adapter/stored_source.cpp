@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "flatline/report/rates.hpp"
+#include "flatline/report/source.hpp"
 #include "qos/fault_kinds.hpp"
 #include "report/adapter/json_members.hpp"
 
