@@ -11,7 +11,7 @@
 namespace flatline::sim {
 namespace {
 
-constexpr double kLoss = 0.1, kBeats = 40'000;
+constexpr double kLossOfTies = 0.1, kBeats = 40'000;
 
 scenario::Scenario steady_world(double loss) {
   return push_world(2, s(1), random::Distribution::constant(ms(1)), loss, s(kBeats / 2));
@@ -39,22 +39,22 @@ std::vector<JudgedSetting> tied_settings() {
 
 TEST_CASE("two losses trip a wait of three intervals") {
   // The tolerance is four standard deviations of a Poisson count.
-  const double expected = kBeats * (1 - kLoss) * kLoss * kLoss;
+  const double expected = kBeats * (1 - kLossOfTies) * kLossOfTies * kLossOfTies;
   const auto is_expected = [&](const Counts& found) {
     return std::abs(static_cast<double>(found.mistakes) - expected) < 4 * std::sqrt(expected);
   };
   for (const JudgedSetting& setting : tied_settings()) {
     INFO(setting.info->name);
-    const Counts steady = counted(steady_world(kLoss), setting);
+    const Counts steady = counted(steady_world(kLossOfTies), setting);
     CHECK(is_expected(steady));
     // The same heartbeats are lost, and jitter makes about half of the ties late.
-    const Counts jittered = counted(with_jitter(steady_world(kLoss)), setting);
+    const Counts jittered = counted(with_jitter(steady_world(kLossOfTies)), setting);
     CHECK(jittered.mistakes < steady.mistakes);
     CHECK(jittered.mistakes > steady.mistakes / 3);
   }
   JudgedSetting dead = timeout("1500ms");
   dead.dead_after = ms(1500);
-  CHECK(is_expected(counted(steady_world(kLoss), dead, 1)));
+  CHECK(is_expected(counted(steady_world(kLossOfTies), dead, 1)));
 }
 
 TEST_CASE("a tie is a false alarm of one nanosecond, and moves no deadline") {
@@ -86,7 +86,7 @@ TEST_CASE("all engines agree on ties") {
   grid.reserve(40);
   for (int i = 0; i < 40; ++i) grid.push_back(timeout(std::to_string(2000 + 100 * i) + "ms"));
   for (const std::uint32_t monitors : {1U, 3U}) {
-    scenario::Scenario scenario = steady_world(kLoss);
+    scenario::Scenario scenario = steady_world(kLossOfTies);
     scenario.duration = s(3000);
     scenario.world.cluster = world::Cluster({{"worker", 2}, {"monitor", monitors}});
     scenario.push.to = scenario.world.cluster.find("monitor");
@@ -100,7 +100,7 @@ TEST_CASE("all engines agree on ties") {
 
 TEST_CASE("a detector that remembers its verdicts takes a tie for a suspicion") {
   const JudgedSetting slow_to_trust = judged("missed_beats", {{"misses", "3"}, {"up_after", "2"}});
-  const Counts slow = counted(steady_world(kLoss), slow_to_trust);
+  const Counts slow = counted(steady_world(kLossOfTies), slow_to_trust);
   CHECK(slow.ended > 0);
   CHECK(slow.ended_ns >= slow.ended * s(1).ns);
 
