@@ -24,7 +24,7 @@ class TroubleMaker {
     vary_stalls();
     vary_crashes();
     link();
-    if (dice_.one_in(3)) scenario_.push.timers_first = true;
+    scenario_.push.timers_first = dice_.one_in(3);
     if (dice_.one_in(3)) repeat_faults();
     if (dice_.one_in(3)) change_routes();
     if (dice_.one_in(3)) overload();

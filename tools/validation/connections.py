@@ -34,12 +34,9 @@ def interruptions(page: Any, flatline: str) -> None:
                  f"{100 * case['disconnects'] / case['connections']:.0f} %",
                  f"{100 * real.share_lost(flatline, case):.0f} %", real.judge(case)]
                 for case in (*real.cases("pause"), *real.cases("cut"))])
-    page.text("Two rows differ by more than chance:")
-    page.text("- **A frozen MQTT.js** counts two ticks of half a keepalive until its ping. If the pause swallows the "
-              "first, the ping leaves half a keepalive after the pause. flatline sends at once. The longest safe "
-              "pause is the same.\n"
-              "- **A frozen Mosquitto** scans as soon as it wakes, before it reads. flatline then gives only the "
-              "verdicts whose check fell into the pause, and so misses those of up to one `check_every`.")
+    page.text("One row differs by more than chance. A frozen MQTT.js counts two ticks of half a keepalive until its "
+              "ping. If the pause swallows the first, the ping leaves half a keepalive after the pause. flatline "
+              "sends at once. The longest safe pause is the same.")
 
 
 def losses(page: Any, flatline: str) -> None:

@@ -70,7 +70,11 @@ def haproxy(page, lab):
                   "next": "after_reply", "fall": 3, "rise": 2}
         results = lab.run({"pull": checks}, {"server": 40, "balancer": 1}, duration="4h", link={"delay": "100us"},
                           faults=[crashes("server", "10m", "1m", notice="closed" if closed else "none")])
-        page.time("HAProxy", f"`inter {inter}`, {'killed' if closed else 'silent'}", real, results, "suspected")
+        if closed:
+            page.note("HAProxy", f"with `inter {inter}`, a killed server is DOWN after {statistics.mean(real):.2f} s on average, "
+                      f"and after {results.value('suspected', 'crash_detection_time_mean_s'):.2f} s in flatline.")
+        else:
+            page.time("HAProxy", f"`inter {inter}`, silent", real, results, "suspected")
 
 
 def etcd(page, lab):

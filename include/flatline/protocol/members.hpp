@@ -16,6 +16,7 @@ struct Members {
   Phase phase = Phase::spread;
   std::int64_t bytes = 64;  ///< Payload bytes of one heartbeat.
   std::optional<Jitter> jitter = {};
+  bool timers_first = true;  ///< As in PushSettings.
 
  protected:
   /// Heartbeats to all others.
@@ -25,6 +26,7 @@ struct Members {
     push.interval = interval;
     push.phase = phase;
     push.bytes = bytes;
+    push.timers_first = timers_first;
     Jitter::set(push, jitter);
     return push;
   }
@@ -54,7 +56,8 @@ constexpr auto member_rows() {
                 "together.",
                 kPhases, key::setting)),
       std::tuple(field("bytes", &Settings::bytes, "Payload bytes of one heartbeat.",
-                       key::from(0, 1e9), key::setting)));
+                       key::from(0, 1e9), key::setting)),
+      std::tuple(wake_row<Settings>()));
 }
 
 }  // namespace flatline::protocol

@@ -26,7 +26,7 @@ struct PullSettings {
     push.phase = phase;
     push.bytes = bytes;
     push.asks = asks;
-    push.timers_first = timers_first.value_or(false);
+    push.timers_first = timers_first.value_or(asks.connects_anew());
     Jitter::set(push, jitter);
     return push;
   }

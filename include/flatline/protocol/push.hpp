@@ -65,7 +65,7 @@ struct PushSettings {
   std::int64_t bytes = 64;  ///< Payload bytes of one heartbeat.
   /// A monitor that wakes from a stall runs its timers before it reads what has come: whoever is
   /// due is suspected, though his heartbeats lie in the socket.
-  bool timers_first = false;
+  bool timers_first = true;
   /// A heartbeat says whether the service works that the node is there for; one that says no counts
   /// as none. Only then are gray failures found.
   bool reports_health = false;
@@ -211,6 +211,16 @@ inline std::optional<Flaw> nobody_watched(const PushSettings& push) {
   return Flaw{"to", "nobody is watched: a node does not watch itself", "at least one other node"};
 }
 
+/// The row "on_monitor_wake" of a protocol whose monitors only wait for heartbeats.
+template <typename Settings>
+constexpr auto wake_row() {
+  return field("on_monitor_wake", &Settings::timers_first,
+               "What a monitor does first after a stall. timers: it judges, although there are "
+               "unread heartbeats, as most real programs do; drain: it reads the heartbeats that "
+               "have arrived.",
+               key::words({{"drain", false}, {"timers", true}}), key::setting);
+}
+
 }  // namespace flatline::protocol
 
 namespace flatline {
@@ -251,10 +261,7 @@ inline constexpr auto kShape<It> = shape<It>(
           "together.",
           protocol::kPhases, key::setting),
     field("bytes", &It::bytes, "Payload bytes of one heartbeat.", key::from(0, 1e9), key::setting),
-    field("on_monitor_wake", &It::timers_first,
-          "What a monitor does first after a stall. drain: it reads the heartbeats that have "
-          "arrived; timers: it judges first, although there are unread heartbeats.",
-          key::words({{"drain", false}, {"timers", true}}), key::setting),
+    protocol::wake_row<It>(),
     field("reports_health", &It::reports_health,
           "Whether a heartbeat reports a service that is dead although its process lives; such a "
           "heartbeat does not count.",

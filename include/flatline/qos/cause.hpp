@@ -31,6 +31,10 @@ class Causes {
     bits_ |= std::uint32_t{has_part} << static_cast<unsigned>(cause);
   }
   void add(Causes others) { bits_ |= others.bits_; }
+  /// Leaves out `cause` if `beside` is among them.
+  void drop_beside(Cause cause, Cause beside) {
+    bits_ &= ~((bits_ >> static_cast<unsigned>(beside) & 1U) << static_cast<unsigned>(cause));
+  }
   /// What all of them together are called.
   [[nodiscard]] Cause name() const {
     if (bits_ == 0) return Cause::delay;

@@ -125,15 +125,10 @@ struct CurveBatch {
   void merge(const CurveBatch& other);
 };
 
-/// What a crash says of itself by closed connections, if it does.
+/// What the crashes of a run say of themselves by closed connections, if they do.
 struct Notice {
   std::int64_t sooner_ns = 0;  ///< So much sooner is it detected than silence is.
   std::int64_t after_ns = -1;  ///< Whatever the detector, so long afterwards it is known; -1: not.
-
-  [[nodiscard]] std::int64_t apply(std::int64_t ns) const {
-    if (after_ns >= 0) return after_ns;
-    return ns > sooner_ns ? ns - sooner_ns : 0;
-  }
   bool operator==(const Notice&) const = default;
 };
 

@@ -2,6 +2,7 @@
 // Widens confidence intervals for the random troubles of a simulated world. A run that saw few
 // troubles, or only part of a long one, is less informative than its length suggests.
 
+#include <cstdint>
 #include <functional>
 #include <vector>
 
@@ -13,7 +14,10 @@ namespace flatline::qos {
 /// If an event is expected this many times in a run, one run in forty has none: -ln 0.025.
 inline constexpr double kMayBeMissed = 3.688879;
 
-/// A trouble that comes and goes at random.
+/// Whose verdict a row holds: that of one monitor, or of so many monitors of a node.
+enum class Quorum : std::uint8_t { pair, first, majority, all };
+
+/// A trouble that comes and goes, at random or at set times.
 struct Trouble {
   double times = 0;  ///< The expected number of occurrences in a run.
   double pairs = 1;  ///< The monitored pairs that one occurrence strikes.
@@ -22,14 +26,22 @@ struct Trouble {
   double longest_s = 0;
   /// The length that this share of the occurrences exceeds. Empty if all are about equally long.
   std::function<double(double share)> exceeded_s;
-  /// Whether it stays in a detector's window afterwards. A crash does not, because a restart clears
-  /// the window.
-  bool leaves_a_trace = true;
+  /// A crash during it is detected only after its end, as when the monitor pauses.
+  bool delays_detection = false;
+  /// It also ends the wait for a node that has crashed just before, as a crash of the monitor does.
+  bool ends_waits = false;
+  /// The rows that it concerns. One monitor's fault does not delay the `first` of several.
+  std::function<bool(Quorum)> concerns = [](Quorum) { return true; };
+  /// Above 0 if it comes at set times. Each node then meets it at one phase of its heartbeats, and
+  /// a run has so many phases.
+  double phases = 0;
   /// The correlation time: two moments are correlated by exp(-distance / memory_s).
   double memory_s = 0;
   /// Its rate during the run divided by its long-run rate, as with a rate that follows the time of
   /// day.
   double season = 1;
+  /// The share of its long-run time that it fills in a run, which begins without it.
+  double built_up = 1;
   /// The mean false alarms per occurrence and pair, for a detector with this detection time.
   std::function<double(double detection_s)> alarms;
 };
@@ -48,14 +60,16 @@ struct Batches {
 /// an average run of its length, as shares of the time.
 struct Unusual {
   double lacking = 0, beyond = 0;
+  double later_s = 0, sooner_s = 0;  ///< By so much either may move the mean detection time.
+  double ended_waits_per_s = 0;      ///< How often a trouble ends the wait of one pair or node.
 };
 
 /// Corrects intervals for troubles that a run may have missed, and for the correlation that
 /// troubles cause.
 class Outlook {
  public:
-  Outlook(const std::vector<Trouble>& troubles, const Batches& batches, bool of_nodes)
-      : troubles_(&troubles), batches_(batches), of_nodes_(of_nodes) {}
+  Outlook(const std::vector<Trouble>& troubles, const Batches& batches, Quorum quorum)
+      : troubles_(&troubles), batches_(batches), quorum_(quorum) {}
 
   /// Adjusts `reach` for a rate of false alarms, of which the run saw `alarms`. `detection_s`:
   /// equally likely detection times. `window_s`: the length of the detector's window.
@@ -72,17 +86,18 @@ class Outlook {
 
  private:
   [[nodiscard]] double struck_by(const Trouble& trouble) const {
-    return of_nodes_ ? trouble.nodes : trouble.pairs;
+    if (!trouble.concerns(quorum_)) return 0;
+    return quorum_ == Quorum::pair ? trouble.pairs : trouble.nodes;
   }
   // How long one of the longest occurrences affects the detector, summed over all pairs or nodes
   // that it strikes.
   [[nodiscard]] double told_s(const Trouble& trouble, double window_s) const {
-    return struck_by(trouble) * (trouble.longest_s + (trouble.leaves_a_trace ? window_s : 0));
+    return struck_by(trouble) * (trouble.longest_s + window_s);
   }
 
   const std::vector<Trouble>* troubles_;
   Batches batches_;
-  bool of_nodes_;
+  Quorum quorum_;
 };
 
 }  // namespace flatline::qos

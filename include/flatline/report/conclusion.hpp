@@ -154,7 +154,8 @@ struct Conclusion {
   std::vector<std::string> without_margin = {};    ///< Recurring faults that cannot be made worse.
   std::optional<GridPoint> without_headroom = {};  ///< The choice without it, if that is another.
   bool counts_loss = false;                        ///< The estimate of its team cannot force loss.
-  bool omits_restarts = false;     ///< The estimate leaves out crashes that can cause false alarms.
+  bool has_forgetful_monitor = false;              ///< Its restarts leave crashes undetected.
+  bool has_empty_window = false;   ///< That is why restarts trip the choice, if they do.
   std::string lost_majority = {};  ///< Why some crashes have no failover, if that is plain.
   /// The groups that the first setting with GridPoint::never_trusts never trusts.
   std::vector<std::string> never_trusted = {};

@@ -24,4 +24,7 @@ std::string too_short(const scenario::Scenario& scenario);
 /// it does in the long run. More replications would not make up for that.
 Duration fair_duration(const scenario::Scenario& scenario);
 
+/// Whether a stall or a slow start strikes a monitor.
+bool pauses_a_monitor(const scenario::Scenario& scenario);
+
 }  // namespace flatline::sim

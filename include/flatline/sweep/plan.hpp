@@ -35,6 +35,7 @@ struct World {
   bool times_detection = true;  ///< See sim::PreparedWorld.
   /// Why its scenario has no "down_to" although the plan has, as a clause.
   std::string counted_because = {};
+  bool only_counts = false;  ///< No longer run adds to its detection times.
 };
 
 /// What a plan keeps of a world, so that a million worlds have room: World is made of it when it

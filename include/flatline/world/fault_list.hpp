@@ -58,6 +58,14 @@ struct FaultIn {
 
   [[nodiscard]] bool names_leader() const { return *leader != Side::none; }
 
+  /// A fault that repeats until a run of this length ends counts as one that repeats for ever.
+  [[nodiscard]] bool recurs(Duration duration) const {
+    if (!at) return true;
+    const auto [every, times] = *repeat;
+    return every.ns > 0 && times != 1 &&
+           (times == 0 || times > (duration - *at - nanoseconds(1)).ns / every.ns);
+  }
+
   /// Whether heartbeats of living nodes stay away for as long as it lasts.
   [[nodiscard]] bool silences() const {
     switch (kind) {

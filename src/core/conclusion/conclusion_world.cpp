@@ -61,7 +61,7 @@ class BoundWithoutOneOffs {
     const double late = row.of(Measure::detection_p90).mean;
     if (!std::isfinite(middle) || !std::isfinite(late)) return report::kAbsent;
     const qos::Reach reach =
-        qos::Outlook(without_.troubles, {}, of_nodes)
+        qos::Outlook(without_.troubles, {}, of_nodes ? qos::Quorum::first : qos::Quorum::pair)
             .for_alarms({}, 0, {std::max(2 * middle - late, 0.0), middle, late});
     return (qos::kMayBeMissed * together + reach.missing) * hourly.mean / row.mistakes();
   }
@@ -97,7 +97,7 @@ double times_to_bound(const scenario::Scenario* scenario, const scenario::Target
   for (double times = 1; times < kFarLonger; times = std::ceil(1.2 * times)) {
     std::vector<qos::Trouble> troubles = knowledge.troubles;
     for (qos::Trouble& trouble : troubles) trouble.times *= times;
-    const qos::Outlook outlook(troubles, {}, false);
+    const qos::Outlook outlook(troubles, {}, qos::Quorum::pair);
     if (std::isfinite(outlook.longer_than_seen(rest, times * watched_s, window_s)))
       return times > 1 ? times : kForMoreBatches;
   }

@@ -60,7 +60,9 @@ void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubt
   constexpr std::size_t kAllExamples = 3;
   const std::vector<Worsening> all = worsenings_of(worlds.front().scenario);
   const auto is_example = [&](const Worsening& one) {
-    return one.aspect != report::Margin::Aspect::rate || holds(doubts.examples, one.name);
+    // Every scenario has crashes, so they are no sign of the user's own faults.
+    return one.aspect != report::Margin::Aspect::rate || holds(doubts.examples, one.name) ||
+           holds(one.causes, qos::Cause::restart);
   };
   doubts.has_only_examples =
       doubts.examples.size() == kAllExamples && std::ranges::all_of(all, is_example);

@@ -17,6 +17,7 @@
 #include "detect/program.hpp"
 #include "flatline/random/kept_laws.hpp"
 #include "flatline/report/rates.hpp"
+#include "flatline/sim/knowledge.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "report/choice/choosing.hpp"
@@ -166,6 +167,17 @@ void confirm_older(report::Conclusion& c, const sweep::Plan& plan, Judging judgi
   c.without_headroom.reset();
 }
 
+// Whether the false alarms of restarts come from a window that is empty. A node that returns late
+// makes others, but only if its crash was too short to be detected.
+bool has_empty_window(const sweep::World& world, const GridPoint& best) {
+  const sim::JudgedSetting& judged = world.cells.front().judged;
+  if (world.scenario.team || detect::samples_wanted(*judged.info, judged.setting) == 0)
+    return false;
+  const double share = best.cause_percents[static_cast<std::size_t>(qos::Cause::restart)] / 100.0;
+  return 2 * rare::late_returns_per_second(world.scenario, best.time.mean) <
+         share * best.node_rate.mean;
+}
+
 void add_details(report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
                  const Effort& effort) {
   constexpr std::size_t kMostWorlds = 4;
@@ -181,10 +193,10 @@ void add_details(report::Conclusion& c, const sweep::Plan& plan, const Judging& 
     if (c.grid.conditions.size() <= kMostWorlds) worlds.push_back(std::move(world));
   }
   c.counts_loss = worst.scenario.down_to && rare::only_counts_loss(worst.scenario);
-  // A short crash makes a false alarm only if the wait ends just after the restart, which is rare.
-  constexpr double kManyShort = 0.25;
-  c.omits_restarts = best.is_estimated && !rare::is_coupled(worst.scenario) &&
-                     rare::restarts_may_alarm(worst.scenario, best.time.mean, kManyShort);
+  const std::vector<qos::Trouble> troubles = sim::knowledge_of(worst.scenario).troubles;
+  c.has_forgetful_monitor =
+      !worst.scenario.push.asks && std::ranges::any_of(troubles, &qos::Trouble::ends_waits);
+  c.has_empty_window = has_empty_window(worst, best);
   c.lost_in_a_row = *std::ranges::min_element(lost);
   const auto add_groups = [&] {
     c.groups = find_once(effort, &Findings::groups,

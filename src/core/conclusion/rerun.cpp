@@ -56,7 +56,8 @@ bool fails_a_limit(const std::vector<report::Row>& rows, const Judging& judging,
 RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& measured) {
   const qos::Tally& tally = measured.count.tally;
   const std::optional<sweep::Estimated>& estimated = measured.rates;
-  const sweep::WorldMeasurer measurer(world, tally, measured.crashes, measured.never_trusted);
+  const sweep::WorldMeasurer measurer(world, tally, measured.crashes, measured.never_trusted,
+                                      measured.long_times);
   RowsOfCells rows(world.cells.size());
   for (const sim::JudgedRow& judged : sweep::judged_rows(world)) {
     const std::vector<qos::Estimate> all = measurer.measure(judged.tallied, 0, estimated).measures;
@@ -147,7 +148,8 @@ std::optional<RerunResult> measure_again(const sweep::World& world,
             {.times = has_time_limit,
              .one_offs = false,
              .rates = false,
-             .groups = !estimates && has_groups},
+             .groups = !estimates && has_groups,
+             .is_one_of_many = true},
             measured, {.used_ns = &work, .jobs = jobs, .stop = effort.stop});
     return measured_rows(world, measured);
   };

@@ -17,8 +17,8 @@
 #include "detect/program.hpp"
 #include "flatline/base/plain_math.hpp"
 #include "flatline/random/kept_laws.hpp"
-#include "flatline/rare/one_offs.hpp"
 #include "flatline/report/rates.hpp"
+#include "rare/scripted.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "report/grid/system_sums.hpp"
 #include "scenario/node_sample.hpp"
@@ -85,7 +85,7 @@ void shrink(sweep::World& world) {
   constexpr std::int64_t kHeartbeats = 20'000, kFewestIntervals = 100;
   scenario::Scenario& scenario = world.scenario;
   if (!scenario.down_to) return prepare_rerun(world, {});
-  scenario = rare::steady_part(std::move(scenario));
+  scenario = rare::recurring_part(std::move(scenario));
   if (const std::vector<NodeId>& all = scenario.push.from;
       unlike_groups(scenario).empty() && all.size() > kNodes)
     watch_only(scenario, {all.begin(), all.begin() + kNodes});
@@ -107,8 +107,9 @@ std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> 
   sweep::Measured found{{{}, *std::move(tally)}};
   const sweep::WantedRate wanted{state, rare::Precision::of_curve, 0, false};
   const auto go_on = [&](double) { return effort.stop == nullptr || !*effort.stop; };
-  if (!measure(world, {.groups = !is_of_cluster, .states = {wanted}, .most_ns = most_ns}, found,
-               {go_on, &cores}))
+  if (!measure(world,
+               {.times = false, .groups = !is_of_cluster, .states = {wanted}, .most_ns = most_ns},
+               found, {go_on, &cores}))
     return {};
   const RowsOfCells rows = measured_rows(world, found);
   for (std::size_t i = 0; i < rows.size(); ++i) {

@@ -59,11 +59,11 @@ double mean_seconds(const Distribution& distribution) {
   return sim::DurationStatistics(distribution).mean_s();
 }
 
-// Whether recurring crashes are a cause of false alarms like any other fault: in a team whose
-// members need each other's roles, or return too slowly.
+// Whether recurring crashes are a cause of false alarms like any other fault. In a team, that needs
+// members that depend on each other's roles, or return too slowly.
 bool crashes_do_harm(const scenario::Scenario& scenario) {
-  return scenario.team && (scenario.team->whom() != protocol::TeamSettings::Watched::each_other ||
-                           rare::restarts_may_alarm(scenario, 0));
+  return !scenario.team || scenario.team->whom() != protocol::TeamSettings::Watched::each_other ||
+         rare::restarts_may_alarm(scenario, 0);
 }
 
 // A name for all faults of a kind, and their causes. Gray failures get neither.
@@ -82,12 +82,6 @@ std::string struck_by(const world::Cluster& cluster, const ListedFault& fault) {
                                      : fault.together != nullptr ? *fault.together
                                                                  : fault.sides->a;
   return nodes.empty() ? "nobody" : name_of_nodes(cluster, nodes);
-}
-
-bool recurs(const ListedFault& fault, Duration duration) {
-  if (!fault.at) return true;
-  const auto [every, times] = *fault.repeat;
-  return every.ns > 0 && times != 1 && (times == 0 || times > (duration - *fault.at).ns / every.ns);
 }
 
 // A repeated fault has to end before it comes again.
@@ -127,7 +121,7 @@ void add_faults(scenario::Scenario& scenario, std::vector<Scaler>& out) {
   const bool has_crashes = crashes_do_harm(scenario);
   std::erase_if(faults, [&](const ListedFault& fault) {
     if (fault.kind == FaultKind::crash) return !has_crashes || fault.at || fault.is_timing_only;
-    return worsening_of_kind(fault.kind).causes.empty() || !recurs(fault, scenario.duration);
+    return worsening_of_kind(fault.kind).causes.empty() || !fault.recurs(scenario.duration);
   });
   std::map<FaultKind, std::set<std::string>> struck;
   for (const ListedFault& fault : faults)
@@ -241,7 +235,7 @@ void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::strin
     if (fault.kind == FaultKind::crash) {
       if (fault.at && fault.repeat->every.ns > 0 && crashes_do_harm(scenario))
         add("crashes at set times");
-    } else if (!kind.empty() && !recurs(fault, scenario.duration) && fault.repeat->every.ns > 0 &&
+    } else if (!kind.empty() && !fault.recurs(scenario.duration) && fault.repeat->every.ns > 0 &&
                fault.repeat->times > 1)
       add(kind + " with \"times\"");
   }

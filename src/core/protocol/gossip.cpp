@@ -111,6 +111,7 @@ std::optional<PushSettings> GossipSettings::pushes() const {
   push.from = push.to = members;
   push.interval = interval;
   push.phase = phase;
+  push.timers_first = false;
   Jitter::set(push, jitter);
   push.gossips = Gossiping{fan_out, seeds};
   return push;

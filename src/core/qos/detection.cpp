@@ -103,24 +103,6 @@ void count_left_out(const RowTally& row, const std::vector<CommonBatch>& common,
   }
 }
 
-// What was booked is how long silence takes to be noticed.
-void apply(const Notice& notice, RowDetection& row) {
-  const auto changed = [&](DetectionPoints points) {
-    if (!points.empty() && notice.after_ns >= 0)
-      return DetectionPoints{{notice.after_ns, 0}, {notice.after_ns + 1, points.back().below}};
-    for (EdgePoint& point : points) point.edge = notice.apply(point.edge);
-    return points;
-  };
-  for (std::size_t b = 0; b < row.batches.size(); ++b) {
-    const Wide weight = row.batches[b].weight();
-    row.twice[b] = notice.after_ns >= 0 ? 2 * notice.after_ns * weight
-                                        : row.twice[b] - 2 * notice.sooner_ns * weight;
-    row.batches[b] = BatchSum(changed(row.batches[b].points()));
-  }
-  row.all = RowSum(changed(row.all.points()), {});
-  row.max_ns = notice.apply(row.max_ns);
-}
-
 }  // namespace
 
 RowDetection DetectionTimes::of(std::size_t index) const {
@@ -150,7 +132,6 @@ RowDetection DetectionTimes::of(std::size_t index) const {
   out.all = RowSum(ended_at(points_of(bins), row.detection_max_ns), below.all.later(place.shift));
   out.max_ns = std::max(row.detection_max_ns, below.max_at(place.shift));
   if (tally_->sampled && index < tally_->pair_rows) count_left_out(row, tally_->common, out);
-  if (row.notice != Notice{}) apply(row.notice, out);
   return out;
 }
 

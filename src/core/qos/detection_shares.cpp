@@ -101,19 +101,30 @@ Estimate DetectionShares::quantile_estimate(double q, const Reach& reach,
                                             const Unseen& unseen) const {
   if (total_ == 0) return {};
   const Quantile found = quantile(q);
-  if (std::isinf(found.seconds)) return {found.seconds, {}, {}};
+  if (std::isinf(found.seconds)) {
+    // The run may have had more than its share of the moments at which no crash is detected.
+    const double least =
+        quantile(q - margin_at(kLongestTime.seconds(), reach).value_or(0) - unseen.share).seconds;
+    return {found.seconds, std::isinf(least) ? std::nullopt : std::optional(least), {}};
+  }
   const std::optional<double> margin = margin_at(found.seconds, reach);
   if (!margin && !unseen.is_memoryless) return {found.seconds, {}, {}};
   // Without a margin, the longest time is still a bound.
   const double stray = margin ? *margin + unseen.share : 0.5;
   Estimate out{found.seconds, std::min(found.bin_begin, quantile(std::max(0.0, q - stray)).seconds),
                std::max(found.bin_end, quantile(std::min(1.0, q + stray)).seconds)};
-  if (q + stray < 1) return out;
+  // The crashes whose wait a restart of the monitor ends are booked as if it had stayed up.
+  if (unseen.ended_waits_per_s > 0) {
+    const double ended = quantile(0.5).seconds * unseen.ended_waits_per_s;
+    if (q + ended + number(never_) / number(total_) >= 1) return {out.mean, out.lo, {}};
+    out.hi = std::max(*out.hi, quantile(std::min(1.0, q + stray + ended)).seconds);
+  }
+  if (q + stray < 1 && std::isfinite(*out.hi)) return out;
   // A few moments in which no crash is noticed, as just after a restart, do not undo the bound.
   constexpr double kFewOfRest = 0.01;
-  if (std::isinf(*out.hi)) out.hi = quantile(1 - kFewOfRest * (1 - q)).bin_end;
+  if (std::isinf(*out.hi) && q + stray >= 1) out.hi = quantile(1 - kFewOfRest * (1 - q)).bin_end;
   const double longer = unseen.longer(1 - q);
-  if (std::isinf(longer)) {
+  if (std::isinf(longer) || std::isinf(*out.hi)) {
     out.hi.reset();
   } else {
     *out.hi *= longer;

@@ -20,6 +20,7 @@ struct Unseen {
   std::function<double(double rest)> longer;
   /// Each heartbeat is a trial of its own: the detector remembers nothing, and nobody acts on it.
   bool is_memoryless = false;
+  double later_s = 0, sooner_s = 0, ended_waits_per_s = 0;  ///< As in Unusual.
 
   /// An upper estimate of the missed times, given the longest time seen.
   [[nodiscard]] double most(double longest_s) const;

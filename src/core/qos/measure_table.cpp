@@ -137,7 +137,8 @@ constexpr std::array kMeasures{
                 "those of M with this cause"},
     MeasureInfo{
         "mistakes_by_restart", true,
-        "false alarms after a crash and restart of the sender, before its first heartbeat arrived; "
+        "false alarms after a crash and restart: before the first heartbeat of the sender arrived, "
+        "or by loss or delay while the detector's window had fewer than 30 gaps; "
         "in a team also those by crashes of the members that it needs",
         "false alarms by a restart", "count", "those of M with this cause"},
     MeasureInfo{"mistakes_by_hold_up", true, "false alarms after the link had held up a heartbeat",

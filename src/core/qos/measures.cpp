@@ -115,15 +115,15 @@ Values add_detection(std::vector<Estimate>& out, const RowTally& row,
     detected[b] = spans[b] - never[b] - number(untimed[b]);
   }
   Estimate mean = mean_of(integrals, detected, reach);
-  if (mean.lo) mean.lo = *mean.lo - std::min(*mean.lo, unseen.share * *mean.mean);
-  if (mean.hi) mean.hi = *mean.hi + unseen.share * unseen.most(kNs * number(longest));
+  if (mean.lo) mean.lo = *mean.lo - std::min(*mean.lo, unseen.share * *mean.mean + unseen.sooner_s);
+  if (mean.hi) mean.hi = *mean.hi + unseen.share * unseen.most(kNs * number(longest)) + unseen.later_s;
   out.push_back(crashes ? mean_of_crashes(mean, *crashes, kNs * number(longest), reach.level)
                         : mean);
   for (const double q : {0.5, 0.9, 0.99, 0.999}) {
     out.push_back(crashes ? detection.quantile_of_crashes(q, *crashes, reach)
                           : detection.quantile_estimate(q, reach, unseen));
   }
-  const bool has_open_tail = crashes && !out.back().hi;
+  const bool has_open_tail = crashes ? !out.back().hi : std::isinf(unseen.longer(0));
   if (detection.never() > 0) {
     out.push_back(exact(std::numeric_limits<double>::infinity()));
   } else {
@@ -308,7 +308,10 @@ std::vector<Estimate> Measurer::measure(std::size_t row_index, const DetectionSh
   const std::vector<CommonBatch>& common = of_nodes ? tally.of_nodes : tally.common;
   const BatchPlan plan(duration, replications);
   const auto parts = static_cast<double>(plan.per_replication());
-  const Outlook outlook(knowledge_.troubles, {duration.seconds() / parts, parts}, of_nodes);
+  constexpr auto kOfNode = static_cast<std::size_t>(Quorum::all);
+  const auto quorum =
+      static_cast<Quorum>(of_nodes ? 1 + (row_index - tally.pair_rows) % kOfNode : 0);
+  const Outlook outlook(knowledge_.troubles, {duration.seconds() / parts, parts}, quorum);
   const double window_s =
       row_index < knowledge_.windows_s.size() ? knowledge_.windows_s[row_index] : 0;
   const Reach reach = outlook.for_moments(of_nodes ? node_reach_ : reach_, window_s);
@@ -325,7 +328,7 @@ std::vector<Estimate> Measurer::measure(std::size_t row_index, const DetectionSh
   const Unseen unseen{
       unusual.lacking + unusual.beyond,
       [&](double rest) { return outlook.longer_than_seen(rest, watched_s, window_s); },
-      window_s == 0};
+      window_s == 0, unusual.later_s, unusual.sooner_s, unusual.ended_waits_per_s};
   const Values noticed =
       add_detection(out, row, common, detection, reach, unseen,
                     independent_crashes(tally, common, detection, knowledge_.crashes_together));

@@ -15,6 +15,8 @@
 #include "rare/doubts.hpp"
 #include "rare/group_estimate.hpp"
 #include "rare/model_queries.hpp"
+#include "rare/restarts.hpp"
+#include "rare/scripted.hpp"
 #include "rare/subset.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "rare/unforced.hpp"
@@ -241,8 +243,10 @@ std::optional<std::vector<VouchedRate>> estimate_with_doubts(
   if (classes.empty() || settings.empty() || !doubt.empty())
     return std::vector<VouchedRate>(
         sim::rows_of(settings, sim::has_several_monitors(steady.push)).size(), {{}, doubt});
-  if (auto rates = estimate_by_two_monitors(steady, settings, task)) return rates;
-  return WorldEstimate(steady, classes, settings, task).run();
+  auto rates = estimate_by_two_monitors(steady, settings, task);
+  if (!rates) rates = WorldEstimate(steady, classes, settings, task).run();
+  return rates && add_restarts(recurring_part(scenario), settings, task, *rates) ? rates
+                                                                                 : std::nullopt;
 }
 
 double planned_ns(const Scenario& scenario, const std::vector<JudgedSetting>& settings,

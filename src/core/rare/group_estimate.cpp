@@ -24,8 +24,7 @@ constexpr double kWorkForSmooth = 1e8, kWorkForSeeking = 8e8;
 // Effective counts of false alarms at which the ends of an interval differ by a factor of 1.25 and
 // of 1.8.
 constexpr double kSmooth = 400, kPromised = 60;
-// A smaller effective count cannot show that a rate lies below the target rate.
-constexpr double kFewestToBound = 12;
+constexpr double kFewestToBound = 12;  // Fewer cannot show that a rate lies below the target rate.
 // No interval is trusted before each kind of fault has been forced in many ways. Cheap episodes
 // go on up to kLeastWork, because a fault may have to hit one short moment between heartbeats.
 constexpr double kFewestEpisodes = 3000, kFewestRuns = 24, kLeastWork = 4e7;
@@ -58,11 +57,12 @@ double part_of_class(std::size_t classes) {
   return std::max(1 / count, std::clamp(kOfAll / count, kOfMany, kOfFew));
 }
 
-// The runs of each class before a rate is trusted.
-double runs_wanted(std::size_t classes, const Episodes& episodes, double work_of_one) {
+// The runs of each class before a rate is trusted. Scattered losses hit in 1 of 500 episodes.
+double runs_wanted(std::size_t classes, const Group& group, double work_of_one) {
+  const double of_run =
+      static_cast<double>(group.episodes.count) / (group.few_losses_fail_a_ping ? 8 : 1);
   return part_of_class(classes) *
-         std::max({kFewestRuns, kFewestEpisodes / static_cast<double>(episodes.count),
-                   kLeastWork / work_of_one});
+         std::max({kFewestRuns, kFewestEpisodes / of_run, kLeastWork / work_of_one});
 }
 
 }  // namespace
@@ -76,7 +76,7 @@ double usual_work(const scenario::Scenario& steady, std::size_t classes, const G
   const double one = work_of_run(steady, group.episodes);
   const double of_alarms = kWorkOfEvent * group.alarms_per_s * group.episodes.whole_run().seconds();
   return std::clamp(beyond_fewest * (one + of_alarms) * static_cast<double>(classes) *
-                        runs_wanted(classes, group.episodes, one),
+                        runs_wanted(classes, group, one),
                     kWorkForSmooth, kMostWork);
 }
 
@@ -107,12 +107,13 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
     return !one.faults.empty() || one.pairs.size() > 1;
   });
   const double work_of_round = work_of_run_ * static_cast<double>(classes.size());
-  const double wanted = runs_wanted(classes.size(), group.episodes, work_of_run_);
+  const double wanted = runs_wanted(classes.size(), group, work_of_run_);
   runs_needed_ = std::min(wanted, kMostWork / 2 / work_of_round);
   is_too_large_ = runs_needed_ < kPartIfLarge * wanted;
-  // Without faults, there are few ways to a false alarm that a curve could miss.
+  // Without faults a curve can miss few ways to a false alarm, and short waits have many episodes.
+  const auto has_faults = [](const FaultSources& one) { return !one.faults.empty(); };
   if (std::ranges::count(task_.goals, Precision::of_curve, &RowGoal::precision) > 0 &&
-      std::ranges::all_of(sources_, [](const FaultSources& one) { return one.faults.empty(); }))
+      (group.few_losses_fail_a_ping || std::ranges::none_of(sources_, has_faults)))
     runs_needed_ *= kPartIfFar;
   add_chance_rates();
   for (const RowEstimate& row : rows_) {
@@ -358,8 +359,7 @@ bool GroupEstimate::can_end_early() const {
 
 // Adapts the proposals. The rows with the least precise rates have the most influence.
 void GroupEstimate::adapt() {
-  // The first update waits for about a third of the fewest episodes, because earlier ones follow
-  // noise. The later ones come at growing distances, so each rests on more episodes.
+  // An update before a third of the fewest episodes would follow noise. Later ones come ever rarer.
   constexpr double kFirstEpisodes = 900, kFirstPart = 0.3, kLater = 1.7;
   urgency_.clear();
   for (std::size_t number = 0; number < rows_.size(); ++number) {

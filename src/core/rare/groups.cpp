@@ -69,25 +69,6 @@ double backoff_memory_s(const Scenario& scenario) {
   return 2 * std::min(cut_s, longest_backoff(scenario.world).seconds());
 }
 
-// How long a setting remembers heartbeats and faults.
-double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
-  // Moving averages forget more slowly than their windows.
-  constexpr std::int64_t kLeastSamples = 100;
-  double loss = 0;
-  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
-    if (!rule.loss) return;
-    loss =
-        std::max(loss, rule.loss->bursts ? rule.loss->bursts->loss_good : rule.loss->probability);
-  });
-  const double arrive = 1 - std::min(loss, 0.9);
-  const std::int64_t samples = detect::samples_wanted(*judged.info, judged.setting);
-  const std::int64_t beats =
-      (samples > 0 ? std::max(samples, kLeastSamples) : 0) + 3 * judged.trust_after;
-  const double hold_s = judged.guard ? (judged.guard->pause + judged.guard->hold).seconds() : 0;
-  // The 3 % are a margin, because the number of lost heartbeats varies.
-  return 1.03 * static_cast<double>(beats) * scenario.push.interval.seconds() / arrive + hold_s;
-}
-
 // How long a fault that is cut off at the end of an episode can still have an effect.
 double rest_s(const world::Model& model, const Episodes& episodes) {
   constexpr double kCorrelationTimes = 6;  // They leave a correlation of e^-6, or 0.25 %.
@@ -215,6 +196,22 @@ Wait steered_wait(const Scenario& scenario, const JudgedSetting& judged, double 
   return wait;
 }
 
+// Whether two lost packets of a connection make an answer later than `wait`, at least if an earlier
+// loss has lengthened its timeout.
+bool few_losses_fail_a_ping(const Scenario& scenario, Duration wait) {
+  constexpr double kTimeouts = 3;
+  if (!scenario.push.asks || !scenario.push.asks->connected) return false;
+  bool loses = false;
+  double delay_s = 0;
+  Duration least = world::Tcp{}.first_timeout;
+  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
+    loses = loses || (rule.loss && (rule.loss->probability > 0 || rule.loss->bursts));
+    if (rule.delay) delay_s = std::max(delay_s, mean_s(*rule.delay));
+    if (rule.tcp) least = std::max(least, rule.tcp->first_timeout);
+  });
+  return loses && wait.seconds() < kTimeouts * (least.seconds() + 2 * delay_s);
+}
+
 // On a link that keeps the order, one very late heartbeat holds up many others, and they arrive at
 // once. If they fill much of a detector's window, false alarms follow for as long as it remembers.
 bool remembers_late_heartbeats(const Scenario& scenario, const JudgedSetting& judged,
@@ -237,6 +234,24 @@ double mean_gap_s(const world::FaultIn<const world::Faults>& fault) {
   if (fault.at) return fault.repeat->every.seconds();
   const std::optional<random::Distribution>& between = fault.variation->between;
   return between ? mean_s(*between) : fault.mean_time_between->seconds();
+}
+
+double memory_s(const Scenario& scenario, const JudgedSetting& judged) {
+  // Moving averages forget more slowly than their windows.
+  constexpr std::int64_t kLeastSamples = 100;
+  double loss = 0;
+  for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
+    if (!rule.loss) return;
+    loss =
+        std::max(loss, rule.loss->bursts ? rule.loss->bursts->loss_good : rule.loss->probability);
+  });
+  const double arrive = 1 - std::min(loss, 0.9);
+  const std::int64_t samples = detect::samples_wanted(*judged.info, judged.setting);
+  const std::int64_t beats =
+      (samples > 0 ? std::max(samples, kLeastSamples) : 0) + 3 * judged.trust_after;
+  const double hold_s = judged.guard ? (judged.guard->pause + judged.guard->hold).seconds() : 0;
+  // The 3 % are a margin, because the number of lost heartbeats varies.
+  return 1.03 * static_cast<double>(beats) * scenario.push.interval.seconds() / arrive + hold_s;
 }
 
 bool can_forget(const Scenario& scenario, const JudgedSetting& judged) {
@@ -374,6 +389,7 @@ Group Grouping::group_of(std::vector<std::size_t> settings) const {
         {needs_[s].patience, own.ns > 0 ? std::min(longest - own, spare) : Duration{}, longer,
          sim::with_ticks_as_checks(steady_.push, settings_[s]).check_every.has_value()});
   }
+  group.few_losses_fail_a_ping = few_losses_fail_a_ping(steady_, group.wait);
   group.episodes = episodes_for(steady_, lead_s, memory, may_share, settings.size(), keeps_phases);
   return group;
 }
@@ -390,6 +406,13 @@ std::vector<Group> Grouping::groups_of(std::vector<std::size_t> settings) const 
     settings.erase(own, settings.end());
   }
   return groups;
+}
+
+double work_of_solving(const JudgedSetting& judged) {
+  constexpr double kOfKappa = 5000, kOfWeibull = 400;
+  return judged.info->name == "kappa"         ? kOfKappa
+         : judged.info->name == "phi_weibull" ? kOfWeibull
+                                              : 0;
 }
 
 double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {

@@ -44,6 +44,7 @@ struct Group {
   Duration wait{};  ///< Where monitors ask: the shortest time after which a check has failed.
   double alarms_per_s = 0;      ///< Of all rows of a watched node together, if nothing is forced.
   std::set<State> unread = {};  ///< Their false alarms are neither forced nor weighed.
+  bool few_losses_fail_a_ping = false;  ///< See scattered_losses.hpp.
 
   [[nodiscard]] bool needs_agreement() const {
     return !unread.contains(State::majority) || !unread.contains(State::all);
@@ -54,6 +55,8 @@ struct Group {
 /// nanosecond of a core with 2 GHz.
 double work_of_run(const scenario::Scenario& steady, const Episodes& episodes);
 inline constexpr double kWorkOfEvent = 200;
+/// What a detector adds to the work of each heartbeat, if it solves an equation for its deadline.
+double work_of_solving(const scenario::JudgedSetting& judged);
 
 /// The mean time from the end of a fault to the start of the next, in seconds.
 double mean_gap_s(const world::FaultIn<const world::Faults>& fault);
@@ -63,6 +66,9 @@ double faults_per_second(const scenario::Scenario& steady);
 
 /// How much later than a plain silence a fault may cause or prevent a false alarm, in seconds.
 double lingering_s(const scenario::Scenario& scenario);
+
+/// How long a setting remembers heartbeats and faults, in seconds.
+double memory_s(const scenario::Scenario& scenario, const scenario::JudgedSetting& judged);
 
 /// Whether the setting's window can be put back to an earlier state, so that it forgets a trial.
 bool can_forget(const scenario::Scenario& scenario, const scenario::JudgedSetting& judged);

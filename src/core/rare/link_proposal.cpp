@@ -407,8 +407,13 @@ void LinkProposal::draw_and_weigh(SimInstant sent, bool in_burst, world::Transmi
     change_state(transitions_from(state_, forcing, moment));
   const std::optional<world::Transmission> of_attempt =
       attempts_ != nullptr ? announce(sent, moment.loss) : std::nullopt;
-  if (of_attempt) {
-    out = *of_attempt;
+  const std::optional<world::Transmission> of_stretch =
+      scattered_ != nullptr
+          ? scattered_->announce(episode_, forcing == LinkForcing::scattered,
+                                 link_->start_for_one_link, moment.loss, carries_replies_)
+          : std::nullopt;
+  if (of_attempt || of_stretch) {
+    out = of_attempt ? *of_attempt : *of_stretch;
   } else {
     out.is_lost = draw_loss(moment);
   }
@@ -426,6 +431,7 @@ void LinkProposal::draw_and_weigh(SimInstant sent, bool in_burst, world::Transmi
     step.all_links = filter(all_links_, LinkForcing::all_links, moment, out);
   if (attempts_ != nullptr)
     step.failed_checks = attempts_->weigh(sent, out, link_->start_for_one_link);
+  if (scattered_ != nullptr) step.scattered = scattered_->weigh(moment.loss, out.is_lost);
   // A very late message must not hold up those of the next episode.
   if (out.delay) out.delay->time = std::min(out.delay->time, end_ - sent);
 }

@@ -29,6 +29,7 @@
 #include "rare/attempt_proposal.hpp"
 #include "rare/episodes.hpp"
 #include "rare/proposal_weights.hpp"
+#include "rare/scattered_losses.hpp"
 #include "rare/sequential_draws.hpp"
 #include "rare/tails.hpp"
 
@@ -38,7 +39,7 @@ namespace flatline::rare {
 /// by its unforced probability.
 struct LinkStep {
   SimInstant sent{};
-  double one_link = 1, all_links = 1, failed_checks = 1;
+  double one_link = 1, all_links = 1, failed_checks = 1, scattered = 1;
 };
 
 /// The parameters for forcing one kind of link.
@@ -102,6 +103,8 @@ class LinkProposal final : public world::LinkSteering {
   /// This link carries the heartbeats or requests of a pair, and `replies` (may be null) the
   /// replies. REQUIRES: both outlive this.
   void attach_attempts(AttemptProposal& attempts, LinkProposal* replies);
+  /// This link is one direction of a connection of pings. REQUIRES: `losses` outlives this.
+  void attach_scattered(ScatteredLosses& losses) { scattered_ = &losses; }
 
   /// Each tail is a state of the filter. So many reach a probability of 8^-14, or 2e-13.
   static constexpr std::size_t kMostTails = 14;
@@ -163,6 +166,7 @@ class LinkProposal final : public world::LinkSteering {
   Run* run_;
   LinkProposal *messages_ = nullptr, *acknowledgements_ = nullptr;
   AttemptProposal* attempts_ = nullptr;
+  ScatteredLosses* scattered_ = nullptr;
   LinkProposal* replies_ = nullptr;
   bool carries_replies_ = false;
   SequentialDraws draws_;

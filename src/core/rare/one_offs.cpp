@@ -25,6 +25,7 @@
 #include "scenario/fault_facts.hpp"
 #include "scenario/node_sample.hpp"
 #include "world/link_rules.hpp"
+#include "world/process.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -43,14 +44,6 @@ constexpr double kLongestInIntervals = 1e5;
 // A suspicion during such a fault is correct, and no false alarm.
 bool is_failure(const Fault& fault) {
   return fault.kind == FaultKind::crash || facts_of_kind(fault.kind).causes().empty();
-}
-
-// A fault that repeats until the run ends counts as one that repeats for ever.
-bool is_one_off(const Fault& fault, Duration duration) {
-  if (!fault.at) return false;
-  const auto [every, times] = *fault.repeat;
-  return every.ns == 0 || times == 1 ||
-         (times > 0 && times <= (duration - *fault.at - nanoseconds(1)).ns / every.ns);
 }
 
 // `place` is that of the fault in list_of(faults), which begins with the scheduled crashes.
@@ -381,7 +374,7 @@ std::vector<std::vector<std::string>> tripped_in_trials(const Scenario& scenario
 Scenario recurring_part(Scenario scenario) {
   keep_only(scenario.world.faults, [&](std::size_t, const Fault& fault) {
     return (fault.kind == FaultKind::crash || !is_failure(fault)) && !fault.is_timing_only &&
-           !fault.names_leader() && !is_one_off(fault, scenario.duration);
+           !fault.names_leader() && fault.recurs(scenario.duration);
   });
   for (const Fault& fault : list_of(scenario.world.faults)) {
     if (fault.at) fault.repeat->times = 0;
@@ -391,7 +384,7 @@ Scenario recurring_part(Scenario scenario) {
 
 bool strikes_leader_for_ever(Scenario scenario) {
   return std::ranges::any_of(list_of(scenario.world.faults), [&](const Fault& fault) {
-    return fault.names_leader() && !is_one_off(fault, scenario.duration);
+    return fault.names_leader() && fault.recurs(scenario.duration);
   });
 }
 
@@ -402,7 +395,8 @@ Scenario steady_part(Scenario scenario) {
   return scenario;
 }
 
-bool restarts_may_alarm(const Scenario& scenario, double wait_s, double share) {
+bool restarts_may_alarm(const Scenario& scenario, double wait_s) {
+  constexpr double kFew = 1e-3;  // of the crashes
   const world::Faults faults = recurring_part(scenario).world.faults;
   const Duration wait = time_of(std::isnan(wait_s) ? 0 : wait_s) + scenario.push.interval;
   const auto at_set_times = [&](const world::ScheduledCrash& crash) {
@@ -410,10 +404,32 @@ bool restarts_may_alarm(const Scenario& scenario, double wait_s, double share) {
   };
   const auto at_random = [&](const world::RandomCrashes& crash) {
     return (crash.slow_start && random::compile(*crash.slow_start).value().max_ns() > 0) ||
-           Tails(random::compile(crash.down).value()).above(wait).share < 1 - share;
+           Tails(random::compile(crash.down).value()).above(wait).share < 1 - kFew;
   };
   return std::ranges::any_of(faults.scheduled_crashes, at_set_times) ||
          std::ranges::any_of(faults.random_crashes, at_random);
+}
+
+double late_returns_per_second(const Scenario& scenario, double wait_s) {
+  const world::Faults faults = recurring_part(scenario).world.faults;
+  const Duration wait = time_of(std::isfinite(wait_s) ? wait_s : 0);
+  double of_set_times = 0, at_random = 0;
+  for (const world::ScheduledCrash& crash : faults.scheduled_crashes) {
+    if (crash
+            .recover_after<wait&& * crash.recover_after + crash.slow_start + scenario.push.interval>
+                wait)
+      of_set_times = std::max(of_set_times, 1 / crash.repeat.every.seconds());
+  }
+  for (const world::RandomCrashes& crash : faults.random_crashes) {
+    if (!crash.slow_start) continue;
+    const Tails down(random::compile(crash.down).value());
+    const Duration slow = time_of(random::compile(*crash.slow_start).value().mean_seconds());
+    at_random +=
+        (down.above(std::max(nanoseconds(-1), wait - slow - scenario.push.interval)).share -
+         down.above(wait).share) /
+        *world::random_process(crash.mean_time_between, crash.variation, crash.down).cycle_s();
+  }
+  return of_set_times + at_random;
 }
 
 Duration last_set_time(const Scenario& scenario) {
@@ -422,7 +438,7 @@ Duration last_set_time(const Scenario& scenario) {
   for (const Fault& fault : list_of(faults)) {
     if (!fault.at) continue;
     const auto [every, times] = *fault.repeat;
-    const bool ends = times > 1 && is_one_off(fault, scenario.duration);
+    const bool ends = times > 1 && !fault.recurs(scenario.duration);
     last = std::max(last, ends ? *fault.at + every * times : *fault.at);
   }
   return last;
@@ -436,7 +452,7 @@ std::vector<std::vector<std::string>> tripped_by(const Scenario& scenario,
   const std::vector<Fault> all = list_of(faults);
   std::vector<std::size_t> places;
   for (std::size_t f = 0; f < all.size(); ++f) {
-    if (!is_failure(all[f]) && is_one_off(all[f], scenario.duration)) places.push_back(f);
+    if (!is_failure(all[f]) && !all[f].recurs(scenario.duration)) places.push_back(f);
   }
   if (places.empty()) return names_by_row(scenario, settings, {}, warm_up, {}, {});
   const Scenario steady = steady_part(scenario);

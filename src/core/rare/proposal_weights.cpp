@@ -72,7 +72,10 @@ Proposals::Proposals(const Needs& needs)
   faults.add(1, 1.5);
   for (const double weight : {1., 0.1, 0.25, needs.has_memory ? 0.3 : 0}) shapes.add(1, weight);
   for (const double weight :
-       {1., 1.5, needs.has_several_monitors ? 1. : 0, needs.has_checks ? 1. : 0})
+       {1., 1.5, needs.has_several_monitors ? 1. : 0, needs.has_checks ? 1. : 0,
+        needs.few_losses_fail_a_ping             ? 3
+        : needs.pings_over_tcp && needs.has_loss ? 0.5
+                                                 : 0})
     forcing.add(1, weight);
   joint_failures.add(kLooseVariants, needs.has_several_monitors ? 0.5 : 0);
   joint_failures.add(kExactVariants, needs.has_several_monitors && needs.has_loss ? 0.2 : 0);

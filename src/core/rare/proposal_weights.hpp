@@ -57,11 +57,12 @@ inline constexpr std::size_t kShapes = 4;
 /// How an episode forces the links.
 enum class LinkForcing : std::uint8_t {
   none,
-  one_link,      ///< About one link loses or delays a run of messages.
-  all_links,     ///< Every link does, at times of its own.
-  failed_checks  ///< About one monitor has a run of failed checks.
+  one_link,       ///< About one link loses or delays a run of messages.
+  all_links,      ///< Every link does, at times of its own.
+  failed_checks,  ///< About one monitor has a run of failed checks.
+  scattered       ///< About one connection of pings loses many packets, but not all.
 };
-inline constexpr std::size_t kLinkForcings = 4;
+inline constexpr std::size_t kLinkForcings = 5;
 
 /// The variants of a joint failure, in which several monitors lose the node at the same time.
 /// In the last ones, they miss exactly the same one, two or three heartbeats. Short suspicions
@@ -80,6 +81,7 @@ struct Proposals {
   /// What the world has, so that no episode is spent on a proposal that changes nothing.
   struct Needs {
     bool has_memory = false, has_checks = false, has_several_monitors = false, has_loss = false;
+    bool pings_over_tcp = false, few_losses_fail_a_ping = false;
   };
   explicit Proposals(const Needs& needs);
   /// A copy without variances, in which one run can record its own.

@@ -30,8 +30,10 @@ scenario::Scenario without_one_offs(scenario::Scenario scenario);
 /// As steady_part(), but with the crashes that recur.
 scenario::Scenario recurring_part(scenario::Scenario scenario);
 /// Whether a node that recurring crashes strike can return so soon, or so slowly, that a monitor
-/// with this wait gives it up after its return. More than `share` of the crashes must be so short.
-bool restarts_may_alarm(const scenario::Scenario& scenario, double wait_s, double share = 1e-3);
+/// with this wait gives it up after its return.
+bool restarts_may_alarm(const scenario::Scenario& scenario, double wait_s);
+/// About how often such a monitor gives up a node after its return, because it starts slowly.
+double late_returns_per_second(const scenario::Scenario& scenario, double wait_s);
 
 /// tripped_by() for a counted run, with any way to watch: the faults that cause a false alarm in
 /// short runs without other faults. REQUIRES: no setting is a program.

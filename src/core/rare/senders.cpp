@@ -2,8 +2,10 @@
 #include "rare/senders.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cstdint>
 #include <map>
+#include <numeric>
 #include <optional>
 
 #include "flatline/rare/node_kinds.hpp"
@@ -71,6 +73,54 @@ std::vector<std::vector<std::size_t>> places_struck(const world::Model& model) {
   return out;
 }
 
+// The crashes of each node that repeat at set times.
+class Timetables {
+ public:
+  explicit Timetables(const scenario::Scenario& scenario)
+      : interval_(scenario.push.interval), of_node_(scenario.world.cluster.size()) {
+    for (const world::ScheduledCrash& crash : scenario.world.faults.scheduled_crashes) {
+      if (crash.repeat.every.ns > 0 && !scenario.team) of_node_[crash.node.value].push_back(&crash);
+    }
+    has_monitor_ = std::ranges::any_of(scenario.push.to, [&](NodeId node) { return has(node); });
+  }
+
+  [[nodiscard]] bool has(NodeId node) const { return !of_node_[node.value].empty(); }
+  [[nodiscard]] bool has_monitor() const { return has_monitor_; }
+
+  // Appends the crashes of `node`, and how long after those of `sender` they come.
+  void describe(NodeId node, NodeId sender, std::vector<std::size_t>& out) const {
+    for (const world::ScheduledCrash* const crash : of_node_[node.value]) {
+      for (const Duration time : {crash->repeat.every, away(*crash), crash->slow_start})
+        out.push_back(static_cast<std::size_t>(time.ns));
+      for (const world::ScheduledCrash* const own : of_node_[sender.value])
+        out.push_back(static_cast<std::size_t>(distance(*own, *crash)));
+    }
+  }
+
+ private:
+  static Duration away(const world::ScheduledCrash& crash) {
+    return crash.recover_after.value_or(Duration{}) + crash.slow_start;
+  }
+
+  // Crashes that are far apart meet only in a long wait or a window, so their distance is rounded.
+  [[nodiscard]] std::int64_t distance(const world::ScheduledCrash& from,
+                                      const world::ScheduledCrash& to) const {
+    constexpr std::int64_t kNear = 32, kFar = 2048;  // intervals
+    const std::int64_t period = std::gcd(from.repeat.every.ns, to.repeat.every.ns);
+    const std::int64_t after = ((to.at - from.at).ns % period + period) % period;
+    const std::int64_t apart = std::min(after, period - after);
+    const auto between = (Duration{apart} - away(after == apart ? from : to)).ns / interval_.ns;
+    if (between < kNear) return after;
+    if (between >= kFar) return -1;
+    return -2 * static_cast<std::int64_t>(std::bit_width(static_cast<std::uint64_t>(between))) -
+           (after == apart ? 0 : 1);
+  }
+
+  Duration interval_;
+  std::vector<std::vector<const world::ScheduledCrash*>> of_node_;
+  bool has_monitor_ = false;
+};
+
 // Describes a sender by its marks, by those of its monitors, and by who shares a place.
 class SenderKeys {
  public:
@@ -79,7 +129,8 @@ class SenderKeys {
   SenderKeys(const scenario::Scenario& scenario, bool by_value)
       : push_(scenario.push),
         stand_ins_(scenario.world.stand_ins.get()),
-        places_(places_struck(scenario.world)) {
+        places_(places_struck(scenario.world)),
+        timetables_(scenario) {
     std::map<Marks, std::size_t> kinds;
     for (Marks& marks : marks_of(scenario.world, by_value))
       kind_of_.push_back(kinds.emplace(std::move(marks), kinds.size()).first->second);
@@ -90,10 +141,13 @@ class SenderKeys {
 
   // Senders with the same outline have the same key. Unlike the key, it costs nothing per monitor.
   [[nodiscard]] std::vector<std::size_t> outline(std::size_t sender) const {
-    if (!push_.hearers.empty() || stand_ins_ != nullptr) return {sender};
     const NodeId node = push_.from[sender];
+    if (!push_.hearers.empty() || stand_ins_ != nullptr ||
+        (timetables_.has(node) && timetables_.has_monitor()))
+      return {sender};
     std::vector<std::size_t> out{kind_of_[node.value], is_monitor_[node.value] ? 1U : 0U};
     for (const std::vector<std::size_t>& place_of : places_) out.push_back(place_of[node.value]);
+    timetables_.describe(node, node, out);
     return out;
   }
 
@@ -104,6 +158,7 @@ class SenderKeys {
     key.reserve(monitors.size() + 1);
     for (const NodeId monitor : monitors) {
       key.push_back({kind_of_[monitor.value]});
+      timetables_.describe(monitor, node, key.back());
       if (const auto peer = stand_ins_ != nullptr ? stand_ins_->peer(node, monitor) : std::nullopt)
         key.back().push_back(kind_of_[peer->value]);
       if (traits_)
@@ -120,6 +175,7 @@ class SenderKeys {
     }
     std::sort(key.begin(), key.end());
     key.push_back({kind_of_[node.value]});
+    timetables_.describe(node, node, key.back());
     return key;
   }
 
@@ -127,6 +183,7 @@ class SenderKeys {
   const protocol::PushSettings& push_;
   const world::StandIns* stand_ins_;
   std::vector<std::vector<std::size_t>> places_;
+  Timetables timetables_;
   std::vector<std::size_t> kind_of_;  // by NodeId
   std::vector<bool> is_monitor_;      // by NodeId
   std::optional<scenario::PairTraits> traits_;

@@ -91,9 +91,9 @@ class SteeredRun final : public sim::ForgetfulSteering,
       LinkStep product;
       for (const SimInstant end = run_.episodes->end(e); step != steps.end() && step->sent < end;
            ++step)
-        *step = product = {step->sent, product.one_link * step->one_link,
-                           product.all_links * step->all_links,
-                           product.failed_checks * step->failed_checks};
+        *step = product = {
+            step->sent, product.one_link * step->one_link, product.all_links * step->all_links,
+            product.failed_checks * step->failed_checks, product.scattered * step->scattered};
       episodes_[e].steps = {std::to_address(first), static_cast<std::size_t>(step - first)};
     }
     weighed_steps_.resize(attempts_.size());
@@ -183,6 +183,10 @@ class SteeredRun final : public sim::ForgetfulSteering,
       if (pair.check != nullptr) attempts_.back().use_check_losses(*pair.check);
       links_[*pair.request_link].attach_attempts(
           attempts_.back(), pair.reply_link ? &links_[*pair.reply_link] : nullptr);
+      if (!sources_->is_connected || !pair.reply_link) continue;
+      scattered_.emplace_back(streams.stream("steering/scattered/" + std::to_string(p)));
+      for (const std::size_t l : {*pair.request_link, *pair.reply_link})
+        links_[l].attach_scattered(scattered_.back());
     }
   }
 
@@ -203,7 +207,7 @@ class SteeredRun final : public sim::ForgetfulSteering,
     const auto later = std::ranges::lower_bound(episode.steps, t, {}, &LinkStep::sent);
     const LinkStep so_far = later != episode.steps.begin() ? later[-1] : LinkStep{};
     const std::array<double, kLinkForcings> ratios{1, so_far.one_link, so_far.all_links,
-                                                   so_far.failed_checks};
+                                                   so_far.failed_checks, so_far.scattered};
     double links = 0;
     for (std::size_t w = 0; w < kLinkForcings; ++w)
       links += forcing_chances_[w] > 0 ? forcing_chances_[w] * ratios[w] : 0;
@@ -222,6 +226,7 @@ class SteeredRun final : public sim::ForgetfulSteering,
   LinkProposal::Run run_;
   std::deque<LinkProposal> links_;
   std::deque<AttemptProposal> attempts_;
+  std::deque<ScatteredLosses> scattered_;
   std::optional<CheckProposal> checks_;
   // How far the joint failure has been weighed.
   std::size_t weighed_episode_ = SIZE_MAX;

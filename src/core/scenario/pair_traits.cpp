@@ -75,6 +75,15 @@ void PairTraits::add_faults() {
     strike(fault.target->nodes, false);
     for (const world::Place& place : fault.target->places) strike(place.nodes, true);
   }
+  // A rolling restart reaches each node at another time, and treats all alike.
+  for (const world::ScheduledCrash& crash : model_.faults.scheduled_crashes) {
+    if (crash.repeat.every.ns == 0) continue;
+    std::string text = "crash";
+    for (const Duration time :
+         {crash.repeat.every, crash.recover_after.value_or(Duration{}), crash.slow_start})
+      text += " " + std::to_string(time.ns);
+    nodes_[crash.node.value].faults.push_back(number_of(text));
+  }
   for (OfNode& node : nodes_) std::ranges::sort(node.faults);
 }
 

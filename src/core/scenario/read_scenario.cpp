@@ -87,6 +87,7 @@ void follow(const Settings& settings, Scenario& out) {
     out.team = std::make_shared<Settings>(settings);
     out.push.from = out.push.to = settings.members;
     out.push.interval = settings.pace();
+    out.push.timers_first = false;
   } else if constexpr (!std::is_same_v<Settings, protocol::PushSettings>) {
     out.push = settings.pushes();
   }

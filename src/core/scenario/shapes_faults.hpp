@@ -95,7 +95,8 @@ inline constexpr KeyInfo kNotice =
     row("notice", Takes::word,
         "What other nodes learn of the crash. none: silence, as when a host or its network dies; "
         "closed: the process dies and its host lives, so connections close and checks are refused "
-        "at once.",
+        "at once. That shortens crash_detection_time_mean_s. The other detection times, and so a "
+        "time limit, are always those of a silent crash.",
         key::words({{"none", false}, {"closed", true}}), key::if_absent("\"none\""));
 
 inline constexpr auto kCrash = shape<ByHand>(
@@ -122,7 +123,7 @@ inline constexpr auto kCrash = shape<ByHand>(
 inline constexpr auto kStall = shape<ByHand>(
     {"stall", "A stall: `stall`",
      "Nodes pause: they neither send nor receive, then continue. Messages that arrive in the "
-     "meantime wait; `watch.push.on_monitor_wake` decides whether they are read before the timers "
+     "meantime wait; `on_monitor_wake` of the protocol decides whether they are read before the timers "
      "run. With `places` a whole host stalls, with all its processes at once.",
      R"("stall": {"nodes": "worker", "mean_time_between": "1h", "length": "200ms"})"},
     kStruckRows, kTimingRows, kPlainLength, kOnWake);

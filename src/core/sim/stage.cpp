@@ -241,7 +241,7 @@ std::unique_ptr<PairAccount> Stage::open_account(NodeId monitored, NodeId monito
   const bool pings = pings_over_connections(world->scenario().push);
   auto account = std::make_unique<PairAccount>(
       PairSetup{monitored, monitor_id, pings || truth.clock(monitored).perfect(), truth.begin(),
-                pings},
+                pings, world->scenario().push.asks.has_value()},
       std::move(judge), open_sample(monitored, monitor_id),
       Overloads(world::TimelineView(truth.overloads(monitored)),
                 world::TimelineView(truth.overloads(monitor_id))),

@@ -8,9 +8,11 @@
 #include <sstream>
 #include <vector>
 
+#include "flatline/base/evenly.hpp"
 #include "flatline/results/begun.hpp"
 #include "flatline/results/own_files.hpp"
 #include "flatline/scenario/node.hpp"
+#include "flatline/sim/knowledge.hpp"
 #include "flatline/study/failure.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "results/one_off_columns.hpp"
@@ -41,19 +43,27 @@ std::vector<std::string> pauses_of_product(const sweep::Plan& plan) {
   return out;
 }
 
+bool pauses_a_monitor(const sweep::Plan& plan) {
+  constexpr std::size_t kMostWorlds = 200;
+  return std::ranges::any_of(evenly(plan.worlds.size(), kMostWorlds), [&](std::size_t w) {
+    return sim::pauses_a_monitor(plan.world(w).scenario);
+  });
+}
+
 // The plan of the folder's stored scenario, if it is the same apart from the estimate that comes by
 // itself. The digests cannot tell: a key that was added since changes the digest, even with its
 // default value.
 std::optional<sweep::Plan> same_plan_in(const std::string& folder, const Noted& noted,
-                                        const sweep::Plan& plan) {
+                                        const sweep::Plan& plan, Overrides since = {}) {
   const bool has_plugin = noted.command.find(" --plugin") != std::string::npos;
   const bool has_axes = noted.command.starts_with("flatline sweep ");
   if (has_plugin || !(has_axes || noted.command.starts_with("flatline run "))) return std::nullopt;
   // An edited scenario no longer says what the folder holds.
   if (results::has_changed_scenario(folder)) return std::nullopt;
   try {
-    Overrides since;
-    if (noted.edition == 1) since.set = pauses_of_product(plan);
+    for (std::string& one :
+         noted.edition == 1 ? pauses_of_product(plan) : std::vector<std::string>{})
+      since.set.push_back(std::move(one));
     const LoadedScenario there = add_on::load(folder + "/scenario.json", since);
     scenario::Scenario here = plan.base;
     if (plan.estimates_by_itself) here.down_to.reset();
@@ -131,6 +141,24 @@ void write_tables(const std::string& path, sweep::Plan plan, const KnownPlan& kn
                        older_manifest(plan, *begun, known.edition, missing));
 }
 
+// A monitor that woke used to read its heartbeats first. Adds that value for each protocol below
+// `node` that has the key today, and does not state it.
+void add_draining(const scenario::Node& node, const std::string& pointer,
+                  std::vector<std::pair<std::string, std::string>>& out) {
+  for (std::size_t i = 0; i < node.members.size(); ++i) {
+    const auto& [name, line, value] = node.members[i];
+    const std::string at =
+        name.empty() ? scenario::child(pointer, i) : scenario::child(pointer, name);
+    const scenario::Node* const connection = value.find("connection");
+    const bool has_key =
+        name == "push" || name == "all_to_all" || name == "ring" || name == "tree" ||
+        (name == "pull" && connection != nullptr && connection->text == "each_check");
+    if (has_key && value.find("interval") != nullptr && value.find("on_monitor_wake") == nullptr)
+      out.emplace_back(at + "/on_monitor_wake", "drain");
+    if (!pointer.empty() || name == "watch" || name == "sweep") add_draining(value, at, out);
+  }
+}
+
 }  // namespace
 
 bool finish_older(const ResultsFolder& folder, const sweep::Plan& plan, std::uint64_t edition) {
@@ -156,18 +184,24 @@ bool finish_older(const ResultsFolder& folder, const sweep::Plan& plan, std::uin
 
 scenario::Document with_earlier_defaults(scenario::Document document, const std::string& path) {
   const std::filesystem::path file(path);
-  const scenario::Node* const targets = document.root().find("targets");
-  if (file.filename() != "scenario.json" || targets == nullptr ||
-      document.root().find("prefer") != nullptr ||
+  if (file.filename() != "scenario.json" ||
       noted_in(file.has_parent_path() ? file.parent_path().string() : ".").edition >=
           results::kFirstWithOneTable)
     return document;
+  std::vector<std::pair<std::string, std::string>> earlier;
+  add_draining(document.root(), "", earlier);
   // With a limit on false alarms, the fastest setting was the default.
-  const bool limits_rate = std::ranges::any_of(targets->members, [](const scenario::Member& one) {
+  const auto limits_rate = [](const scenario::Member& one) {
     const auto target = scenario::parse_target(one.value.text);
     return target && target.value().is_rate();
-  });
-  return limits_rate ? value_or_fail(document.with("/prefer", "fast", path), kInvalid) : document;
+  };
+  if (const scenario::Node* const targets = document.root().find("targets");
+      targets != nullptr && document.root().find("prefer") == nullptr &&
+      std::ranges::any_of(targets->members, limits_rate))
+    earlier.emplace_back("/prefer", "fast");
+  for (const auto& [pointer, value] : earlier)
+    document = value_or_fail(document.with(pointer, value, path), kInvalid);
+  return document;
 }
 
 std::string doubt_on_defaults(const std::string& folder, std::uint64_t edition) {
@@ -219,7 +253,10 @@ KnownPlan known_in(const std::string& folder, const sweep::Plan& plan, const Dig
   for (std::uint64_t edition = 1; edition < results::kEdition; ++edition) {
     if (noted.plan_sha256 == digest(edition)) return {noted.plan_sha256, edition};
   }
-  const std::optional<sweep::Plan> same = same_plan_in(folder, noted, plan);
+  std::optional<sweep::Plan> same = same_plan_in(folder, noted, plan);
+  // The earlier default makes no other plan where no monitor ever wakes.
+  if (!same && noted.edition < results::kFirstWithOneTable && !pauses_a_monitor(plan))
+    same = same_plan_in(folder, noted, plan, {{"on_monitor_wake=timers"}, {}, {}});
   if (!same) return today;
   return {noted.plan_sha256, noted.edition,
           noted.edition == results::kEdition && same->base.down_to != plan.base.down_to};

@@ -127,10 +127,10 @@ struct Count {
   }
 };
 
+// Crashes that end before the run does have no rate.
 bool omits_crashes(const scenario::Scenario& scenario) {
-  return !rare::is_coupled(scenario) ||
-         rare::recurring_part(scenario).world.faults.scheduled_crashes.size() <
-             scenario.world.faults.scheduled_crashes.size();
+  return rare::recurring_part(scenario).world.faults.scheduled_crashes.size() <
+         scenario.world.faults.scheduled_crashes.size();
 }
 
 // Two 95 % intervals lie apart now and then, and a sweep has many rows. So the gap must be wide,
@@ -140,11 +140,7 @@ std::string disagreement(const qos::Estimate& estimate, const Count& count, bool
   constexpr double kApart = 1.25;
   const qos::Estimate& counted = monthly_of(count.measures);
   // Few phases explain any count, unless crashes that the estimate leaves out explain it too.
-  const world::Faults& faults = scenario.world.faults;
-  const bool has_crashes = !faults.random_crashes.empty() || !faults.scheduled_crashes.empty();
-  if (!estimate.hi || !counted.hi ||
-      (count.has_few_phases && !(has_crashes && omits_crashes(scenario))))
-    return "";
+  if (!estimate.hi || !counted.hi || (count.has_few_phases && !omits_crashes(scenario))) return "";
   if (*counted.hi * kApart < estimate.lo.value_or(0) && !count.may_be_too_low(scenario) &&
       !count.has_few_phases && sim::too_short(scenario).empty())
     return "the ordinary run had far fewer false alarms than the estimate";
@@ -263,7 +259,7 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
     if (!one.found.doubt.empty()) continue;
     one.found.doubt =
         omits_restarts && counts[row].has("mistakes_by_restart")
-            ? "restarts cause false alarms, and the estimate leaves them out"
+            ? "restarts that repeat only a few times cause false alarms, and have no rate"
             : disagreement(one.found.rate.monthly, counts[row], !one.tripped_by.empty(), scenario);
   }
   return out;

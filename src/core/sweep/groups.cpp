@@ -12,6 +12,7 @@
 #include "flatline/base/words.hpp"
 #include "flatline/rare/node_kinds.hpp"
 #include "flatline/rare/one_offs.hpp"
+#include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/measure.hpp"
 #include "sweep/work_size.hpp"
@@ -95,7 +96,8 @@ struct Search {
 }  // namespace
 
 std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario) {
-  std::vector<std::vector<NodeId>> groups = rare::kinds_of_watched(rare::steady_part(scenario));
+  std::vector<std::vector<NodeId>> groups = rare::kinds_of_watched(
+      scenario.team ? rare::steady_part(scenario) : rare::recurring_part(scenario));
   if (groups.size() < 2) groups.clear();
   return groups;
 }

@@ -1,5 +1,5 @@
-// Starts the simulations of one world: the count, crash experiments, the estimate, the groups, and
-// the trials of trust and of one-off faults.
+// Starts the simulations of one world: the count, further detection times, the estimate, the
+// groups, and the trials of trust and of one-off faults.
 
 #include "sweep/measure.hpp"
 
@@ -11,6 +11,7 @@
 #include "rare/teams/team_estimate.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/long_times.hpp"
 #include "sweep/work_size.hpp"
 #include "sweep/world_measurer.hpp"
 
@@ -74,6 +75,14 @@ bool measure(const World& world, const Want& want, Measured& measured, Work work
     measured.never_trusted = never_trusted_in(world, &measured.count.tally);
   if (want.times && add_crashes(world, want, measured))
     *work.used_ns += rare::expected_crashes_ns(world.scenario);
+  if (want.times && measured.long_times.empty()) {
+    constexpr double kOfWorldNs = 6e9, kOfSweepNs = 2e10, kLeastNs = 1e9;
+    const double share_ns = want.is_one_of_many ? 0 : kOfSweepNs / static_cast<double>(want.worlds);
+    auto times =
+        long_times(world, measured.count.tally, std::clamp(share_ns, kLeastNs, kOfWorldNs), work);
+    if (!times) return false;
+    measured.long_times = *std::move(times);
+  }
   if (want.one_offs && measured.trips.empty()) measured.trips = trips_in(world);
   const bool estimates = want.rates && world.scenario.down_to;
   if (!estimates && !want.groups) return true;

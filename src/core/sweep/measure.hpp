@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "flatline/qos/measures.hpp"
 #include "flatline/sweep/execute.hpp"
 #include "flatline/sweep/strands.hpp"
 #include "sweep/estimated.hpp"
@@ -17,14 +18,15 @@ namespace flatline::sweep {
 
 /// What is needed beyond the count.
 struct Want {
-  bool times = true;                    ///< Crash experiments, if the run cannot time a team.
-  bool one_offs = true;                 ///< Which one-off faults trip each row.
-  bool rates = true;                    ///< The estimate, if the scenario has "down_to".
-  bool groups = true;                   ///< The worst group, if the watched nodes differ.
+  bool times = true;     ///< Crash experiments or a long run, if the times are vague.
+  bool one_offs = true;  ///< Which one-off faults trip each row.
+  bool rates = true;     ///< The estimate, if the scenario has "down_to".
+  bool groups = true;    ///< The worst group, if the watched nodes differ.
   std::vector<WantedRate> states = {};  ///< Empty: all rows get the promised precision.
-  std::size_t worlds = 1;               ///< So many share the budget of crash experiments.
+  std::size_t worlds = 1;               ///< So many share the budgets of those.
   bool is_patient = false;              ///< More crashes narrow the interval of the 99 % time.
   double most_ns = HUGE_VAL;            ///< The estimate ends short of its goal after this work.
+  bool is_one_of_many = false;  ///< It is one trial of a search, so its long run stays cheap.
 };
 
 struct Measured {
@@ -33,6 +35,7 @@ struct Measured {
   std::optional<Estimated> rates = {};
   Trips trips = {};
   NeverTrusted never_trusted = {};
+  std::vector<qos::MeasuredRow> long_times = {};  ///< See long_times.hpp.
   std::vector<WorstGroup> worst = {};  ///< By row of a tally. Where nodes are alike, their average.
 };
 

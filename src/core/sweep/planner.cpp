@@ -238,6 +238,7 @@ World Planner::world(const Plan& plan, const WorldOutline& outline) const {
   World world = std::move(read_again).value();
   world.warm_up = world.scenario.warm_up.value_or(plan.automatic_warm_up);
   world.first_cell = outline.first_cell;
+  world.only_counts = declines_estimate();
   world.cells.reserve(outline.cells);
   Problems problems;
   for_each_cell(world, choice, outline.skipped_cells, outline.skipped_cells + outline.cells,

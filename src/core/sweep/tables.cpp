@@ -16,13 +16,12 @@
 #include "results/one_off_columns.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cells_in_memory.hpp"
+#include "sweep/long_times.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/world_measurer.hpp"
 
 namespace flatline::sweep {
 namespace {
-
-constexpr std::size_t kDetectionPoints = 100;  // parts of the share per row of detection.csv
 
 // Parts without detection.csv have numbers of their own, so that a run that needs it does them
 // again.
@@ -236,7 +235,8 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
 template <typename Use>
 void for_each_row(const Plan& plan, const World& world, const Measured& found, std::size_t points,
                   const Use& use) {
-  const WorldMeasurer measurer(world, found.count.tally, found.crashes, found.never_trusted);
+  const WorldMeasurer measurer(world, found.count.tally, found.crashes, found.never_trusted,
+                               found.long_times);
   std::optional<OneOffSplit> split;
   if (summary_of(plan).has_one_offs &&
       (!found.count.recurring.rows.empty() || !rare::has_one_offs(world.scenario)))

@@ -15,6 +15,7 @@
 #include "sim/uncertainty/phases.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/reported_rows.hpp"
 #include "sweep/strata.hpp"
 
 namespace flatline::sweep {
@@ -111,6 +112,26 @@ Estimate blend(const std::vector<std::vector<Estimate>>& strata, const std::vect
   return out;
 }
 
+// The measures of detection come first.
+std::size_t measures_of_detection() {
+  static const std::size_t kCount = qos::measure_index("mistakes");
+  return kCount;
+}
+
+// Multiplies the ends of the intervals of all rates. An infinite factor leaves no upper end.
+void widen_rates(std::vector<Estimate>& measures, double lower, double higher) {
+  const auto widen = [&](const char* name, double of_lo, double of_hi) {
+    Estimate& one = measures[qos::measure_index(name)];
+    if (one.lo) *one.lo *= of_lo;
+    if (one.hi) one.hi = std::isinf(of_hi) ? std::nullopt : std::optional(*one.hi * of_hi);
+  };
+  for (const char* name : {"mistake_rate_per_hour", "false_alarms_per_node_month",
+                           "false_alarms_per_cluster_week", "mistakes_per_heartbeat"})
+    widen(name, lower, higher);
+  for (const char* name : {"mistake_recurrence_mean_s", "good_period_mean_s"})
+    widen(name, 1 / higher, lower > 0 ? 1 / lower : HUGE_VAL);
+}
+
 // The time in which a row could err, in seconds.
 double seconds_watched(const qos::Tally& tally, std::size_t row) {
   qos::Wide ns = 0;
@@ -141,11 +162,20 @@ bool has_cut_crashes(const qos::Tally& of_team, std::size_t row) {
 }
 
 WorldMeasurer::WorldMeasurer(const World& world, const qos::Tally& tally,
-                             std::optional<qos::Tally> crashes, NeverTrusted never_trusted)
+                             std::optional<qos::Tally> crashes, NeverTrusted never_trusted,
+                             std::span<const qos::MeasuredRow> long_times)
     : scenario_(world.scenario),
       tally_(&tally),
       crashes_(std::move(crashes)),
-      never_trusted_(std::move(never_trusted)) {
+      never_trusted_(std::move(never_trusted)),
+      long_times_(long_times) {
+  kept_.resize(tally.rows.size());
+  for (const sim::JudgedRow& row :
+       scenario_.team ? std::vector<sim::JudgedRow>{} : simulated_rows(world)) {
+    const sim::JudgedSetting& judged = world.cells[row.setting].judged;
+    kept_[row.tallied] = {sim::kept_period(scenario_, judged, row.state),
+                          sim::phases_of(scenario_, judged, State::suspected) == sim::Phases::kept};
+  }
   if (sim::may_fail_pings_together(scenario_)) rows_ = sim::rows_of(settings_in(world.cells), true);
   if (crashes_) {
     qos::Knowledge knowledge;
@@ -192,7 +222,12 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
     out.measures = of_all_->measure(row, scenario_.duration, scenario_.replications);
   }
   if (scenario_.team) time_team(out, row, points);
-  if (row >= tally_->pair_rows) sim::allow_for_ping_phases(scenario_, out.measures);
+  if (kept_[row].period.ns > 0)
+    sim::allow_for_kept_phases(scenario_, kept_[row].period, out.measures);
+  if (row < long_times_.size() && !long_times_[row].measures.empty()) {
+    std::copy_n(long_times_[row].measures.begin(), measures_of_detection(), out.measures.begin());
+    if (points > 0) out.distribution = long_times_[row].distribution;
+  }
   if (!strata_.empty()) blend_strata(out.measures, row);
   allow_for_phases(out.measures, row);
   if (row < never_trusted_.size()) {
@@ -208,36 +243,36 @@ qos::MeasuredRow WorldMeasurer::measure(std::size_t row, std::size_t points,
   return out;
 }
 
-// A run keeps the phases of a node's monitors, which may agree far more often at other phases.
+// A run keeps the phases of a node's monitors, and of a detector's ticks. Other phases may have far
+// more false alarms.
 void WorldMeasurer::allow_for_phases(std::vector<Estimate>& measures, std::size_t row) const {
+  // Fewer phases of ticks easily miss the few that carry most false alarms, and nothing bounds
+  // those.
+  constexpr double kManyPhases = 100;
+  const double draws = static_cast<double>(scenario_.push.from.size()) * scenario_.replications;
+  if (kept_[row].has_ticks && draws < kManyPhases) return widen_rates(measures, 0, HUGE_VAL);
   const auto own = std::ranges::find(rows_, row, &sim::JudgedRow::tallied);
-  if (own == rows_.end() || own->state < State::majority) return;
-  const std::size_t of_pairs = own[own->state == State::all ? -3 : -2].tallied;
+  if (own == rows_.end() || own->state < State::first) return;
+  const std::size_t of_pairs =
+      own[static_cast<int>(State::first) - static_cast<int>(own->state) - 1].tallied;
   const double hours = seconds_watched(*tally_, of_pairs) / units::kSecondsPerHour;
   const Estimate hourly = measures[qos::measure_index("mistake_rate_per_hour")];
   if (!hourly.hi || hours <= 0) return;
+  // At the worst phases, each monitor is the first in turn, or all of them agree.
+  const double times =
+      own->state == State::first ? static_cast<double>(scenario_.push.most_monitors()) : 1;
   std::array<double, qos::kCauses> by_cause{};
   for (std::size_t c = 0; c < qos::kCauses; ++c)
-    by_cause[c] = static_cast<double>(tally_->rows[of_pairs].causes[c]) / hours;
+    by_cause[c] = times * static_cast<double>(tally_->rows[of_pairs].causes[c]) / hours;
   const double seen = hourly.mean.value_or(0);
-  const double draws = static_cast<double>(scenario_.push.from.size()) * scenario_.replications;
-  const double wider =
-      std::max(1.0, (seen + sim::at_unseen_phases(seen, by_cause, draws)) / *hourly.hi);
-  for (const char* name : {"mistake_rate_per_hour", "false_alarms_per_node_month",
-                           "false_alarms_per_cluster_week", "mistakes_per_heartbeat"}) {
-    if (std::optional<double>& hi = measures[qos::measure_index(name)].hi) *hi *= wider;
-  }
-  for (const char* name : {"mistake_recurrence_mean_s", "good_period_mean_s"}) {
-    if (std::optional<double>& lo = measures[qos::measure_index(name)].lo) *lo /= wider;
-  }
+  widen_rates(measures, 1,
+              std::max(1.0, (seen + sim::at_unseen_phases(seen, by_cause, draws)) / *hourly.hi));
 }
 
 // Detection times are those of a crash that lasts. The run's own crashes give them only if they
 // are more than the experiments and all were detected, or if they contradict the experiments.
 void WorldMeasurer::time_team(qos::MeasuredRow& out, std::size_t row, std::size_t points) const {
-  // The measures of detection come first.
-  static const std::size_t kOfDetection = qos::measure_index("mistakes"),
-                           kLongest = qos::measure_index("detection_time_max_s");
+  static const std::size_t kLongest = qos::measure_index("detection_time_max_s");
   const bool is_cut = has_cut_crashes(*tally_, row);
   if (of_crashes_ && (is_cut || crashes_in(*crashes_) > crashes_in(*tally_))) {
     qos::MeasuredRow timed = of_crashes_->measure_with_distribution(
@@ -247,7 +282,7 @@ void WorldMeasurer::time_team(qos::MeasuredRow& out, std::size_t row, std::size_
     const std::int64_t unforeseen = is_reached ? unforeseen_crashes(*tally_, *crashes_, row) : 0;
     out.measures[qos::measure_index("unforeseen_crashes")].mean = static_cast<double>(unforeseen);
     if (is_reached && unforeseen == 0) {
-      std::copy_n(timed.measures.begin(), kOfDetection, out.measures.begin());
+      std::copy_n(timed.measures.begin(), measures_of_detection(), out.measures.begin());
       if (points > 0) out.distribution = std::move(timed.distribution);
       return;
     }

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "flatline/qos/measures.hpp"
@@ -21,9 +22,11 @@ bool has_cut_crashes(const qos::Tally& of_team, std::size_t row);
 class WorldMeasurer {
  public:
   /// `tally` is the sum of run_block() over the world. With `crashes`, those give the detection
-  /// times. REQUIRES: `world` and `tally` outlive this.
+  /// times, and so does a row of `long_times` that has measures. REQUIRES: `world`, `tally` and
+  /// `long_times` outlive this.
   WorldMeasurer(const World& world, const qos::Tally& tally,
-                std::optional<qos::Tally> crashes = std::nullopt, NeverTrusted never_trusted = {});
+                std::optional<qos::Tally> crashes = std::nullopt, NeverTrusted never_trusted = {},
+                std::span<const qos::MeasuredRow> long_times = {});
   WorldMeasurer(const WorldMeasurer&) = delete;
   WorldMeasurer& operator=(const WorldMeasurer&) = delete;
 
@@ -47,7 +50,14 @@ class WorldMeasurer {
   double fleet_factor_ = 1;  // the fleet's nodes over those that *tally_ counts
   std::optional<qos::Tally> crashes_;
   NeverTrusted never_trusted_;
+  std::span<const qos::MeasuredRow> long_times_;
   std::vector<sim::JudgedRow> rows_;  // only if sim::may_fail_pings_together()
+  // The timers whose phases the run keeps for a row.
+  struct KeptPhases {
+    Duration period{};
+    bool has_ticks = false;
+  };
+  std::vector<KeptPhases> kept_;  // by row
   std::unique_ptr<qos::Measurer> of_all_, of_crashes_;
   std::vector<std::unique_ptr<qos::Measurer>> of_strata_;
 };

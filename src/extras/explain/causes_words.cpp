@@ -132,7 +132,7 @@ std::string causes_text(const Causes& causes, const Mistakes& mistakes, std::siz
 std::vector<std::string> conclusions(const Causes& causes, std::size_t row) {
   const std::string name = "'" + causes.rows[row].name + "'";
   const std::int64_t all = causes.baseline.rows[row].all;
-  if (all == 0) return {name + " makes no false alarms: there is nothing to explain."};
+  if (all == 0) return {name + " made no false alarm in this run. For rarer ones, set a longer duration."};
   const Ablation* best = best_of(causes, row, true);
   if (best == nullptr) {
     return {"The scenario has no faults or loss that can be switched off: the false alarms of " +

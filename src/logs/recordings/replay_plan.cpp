@@ -38,7 +38,7 @@ scenario::Document document_of(const Texts& detectors) {
   return value_or_fail(
       scenario::Document::parse(
           R"({"name":"replay","nodes":{"sender":1,"monitor":1},"watch":{"push":{"from":"sender",)"
-          R"("to":"monitor","interval":"1s"}},"detectors":[)" +
+          R"("to":"monitor","interval":"1s","on_monitor_wake":"drain"}},"detectors":[)" +
               entries + R"(],"duration":"1h"})",
           kSource),
       kUsage);

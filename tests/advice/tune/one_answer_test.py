@@ -142,10 +142,10 @@ class OneAnswer(ProgramTest):
         for command in (["sweep", "scenario.json", "--why"], ["tune", "scenario.json"]):
             text = self.succeed(*command, "-q").out
             self.assertRegex(text, r"(?s)^Send every 1 s, with a timeout of 9\.6 s\.\n.*It detects [^\n]* 9\.7 s")
-            self.assertIn("about 1.4 times a year (1.1 to 1.7)", flowing(text))
+            self.assertIn("about 1.4 times a year (1.2 to 1.8)", flowing(text))
             self.assertRegex(text, r" 7\.1 s .* 7 ")
-        self.assertRegex(text, r" 15\.1 s .* 1 in 2\.7 years")  # The screen of sweep has no room for this row.
-        self.assertRegex((self.folder / "results/my-cluster/heat_map.svg").read_text(), r"1\sin\s2\.7\syears")
+        self.assertRegex(text, r" 15\.1 s .* 1 in 2\.4 years")  # The screen of sweep has no room for this row.
+        self.assertRegex((self.folder / "results/my-cluster/heat_map.svg").read_text(), r"1\sin\s2\.4\syears")
 
     def counted_grid(self, **stall):
         self.write("s.json", without("down_to", grid(faults=[{"stall": {"nodes": "worker", "length": "8s", **stall}}],

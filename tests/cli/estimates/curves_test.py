@@ -110,9 +110,12 @@ class Curves(ProgramTest):
                  "watch": {"pull": {"from": "monitor", "to": "worker", "interval": "10s", "timeout": "5s", "fall": 1}}}
         del pings["detectors"]
         self.sweep(pings)
-        points = self.points()
-        self.assertGreater(len(points), 20)
-        for point in points[5:20:7]:
+        points = [point for point in self.points() if point[RATE]]
+        # A curve keeps only the points that it needs, so their number follows its noise.
+        waits = [float(point["timeout_s"]) for point in points]
+        self.assertEqual((waits[0], waits[-1] > 5), (1, True))
+        self.assertLess(max(longer / shorter for shorter, longer in zip(waits, waits[1:])), 1.2)
+        for point in points[4::6]:
             row, = json.loads(self.succeed("run", "s.json", "--set", f"timeout={point['timeout_s']}s", "--seed", "2",
                                            "--format", "json").out)
             self.assertLess(abs(math.log2(row[RATE] / float(point[RATE]))), 1)

@@ -9,8 +9,8 @@ INTERVALS_S = (0.02, 0.2, 1, 1, 1, 5, 60)
 LEARNERS = ("nfd_e", "bertier", "two_window", "phi_normal", "phi_exponential", "phi_logistic", "phi_weibull", "ed",
             "satzger_histogram", "kappa", "akka", "cassandra", "hazelcast", "chitchat")
 OTHERS = ("missed_beats", "nfd_s", "nfd_u", "akka_deadline", "session", "election_timer", "health_check")
-FAULTS = ("stall",) * 4 + ("partition",) * 3 + ("hold_up",) * 2 + ("route_change", "overload", "clock_step", "crash",
-                                                                   "gray_failure")
+FAULTS = ("stall",) * 4 + ("partition",) * 3 + ("hold_up",) * 2 + ("crash",) * 3 + (
+    "route_change", "overload", "clock_step", "gray_failure")
 
 
 class World:
@@ -66,6 +66,13 @@ class World:
             {"mixture": [{"weight": 0.95, "of": time(usual / 3)},
                          {"weight": 0.05, "of": {"exponential": {"mean": time(usual * 4)}}}]})
 
+    def good_period(self, usual):
+        """Never a fixed time. Links start with a whole good period, so they would fail together early in each count."""
+        drawn = self.distribution(usual)
+        if isinstance(drawn, str) or "mixture" in drawn or "empirical" in drawn:
+            return {"uniform": [self.time(usual * 0.3), self.time(usual * 1.7)]}
+        return drawn
+
     def add_watch(self):
         self.way = self.pick(*["push"] * 11, *["pull"] * 4, "all_to_all", "ring", "tree")
         keys = {"interval": self.time(1), **self.some(0.1, phase="synchronised", bytes=200)}
@@ -82,7 +89,7 @@ class World:
             keys["members"] = "node"
         self.nodes = nodes
         if self.way == "push":
-            keys |= {"from": "node", "to": "monitor", **self.some(0.2, on_monitor_wake="timers", reports_health=True)}
+            keys |= {"from": "node", "to": "monitor", **self.some(0.2, reports_health=True)}
         elif self.way == "pull":
             self.wait = self.between(0.1, 0.9)
             keys |= {"from": "monitor", "to": "node", "timeout": self.time(self.wait), "fall": self.pick(1, 2, 3, 4),
@@ -93,6 +100,8 @@ class World:
             keys["successors"] = self.pick(1, 2)
         elif self.way == "tree":
             keys |= {"group": self.pick(2, 3), "watched_by": self.pick("group", "leader")}
+        if self.way != "pull":
+            keys |= self.some(0.4, on_monitor_wake="drain")
         self.watch = keys
         self.scenario["watch"] = {self.way: keys}
 
@@ -103,7 +112,7 @@ class World:
         return self.pick(
             self.between(0.005, 0.2), self.between(0.005, 0.2),
             {"gilbert_elliott": {"good_mean": self.time(good), "bad_mean": self.time(bad), **keys}},
-            {"alternating": {"good": self.distribution(good), "bad": self.distribution(bad), **keys}})
+            {"alternating": {"good": self.good_period(good), "bad": self.distribution(bad), **keys}})
 
     def link(self):
         keys = self.some(0.1, duplicate=0.05, correlation_time=self.time(self.between(0.2, 5)),
@@ -218,12 +227,13 @@ class World:
         self.scenario["detectors"] = [{kind: self.parameters(kind, wait, window), **beside, "label": f"wait {number}"}
                                       for number, wait in enumerate((first, first * 1.25, first * 1.6))]
 
-    def when(self, may_be_set):
-        gap = self.between(30, 3000)
+    def when(self, may_be_set, gap=None):
+        gap = gap or self.between(30, 3000)
         way = self.pick("plain", "plain", "plain", "between", "diurnal", "bursty", "set")
         if way == "set" and may_be_set and not self.has_timetable and "phase" not in self.watch:
             self.has_timetable = True
-            return {"at": self.time(7), "every": self.time((gap + 30) * math.sqrt(2))}
+            # A period of whole intervals keeps the phase of each node.
+            return {"at": self.time(7), "every": self.time(round(gap + 30) * self.pick(1, 2 ** 0.5))}
         if way == "between":
             law = self.distribution(gap)
             return {"time_between": law if isinstance(law, dict) else {"uniform": [self.time(0.1), law]}}
@@ -241,7 +251,8 @@ class World:
             hosts = self.pick({"of": "node", "size": 2}, ["node/0", self.monitor + f"/{self.monitors - 1}"])
             self.scenario.setdefault("places", {}).setdefault("host", hosts)
             return {"places": "host"}
-        return self.pick({"nodes": "node"}, {"nodes": "node"}, {"node": "node/0"}, {"nodes": self.monitor})
+        return self.pick({"nodes": "node"}, {"nodes": "node"}, {"node": "node/0"}, {"nodes": self.monitor},
+                         {"node": self.monitor + f"/{self.monitors - 1}"})
 
     def sides(self):
         if self.monitor == "node":
@@ -251,8 +262,13 @@ class World:
     def fault(self, kind):
         has_sides = kind in ("partition", "hold_up", "route_change")
         keys = {} if has_sides else self.target()
-        keys |= self.when(has_sides or keys == {"node": "node/0"} and self.monitor != "node")
-        usual = self.between(0.2, 4) * (10 if self.sometimes(0.12) and "at" not in keys else 1)
+        usual, gap = self.between(0.2, 4) * (10 if self.sometimes(0.12) else 1), None
+        if kind in ("stall", "partition", "hold_up") and self.sometimes(0.2):
+            # So rare that a short run lacks it, and so long that it decides the 99th percentile.
+            gap = self.between(1000, 4000)
+            usual = gap * self.between(0.003, 0.06)
+        keys |= self.when(has_sides or "node" in keys and self.monitor != "node", gap)
+        usual = min(usual, 4) if "at" in keys and not gap else usual
         keys["length"] = self.time(usual) if "at" in keys else self.distribution(usual)
         if kind == "partition":
             keys["a"], keys["b"] = self.sides()
@@ -273,21 +289,26 @@ class World:
             del keys["length"]
         return keys
 
-    def failure(self, kind):
-        """Crashes and gray failures are rare and long, because an estimate leaves them out."""
-        keys = {"nodes": "node", "mean_time_between": self.time(30_000)}
-        if kind == "gray_failure":
-            return keys | {"length": self.time(50)}
-        return keys | {"down": self.time(50), **self.some(0.3, notice="closed")}
+    def crash(self):
+        keys = self.target()
+        gap = self.between(100, 10_000)
+        keys |= self.when("places" not in keys and self.monitor != "node", gap)
+        down, slow = min(gap / 20, self.between(0.3, 300)), self.between(0.3, 6)
+        if "at" not in keys:
+            keys |= {"down": self.distribution(down), **self.some(0.4, slow_start=self.distribution(slow))}
+        else:
+            keys |= {"recover_after": self.time(down), **self.some(0.4, slow_start=self.time(slow))}
+            keys |= self.some(0.5, stagger=self.time(2)) if "nodes" in keys else {}
+        return keys | self.some(0.3, notice="closed")
 
     def add_faults(self):
         faults = []
         for _ in range(self.pick(0, 1, 1, 2, 2, 3, 4)):
             kind = self.pick(*FAULTS)
-            if kind not in ("crash", "gray_failure"):
-                faults.append({kind: self.fault(kind)})
-            elif not self.learns:
-                faults.append({kind: self.failure(kind)})
+            if kind == "gray_failure":
+                faults.append({kind: self.target() | {"mean_time_between": self.time(30_000), "length": self.time(50)}})
+            else:
+                faults.append({kind: self.crash() if kind == "crash" else self.fault(kind)})
         if self.monitor == "monitor" and self.monitors > 1 and self.sometimes(0.4):
             cut = {**self.when(False), "length": self.distribution(self.between(1, 10))}
             faults += [{"partition": {"a": "node", "b": f"monitor/{number}", **cut}} for number in range(self.monitors)]
@@ -296,12 +317,17 @@ class World:
             self.scenario["reconnect"] = {"after": self.time(1), "takes": self.distribution(1)}
 
     def intervals_for(self, heartbeats):
-        """Health checks and connections cost several times as much as heartbeats."""
-        return round(heartbeats / self.pairs / (4 if self.way == "pull" else 2 if self.is_tcp else 1))
+        """Health checks, connections and kappa cost several times as much as heartbeats."""
+        has_kappa = any("kappa" in detector for detector in self.scenario.get("detectors", ()))
+        return round(heartbeats / self.pairs / (10 if has_kappa else 4 if self.way == "pull" else 1 + self.is_tcp))
 
     def to_count(self, heartbeats):
-        """The scenario for an ordinary run that costs about as much as so many heartbeats."""
-        return self.scenario | {"duration": self.time(self.intervals_for(heartbeats))}
+        """The scenario for a bare count that costs about as much as so many heartbeats. Each replication has phases of
+        its own, and many cycles of each fault."""
+        intervals = self.intervals_for(heartbeats)
+        replications = max(1, min(100, intervals // 50_000))
+        return self.scenario | {"duration": self.time(intervals // replications), "replications": replications,
+                                "down_to": "none"}
 
     def to_estimate(self, heartbeats):
         """The scenario for an estimate down to the rate at which that run has 30 false alarms of a node."""

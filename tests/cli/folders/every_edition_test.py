@@ -105,6 +105,21 @@ class EveryEdition(ProgramTest):
         for scenario, timeout in ((folder / "scenario.json", "3.5 s"), (folder.with_name("limits.json"), "6.5 s")):
             self.assertIn(f"timeout of {timeout}", self.succeed("sweep", scenario, "--summary", "--no-margins").out)
 
+    def test_a_scenario_in_a_folder_of_edition_14_keeps_monitors_that_read_first(self):
+        """Members could not say how they wake, so their stored scenarios lack the key."""
+        folder = self.unpack(DATA / "folders-edition-14.tar.gz")[0]
+        members = {"all_to_all": {"members": "node", "interval": "1s"}}
+        for watch in members, [members, {"ring": {"members": "node", "interval": "1s"}}]:
+            scenario = {"nodes": {"node": 3}, "watch": watch, "detectors": [{"fixed_timeout": {"timeout": "3s"}}],
+                        "faults": [{"stall": {"nodes": "node", "mean_time_between": "5m", "length": "10s"}}],
+                        "duration": "1h", "down_to": "none"}
+            for path, is_old in ((folder / "scenario.json", True), (self.folder / "new.json", False)):
+                path.write_text(json.dumps(scenario))
+                out = f"{is_old} {len(watch)}"
+                rows = json.loads(self.succeed("run", path, "--out", out, "--format", "json").out)
+                self.assertEqual({row["mistakes_by_monitor_stall"] == 0 for row in rows if row["state"] == "suspected"},
+                                 {is_old})
+
     def test_a_choice_from_understated_rates_must_hold_today(self):
         """The far node has 2.6 false alarms a month with 3.5 s, and with 4 s if a tie is late. The rows say 0.1."""
         folder = self.unpack(DATA / "folders-edition-14.tar.gz")[-1]

@@ -42,7 +42,8 @@ class Twins(WithPrograms):
         rows = self.rows("sweep", "s.json", *mine("timeout"), *mine("phi", label="phi", settings="1,1.5"),
                          *mine("newest", label="late"))
         self.assert_twins(rows, "mine", "fixed_timeout", 1e-9)
-        self.assert_twins(rows, "phi", "phi_exponential", 0.01)
+        # flatline cannot see into a program, so it does not blame the empty window after a restart.
+        self.assert_twins(rows, "phi", "phi_exponential", 0.01, causes=())
         self.assert_twins(rows, "late", "newest", 1e-9)
 
     @slow

@@ -29,13 +29,13 @@ class WithPrograms(ProgramTest):
     def tables(self, folder):
         return {path.name: path.read_bytes() for path in (self.folder / folder).glob("*.csv")}
 
-    def assert_twins(self, rows, label, built_in, tolerance):
+    def assert_twins(self, rows, label, built_in, tolerance, causes=("loss", "restart")):
         """The same false alarms, and detection times within a relative tolerance."""
         ours, theirs = ([row for row in rows if row["label"] == one] for one in (label, built_in))
         self.assertEqual(len(ours), len(theirs))
         self.assertGreater(sum(row["mistakes"] for row in theirs), 10)
         for own, other in zip(ours, theirs):
-            for column in ("state", "mistakes", "mistakes_by_loss", "mistakes_by_restart"):
+            for column in ("state", "mistakes", *(f"mistakes_by_{cause}" for cause in causes)):
                 self.assertEqual(own[column], other[column], (column, label))
             for column in ("detection_time_mean_s", "detection_time_p99_s"):
                 if own[column] != other[column]:

@@ -135,6 +135,11 @@ def protocol_cases():
     cases["pull.on_monitor_wake"] = tuple(
         world({"pull": {**own, "on_monitor_wake": first}}, faults=[stall],
               detectors=[{"fixed_timeout": {"timeout": "10s"}}]) for first in ("drain", "timers"))
+    for name in ("all_to_all", "ring", "tree"):
+        cases[name + ".on_monitor_wake"] = tuple(
+            world({name: {**PROTOCOLS[name][1], "on_monitor_wake": first}},
+                  detectors=[{"fixed_timeout": {"timeout": "10s"}}],
+                  faults=[{"stall": {**stall["stall"], "nodes": "n"}}]) for first in ("drain", "timers"))
     for product, key, values in (("paper", "election_timeout_max", ("auto", "1s")),
                                  ("hashicorp", "leader_lease_timeout", ("auto", "100ms"))):
         cases["raft." + key] = tuple(world({"raft": {"members": "n", "product": product, key: value}})

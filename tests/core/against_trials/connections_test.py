@@ -10,8 +10,8 @@ from tiers import slow
 
 
 def has_known_difference(case):
-    """A frozen MQTT.js pings late, and a frozen Mosquitto scans as it wakes. flatline simulates neither."""
-    return case["product"] == "mosquitto" and case["trouble"] == ("server pause" if case["patient"] else "client pause")
+    """A frozen MQTT.js pings late, which flatline does not simulate."""
+    return case["product"] == "mosquitto" and not case["patient"] and case["trouble"] == "client pause"
 
 
 class Connections(ProgramTest):

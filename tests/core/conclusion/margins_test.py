@@ -9,7 +9,7 @@ from program import ProgramTest, flowing, main, small
 from tiers import slow
 
 UNITS = {"ms": 1e-3, "s": 1, "m": 60, "h": 3600, "d": 86400}
-KINDS = {"pauses": "stall", "partitions": "partition"}
+KINDS = {"pauses": "stall", "partitions": "partition", "crashes": "crash"}
 # A run at a margin has noise of its own, so the test goes this part of the way. Beyond, the choice has to fail.
 INSIDE, BEYOND = 0.85, 1.6
 PAUSES = {"stall": {"nodes": "worker", "mean_time_between": "3h",
@@ -42,7 +42,7 @@ def worsened(scenario, margin, factor):
         kind, _, nodes = margin["trouble"].partition(" of ")
         (place,) = [fault[KINDS[kind]] for fault in out["faults"]
                     if KINDS[kind] in fault and nodes in ("", fault[KINDS[kind]].get("nodes"))]
-        key = "mean_time_between" if is_rate else "length"
+        key = "mean_time_between" if is_rate else "down" if kind == "crashes" else "length"
     place[key] = scaled(place[key], 1 / factor if is_rate else factor)
     return out
 
@@ -121,12 +121,13 @@ class Margins(ProgramTest):
     def test_the_margins_of_init(self):
         self.succeed("init", "s.json")
         # The grid's 5 s make 0.98 false alarms a month, so chance decides whether a run finds them below 1.
-        text, conclusion = self.conclude("--prefer", "fast", "--axis", "timeout=3s,7s,9.6s")
+        # Pauses may be about 4 times as frequent, so chance also decides whether an open end there counts as wide.
+        text, conclusion = self.conclude("--prefer", "fast", "--axis", "timeout=3s,7s,9.6s", "--seed", "3")
         self.assertRegex(text, "It holds (only )?until .* This rests on the example faults of flatline init.")
         page, = self.folder.glob("**/report.html")
         self.assertRegex(page.read_text(encoding="utf-8"), "It holds (only )?until")
         timeout, interval = re.fullmatch(r"timeout (.*), every (.*)", conclusion["choice"]["setting"]).groups()
-        self.assertEqual(len(conclusion["margins"]), 8)
+        self.assertEqual(len(conclusion["margins"]), 10)
         self.hold_against_runs(conclusion, f"timeout={timeout}", f"interval={interval}")
 
     @slow

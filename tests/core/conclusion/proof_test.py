@@ -25,7 +25,7 @@ class Proof(ProgramTest):
 
     def test_a_trouble_that_the_run_may_have_missed_leaves_the_time_open_and_the_advice_bounds_it(self):
         phi = {"phi_normal": {"threshold": 8, "min_deviation": "100ms", "acceptable_pause": "1s"}}
-        self.write("s.json", scenario(phi, faults=partition("20h", "50s")))
+        self.write("s.json", scenario(phi, faults=partition("20h", "50s"), down_to="none"))
         for within in ("max:100s", "100s"):
             done = self.flatline("run", "s.json", "--within", within, "--summary")
             self.assertEqual(done.code, 10, done)

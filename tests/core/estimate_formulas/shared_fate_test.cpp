@@ -21,6 +21,7 @@ scenario::Scenario world_of(std::uint32_t senders, std::uint32_t monitors) {
   scenario.world.cluster = world::Cluster({{"worker", senders}, {"monitor", monitors}});
   scenario.push.from = scenario.world.cluster.find("worker");
   scenario.push.to = scenario.world.cluster.find("monitor");
+  scenario.push.timers_first = false;
   return scenario;
 }
 

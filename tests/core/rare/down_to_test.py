@@ -146,14 +146,13 @@ class DownTo(ProgramTest):
         self.rows({**GRID, "down_to": "1/year"}, "--out", "off", "--down-to", "none")
         self.assertEqual(digest(self.folder / "off"), digest(self.folder / "counted"))
 
-    def test_a_one_off_fault_has_no_rate_and_a_row_that_restarts_trip_is_counted(self):
+    def test_a_one_off_fault_has_no_rate_and_restarts_have_one(self):
         once = {"partition": {"a": "worker", "b": "monitor", "at": "20m", "length": "4s"}}
         restarts = {"crash": {"nodes": "worker", "mean_time_between": "1m", "down": "1.5s"}}
         scenario = small(link={"delay": "500ms"}, down_to="1/year", sweep={"timeout": ["2.2s", "10s"]})
         plain = self.rows({**scenario, "faults": [STALLS]}, "--out", "plain")
         struck = self.rows({**scenario, "faults": [STALLS, once, restarts]}, "--out", "struck")
-        self.assertEqual(struck[1][RATE], plain[1][RATE])
-        self.assertIn("counted", struck[0]["estimated"])
+        self.assertTrue(struck[1][RATE + "_lo"] < plain[1][RATE + "_hi"] < 4 * struck[1][RATE + "_hi"])
         self.assertGreater(struck[0][RATE], 1000 * plain[0][RATE])
         self.assertEqual([row["tripped_by"] or "" for row in struck], ["partition at 20m", ""])
         self.assertEqual([row["mistakes_by_partition"] > 0 for row in struck], [True, False])

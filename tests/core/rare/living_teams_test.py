@@ -115,15 +115,6 @@ class Estimates(TeamTest):
         self.assertIn("meets the targets", self.summary(scenario, "--at-most", "1/month"))
         self.assertNotIn("still meets", self.summary(scenario, "--at-most", "1/month", "--headroom", "1.5"))
 
-    def test_the_estimate_of_pairs_says_that_it_leaves_out_a_slow_start(self):
-        def pairs(**more):
-            return world({"n": 3, "m": 1}, {"push": {"from": "n", "to": "m", "interval": "1s"}},
-                         crashes("n", "7d", "3m", **more), detectors=[{"fixed_timeout": {"timeout": "5s"}}],
-                         down_to="1/year")
-
-        self.assertIn("The estimate leaves out crashes", self.summary(pairs(slow_start="20s")))
-        self.assertNotIn("leaves out crashes", self.summary(pairs()))
-
 
 class CrashExperiments(TeamTest):
     def test_a_standby_asks_at_any_phase(self):

@@ -168,12 +168,21 @@ class Ways(ProgramTest):
         reconnect = {"after": "1s", "takes": {"lognormal": {"median": "1s", "sigma": 1}}}
         self.assert_only_counted("reconnection", world("60s", faults=[stall("10m", "2s")], reconnect=reconnect))
 
-    def test_an_estimate_gives_way_to_a_run_that_contradicts_it(self):
-        """The estimate leaves out crashes. But a monitor that has just started knows few gaps, and errs."""
-        scenario = world(link={"delay": {"uniform": ["1ms", "100ms"]}}, duration="6h",
-                         detectors=[{"phi_normal": {"threshold": 12, "window": 100, "min_deviation": "1ms"}}],
-                         faults=[{"crash": {"nodes": "monitor", "mean_time_between": "1m", "down": "5s"}}])
-        self.assert_only_counted("the ordinary run had far more false alarms than the estimate", scenario)
+    def test_restarts_that_end_before_the_run_are_only_counted(self):
+        """A monitor that has just started knows few gaps, and errs."""
+        crashes = {"node": "monitor", "at": "1m", "every": "1m", "times": 200, "recover_after": "5s"}
+        scenario = world(link={"delay": {"uniform": ["1ms", "100ms"]}}, duration="6h", faults=[{"crash": crashes}],
+                         detectors=[{"phi_normal": {"threshold": 12, "window": 100, "min_deviation": "1ms"}}])
+        self.assert_only_counted("restarts that repeat only a few times", scenario)
+
+    @slow
+    def test_pings_over_tcp_that_fail_by_scattered_losses(self):
+        """A count of 25,000 node-days had 682 false alarms. Three quarters need losses that are not in a row."""
+        scenario = world(watch=pull("5s", "500ms", 2),
+                         link={"transport": "tcp", "round_trip": "80ms", "jitter": "10ms", "loss": 0.01},
+                         faults=[stall("3h", {"lognormal": {"median": "300ms", "sigma": 1}})])
+        for seed in range(1, 7):
+            self.assert_estimates(0.818, scenario | {"seed": seed, "name": f"seed-{seed}"})
 
 
 if __name__ == "__main__":

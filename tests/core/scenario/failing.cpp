@@ -184,7 +184,7 @@ TEST_CASE("routes change, nodes fall behind, services die and clocks are set") {
 
 TEST_CASE("a detector has a clock and a guard, whose hold is its pause unless said otherwise") {
   const Scenario scenario = scenario_of(kFailing);
-  CHECK(scenario.push.timers_first);
+  CHECK_FALSE(scenario.push.timers_first);
   CHECK(scenario.detectors[0].wall_clock);
   CHECK(scenario.detectors[0].guard->pause == seconds(5));
   CHECK(scenario.detectors[0].guard->hold == seconds(30));
@@ -193,7 +193,7 @@ TEST_CASE("a detector has a clock and a guard, whose hold is its pause unless sa
   CHECK(scenario.detectors[1].guard->hold == seconds(4));
   CHECK(scenario.detectors[1].holds_as_paused);
   const Scenario plain = scenario_of(kSmall);
-  CHECK_FALSE(plain.push.timers_first);
+  CHECK(plain.push.timers_first);
   CHECK_FALSE(plain.detectors[0].wall_clock);
   CHECK_FALSE(plain.detectors[0].guard.has_value());
 }

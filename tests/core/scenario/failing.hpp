@@ -23,7 +23,7 @@ inline const std::string kFailing = R"({
     {"from": "db", "to": "rack", "tcp": {"retries": 3},
      "loss": {"gilbert_elliott": {"good_mean": "9s", "bad_mean": "1s", "shared": "down"}}}
   ],
-  "watch": {"push": {"from": "worker", "to": "monitor", "interval": "1s", "on_monitor_wake": "timers"}},
+  "watch": {"push": {"from": "worker", "to": "monitor", "interval": "1s", "on_monitor_wake": "drain"}},
   "faults": [
     {"crash": {"places": "rack", "at": "10m", "recover_after": "1m", "every": "5m", "times": 3,
                "stagger": "30s", "slow_start": "5s"}},

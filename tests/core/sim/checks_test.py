@@ -72,8 +72,9 @@ class OwnConnections(ProgramTest):
                                             "warm_up": "10s"}), alarms, (length, keys))
 
     def test_a_paused_monitor_blames_nobody(self):
-        for at in ("95s", "100.015s"):
-            self.assertEqual(self.mistakes(checks(faults=[stall("monitor", at, "5m")], fall=1)), 0)
+        """Unless a check is under way, and its timer fires before the answer is read."""
+        for at, keys, alarms in (("95s", {}, 0), ("100.015s", {"on_monitor_wake": "drain"}, 0), ("100.015s", {}, 1)):
+            self.assertEqual(self.mistakes(checks(faults=[stall("monitor", at, "5m")], fall=1, **keys)), alarms)
 
     def test_jitter_fails_no_check(self):
         self.assertEqual(self.mistakes(checks(timeout="100ms", fall=1, jitter=0.4)), 0)

@@ -113,9 +113,33 @@ std::vector<std::int64_t> final_suspicions(scenario::Scenario scenario,
   return suspicions;
 }
 
+/// A time in which the sender is up and the monitor is down, and when the monitor returns.
+struct Unwatched {
+  std::int64_t from, to, recovery;
+};
+
+std::vector<Unwatched> unwatched_times(const scenario::Scenario& scenario) {
+  std::vector<Unwatched> times;
+  const auto& crashes = scenario.world.faults.scheduled_crashes;
+  const NodeId sender = scenario.push.from.front();
+  for (const world::ScheduledCrash& outage : crashes) {
+    if (outage.node == sender) continue;
+    const std::int64_t recovery = (outage.at + *outage.recover_after).ns;
+    const std::int64_t end = std::min(recovery, scenario.duration.ns);
+    std::int64_t from = outage.at.ns;
+    for (const world::ScheduledCrash& own : crashes) {
+      if (own.node != sender || own.at.ns >= end) continue;
+      if (own.at.ns > from) times.push_back({from, own.at.ns, recovery});
+      from = std::max(from, (own.at + *own.recover_after).ns);
+    }
+    if (from < end) times.push_back({from, end, recovery});
+  }
+  return times;
+}
+
 void check_spans(const scenario::Scenario& scenario, const std::vector<JudgedSetting>& settings,
-                 Duration warm_up,
-                 const std::vector<std::pair<std::int64_t, std::int64_t>>& spans) {
+                 Duration warm_up, const std::vector<std::pair<std::int64_t, std::int64_t>>& spans,
+                 const std::vector<Unwatched>& unwatched = {}) {
   const PreparedWorld world(scenario, warm_up);
   const qos::Tally tally = run_events(world, settings, {0, 0, 1}, nullptr);
   std::vector<Booked> truth(tally.rows.size());
@@ -130,6 +154,11 @@ void check_spans(const scenario::Scenario& scenario, const std::vector<JudgedSet
   for (const JudgedRow& judged : rows_of(settings, false)) {
     const std::size_t row = judged.tallied;
     CAPTURE(scenario.seed, row);
+    // A new monitor never hears of the node, so only a detector that starts in suspicion reports
+    // it.
+    const bool suspects = settings[judged.setting].info->initial == detect::InitialOutput::suspect;
+    for (const auto& [from, to, recovery] : unwatched)
+      truth[row].add(from, to, suspects ? recovery : kNever);
     const Booked experiments = booked(tally, row);
     CHECK(static_cast<double>(experiments.span) == static_cast<double>(truth[row].span));
     // Experiments try all phases of the checks, and a real crash meets one.
@@ -277,7 +306,8 @@ TEST_CASE("the crash experiments hold around real crashes of both nodes", "[slow
     for (const TimelineEntry& entry : events_of(scenario, {})) coverage.take(entry);
     coverage.close();
     spans += coverage.spans.size();
-    check_spans(scenario, test::some_detectors(scenario.push.interval, seed), {}, coverage.spans);
+    check_spans(scenario, test::some_detectors(scenario.push.interval, seed), {}, coverage.spans,
+                unwatched_times(scenario));
   }
   CHECK(spans > 300);
 }

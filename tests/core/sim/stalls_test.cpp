@@ -59,6 +59,7 @@ TEST_CASE("beats missed in a stall do not move later ones on a jittered schedule
 
 TEST_CASE("a stalled monitor reads its queue before its timers: a beat that waits is no mistake") {
   auto scenario = tiny_pair(ms(400));
+  scenario.push.timers_first = false;
   stall(scenario, monitor_of(scenario), 95, 50);
   const auto tally = run(scenario, {timeout("25ms")}, ms(100));
   CHECK(counts(tally, 0).mistakes == 0);

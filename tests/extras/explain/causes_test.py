@@ -212,7 +212,7 @@ class Causes(ProgramTest):
     def test_what_nothing_troubles_is_explained_too(self):
         calm = small(link={"delay": "1ms"}, duration="1h")
         text = self.succeed("explain", "causes", self.write("s.json", calm)).out
-        self.assertIn("makes no false alarms", text)
+        self.assertIn("made no false alarm in this run", text)
         tight = small(link={"delay": "1ms"}, duration="1h", detectors=[{"fixed_timeout": {"timeout": "900ms"}}])
         text = " ".join(self.succeed("explain", "causes", self.write("t.json", tight)).out.split())
         self.assertIn("no faults or loss that can be switched off", text)

@@ -156,7 +156,7 @@ TEST_CASE("the monthly rate is the integral over the lengths of the stops") {
   const auto near = [](double rate) { return Approx(rate).epsilon(0.02); };
   CHECK(monthly("a", R"("4.5s")") == near(15));
   CHECK(monthly("a/2", R"("10s")") == near(30.0 / 5));
-  CHECK(monthly("b", R"("10s")") == 0);
+  CHECK(monthly("b", R"("10s")") == near(30));  // It judges before it reads.
   const std::string exponential = R"({"exponential": {"mean": "1s"}})";
   const double rate = 30 * (std::exp(-4) - std::exp(-5));
   CHECK(monthly("a", exponential) == near(rate));

@@ -11,12 +11,14 @@ from tiers import slow
 
 
 class Trials(ProgramTest):
-    def times(self, *arguments):
-        """Mean, median and 90 % quantile until a crash is noticed, in seconds."""
+    def times(self, *arguments, is_closed=False):
+        """Mean, median and 90 % quantile until a crash is noticed, in seconds. Closed connections have only a mean."""
         folder = f"r{len(list(self.folder.iterdir()))}"
         self.succeed("run", *arguments, "--out", folder, "--quiet")
         with open(self.folder / folder / "cells.csv", newline="", encoding="utf-8") as file:
             row = next(row for row in csv.DictReader(file) if row["state"] in ("suspected", "pull"))
+        if is_closed:
+            return [float(row["crash_detection_time_mean_s"])]
         return [float(row[f"detection_time_{part}_s"]) for part in ("mean", "p50", "p90")]
 
     def hold_against(self, times, simulated, delta):
@@ -33,7 +35,7 @@ class Trials(ProgramTest):
         crash = {"nodes": "server", "mean_time_between": "10m", "down": "1m", "notice": notice}
         self.write("s.json", {"name": "checks", "duration": "4h", "nodes": {"server": 40, "balancer": 1},
                               "link": {"delay": "100us"}, "watch": {"pull": checks}, "faults": [{"crash": crash}]})
-        return self.times("s.json")
+        return self.times("s.json", is_closed=notice == "closed")
 
     @slow
     def test_a_server_that_fails_is_down_when_haproxy_says_so(self):

@@ -82,7 +82,7 @@ SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_
           "config/shared_settings.hpp", "config/switches.hpp", "config/word_kinds.hpp",
           "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
           "protocol/timer_jitter.hpp", "rare/scripted.hpp", "rare/vouched.hpp", "recordings/alarm_setting.hpp",
-          "rare/obstacles.hpp", "conclusion/worsening.hpp",
+          "rare/obstacles.hpp", "rare/senders.hpp", "rare/subset.hpp", "conclusion/worsening.hpp",
           "recordings/regular_alarms.hpp", "recordings/replayed_crashes.hpp",
           "recordings/left_out.hpp", "report/adapter/one_offs.hpp", "report/choice/grid_gap.hpp",
           "report/text/conclusion_words.hpp",

@@ -63,11 +63,13 @@ def database_failover(rows):
 
 def cluster_membership(rows):
     per_pair = 24 * rows.per_hour(timeout_s=5)
-    yield f"{per_pair:.2f} mistakes per pair and day at 5 s: fewer than 1", 0 < per_pair < 1
+    yield f"{per_pair:.2f} mistakes per pair and day at 5 s: about 1", 0.5 < per_pair < 2
     yield f"{380 * per_pair:.0f} over 380 pairs: more than 100", 380 * per_pair > 100
     count = rows.mistakes(timeout_s=5)
-    yield (f"nearly all {count} after a stall of the sender, which 19 others watch",
-           rows.mistakes("sender_stall", timeout_s=5) > 0.95 * count)
+    watched, watching = (rows.mistakes(cause, timeout_s=5) for cause in ("sender_stall", "monitor_stall"))
+    yield f"nearly all {count} after a stall", watched + watching > 0.95 * count
+    yield f"19 others suspect the stalled node ({watched}), and it suspects them ({watching})", near(
+        watching, watched, 0.25 * watched)
 
 
 def service_mesh(rows):

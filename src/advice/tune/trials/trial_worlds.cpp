@@ -142,6 +142,7 @@ sweep::World trial_world(const WeightedWorld& weighted, const std::vector<sweep:
   scenario = rare::without_one_offs(std::move(scenario));
   if (run.purpose == Purpose::count_of_links) scenario.world.faults = {};
   world.times_detection = is_short && options.needs_times;
+  world.only_counts = options.only_counts || options.is_of_product || weighted.share < 1;
   if (is_short) {
     set_ordinary_run(scenario, !options.is_of_product && !scenario.evidence, weighted.share);
   } else {

@@ -41,6 +41,12 @@ Candidates near_least(const Candidates& all, double factor, Cost cost) {
   return filtered(all, [&](const GridPoint& point) { return !(cost(point) > factor * least); });
 }
 
+// A time without an upper bound may be far longer than it seems, so it wins over no other time.
+Candidates with_known_time(const Candidates& all) {
+  const Candidates known = filtered(all, [](const GridPoint& p) { return p.time.has_hi(); });
+  return known.empty() ? all : known;
+}
+
 // All rates below the limit of --down-to count as equal.
 Candidates quietest_among(const Grid& grid, const Candidates& all) {
   return near_least(all, kSameRate, [&](const GridPoint& point) {
@@ -135,7 +141,7 @@ std::vector<GridPoint> trade_offs_around(const Grid& grid, const GridPoint& best
 // The fastest candidate, if its time differs visibly from the best setting's.
 std::optional<GridPoint> faster_than(const GridPoint& best, const Candidates& all) {
   constexpr double kNoticeable = 1.003;
-  const GridPoint& fastest = *near_least(all, 1, time_or_never).front();
+  const GridPoint& fastest = *near_least(with_known_time(all), 1, time_or_never).front();
   const bool differs =
       time_cell(fastest) != time_cell(best) || kNoticeable * fastest.time.mean < best.time.mean;
   return is_sooner(fastest, best) && differs ? std::optional(fastest) : std::nullopt;
@@ -201,7 +207,7 @@ const Limit* limit_without_state(const Grid& grid, const Asked& asked) {
 
 const GridPoint* fastest_of(const Grid& grid, const Candidates& candidates) {
   const Candidates cheap =
-      near_least(near_least(candidates, kSameTime, time_or_never), kSameMessages,
+      near_least(near_least(with_known_time(candidates), kSameTime, time_or_never), kSameMessages,
                  [](const GridPoint& point) { return point.messages; });
   const auto figures = [&](const GridPoint* point) {
     return std::tuple(measured_rate(*point), !is_fixed_timeout(grid, *point),

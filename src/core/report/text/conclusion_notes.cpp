@@ -116,13 +116,15 @@ void add_crashes_and_splits(const Conclusion& c, ConclusionWords& out) {
                   ? ""
                   : " A split team raises few new false alarms, so the count is too low."));
   }
+  if (best && c.has_forgetful_monitor && std::isinf(best->time.mean))
+    out.cautions.add(
+        "A monitor that restarts has forgotten the nodes, and never notices one that died "
+        "meanwhile. "
+        "No timeout fixes that; a second monitor does.");
   if (best && best->has_unforeseen_crashes)
     out.cautions.add(
         "Crashes in the run took longer than all crash experiments, so the detection "
         "time is that of the run's own crashes.");
-  if (c.omits_restarts)
-    out.cautions.add("The estimate leaves out crashes, although a restart can cause a " +
-                     alarm_word(c.grid) + " here. A long run with --down-to none counts those.");
 }
 
 // A single setting that always suspects is usual in a grid. A whole detector is a mistake.
@@ -242,7 +244,13 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
     if (compares_protocols(grid)) out.cautions.add(busiest_sentence(c));
     // Without a choice, the answer itself names the nodes that are never trusted.
     out.cautions.add(never_trusted_sentence(c));
-    if (best->cause_share > 0)
+    if (best->cause_share > 0 && c.has_empty_window &&
+        grid.table.causes[best->cause] == name_of(qos::Cause::restart))
+      out.cautions.add("The main cause of its " + alarm_word(grid) +
+                       "s: the empty window after a restart (" +
+                       readable_percent(best->cause_share) +
+                       "). Plain phi libraries keep their window, and do not make these.");
+    else if (best->cause_share > 0)
       (has_table(c) ? out.details : out.cautions)
           .add("The main cause of its " + alarm_word(grid) +
                "s: " + cause_in_words(grid.table.causes[best->cause]) + " (" +

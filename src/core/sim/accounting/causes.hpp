@@ -45,8 +45,15 @@ inline qos::Cause cause_of(const PairLog& log, Overloads& overloads, const Judge
   qos::Causes causes = log.causes(heard.sent, suspicion);
   causes.add(qos::Cause::overload, overloads.any(std::min(since, suspicion), suspicion));
   causes.add(qos::Cause::clock, judge.was_set(row, heard.taken_in, suspicion));
+  // That stall is the slow start.
+  causes.drop_beside(qos::Cause::sender_stall, qos::Cause::restart);
   const qos::Cause cause = causes.name();
-  const bool expects_too_soon = log.is_late() && judge.panel().rows()[row].keeps_schedule;
+  const Row& own = judge.panel().rows()[row];
+  // A full window would have known the usual delays and losses.
+  if ((cause == qos::Cause::delay || cause == qos::Cause::loss) &&
+      log.was_emptied_within(own.nearly_empty, heard.sent))
+    return qos::Cause::restart;
+  const bool expects_too_soon = log.is_late() && own.keeps_schedule;
   return cause == qos::Cause::delay && expects_too_soon ? qos::Cause::sender_stall : cause;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace flatline::sim {
 
@@ -97,6 +98,14 @@ void CrashExperiments::book(const Verdicts& verdicts, const Flights& flights,
   }
 }
 
+void CrashExperiments::book_unwatched(const Verdicts& later, SimInstant from, SimInstant to) {
+  if (view_ != nullptr) return report(later, from, to, true);
+  for (from = std::max(from, SimInstant{}); from < std::min(to, books_->end());) {
+    const SimInstant end = std::min(to, SimInstant{books_->batches().end_of(from.ns)});
+    book_span(later, {}, std::exchange(from, end), end);
+  }
+}
+
 void CrashExperiments::book_all(const Verdicts& verdicts, After newest, SimInstant from,
                                 SimInstant to) {
   book_span(verdicts, newest, from, to);
@@ -135,14 +144,16 @@ void CrashExperiments::pass_over(SimInstant from, SimInstant to) {
   if (works_) books_->tally().common[books_->batch_of(from)].span_ns += (to - from).ns;
 }
 
-void CrashExperiments::report(const Verdicts& verdicts, SimInstant from, SimInstant to) {
+void CrashExperiments::report(const Verdicts& verdicts, SimInstant from, SimInstant to,
+                              bool is_down) {
   if (!works_) return;
   const CrashMoments& moments = view_->moments();
   const SimInstant end = std::min(to, books_->end());
   const SimInstant first = std::max({from, reported_until_, SimInstant{}});
   reported_until_ = std::max(reported_until_, end);
   for (std::int64_t i = moments.first_from(first); moments.at(i) < end; ++i) {
-    SimInstant* const suspicions = view_->report(NodeView::Death::experiment, moments.at(i), false);
+    SimInstant* const suspicions =
+        view_->report(NodeView::Death::experiment, moments.at(i), false, is_down);
     for (std::size_t c = 0; c < verdicts.curves.size(); ++c) report_curve(verdicts, c, suspicions);
   }
 }

@@ -53,9 +53,13 @@ class CrashExperiments {
   void book(const Verdicts& verdicts, const Flights& flights, const NewestSeen& newest,
             SimInstant taken_in, SimInstant from, SimInstant to, SeqNo below);
 
+  /// Crashes in [from, to), while the monitor is down. `later` are its verdicts after its recovery.
+  /// Where other monitors watch the node too, only the view hears of them.
+  void book_unwatched(const Verdicts& later, SimInstant from, SimInstant to);
+
   /// Tells the view of crashes in [from, to), as far as it has not heard of them: what is on its
   /// way has been taken into `verdicts`. REQUIRES: there is a view.
-  void report(const Verdicts& verdicts, SimInstant from, SimInstant to);
+  void report(const Verdicts& verdicts, SimInstant from, SimInstant to, bool is_down = false);
   [[nodiscard]] bool works() const { return works_; }
   [[nodiscard]] bool has_sample() const { return sample_ != nullptr; }
   [[nodiscard]] bool true_time() const { return true_time_; }

@@ -18,7 +18,8 @@ PairAccount::PairAccount(const PairSetup& setup, Judge judge,
       mistakes_(setup.monitored, setup.monitor, judge_.panel(), books, view),
       experiments_(judge_, std::move(sample), books, view,
                    setup.sender_keeps_time && judge_.plain_clock()),
-      needs_stamps_(setup.has_own_stamps || !experiments_.true_time()) {
+      needs_stamps_(setup.has_own_stamps || !experiments_.true_time()),
+      monitor_asks_(setup.monitor_asks) {
   mistakes_.open(verdicts_, setup.begin);
   chronicle_first_verdicts();
 }
@@ -87,6 +88,13 @@ void PairAccount::book_crashes(SimInstant until, SeqNo below) {
                     heard_.taken_in, std::max(heard_.sent, unbooked_since()), until, below);
 }
 
+// Crashes while the monitor is down, up to `until`. Call it before the node changes its state.
+void PairAccount::book_unwatched(SimInstant until) {
+  if (!outage_) return;
+  const SimInstant from = std::exchange(outage_->booked_until, until);
+  if (monitored_up_ && !service_dead_) experiments_.book_unwatched(outage_->later, from, until);
+}
+
 // A new highest number closes the spans before it. Returns the flight if it has one.
 std::optional<Flight> PairAccount::land(Flight& flight) {
   const Flight landed = flight;
@@ -129,6 +137,8 @@ void PairAccount::observe(SimInstant now, const detect::Observation& observation
     });
   }
   if (newest) {
+    if (newest_seq_.value < 0 && newest->incarnation.value + monitor_incarnation_ > 0)
+      log_.note_empty_windows(newest->sent, judge_.panel().interval() * kFewGaps);
     newest_seq_ = newest->seq;
     has_seen_ = has_seen_ || (monitored_up_ && newest->incarnation == incarnation_);
     heard_.sent = newest->sent;
@@ -161,6 +171,7 @@ void PairAccount::open_segment(SimInstant now) {
 // Ends a stretch of time in which both nodes were up, if they were.
 void PairAccount::close_segment(SimInstant now) {
   settle(now);
+  book_unwatched(now);
   if (both_work()) mistakes_.close(verdicts_, now);
   // After the last heartbeat there is nothing to tell a crash from.
   book_crashes(last_sent_, {INT64_MAX});
@@ -173,6 +184,7 @@ void PairAccount::settle_failure(NodeView::Death kind, SimInstant now, bool ende
 
 SimInstant PairAccount::settle_view(SimInstant until) {
   settle(until);
+  book_unwatched(until);
   if (!both_work()) return until;
   if (!log_.flights.empty())
     return std::min(until, has_seen_ ? heard_.sent : log_.flights.oldest_sent());
@@ -196,6 +208,7 @@ void PairAccount::monitored_crashed(SimInstant at) {
 
 void PairAccount::monitored_recovered(SimInstant at) {
   settle(at);
+  book_unwatched(at);
   settle_failure(NodeView::Death::crash, at, true);
   monitored_up_ = true;
   ++incarnation_.value;
@@ -204,7 +217,7 @@ void PairAccount::monitored_recovered(SimInstant at) {
   open_segment(at);
 }
 
-void PairAccount::monitor_crashed(SimInstant at) {
+void PairAccount::monitor_crashed(SimInstant at, SimInstant until) {
   close_segment(at);
   settle_failure(NodeView::Death::crash, at, false);
   settle_failure(NodeView::Death::gray_failure, at, false);
@@ -213,9 +226,13 @@ void PairAccount::monitor_crashed(SimInstant at) {
   monitor_up_ = false;
   has_seen_ = false;
   newest_seq_ = {-1};
+  if (experiments_.works() && until != SimInstant::never())
+    outage_ = std::make_unique<Outage>(Outage{judge_.after_outage(until, monitor_asks_), at});
 }
 
 void PairAccount::monitor_recovered(SimInstant at) {
+  book_unwatched(at);
+  outage_.reset();
   monitor_up_ = true;
   // What reached a dead monitor is gone; what is still in flight arrives, but the detectors start
   // from nothing.
@@ -237,6 +254,7 @@ void PairAccount::service_died(SimInstant at) {
 void PairAccount::service_mended(SimInstant at) {
   if (!service_dead_) return;
   settle(at);
+  book_unwatched(at);
   settle_failure(NodeView::Death::gray_failure, at, true);
   service_dead_ = false;
   open_segment(at);

@@ -31,6 +31,7 @@ struct PairSetup {
   bool sender_keeps_time = true;  ///< The monitored node's clock shows true time.
   SimInstant begin{};
   bool has_own_stamps = false;  ///< The time stamps of heartbeats are not their times of sending.
+  bool monitor_asks = false;    ///< After its restart, it then misses a node that it never heard.
 };
 
 class PairAccount {
@@ -165,7 +166,8 @@ class PairAccount {
 
   void monitored_crashed(SimInstant at);
   void monitored_recovered(SimInstant at);
-  void monitor_crashed(SimInstant at);
+  /// `until`: when it will recover. The time after a crash for good is in no measure.
+  void monitor_crashed(SimInstant at, SimInstant until);
   void monitor_recovered(SimInstant at);
   void monitor_stalled(SimInstant at);
   /// Before anything is read that came during the stall.
@@ -196,6 +198,7 @@ class PairAccount {
   void close_segment(SimInstant now);
   void settle_failure(NodeView::Death kind, SimInstant now, bool ended);
   void book_crashes(SimInstant until, SeqNo below);
+  void book_unwatched(SimInstant until);
   void forget();
 
   // In pair_run.cpp.
@@ -247,7 +250,7 @@ class PairAccount {
   Incarnation newest_known_{};  // the newest that any process of the monitor has heard of
   bool monitored_up_ = true;
   bool monitor_up_ = true;
-  bool needs_stamps_;
+  bool needs_stamps_, monitor_asks_;
   bool service_dead_ = false;  // gray: the heartbeats of a dead service
 
   Heard heard_;
@@ -269,6 +272,12 @@ class PairAccount {
     SimInstant batch_end{};  // of the first: a run is quickest within one batch
   };
   std::unique_ptr<Gathered> gathered_;  // once there is one
+  // While the monitor is down: what it will hold of a node that is dead by its recovery.
+  struct Outage {
+    Verdicts later;
+    SimInstant booked_until{};
+  };
+  std::unique_ptr<Outage> outage_;
   std::vector<std::pair<std::size_t, std::unique_ptr<detect::Family>>> kept_windows_;
   std::pair<Incarnation, std::uint32_t> kept_in_{};  // the processes of both nodes at that time
 };

@@ -88,6 +88,7 @@ qos::Causes PairLog::Troubles::recorded(SimInstant after, SimInstant before) con
 }
 
 void PairLog::Troubles::forget(SimInstant sent) {
+  if (sent >= refilled) emptied = SimInstant::never();
   if (!lost.empty() && *lost.begin() <= sent)
     lost.drop_before(std::upper_bound(lost.begin(), lost.end(), sent));
   if (!notes.empty() && notes.begin()->at <= sent)

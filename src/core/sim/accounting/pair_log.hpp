@@ -109,6 +109,17 @@ class PairLog {
   /// takes long to see that.
   void set_late(bool late) { is_late_ = late; }
   [[nodiscard]] bool is_late() const { return is_late_; }
+  /// The first heartbeat after a restart of either node was sent then. Windows may be nearly empty
+  /// for the time `lasting`.
+  void note_empty_windows(SimInstant sent, Duration lasting) {
+    troubles().emptied = sent;
+    troubles_->refilled = sent + lasting;
+  }
+  /// Whether windows were emptied less than `time` before `sent`.
+  [[nodiscard]] bool was_emptied_within(Duration time, SimInstant sent) const {
+    return troubles_ != nullptr && troubles_->emptied != SimInstant::never() &&
+           sent >= troubles_->emptied && sent < troubles_->emptied + time;
+  }
   /// The link's delays are of a record that tells of stalls.
   void take_record(std::unique_ptr<world::RecordReader> record) {
     troubles().record = std::move(record);
@@ -135,7 +146,8 @@ class PairLog {
   /// Whether nothing but losses can explain a suspicion.
   [[nodiscard]] bool has_only_losses() const {
     return !is_late_ && !holds_arrivals() &&
-           (troubles_ == nullptr || (troubles_->notes.empty() && !troubles_->record));
+           (troubles_ == nullptr || (troubles_->notes.empty() && !troubles_->record &&
+                                     troubles_->emptied == SimInstant::never()));
   }
   /// When those were sent that causes() takes for lost; ascending.
   [[nodiscard]] std::span<const SimInstant> lost() const {
@@ -166,6 +178,7 @@ class PairLog {
     Fifo<SimInstant> lost;  // ascending
     Fifo<Note> notes;       // the same
     std::unique_ptr<world::RecordReader> record;
+    SimInstant emptied = SimInstant::never(), refilled{};
     [[nodiscard]] bool any_lost(SimInstant after, SimInstant before) const {
       const SimInstant* next = lost.begin();
       // Mostly all that is older has been forgotten.

@@ -77,7 +77,8 @@ void EventEngine::crash(std::uint32_t place, bool is_timed) {
   for (const Route& route : node.background->routes) {
     if (route.account != nullptr) route.account->monitored_crashed(clock_);
   }
-  for (const auto& account : node.watched) account->monitor_crashed(clock_);
+  for (const auto& account : node.watched)
+    account->monitor_crashed(clock_, node.background->crash_now.end);
   if (ledger_) ledger_->crash(node.id, clock_, is_timed);
   node.up = false;
   node.background->overdue.clear();

@@ -316,6 +316,7 @@ void Ledger::crash(NodeId node, SimInstant now, bool is_timed) {
   dead.is_timed = is_timed;
   dead.since = now;
   dead.witnesses = watching_;
+  dead.missed_from = whom_ == Watched::some && watching_ == 0 ? SimInstant::never() : now;
   down_.push_back(number);
   weigh_all(now);
   if (!has_leaders()) return;
@@ -341,6 +342,12 @@ void Ledger::recover(NodeId node, SimInstant now) {
     if (books_->chronicle() != nullptr) books_->chronicle()->end_all(node, now, false);
   }
   count_up(back, true);
+  for (const std::uint32_t other : down_) {
+    Member& dead = members_[other];
+    if (!back.watches || dead.missed_from != SimInstant::never()) continue;
+    dead.missed_from = now;
+    dead.witnesses = 1;
+  }
   // Those that came later count again.
   back.dead_to = 0;
   for (Member& each : members_) {

@@ -96,6 +96,9 @@ class Ledger {
     std::uint32_t suspects = 0;   // so many suspect it
     std::uint32_t dead_to = 0;    // so many others that count
     std::uint32_t witnesses = 0;  // of its crash, that are still up
+    // Its crash; or the return of the first watcher, if all were down then and know whom to watch.
+    // never() until that return.
+    SimInstant missed_from{};
     std::array<Held, kStatesOfNode> held;
     // By member and level, once it has many opinions: these few bytes are mostly in a cache.
     std::vector<bool> holds;
@@ -118,7 +121,7 @@ class Ledger {
 
   // Of a crash only those know who were up at the time: who came later never met the member.
   [[nodiscard]] static bool is_witness(const Member& member, const Member& about) {
-    return member.watches && (about.up || member.since <= about.since);
+    return member.watches && (about.up || member.since <= about.missed_from);
   }
   [[nodiscard]] Held& held(Member& about, State state) const {
     return about.held[static_cast<std::size_t>(state) - kLevels];

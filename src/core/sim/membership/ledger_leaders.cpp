@@ -59,6 +59,7 @@ bool Ledger::is_settled(bool of_those_up) const {
 
 bool Ledger::is_detected(NodeId node, State state) const {
   const Member& dead = members_[number_of_[node.value]];
+  if (dead.missed_from == SimInstant::never() && state < State::replaced) return false;
   if (state == State::suspected) return dead.suspects >= dead.witnesses;
   if (state == State::dead) return dead.dead_to >= dead.witnesses;
   // A member that starts after the crash never meets the node, so no verdict can come any more.

@@ -210,9 +210,9 @@ void enter_node_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant no
 }
 
 void enter_monitor_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant now,
-                         world::TimelineView& stalls) {
+                         SimInstant until, world::TimelineView& stalls) {
   using Kind = NodeFaults::Kind;
-  if (kind == Kind::crash) account.monitor_crashed(now);
+  if (kind == Kind::crash) account.monitor_crashed(now, until);
   if (kind == Kind::recover) account.monitor_recovered(now);
   if (kind != Kind::stall) return;
   account.monitor_stalled(now);
@@ -223,11 +223,12 @@ void StreamPair::handle_fault(Process& process) {
   const bool is_sender = &process == &sender_;
   const NodeFaults::Kind kind = process.faults.kind();
   const world::OnWake on_wake = process.faults.interval().on_wake;
+  const SimInstant until = process.faults.interval().end;
   process.faults.advance();
   if (is_sender) {
     enter_node_fault(*account_, kind, clock_, process.stalled, process.host_stalls);
   } else {
-    enter_monitor_fault(*account_, kind, clock_, monitor_stalls_);
+    enter_monitor_fault(*account_, kind, clock_, until, monitor_stalls_);
   }
   switch (kind) {
     case NodeFaults::Kind::crash:

@@ -54,9 +54,9 @@ class NodeFaults {
 void enter_node_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant now, bool is_stalled,
                       world::TimelineView& host_stalls);
 /// Enters a fault of the monitor. The caller enters a wake-up, since a start may have to precede
-/// it.
+/// it. The fault ends at `until`.
 void enter_monitor_fault(PairAccount& account, NodeFaults::Kind kind, SimInstant now,
-                         world::TimelineView& stalls);
+                         SimInstant until, world::TimelineView& stalls);
 
 /// One pair.
 class StreamPair {

@@ -58,11 +58,11 @@ void StreamPings::handle_fault_of_node() {
 
 void StreamPings::handle_fault_of_monitor() {
   using Kind = NodeFaults::Kind;
-  const SimInstant now = monitor_faults_.at();
+  const SimInstant now = monitor_faults_.at(), until = monitor_faults_.interval().end;
   const Kind kind = monitor_faults_.kind();
   monitor_faults_.advance();
   if (kind == Kind::crash || kind == Kind::recover) is_monitor_up_ = kind == Kind::recover;
-  enter_monitor_fault(*account_, kind, now, monitor_stalls_);
+  enter_monitor_fault(*account_, kind, now, until, monitor_stalls_);
   if (kind == Kind::wake && is_monitor_up_) account_->monitor_woke(now);
 }
 

@@ -66,6 +66,7 @@ class AffectedPairs {
     if (!nodes_ && !push_->hearers.empty()) return count_one_by_one(senders_.has, marked(nodes));
     return count(senders_.all, number(monitors_, nodes), [&] { return number_of_both(nodes); });
   }
+  [[nodiscard]] bool watches(NodeId node) const { return monitors_.has[node.value]; }
 
  private:
   struct Role {

@@ -121,9 +121,18 @@ qos::Knowledge knowledge_of(const scenario::Scenario& scenario,
   for (const JudgedRow& row : rows_of(settings, has_several_monitors(scenario.push))) {
     std::vector<double>& windows = knowledge.windows_s;
     windows.resize(std::max(windows.size(), row.tallied + 1));
-    windows[row.tallied] = window_s(settings[row.setting], scenario.push.interval);
+    // A guard remembers a pause of the monitor for the time of its hold.
+    const std::optional<detect::PauseGuard>& guard = settings[row.setting].guard;
+    windows[row.tallied] = window_s(settings[row.setting], scenario.push.interval) +
+                           (guard ? guard->hold.seconds() : 0);
   }
   return knowledge;
+}
+
+bool pauses_a_monitor(const scenario::Scenario& scenario) {
+  const random::StreamFactory streams(scenario.seed, 0);
+  const world::Truth truth(scenario.world, streams, {}, {scenario.duration.ns});
+  return std::ranges::any_of(scenario.push.to, [&](NodeId node) { return !truth.stalls(node).empty(); });
 }
 
 Duration fair_duration(const scenario::Scenario& scenario) {

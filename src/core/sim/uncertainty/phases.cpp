@@ -11,16 +11,14 @@
 #include "sim/verdicts/guard.hpp"
 
 namespace flatline::sim {
-namespace {
 
 using scenario::JudgedSetting;
 
-// Whether each node keeps a phase that the seed has chosen.
+// A jitter of 0 moves no phase.
 bool has_drawn_phases(const protocol::PushSettings& push) {
-  return push.phase == protocol::Phase::spread && push.jitter_of != protocol::JitterOf::interval;
+  return push.phase == protocol::Phase::spread &&
+         (push.jitter_of != protocol::JitterOf::interval || push.jitter_ratio == 0);
 }
-
-}  // namespace
 
 JudgedSetting with_ticks_as_checks(const protocol::PushSettings& push, JudgedSetting judged) {
   if (push.phase != protocol::Phase::spread || judged.check_every) return judged;
@@ -35,7 +33,7 @@ JudgedSetting with_ticks_as_checks(const protocol::PushSettings& push, JudgedSet
 Phases phases_of(const scenario::Scenario& scenario, const JudgedSetting& judged, State state) {
   const protocol::PushSettings& push = scenario.push;
   const JudgedSetting simulated = with_ticks_as_checks(push, judged);
-  const bool joins_pings = push.asks && (state == State::majority || state == State::all);
+  const bool joins_pings = push.asks && state >= State::first && state <= State::all;
   if (has_drawn_phases(push) &&
       (joins_pings || detect::own_clock_of(*simulated.info, simulated.setting)))
     return Phases::kept;
@@ -74,15 +72,20 @@ double at_unseen_phases(double seen, const std::array<double, qos::kCauses>& of_
   return std::max(0.0, worst - seen) * qos::unseen_probability(draws);
 }
 
-void allow_for_ping_phases(const scenario::Scenario& scenario,
+Duration kept_period(const scenario::Scenario& scenario, const JudgedSetting& judged, State state) {
+  if (phases_of(scenario, judged, state) != Phases::kept) return {};
+  const JudgedSetting simulated = with_ticks_as_checks(scenario.push, judged);
+  const auto clock = detect::own_clock_of(*simulated.info, simulated.setting);
+  return std::max(scenario.push.interval, clock ? clock->tick : Duration{});
+}
+
+void allow_for_kept_phases(const scenario::Scenario& scenario, Duration period,
                            std::vector<qos::Estimate>& measures) {
-  const protocol::PushSettings& push = scenario.push;
-  if (!push.asks || !has_drawn_phases(push)) return;
-  // The phases of one node move a time by up to about half an interval. Each node and each
+  // The phases of one node move a time by up to about half a period. Each node and each
   // replication has phases of its own.
   constexpr double kOfOneNode = 0.6;
-  const double draws = static_cast<double>(push.from.size()) * scenario.replications;
-  const double stray = kOfOneNode * push.interval.seconds() / std::sqrt(draws);
+  const double draws = static_cast<double>(scenario.push.from.size()) * scenario.replications;
+  const double stray = kOfOneNode * period.seconds() / std::sqrt(draws);
   for (const char* name : {"detection_time_mean_s", "detection_time_p50_s", "detection_time_p90_s",
                            "detection_time_p99_s", "detection_time_p999_s"}) {
     qos::Estimate& time = measures[qos::measure_index(name)];

@@ -19,6 +19,9 @@ namespace flatline::sim {
 scenario::JudgedSetting with_ticks_as_checks(const protocol::PushSettings& push,
                                              scenario::JudgedSetting judged);
 
+/// Whether each node keeps a phase that the seed has chosen.
+bool has_drawn_phases(const protocol::PushSettings& push);
+
 /// How a run meets the phases on which the false alarms of a row depend.
 enum class Phases : std::uint8_t {
   none,    ///< The row depends on no phase.
@@ -39,8 +42,12 @@ bool may_fail_pings_together(const scenario::Scenario& scenario);
 /// independent runs of a node have not met. `of_pair` is the rate of one monitor, by cause.
 double at_unseen_phases(double seen, const std::array<double, qos::kCauses>& of_pair, double draws);
 
-/// Widens the intervals of the detection times among the measures of a row of nodes.
-void allow_for_ping_phases(const scenario::Scenario& scenario,
+/// The period of the timer whose phase a run keeps for the row; 0 if it keeps none.
+Duration kept_period(const scenario::Scenario& scenario, const scenario::JudgedSetting& judged,
+                     State state);
+
+/// Widens the intervals of the detection times among the measures of a row with such a timer.
+void allow_for_kept_phases(const scenario::Scenario& scenario, Duration period,
                            std::vector<qos::Estimate>& measures);
 
 /// A steering that decides how long each deadline waits for the next check.

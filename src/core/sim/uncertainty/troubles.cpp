@@ -1,14 +1,20 @@
-// Describes each random fault for the confidence intervals: its frequency, reach and likely harm.
+// Describes each recurring fault for the confidence intervals: its frequency, reach and likely
+// harm.
 #include "sim/uncertainty/troubles.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <limits>
 #include <map>
 #include <utility>
 
 #include "flatline/random/exponential_times.hpp"
+#include "flatline/sim/run.hpp"
+#include "flatline/world/fault_list.hpp"
 #include "sim/uncertainty/affected_pairs.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
+#include "sim/uncertainty/phases.hpp"
 
 namespace flatline::sim {
 namespace {
@@ -57,6 +63,7 @@ class FaultCollector {
   std::vector<NamedTrouble> take() {
     add_faults();
     add_bursts_of_loss();
+    if (!scenario_.team) add_set_times_and_monitors();
     return std::move(all_);
   }
 
@@ -84,7 +91,8 @@ class FaultCollector {
       if (trouble == nullptr) continue;
       // Suspecting a crashed node is correct, so only the silence after the restart counts.
       trouble->longest_s = silent_s;
-      trouble->leaves_a_trace = false;
+      trouble->exceeded_s = {};
+      trouble->built_up = 1;
       all_.back().cycle_s = 0;
     }
     for (const auto& each : stalls)
@@ -94,9 +102,10 @@ class FaultCollector {
       add_silence("partitions", {each.mean_time_between, each.variation}, each.length,
                   each.each ? affected_one_by_one(each.sides) : affected(each.sides));
     for (const auto& each : hold_ups) {
-      if (!each.strikes.at)
-        add_silence("hold-ups of links", recurrence(each.strikes), each.strikes.length,
-                    affected(each.sides));
+      if (each.strikes.at) continue;
+      qos::Trouble* const trouble = add_silence("hold-ups of links", recurrence(each.strikes),
+                                                each.strikes.length, affected(each.sides));
+      if (trouble != nullptr) trouble->delays_detection = true;
     }
     for (const auto& each : route_changes) {
       if (each.strikes.at) continue;
@@ -105,7 +114,9 @@ class FaultCollector {
           [extra = DurationStatistics(each.extra), interval_s](double noticed_s) {
             return extra.longer(noticed_s - interval_s);
           });
-      if (trouble != nullptr) trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
+      if (trouble == nullptr) continue;
+      trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
+      trouble->delays_detection = true;
     }
     for (const auto& each : overloads) {
       if (each.strikes.at) continue;
@@ -114,8 +125,177 @@ class FaultCollector {
               affected(each.target, true),
               [length = DurationStatistics(each.strikes.length), growth = each.growth, interval_s](
                   double noticed_s) { return length.longer((noticed_s - interval_s) / growth); });
-      if (trouble != nullptr) trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
+      if (trouble == nullptr) continue;
+      trouble->memory_s = DurationStatistics(each.strikes.length).mean_s();
+      trouble->delays_detection = true;
     }
+  }
+
+  using Fault = world::FaultIn<const world::Faults>;
+  enum class Absence : std::uint8_t { pause, down };
+
+  void add_set_times_and_monitors() {
+    const world::Faults& faults = scenario_.world.faults;
+    const std::vector<Fault> all = list_of(faults);
+    // A deploy has an entry for each node. They are alike if their three times are.
+    std::map<std::array<Duration, 3>, std::vector<Fault>> deploys;
+    for (std::size_t f = 0; f < all.size(); ++f) {
+      const Fault& fault = all[f];
+      if (!fault.recurs(scenario_.duration) || fault.is_timing_only) continue;
+      // The list begins with the crashes: first those at set times.
+      const std::size_t set_crashes = faults.scheduled_crashes.size();
+      if (fault.kind == world::FaultKind::crash && f < set_crashes) {
+        const world::ScheduledCrash& crash = faults.scheduled_crashes[f];
+        deploys[{crash.repeat.every, crash.recover_after.value_or(Duration{}), crash.slow_start}]
+            .push_back(fault);
+      } else if (fault.kind == world::FaultKind::crash) {
+        const world::RandomCrashes& crashes = faults.random_crashes[f - set_crashes];
+        add_of_monitors({fault}, crashes.down, Absence::down);
+        if (crashes.slow_start) add_of_monitors({fault}, *crashes.slow_start, Absence::pause);
+      } else if (fault.silences()) {
+        const Distribution length =
+            fault.length != nullptr ? *fault.length : Distribution::constant(*fault.set_length);
+        if (fault.at) add_at_set_times(fault, length);
+        if (fault.kind == world::FaultKind::stall) add_of_monitors({fault}, length, Absence::pause);
+      }
+    }
+    for (const auto& [times, crashes] : deploys) add_deploy(crashes, times[1], times[2]);
+  }
+
+  void add_deploy(const std::vector<Fault>& crashes, Duration down, Duration slow_start) {
+    add_of_monitors(crashes, Distribution::constant(down), Absence::down);
+    if (slow_start.ns > 0)
+      add_of_monitors(crashes, Distribution::constant(slow_start), Absence::pause);
+    AffectedCounts struck;
+    for (const Fault& crash : crashes) add_place(struck, {*crash.node}, false);
+    const double silent_s = (down + slow_start + scenario_.push.interval).seconds();
+    qos::Trouble* const trouble =
+        add_any(crashes, Distribution::constant(down + slow_start), struck,
+                [down_s = down.seconds(), silent_s](double noticed_s) {
+                  return down_s < noticed_s && noticed_s < silent_s ? 1.0 : 0.0;
+                });
+    // A node sends at once after its restart, so each later crash meets the same phase.
+    if (trouble != nullptr) trouble->phases = 1;
+  }
+
+  // The groups of nodes that the fault strikes at once.
+  static std::vector<std::vector<NodeId>> places_of(const Fault& fault) {
+    if (fault.node != nullptr) return {{*fault.node}};
+    if (fault.together != nullptr) return {*fault.together};
+    std::vector<std::vector<NodeId>> places;
+    for (const NodeId each : fault.target->nodes) places.push_back({each});
+    for (const auto& place : fault.target->places) places.push_back(place.nodes);
+    return places;
+  }
+
+  // As add(), for a random fault, or for faults at set times that are alike. No message names them.
+  qos::Trouble* add_any(const std::vector<Fault>& faults, const Distribution& length,
+                        const AffectedCounts& affected, std::function<double(double)> alarms) {
+    const Fault& fault = faults.front();
+    const world::Variation none;
+    const Duration mean_length{std::llround(DurationStatistics(length).mean_s() * 1e9)};
+    const Recurrence recurrence =
+        fault.at ? Recurrence{std::max(Duration{}, fault.repeat->every - mean_length), none}
+                 : Recurrence{*fault.mean_time_between, *fault.variation};
+    qos::Trouble* const trouble = add("", recurrence, length, affected, std::move(alarms));
+    if (trouble == nullptr) return nullptr;
+    all_.back().cycle_s = all_.back().period_s = all_.back().out_of_reach_s = 0;
+    if (!fault.at) return trouble;
+    // Beyond a few periods, the last one makes no difference.
+    constexpr double kManyPeriods = 20;
+    const double periods = scenario_.duration.seconds() / fault.repeat->every.seconds();
+    double met = 0;
+    for (const Fault& one : faults)
+      met += static_cast<double>(one.repeat->count(scenario_.duration - *one.at));
+    met /= static_cast<double>(faults.size());
+    trouble->built_up = 1;
+    if (periods < kManyPeriods || std::abs(met - periods) > 1) trouble->season = met / periods;
+    trouble->phases = has_drawn_phases(scenario_.push) ? affected.nodes * scenario_.replications
+                                                       : std::numeric_limits<double>::infinity();
+    return trouble;
+  }
+
+  void add_at_set_times(const Fault& fault, const Distribution& length) {
+    AffectedCounts struck;
+    if (fault.sides != nullptr) {
+      struck = affected(*fault.sides);
+    } else {
+      for (const std::vector<NodeId>& place : places_of(fault))
+        add_place(struck, place, scenario_.push.timers_first);
+    }
+    qos::Trouble* const trouble =
+        add_any({fault}, length, struck, [length = DurationStatistics(length)](double noticed_s) {
+          return length.longer(noticed_s);
+        });
+    if (trouble != nullptr)
+      trouble->delays_detection =
+          fault.kind == world::FaultKind::hold_up || fault.kind == world::FaultKind::overload;
+  }
+
+  // A monitor that pauses or is down detects nothing. That concerns a row if too few are left.
+  void add_of_monitors(const std::vector<Fault>& faults, const Distribution& length,
+                       Absence absence) {
+    AffectedCounts struck;
+    double most = 0;  // of one node's monitors
+    for (const Fault& fault : faults) {
+      for (const std::vector<NodeId>& place : places_of(fault)) {
+        const double pairs = pairs_.watching(place), nodes = nodes_.watching(place);
+        struck.add(pairs, std::min(pairs, nodes));
+        if (pairs > 0) most = std::max(most, static_cast<double>(place.size()));
+      }
+    }
+    if (faults.front().at) most = std::max(most, most_absent_at_set_times());
+    qos::Trouble* const trouble = add_any(faults, length, struck, [](double) { return 0.0; });
+    if (trouble == nullptr) return;
+    trouble->delays_detection = true;
+    trouble->ends_waits = absence == Absence::down;
+    // Faults that fill so much of the time often strike several monitors at once.
+    constexpr double kOften = 0.03;
+    const bool overlap =
+        trouble->times * DurationStatistics(length).mean_s() > kOften * struck.places * run_s();
+    const double share = overlap ? 1 : most / static_cast<double>(fewest_monitors());
+    trouble->concerns = [share, is_pause = absence == Absence::pause,
+                         is_alone = !has_several_monitors(scenario_.push)](qos::Quorum quorum) {
+      if (quorum == qos::Quorum::pair) return is_pause || is_alone;
+      if (quorum == qos::Quorum::majority) return 2 * share >= 1;
+      return share >= 1 || (is_pause && quorum == qos::Quorum::all);
+    };
+  }
+
+  // How many monitors are down or pause at once, by faults that repeat at set times.
+  [[nodiscard]] double most_absent_at_set_times() const {
+    std::map<Duration, std::vector<std::pair<Duration, double>>> changes;  // by period
+    const auto add = [&](const std::vector<NodeId>& nodes, Duration at, Duration length,
+                         Duration every) {
+      const auto monitors = static_cast<double>(
+          std::ranges::count_if(nodes, [&](NodeId node) { return pairs_.watches(node); }));
+      if (every.ns == 0 || monitors == 0) return;
+      // Two periods also have those that reach into the next.
+      for (const Duration from : {Duration{at.ns % every.ns}, Duration{at.ns % every.ns} + every})
+        changes[every].insert(changes[every].end(), {{from, monitors}, {from + length, -monitors}});
+    };
+    for (const world::ScheduledCrash& crash : scenario_.world.faults.scheduled_crashes)
+      add({crash.node}, crash.at, crash.recover_after.value_or(Duration{}) + crash.slow_start,
+          crash.repeat.every);
+    for (const world::ScheduledStall& stall : scenario_.world.faults.scheduled_stalls)
+      add(stall.nodes, stall.at, stall.length, stall.repeat.every);
+    double all = 0;
+    for (auto& [every, own] : changes) {
+      std::ranges::sort(own);
+      double absent = 0, most = 0;
+      for (const auto& [at, more] : own) most = std::max(most, absent += more);
+      all += most;
+    }
+    return all;
+  }
+
+  [[nodiscard]] std::size_t fewest_monitors() const {
+    const protocol::PushSettings& push = scenario_.push;
+    std::size_t fewest = push.to.size() - (pairs_.watched(push.to) > 0 ? 1 : 0);
+    for (const std::vector<NodeId>& monitors : push.hearers) {
+      if (!monitors.empty()) fewest = std::min(fewest, monitors.size());
+    }
+    return std::max<std::size_t>(1, fewest);
   }
 
   static Recurrence recurrence(const world::Strikes& strikes) {
@@ -140,12 +320,12 @@ class FaultCollector {
   }
 
   // Adds a fault during which no heartbeat arrives.
-  void add_silence(const char* what, const Recurrence& recurrence, const Distribution& length,
-                   const AffectedCounts& affected) {
-    add(what, recurrence, length, affected,
-        [length = DurationStatistics(length)](double noticed_s) {
-          return length.longer(noticed_s);
-        });
+  qos::Trouble* add_silence(const char* what, const Recurrence& recurrence,
+                            const Distribution& length, const AffectedCounts& affected) {
+    return add(what, recurrence, length, affected,
+               [length = DurationStatistics(length)](double noticed_s) {
+                 return length.longer(noticed_s);
+               });
   }
 
   // Returns null if the fault affects no watched pair. The pointer is valid until the next
@@ -168,6 +348,9 @@ class FaultCollector {
     trouble.pairs = affected.pairs / affected.places;
     trouble.nodes = affected.nodes / affected.places;
     trouble.alarms = std::move(alarms);
+    // A run lacks the rest of the occurrences that would have begun before its warm-up.
+    const double duration_s = scenario_.duration.seconds();
+    trouble.built_up = duration_s / (duration_s + length_s / 2);
     if (const auto& gap = recurrence.variation.between)
       begin_with_gap(out, *gap, between_s + length_s);
     if (const auto& bursty = recurrence.variation.bursty)
@@ -239,14 +422,14 @@ class FaultCollector {
   [[nodiscard]] double run_s() const {
     return scenario_.duration.seconds() * scenario_.replications;
   }
+  void add_place(AffectedCounts& out, const std::vector<NodeId>& place, bool monitors_err) const {
+    out.add(pairs_.watched(place) + (monitors_err ? pairs_.watching(place) : 0),
+            nodes_.watched(place) + (monitors_err ? nodes_.watching(place) : 0));
+  }
   [[nodiscard]] AffectedCounts affected(const world::FaultTarget& target, bool monitors_err) const {
     AffectedCounts out;
-    const auto add = [&](const std::vector<NodeId>& place) {
-      out.add(pairs_.watched(place) + (monitors_err ? pairs_.watching(place) : 0),
-              nodes_.watched(place) + (monitors_err ? nodes_.watching(place) : 0));
-    };
-    for (const NodeId each : target.nodes) add({each});
-    for (const auto& place : target.places) add(place.nodes);
+    for (const NodeId each : target.nodes) add_place(out, {each}, monitors_err);
+    for (const auto& place : target.places) add_place(out, place.nodes, monitors_err);
     return out;
   }
   [[nodiscard]] AffectedCounts affected(const world::PartitionSides& sides) const {

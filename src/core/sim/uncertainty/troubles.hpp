@@ -1,5 +1,5 @@
 #pragma once
-// Describes the random faults of a scenario for the confidence intervals of the measures
+// Describes the recurring faults of a scenario for the confidence intervals of the measures
 // (qos/troubles.hpp).
 
 #include <string>
@@ -23,7 +23,7 @@ struct NamedTrouble {
   double out_of_reach_s = 0;
 };
 
-/// All random faults of the scenario.
+/// All recurring faults of the scenario.
 std::vector<NamedTrouble> troubles_of(const scenario::Scenario& scenario);
 
 }  // namespace flatline::sim

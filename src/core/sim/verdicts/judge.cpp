@@ -67,6 +67,22 @@ Verdicts Judge::fresh(SimInstant now, std::uint32_t incarnation) const {
   return verdicts;
 }
 
+Verdicts Judge::after_outage(SimInstant recovery, bool asks) const {
+  Verdicts verdicts;
+  verdicts.rows.resize(panel_->rows().size());
+  for (const Curve& curve : panel_->curves()) verdicts.curves.push_back({curve.rows.size(), {}});
+  for (std::size_t row = 0; row < verdicts.rows.size(); ++row) {
+    if (panel_->rows()[row].starts_suspect) verdicts.rows[row] = {{}, recovery, Output::suspect};
+  }
+  if (!asks || panel_->needs_draws() || !answers_.empty()) return verdicts;
+  // The wait is that after an answer at the instant of the recovery.
+  verdicts.families = panel_->make_families(nullptr);
+  const LocalInstant stamp{recovery.ns};
+  observe(verdicts, recovery, {detect::ObservationKind::heartbeat, {}, {}, stamp, true},
+          [](auto&&...) {});
+  return verdicts;
+}
+
 bool Judge::regains_trust(std::uint32_t row, Verdict& verdict, SimInstant at,
                           SimInstant now) const {
   if (verdict.output == Output::unknown) return true;  // There was no trust to lose.
@@ -118,10 +134,16 @@ CheckGrid Judge::grid_of(std::size_t row) const {
   return {every, monitor_->check_phases[row], share_of(every, slip)};
 }
 
+// A check that falls due in a stall looks on waking, and finds every deadline of that stall. Such a
+// deadline stays as it is, because defer() moves it to the stall's end.
 SimInstant Judge::look_from(std::size_t row, SimInstant at) const {
-  if (!monitor_->steered_waits || at == SimInstant::never() || at == SimInstant::before_all())
-    return grid_of(row).from(at);
-  return at + share_of(panel_->rows()[row].check_every, monitor_->steered_waits(at));
+  if (at == SimInstant::never() || at == SimInstant::before_all()) return at;
+  const Duration every = panel_->rows()[row].check_every;
+  const auto& steered = monitor_->steered_waits;
+  const SimInstant next = steered ? at + share_of(every, steered(at)) : grid_of(row).from(at);
+  const SimInstant stall = next_stall(at);
+  if (stall > at || next <= awake_from(at)) return next;
+  return (steered ? next - every : grid_of(row).upto(at)) >= stall ? at : next;
 }
 
 // From one heartbeat to the next the phase moves on by the golden ratio, which spreads phases

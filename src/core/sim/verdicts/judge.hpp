@@ -89,6 +89,10 @@ class Judge {
   /// Verdicts before the first heartbeat, for the monitor's `incarnation`-th process.
   [[nodiscard]] Verdicts fresh(SimInstant now, std::uint32_t incarnation) const;
 
+  /// The verdicts on a dead node of a monitor that recovers at `recovery`. It knows nothing of
+  /// the node, unless it `asks`: its checks then fail from that instant on.
+  [[nodiscard]] Verdicts after_outage(SimInstant recovery, bool asks) const;
+
   /// Turns trust into suspicion wherever that happened before `now`; calls changed(row, verdict)
   /// for each.
   template <typename Changed>

@@ -26,8 +26,8 @@ qos::RowTally& NodeView::row(std::uint32_t shared, std::size_t quorum) const {
   return books_->row(panel_->rows().size() + kQuorums * shared + quorum);
 }
 
-SimInstant* NodeView::report(Death death, SimInstant at, bool ended) {
-  reports_.push_back({at, static_cast<std::uint32_t>(instants_.size()), death, ended});
+SimInstant* NodeView::report(Death death, SimInstant at, bool ended, bool is_down) {
+  reports_.push_back({at, static_cast<std::uint32_t>(instants_.size()), death, ended, is_down});
   instants_.resize(instants_.size() + shared_.size(), SimInstant::never());
   return instants_.data() + reports_.back().first;
 }
@@ -181,25 +181,37 @@ void NodeView::merge_deaths(SimInstant until) {
   instants_ = std::move(kept_instants);
 }
 
-// Monitors that are down, or have not heard of the node yet, notice nothing.
+// Monitors that have not heard of the node yet notice nothing, and those that are down notice
+// nothing before their recovery.
 void NodeView::book_death(const Report* first, const Report* last) {
   const auto reports = static_cast<std::size_t>(last - first);
   const bool ended = std::any_of(first, last, [](const Report& r) { return r.ended; });
   if (first->death == Death::experiment) {
+    // The last checks of a node's monitors come at different times, and say nothing of later ones.
+    constexpr std::int64_t kLastIntervals = 4;
+    if (reports < static_cast<std::size_t>(needed_[kAll]) &&
+        first->at + panel_->interval() * kLastIntervals > books_->end())
+      return;
     qos::CommonBatch& batch = books_->tally().of_nodes[books_->batch_of(first->at)];
     batch.span_ns += moments_.spacing().ns;
     ++batch.heartbeats;  // Each moment is a look, as a heartbeat is for a pair.
   }
+  // All means those that are up, if any is.
+  const bool are_all_down = std::all_of(first, last, [](const Report& r) { return r.is_down; });
   std::vector<SimInstant> noticed(reports);
   for (std::uint32_t shared = 0; shared < shared_.size(); ++shared) {
-    for (std::size_t i = 0; i < reports; ++i) noticed[i] = instants_[first[i].first + shared];
+    SimInstant of_all = SimInstant::before_all();
+    for (std::size_t i = 0; i < reports; ++i) {
+      noticed[i] = instants_[first[i].first + shared];
+      if (are_all_down || !first[i].is_down) of_all = std::max(of_all, noticed[i]);
+    }
     std::sort(noticed.begin(), noticed.end());
-    for (std::size_t quorum = 0; quorum < kQuorums; ++quorum) {
-      // All means those that can notice it.
-      const auto needed = quorum == kAll ? reports : static_cast<std::size_t>(needed_[quorum]);
+    for (std::size_t quorum = 0; quorum < kAll; ++quorum) {
+      const auto needed = static_cast<std::size_t>(needed_[quorum]);
       book(row(shared, quorum), first->death, first->at,
            needed <= reports ? noticed[needed - 1] : SimInstant::never(), ended);
     }
+    book(row(shared, kAll), first->death, first->at, of_all, ended);
   }
 }
 

@@ -74,8 +74,8 @@ class NodeView {
   enum class Death : std::uint8_t { experiment, crash, gray_failure };
   /// Where to write when one monitor suspects the node after its death at `at`: an instant for each
   /// row that the panel shares, never() until it is written. `ended`: the node works again by now.
-  /// Valid until the next call.
-  SimInstant* report(Death death, SimInstant at, bool ended);
+  /// `is_down`: the monitor is down at `at`. Valid until the next call.
+  SimInstant* report(Death death, SimInstant at, bool ended, bool is_down = false);
   /// The same for `count` moments from number `first` on, one after the other.
   SimInstant* report_many(std::int64_t first, std::size_t count);
 
@@ -99,7 +99,7 @@ class NodeView {
     SimInstant at{};
     std::uint32_t first = 0;  // of its instants
     Death death{};
-    bool ended = false;
+    bool ended = false, is_down = false;
   };
   // What enough monitors hold together.
   struct Held {

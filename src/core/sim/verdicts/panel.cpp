@@ -91,6 +91,10 @@ Panel::Panel(const std::vector<JudgedSetting>& settings, Duration interval,
                      judged.info->needs_interval,
                      clock_of(judged),
                      {}});
+    // Only a program knows whether it keeps a window.
+    if (!detect::is_program(*judged.info))
+      rows_.back().nearly_empty =
+          interval * std::min(kFewGaps, detect::samples_wanted(*judged.info, judged.setting));
     // Who has a guard is judged by himself, and so is who looks now and then.
     if (monitors_pause || !judged.check_every) rows_.back().guard = guard_of(judged);
     const bool counts = (row.state == State::dead) == judged.dead_after.has_value();

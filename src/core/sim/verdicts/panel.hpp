@@ -31,7 +31,11 @@ struct Row {
   /// A row `dead` whose suspicion, the row before it, can outlast heartbeats: by `trust_after`,
   /// by `rise`, or because a program says so.
   bool follows_suspicion = false;
+  Duration nearly_empty{};  ///< After a restart, its window has only a few gaps for so long.
 };
+
+/// A window with fewer gaps than this gives unsteady deadlines.
+inline constexpr std::int64_t kFewGaps = 30;
 
 /// Rows whose deadlines lie on one line, in ascending order whatever the line: the first that
 /// trusts tells that all after it do. A row by itself is a curve too.
