@@ -33,6 +33,10 @@ class ChangedCode(RepositoryTest):
         self.commit({"src/room/a.cpp": None, "src/group/room/a.cpp": CODE})
         self.assertEqual(self.changed({"src/group/room/a.cpp": plain.replace(" = ", " =\n    ")}), [])
 
+    def test_the_move_of_a_header_changes_no_code_that_includes_it(self):
+        self.commit({"src/room/outer.hpp": None, "src/hall/outer.hpp": FILES["src/room/outer.hpp"]})
+        self.assertEqual(self.changed({"src/room/a.cpp": CODE.replace("room/outer", "hall/outer")}), [])
+
     def test_all_else_does(self):
         for old, new in (("// b", "// c"), ("// d", "// e"), ("1'000", "1'001"), ("count", "Count"),
                          ("  // NOLINT", ""), ("first=", "second="), ("outer", "other")):
