@@ -130,14 +130,11 @@ if(NOT FLATLINE_CORE_ONLY)
   flatline_module(advice/tune            USES base random world qos oracle scenario sim rare results sweep report study
                                               story conclusion systems product_study trace recordings
                                          PRIVATE ${json} ${fmt} COLD -Og)
-  target_include_directories(flatline_tune PRIVATE src/logs src/products)  # for the shared headers of recordings and systems
   flatline_module(advice/check           USES base qos scenario results sweep report study conclusion config systems
                                               product_study trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
-  target_include_directories(flatline_check PRIVATE ${PROJECT_SOURCE_DIR}/src/products)  # for the shared headers of config
 
   flatline_module(extras/explain         USES base detect qos oracle scenario results sweep report study story systems
                                               product_study PRIVATE ${json} ${fmt} COLD -Og)
-  target_include_directories(flatline_explain PRIVATE src/products)  # for the shared headers of product_study
   flatline_module(extras/evidence        USES base qos scenario sim results sweep report study product_study
                                          PRIVATE ${json} COLD -Og)
   flatline_module(extras/shards          USES base results sweep report study product_study PRIVATE ${json} COLD -Og)

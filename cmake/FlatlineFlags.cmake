@@ -1,6 +1,11 @@
 # Flags for our own sources only. They are linked privately behind BUILD_INTERFACE, so a project that
 # uses an installed flatline never sees them.
 add_library(flatline_build_flags INTERFACE)
+# A header is included as "MODULE/NAME.hpp". tests/project/architecture checks who may include which module.
+foreach(folder IN ITEMS include src/core src/products src/logs src/advice src/extras)
+  target_include_directories(flatline_build_flags INTERFACE ${PROJECT_SOURCE_DIR}/${folder})
+endforeach()
+target_include_directories(flatline_build_flags INTERFACE ${PROJECT_BINARY_DIR}/generated)
 # Contraction would let one compiler fuse a multiply and an add that another does not: results differ.
 target_compile_options(flatline_build_flags INTERFACE -ffp-contract=off
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Wold-style-cast

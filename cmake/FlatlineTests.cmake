@@ -44,7 +44,7 @@ endfunction()
 
 function(flatline_test_program target)
   add_executable(${target} ${ARGN})
-  target_include_directories(${target} PRIVATE ${tests} ${PROJECT_SOURCE_DIR}/src/${group} ${PROJECT_SOURCE_DIR}/src/core)
+  target_include_directories(${target} PRIVATE ${tests})
   target_link_libraries(${target} PRIVATE flatline_build_flags ${${subject}_links})
   # The modules of the library study are named in tests/CMakeLists.txt.
   if(TARGET flatline_${subject} AND NOT TARGET flatline_${subject}_part)

@@ -15,7 +15,7 @@ target_link_libraries(flatline_test_support PUBLIC Catch2::Catch2)
 set_target_properties(flatline_test_support PROPERTIES UNITY_BUILD OFF)
 
 add_library(flatline_fuzz_replay OBJECT support/fuzz_replay.cpp)
-target_include_directories(flatline_fuzz_replay PRIVATE ${tests} ${PROJECT_SOURCE_DIR}/src/core)
+target_include_directories(flatline_fuzz_replay PRIVATE ${tests})
 target_link_libraries(flatline_fuzz_replay PRIVATE flatline_base flatline_build_flags)
 set_target_properties(flatline_fuzz_replay PROPERTIES UNITY_BUILD OFF)
 
@@ -50,7 +50,4 @@ endforeach()
 set_tests_properties(sweep.cost_estimate.slow PROPERTIES RUN_SERIAL ON)  # It compares times.
 if(TARGET test_web_library)
   target_include_directories(test_web_library PRIVATE ${PROJECT_SOURCE_DIR}/cmake)
-endif()
-if(TARGET test_tune)
-  target_include_directories(test_tune PRIVATE ${PROJECT_SOURCE_DIR}/src/logs)  # tune replays recordings.
 endif()
