@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "explain/causes.hpp"
+#include "explain/causes_found.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/scenario/troubles.hpp"
 #include "flatline/study/failure.hpp"

@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "build_info.hpp"
-#include "explain/causes.hpp"
+#include "explain/causes_found.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::study {

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "explain/causes.hpp"
+#include "explain/causes_found.hpp"
 #include "flatline/base/text.hpp"
 
 namespace flatline::study {
