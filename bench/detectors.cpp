@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/detect/registry.hpp"
 #include "flatline/random/stream.hpp"
 #include "timing.hpp"

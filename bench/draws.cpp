@@ -13,9 +13,9 @@
 
 #include "flatline/protocol/push.hpp"
 #include "flatline/random/distribution.hpp"
-#include "flatline/random/instruction_set.hpp"
 #include "flatline/random/stream.hpp"
 #include "flatline/world/link.hpp"
+#include "random/instruction_set.hpp"
 #include "timing.hpp"
 
 namespace {

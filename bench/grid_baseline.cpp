@@ -10,7 +10,7 @@
 #include <random>
 #include <vector>
 
-#include "flatline/detect/phi.hpp"
+#include "detect/phi.hpp"
 
 namespace flatline::bench {
 namespace {

@@ -13,11 +13,11 @@
 #include <string>
 #include <vector>
 
+#include "base/text.hpp"
 #include "baseline.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/random/instruction_set.hpp"
 #include "flatline/sim/run.hpp"
 #include "h1_world.hpp"
+#include "random/instruction_set.hpp"
 #include "sweeps.hpp"
 #include "troubles.hpp"
 

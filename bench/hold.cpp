@@ -10,7 +10,7 @@
 #include <cstdlib>
 #include <vector>
 
-#include "flatline/engine/event_queue.hpp"
+#include "engine/event_queue.hpp"
 #include "flatline/random/stream.hpp"
 #include "support/heap_queue.hpp"
 #include "timing.hpp"

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/qos/measures.hpp"
 #include "flatline/sim/run.hpp"
+#include "qos/measures.hpp"
 #include "swim_baseline.hpp"
 #include "timing.hpp"
 

@@ -29,7 +29,7 @@ foreach(key IN ITEMS title abstract name)
   set(${key} ${CMAKE_MATCH_1})
 endforeach()
 file(CONFIGURE OUTPUT ${SOURCE} CONTENT [[// Made by the build.
-#include "flatline/study/version.hpp"
+#include "study/version.hpp"
 
 std::string flatline::study::commit() {
   return "${commit}";

@@ -5,15 +5,15 @@
 
 #include "cli/core/add_ons.hpp"
 #include "cli/core/help.hpp"
+#include "explain/lists.hpp"
 #include "flatline/detect/registry.hpp"
-#include "flatline/explain/lists.hpp"
-#include "flatline/results/store.hpp"
 #include "flatline/scenario/document.hpp"
-#include "flatline/scenario/manual.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/shipped.hpp"
+#include "product_study/load.hpp"
+#include "product_study/product.hpp"
+#include "results/store.hpp"
+#include "scenario/manual.hpp"
+#include "study/input_file.hpp"
+#include "study/shipped.hpp"
 
 namespace flatline::cli {
 

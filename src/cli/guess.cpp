@@ -5,19 +5,19 @@
 #include <filesystem>
 #include <string_view>
 
+#include "base/open_input.hpp"
+#include "base/text.hpp"
 #include "cli/core/help.hpp"
 #include "cli/proposals.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/detect/names.hpp"
+#include "detect/names.hpp"
+#include "explain/explain.hpp"
+#include "explain/lists.hpp"
 #include "flatline/detect/registry.hpp"
-#include "flatline/explain/explain.hpp"
-#include "flatline/explain/lists.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/shipped.hpp"
-#include "flatline/systems/system.hpp"
+#include "product_study/product.hpp"
+#include "results/begun.hpp"
+#include "study/input_file.hpp"
+#include "study/shipped.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::cli {
 namespace {

@@ -5,12 +5,12 @@
 #include <filesystem>
 #include <vector>
 
+#include "check/check.hpp"
 #include "cli/core/help.hpp"
-#include "flatline/check/check.hpp"
-#include "flatline/recordings/observed.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/shipped.hpp"
+#include "product_study/product.hpp"
+#include "recordings/observed.hpp"
+#include "study/input_file.hpp"
+#include "study/shipped.hpp"
 
 namespace flatline::cli {
 namespace {

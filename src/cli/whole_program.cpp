@@ -6,9 +6,9 @@
 #include "cli/core/help.hpp"
 #include "cli/guess.hpp"
 #include "cli/logs/stored_replay.hpp"
-#include "flatline/recordings/recording.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/trace/reading.hpp"
+#include "product_study/product.hpp"
+#include "recordings/recording.hpp"
+#include "trace/reading_progress.hpp"
 
 namespace flatline::cli {
 

@@ -5,7 +5,7 @@
 #include <queue>
 #include <vector>
 
-#include "flatline/engine/event_queue.hpp"
+#include "engine/event_queue.hpp"
 
 namespace flatline::engine {
 

@@ -1,8 +1,8 @@
 #pragma once
 // What one pause of the sender does to a simple timeout. Seconds throughout.
 
-#include "flatline/oracle/delay_law.hpp"
 #include "flatline/base/check.hpp"
+#include "oracle/delay_law.hpp"
 #include "oracle/integrate.hpp"
 #include "oracle/shape.hpp"
 

@@ -6,11 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/text.hpp"
-#include "flatline/qos/measures.hpp"
+#include "base/text.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/sim/knowledge.hpp"
 #include "flatline/sim/run.hpp"
+#include "qos/measures.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 
 namespace flatline::test {
 

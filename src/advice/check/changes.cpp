@@ -7,13 +7,13 @@
 #include <iterator>
 #include <map>
 
+#include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/spellings.hpp"
 #include "check/statements.hpp"
 #include "check/words.hpp"
 #include "config/switches.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::study {
 namespace {

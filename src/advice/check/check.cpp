@@ -1,6 +1,6 @@
 // `check` from the files to the answer.
 
-#include "flatline/check/check.hpp"
+#include "check/check.hpp"
 
 #include "check/gate.hpp"
 #include "check/words.hpp"

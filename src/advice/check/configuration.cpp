@@ -8,12 +8,12 @@
 #include <set>
 #include <utility>
 
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "config/switches.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/product.hpp"
+#include "product_study/load.hpp"
+#include "product_study/product.hpp"
+#include "study/failure.hpp"
 #include "systems/beyond_simulation.hpp"
 
 namespace flatline::study {

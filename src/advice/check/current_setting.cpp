@@ -7,10 +7,10 @@
 
 #include "conclusion/decision.hpp"
 #include "conclusion/further_crashes.hpp"
-#include "flatline/study/failure.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/places.hpp"
 #include "scenario/remarks.hpp"
+#include "study/failure.hpp"
 #include "study/loading.hpp"
 #include "study/question_plan.hpp"
 #include "sweep/axes.hpp"

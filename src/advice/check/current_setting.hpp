@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "check/check.hpp"
 #include "conclusion/lot_judge.hpp"
-#include "flatline/check/check.hpp"
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::study {
 

@@ -4,10 +4,10 @@
 #include <filesystem>
 
 #include "check/sources.hpp"
-#include "flatline/recordings/observed.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/trace/rotated.hpp"
+#include "recordings/observed.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
+#include "trace/text/rotated.hpp"
 
 namespace flatline::study {
 

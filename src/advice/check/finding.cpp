@@ -7,9 +7,9 @@
 #include <map>
 #include <tuple>
 
-#include "flatline/study/load.hpp"
-#include "flatline/study/months.hpp"
+#include "product_study/load.hpp"
 #include "product_study/store_outage.hpp"
+#include "study/months.hpp"
 #include "tune/request/logged_cluster.hpp"
 
 namespace flatline::study {

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
+#include "check/check.hpp"
 #include "check/configuration.hpp"
-#include "flatline/check/check.hpp"
-#include "flatline/recordings/record.hpp"
-#include "flatline/tune/advice.hpp"
+#include "recordings/record.hpp"
+#include "tune/advice.hpp"
 
 namespace flatline::study {
 

@@ -11,8 +11,8 @@
 
 #include "check/current_setting.hpp"
 #include "check/finding.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/systems/layers.hpp"
+#include "study/failure.hpp"
+#include "systems/layers.hpp"
 
 namespace flatline::study {
 

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/config/finder.hpp"
-#include "flatline/systems/layers.hpp"
+#include "config/finder.hpp"
+#include "systems/layers.hpp"
 
 namespace flatline::study {
 

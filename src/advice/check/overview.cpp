@@ -5,13 +5,13 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/study/verdict_words.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {

@@ -7,14 +7,14 @@
 #include <set>
 #include <utility>
 
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "check/inherited_defaults.hpp"
 #include "check/spellings.hpp"
 #include "config/shared_settings.hpp"
 #include "config/switches.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
+#include "product_study/load.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "check/sources.hpp"
-#include "flatline/config/finder.hpp"
-#include "flatline/systems/layers.hpp"
-#include "flatline/systems/system.hpp"
+#include "config/finder.hpp"
+#include "systems/layers.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::study {
 

@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
 #include "config/reach.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 #include "tune/request/logged_cluster.hpp"
 #include "tune/request/set_values.hpp"
 

@@ -1,15 +1,15 @@
 // Writes Prometheus rules that fire when false alarms exceed their limit by more than chance.
 
-#include "flatline/check/rules.hpp"
+#include "check/rules.hpp"
 
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/text.hpp"
+#include "scenario/node.hpp"
+#include "study/failure.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {

@@ -8,18 +8,18 @@
 #include <filesystem>
 #include <tuple>
 
+#include "base/shell.hpp"
+#include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/verdict_words.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/rates.hpp"
 #include "scenario/axis_places.hpp"
 #include "study/edits.hpp"
+#include "study/failure.hpp"
 #include "study/loading.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,14 +5,15 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "build_info.hpp"
 #include "check/words.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "product_study/product.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/spare_sentences.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

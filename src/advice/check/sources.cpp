@@ -10,15 +10,15 @@
 #include <iterator>
 #include <set>
 
+#include "base/holds.hpp"
+#include "base/open_input.hpp"
+#include "base/printable.hpp"
+#include "base/words.hpp"
 #include "config/switches.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/trace/line_reader.hpp"
-#include "flatline/trace/rotated.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
+#include "trace/text/line_reader.hpp"
+#include "trace/text/rotated.hpp"
 
 namespace flatline::study {
 namespace {

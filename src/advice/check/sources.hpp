@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/check/check.hpp"
-#include "flatline/config/text.hpp"
+#include "check/check.hpp"
+#include "config/text.hpp"
 
 namespace flatline::study {
 

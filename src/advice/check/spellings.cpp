@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "config/switches.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::study {
 namespace {

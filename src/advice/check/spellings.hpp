@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/config/finder.hpp"
-#include "flatline/systems/system.hpp"
+#include "config/finder.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::study {
 

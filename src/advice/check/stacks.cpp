@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <tuple>
 
+#include "base/text.hpp"
 #include "check/gate.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "base/words.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::study {
 namespace {

@@ -8,13 +8,14 @@
 #include <array>
 #include <cmath>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "results/consequence.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/request/set_values.hpp"
+#include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "check/finding.hpp"
-#include "flatline/tune/advice_words.hpp"
+#include "tune/output/advice_words.hpp"
 
 namespace flatline::study {
 

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/tune/judging.hpp"
+#include "base/holds.hpp"
+#include "conclusion/judging.hpp"
 #include "product_study/store_outage.hpp"
+#include "random/kept_laws.hpp"
 #include "report/text/robustness_words.hpp"
 #include "scenario/lost_majority.hpp"
 #include "tune/output/answer_standing.hpp"

@@ -1,11 +1,11 @@
-#include "flatline/tune/tune.hpp"
+#include "tune/tune.hpp"
 
 #include <algorithm>
 
-#include "flatline/study/dial.hpp"
-#include "flatline/tune/advice.hpp"
 #include "scenario/node_sample.hpp"
 #include "story/story.hpp"
+#include "study/dial.hpp"
+#include "tune/advice.hpp"
 
 namespace flatline::study {
 

@@ -4,7 +4,7 @@
 #include <boost/program_options.hpp>
 #include <vector>
 
-#include "flatline/systems/troubles.hpp"
+#include "systems/troubles.hpp"
 
 namespace flatline::cli {
 

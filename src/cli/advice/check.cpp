@@ -1,13 +1,14 @@
 // flatline check: whether the settings in a product's own configuration, or the current setting
 // of a scenario, meet the targets.
 
-#include "flatline/check/check.hpp"
+#include "check/check.hpp"
 
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
 #include <string_view>
 
+#include "base/printable.hpp"
 #include "cli/advice/advice_options.hpp"
 #include "cli/advice/rules_file.hpp"
 #include "cli/core/command.hpp"
@@ -19,10 +20,9 @@
 #include "cli/core/simulation.hpp"
 #include "cli/logs/alarm_input.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/shards/submit.hpp"
-#include "flatline/study/input_file.hpp"
 #include "recordings/column_options.hpp"
+#include "shards/submit.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::cli {
 

@@ -1,9 +1,9 @@
 #include "cli/advice/rules_file.hpp"
 
+#include "check/rules.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/check/rules.hpp"
 
 namespace flatline::cli {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "flatline/scenario/target.hpp"
-#include "flatline/systems/system.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::cli {
 

@@ -1,10 +1,12 @@
 // flatline tune: which setting to run.
 
-#include "flatline/tune/tune.hpp"
+#include "tune/tune.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
 #include "cli/advice/advice_options.hpp"
 #include "cli/advice/rules_file.hpp"
 #include "cli/core/command.hpp"
@@ -20,17 +22,15 @@
 #include "cli/core/view.hpp"
 #include "cli/logs/alarm_input.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/recordings/record.hpp"
-#include "flatline/shards/shared_work.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/tune/alarms.hpp"
-#include "flatline/tune/judging.hpp"
-#include "flatline/tune/preview.hpp"
-#include "flatline/tune/recorded.hpp"
+#include "conclusion/judging.hpp"
+#include "product_study/product.hpp"
 #include "recordings/left_out.hpp"
+#include "recordings/record.hpp"
+#include "shards/shared_work.hpp"
+#include "study/input_file.hpp"
+#include "tune/products/preview.hpp"
+#include "tune/request/alarms.hpp"
+#include "tune/request/recorded.hpp"
 
 namespace flatline::cli {
 

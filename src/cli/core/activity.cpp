@@ -11,11 +11,11 @@
 #include <thread>
 #include <utility>
 
+#include "base/layout.hpp"
+#include "base/text.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/layout.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "cli/core/command.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::cli::add_on {
 

@@ -9,7 +9,7 @@
 
 #include "cli/core/command.hpp"
 #include "cli/core/pictures.hpp"
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 
 namespace flatline::cli {
 

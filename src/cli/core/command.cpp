@@ -4,12 +4,12 @@
 #include <csignal>
 #include <iostream>
 
+#include "base/shell.hpp"
+#include "base/text.hpp"
 #include "cli/core/activity.hpp"
 #include "cli/core/help.hpp"
 #include "cli/core/pictures.hpp"
 #include "cli/core/unknown_option.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::cli {
 

@@ -13,7 +13,7 @@
 
 #include "flatline/base/result.hpp"
 #include "flatline/base/time.hpp"
-#include "flatline/study/failure.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::cli {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/core/file_options.hpp"
-#include "flatline/study/answer.hpp"
+#include "study/answer.hpp"
 
 namespace flatline::cli {
 

@@ -3,12 +3,12 @@
 
 #include <map>
 
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/report/text.hpp"
-#include "flatline/results/table.hpp"
+#include "report/input/rows.hpp"
+#include "report/text/text.hpp"
+#include "results/table.hpp"
 #include "study/question_plan.hpp"
 
 namespace flatline::cli {

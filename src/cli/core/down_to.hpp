@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
-#include "flatline/report/grid.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "report/grid/grid.hpp"
 #include "study/loading.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::cli {
 

@@ -5,11 +5,11 @@
 #include <iostream>
 #include <string>
 
+#include "base/text.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/large_job.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
+#include "report/text/units.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/estimated_plan.hpp"
 

@@ -2,8 +2,8 @@
 // What `sweep --dry-run` prints.
 
 #include "cli/core/view.hpp"
-#include "flatline/sweep/execute.hpp"
 #include "study/loading.hpp"
+#include "sweep/execute.hpp"
 
 namespace flatline::cli {
 

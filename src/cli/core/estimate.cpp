@@ -4,15 +4,15 @@
 #include <ctime>
 #include <vector>
 
+#include "base/evenly.hpp"
+#include "base/text.hpp"
 #include "cli/core/programs.hpp"
 #include "conclusion/doubts.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/sweep/slice.hpp"
+#include "random/kept_laws.hpp"
+#include "report/text/units.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/measure.hpp"
+#include "sweep/slice.hpp"
 
 namespace flatline::cli {
 namespace {

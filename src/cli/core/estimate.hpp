@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "cli/core/view.hpp"
-#include "flatline/sweep/execute.hpp"
+#include "sweep/execute.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::cli {

@@ -2,18 +2,18 @@
 
 #include <filesystem>
 
+#include "base/shell.hpp"
 #include "base/shell_path.hpp"
 #include "cli/core/down_to.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/terminal.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/doubts.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/sweep/rows.hpp"
 #include "report/text/conclusion_json.hpp"
+#include "results/begun.hpp"
 #include "study/older_folder.hpp"
 #include "study/plan_facts.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::cli {
 namespace {

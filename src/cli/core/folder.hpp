@@ -5,7 +5,7 @@
 
 #include "cli/core/command.hpp"
 #include "cli/core/view.hpp"
-#include "flatline/study/answer.hpp"
+#include "study/answer.hpp"
 
 namespace flatline::cli {
 

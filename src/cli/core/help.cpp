@@ -8,10 +8,10 @@
 #include <optional>
 #include <sstream>
 
+#include "base/layout.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/terminal.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/layout.hpp"
 
 namespace flatline::cli {
 

@@ -2,14 +2,14 @@
 
 #include <iostream>
 
+#include "base/open_input.hpp"
 #include "build_info.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/study/version.hpp"
+#include "results/store.hpp"
 #include "study/add_ons.hpp"
+#include "study/version.hpp"
 
 namespace flatline::cli {
 

@@ -9,11 +9,11 @@
 #include <system_error>
 
 #include "base/shell_path.hpp"
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/starter.hpp"
 #include "study/add_ons.hpp"
+#include "study/starter.hpp"
 #include "study/starter_watch.hpp"
 
 namespace flatline::cli {

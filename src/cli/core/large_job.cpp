@@ -6,8 +6,8 @@
 #include "cli/core/estimate.hpp"
 #include "cli/core/terminal.hpp"
 #include "conclusion/doubts.hpp"
-#include "flatline/report/units.hpp"
 #include "report/text/traffic_words.hpp"
+#include "report/text/units.hpp"
 #include "scenario/node_sample.hpp"
 
 namespace flatline::cli {

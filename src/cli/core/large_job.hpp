@@ -4,8 +4,8 @@
 #include <string>
 
 #include "cli/core/view.hpp"
-#include "flatline/sweep/execute.hpp"
 #include "study/loading.hpp"
+#include "sweep/execute.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::cli {

@@ -6,7 +6,7 @@
 #include "build_info.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/help.hpp"
-#include "flatline/report/page_of_charts.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::cli {
 

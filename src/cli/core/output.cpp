@@ -4,16 +4,16 @@
 #include <iostream>
 #include <utility>
 
+#include "base/layout.hpp"
+#include "base/printable.hpp"
+#include "base/text.hpp"
 #include "cli/core/activity.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/layout.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/grid.hpp"
-#include "flatline/results/store.hpp"
+#include "report/grid/grid.hpp"
 #include "report/text/fitted_rows.hpp"
 #include "report/text/traffic_words.hpp"
+#include "results/store.hpp"
 
 namespace flatline::cli {
 

@@ -5,13 +5,13 @@
 #include <chrono>
 #include <string>
 
-#include "flatline/report/grid.hpp"
-#include "flatline/report/text.hpp"
-#include "flatline/results/table.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/tune/judging.hpp"
+#include "conclusion/judging.hpp"
+#include "report/grid/grid.hpp"
+#include "report/text/text.hpp"
+#include "results/table.hpp"
 #include "study/add_ons.hpp"
 #include "study/folder_table.hpp"
+#include "sweep/execute.hpp"
 
 namespace flatline::cli {
 

@@ -12,11 +12,11 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 #include "sweep/cores.hpp"
 
 extern char** environ;

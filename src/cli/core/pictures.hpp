@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/results/own_files.hpp"
+#include "results/own_files.hpp"
 
 namespace flatline::cli {
 

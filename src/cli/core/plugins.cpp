@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "cli/core/command.hpp"
+#include "detect/names.hpp"
 #include "detect/program.hpp"
-#include "flatline/detect/names.hpp"
 #include "flatline/detect/plugin.hpp"
 #include "flatline/plugin/load.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 
 namespace flatline::cli {
 

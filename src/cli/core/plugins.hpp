@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "flatline/detect/registry.hpp"
-#include "flatline/results/edition.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/study/answer.hpp"
+#include "results/edition.hpp"
+#include "study/answer.hpp"
 
 namespace flatline::cli {
 

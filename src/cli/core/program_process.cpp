@@ -21,8 +21,8 @@
 #include <vector>
 
 #include "base/platform.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/base/text.hpp"
+#include "base/printable.hpp"
+#include "base/text.hpp"
 
 extern char** environ;  // NOLINT(readability-redundant-declaration): macOS has it in no header.
 

@@ -3,12 +3,12 @@
 
 #include <filesystem>
 
+#include "base/holds.hpp"
+#include "base/open_input.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/programs.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/results/begun.hpp"
+#include "results/begun.hpp"
 #include "sim/external/programs.hpp"
 #include "sweep/cells_in_memory.hpp"
 

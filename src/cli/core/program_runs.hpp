@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/core/simulation.hpp"
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 #include "study/program_records.hpp"
 
 namespace flatline::cli {

@@ -6,13 +6,13 @@
 #include <map>
 #include <mutex>
 
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/program_process.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/results/sha256.hpp"
+#include "report/text/units.hpp"
+#include "results/sha256.hpp"
 #include "sim/external/programs.hpp"
 
 namespace flatline::cli {

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "base/printable.hpp"
 #include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
@@ -13,11 +14,10 @@
 #include "cli/core/view.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/doubts.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/starter.hpp"
+#include "results/begun.hpp"
+#include "study/answer.hpp"
+#include "study/input_file.hpp"
+#include "study/starter.hpp"
 
 namespace flatline::cli {
 

@@ -2,7 +2,9 @@
 
 #include <filesystem>
 
+#include "base/shell.hpp"
 #include "base/shell_path.hpp"
+#include "base/text.hpp"
 #include "build_info.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/command.hpp"
@@ -20,18 +22,16 @@
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "conclusion/until_decided.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/page_of_charts.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/rows.hpp"
-#include "flatline/sweep/timeline.hpp"
+#include "report/html/page_of_charts.hpp"
+#include "results/begun.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "story/story.hpp"
 #include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
+#include "sweep/execute.hpp"
+#include "sweep/rows.hpp"
+#include "sweep/timeline.hpp"
 
 namespace flatline::cli {
 

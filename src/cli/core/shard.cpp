@@ -2,8 +2,8 @@
 
 #include <cstdlib>
 
+#include "base/text.hpp"
 #include "cli/core/output.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::cli {
 

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "cli/core/command.hpp"
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 
 namespace flatline::cli {
 

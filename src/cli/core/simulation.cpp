@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "base/platform.hpp"
+#include "base/shell.hpp"
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/text.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/remarks.hpp"
 

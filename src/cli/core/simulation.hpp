@@ -7,8 +7,8 @@
 
 #include "cli/core/output.hpp"
 #include "cli/core/plugins.hpp"
-#include "flatline/sweep/execute.hpp"
 #include "study/loading.hpp"
+#include "sweep/execute.hpp"
 
 namespace flatline::cli {
 

@@ -10,10 +10,10 @@
 #include <iostream>
 #include <optional>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/layout.hpp"
+#include "base/printable.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 
 namespace flatline::cli {
 namespace {

@@ -3,6 +3,9 @@
 #include <iostream>
 #include <utility>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "build_info.hpp"
 #include "cli/core/answer_folder.hpp"
 #include "cli/core/command.hpp"
@@ -14,9 +17,6 @@
 #include "cli/core/terminal.hpp"
 #include "cli/core/view.hpp"
 #include "conclusion/decision.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 #include "report/text/conclusion_json.hpp"
 #include "story/story.hpp"
 #include "study/listed_alarm.hpp"

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/text.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/help.hpp"
 #include "cli/core/pictures.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::cli {
 namespace {

@@ -4,7 +4,9 @@
 #include <iostream>
 #include <utility>
 
+#include "base/printable.hpp"
 #include "base/shell_path.hpp"
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/output.hpp"
@@ -14,10 +16,8 @@
 #include "conclusion/decision.hpp"
 #include "conclusion/further_crashes.hpp"
 #include "conclusion/two_sweeps.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/text.hpp"
-#include "flatline/results/own_files.hpp"
+#include "report/text/text.hpp"
+#include "results/own_files.hpp"
 #include "story/story.hpp"
 #include "study/listed_alarm.hpp"
 

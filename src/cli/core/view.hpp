@@ -5,7 +5,7 @@
 #include <boost/program_options.hpp>
 #include <string>
 
-#include "flatline/tune/judging.hpp"
+#include "conclusion/judging.hpp"
 #include "report/story/story_view.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "study/folder_table.hpp"

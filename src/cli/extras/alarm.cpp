@@ -2,10 +2,10 @@
 
 #include "explain/alarm.hpp"
 
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/plugins.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::cli {
 

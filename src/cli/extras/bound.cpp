@@ -1,10 +1,10 @@
 // flatline bound: what a count of false alarms proves.
 
-#include "flatline/evidence/bound.hpp"
+#include "evidence/bound.hpp"
 
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::cli {
 

@@ -1,6 +1,6 @@
 // flatline explain causes.
 
-#include "flatline/explain/causes.hpp"
+#include "explain/causes.hpp"
 
 #include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
@@ -8,7 +8,7 @@
 #include "cli/core/down_to.hpp"
 #include "cli/core/large_job.hpp"
 #include "cli/core/simulation.hpp"
-#include "flatline/study/load.hpp"
+#include "product_study/load.hpp"
 
 namespace flatline::cli {
 

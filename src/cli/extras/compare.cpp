@@ -1,10 +1,11 @@
 // flatline compare: is B worse than A?
 
-#include "flatline/evidence/compare.hpp"
+#include "evidence/compare.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/down_to.hpp"
@@ -12,8 +13,7 @@
 #include "cli/core/output.hpp"
 #include "cli/core/simulation.hpp"
 #include "conclusion/two_sweeps.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/results_folder.hpp"
+#include "product_study/product_folder.hpp"
 #include "study/add_ons.hpp"
 
 namespace flatline::cli {

@@ -4,9 +4,9 @@
 #include <iostream>
 #include <string_view>
 
+#include "base/open_input.hpp"
 #include "cli/core/command.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 
 namespace flatline::cli {
 

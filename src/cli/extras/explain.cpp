@@ -1,20 +1,20 @@
 // flatline explain detector(s); the topics alarm, causes and lease have files of their own.
 
-#include "flatline/explain/explain.hpp"
+#include "explain/explain.hpp"
 
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/plugins.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/guess.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/explain/costs.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/shipped.hpp"
+#include "explain/costs.hpp"
+#include "product_study/load.hpp"
+#include "product_study/product.hpp"
 #include "study/add_ons.hpp"
+#include "study/shipped.hpp"
 
 namespace flatline::cli {
 

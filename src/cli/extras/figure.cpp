@@ -1,10 +1,12 @@
 // flatline figure: figures and tables for a paper.
 
-#include "flatline/paper/figure.hpp"
+#include "paper/figure.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
+#include "base/printable.hpp"
+#include "base/words.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/folder.hpp"
@@ -13,13 +15,11 @@
 #include "cli/core/plugins.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/logs/replaying.hpp"
+#include "conclusion/conclusion.hpp"
 #include "conclusion/decision.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/paper/usual_detectors.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/tune/conclusion.hpp"
+#include "paper/usual_detectors.hpp"
 #include "paper/usual_grids.hpp"
+#include "product_study/load.hpp"
 #include "study/plan_facts.hpp"
 
 namespace flatline::cli {

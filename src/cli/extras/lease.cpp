@@ -1,10 +1,10 @@
 // flatline explain lease.
 
-#include "flatline/explain/lease.hpp"
+#include "explain/lease.hpp"
 
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
-#include "flatline/base/text.hpp"
 #include "flatline/scenario/target.hpp"
 
 namespace flatline::cli {

@@ -2,12 +2,12 @@
 
 #include <iostream>
 
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/plugins.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/explain/lists.hpp"
+#include "explain/lists.hpp"
 
 namespace flatline::cli {
 

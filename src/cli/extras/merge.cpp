@@ -9,13 +9,13 @@
 #include "cli/core/program_runs.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/shards/shards.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "results/begun.hpp"
+#include "shards/shards.hpp"
 #include "study/add_ons.hpp"
 #include "study/older_folder.hpp"
 #include "study/question_plan.hpp"
+#include "sweep/execute.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::cli {
 

@@ -7,7 +7,7 @@
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/output.hpp"
-#include "flatline/shards/shards.hpp"
+#include "shards/shards.hpp"
 
 namespace flatline::cli {
 

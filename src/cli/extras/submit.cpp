@@ -1,6 +1,6 @@
 // flatline submit: a sweep handed to a scheduler, in shards.
 
-#include "flatline/shards/submit.hpp"
+#include "shards/submit.hpp"
 
 #include <sys/wait.h>
 
@@ -13,6 +13,8 @@
 #include <iostream>
 #include <optional>
 
+#include "base/open_input.hpp"
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/down_to.hpp"
 #include "cli/core/estimate.hpp"
@@ -21,16 +23,14 @@
 #include "cli/core/program_runs.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/shards/shards.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/shipped.hpp"
+#include "product_study/product.hpp"
 #include "report/text/traffic_words.hpp"
+#include "results/begun.hpp"
+#include "results/store.hpp"
+#include "shards/shards.hpp"
 #include "study/add_ons.hpp"
+#include "study/input_file.hpp"
+#include "study/shipped.hpp"
 
 namespace flatline::cli {
 

@@ -1,11 +1,12 @@
 // flatline verify: makes stored results again, and compares.
 
-#include "flatline/paper/verify.hpp"
+#include "paper/verify.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
 
+#include "base/shell.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/folder.hpp"
@@ -13,7 +14,6 @@
 #include "cli/core/plugins.hpp"
 #include "cli/core/programs.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/shell.hpp"
 
 namespace flatline::cli {
 

@@ -3,7 +3,7 @@
 #include "cli/logs/alarm_input.hpp"
 
 #include "cli/core/command.hpp"
-#include "flatline/study/product.hpp"
+#include "product_study/product.hpp"
 
 namespace flatline::cli {
 

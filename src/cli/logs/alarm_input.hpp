@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "flatline/recordings/alarm_count.hpp"
-#include "flatline/recordings/alarm_log.hpp"
+#include "recordings/alarm_count.hpp"
+#include "recordings/alarm_log.hpp"
 
 namespace flatline::cli {
 

@@ -1,18 +1,18 @@
 // flatline fit: a trace turned into a scenario and a report.
 
-#include "flatline/recordings/fit.hpp"
+#include "recordings/fit.hpp"
 
 #include "base/shell_path.hpp"
+#include "base/text.hpp"
 #include "cli/core/answer_folder.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/output.hpp"
 #include "cli/logs/alarm_input.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/recordings/observed.hpp"
-#include "flatline/results/store.hpp"
 #include "recordings/left_out.hpp"
+#include "recordings/observed.hpp"
+#include "results/store.hpp"
 
 namespace flatline::cli {
 

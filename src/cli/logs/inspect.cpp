@@ -1,6 +1,6 @@
 // The command `flatline inspect`, which shows what recorded files hold.
 
-#include "flatline/recordings/inspect.hpp"
+#include "recordings/inspect.hpp"
 
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"

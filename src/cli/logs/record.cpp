@@ -1,19 +1,19 @@
 // flatline record: heartbeats over UDP between two hosts, recorded as a trace.
 
-#include "flatline/live/record.hpp"
+#include "live/record.hpp"
 
 #include <array>
 #include <chrono>
 #include <ctime>
 
 #include "base/shell_path.hpp"
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/terminal.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/live/options.hpp"
-#include "flatline/live/summary.hpp"
+#include "live/options.hpp"
+#include "live/summary.hpp"
 
 namespace flatline::cli {
 

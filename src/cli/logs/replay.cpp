@@ -1,6 +1,6 @@
 // flatline replay: detectors on recorded arrivals.
 
-#include "flatline/recordings/replay.hpp"
+#include "recordings/replay.hpp"
 
 #include <iostream>
 
@@ -12,8 +12,8 @@
 #include "cli/core/terminal.hpp"
 #include "cli/logs/replaying.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "flatline/recordings/query.hpp"
-#include "flatline/tune/conclusion.hpp"
+#include "conclusion/conclusion.hpp"
+#include "recordings/query.hpp"
 
 namespace flatline::cli {
 

@@ -11,8 +11,8 @@
 #include "cli/core/program_runs.hpp"
 #include "cli/core/programs.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "flatline/recordings/many_traces.hpp"
-#include "flatline/study/input_file.hpp"
+#include "recordings/many_traces.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::cli {
 

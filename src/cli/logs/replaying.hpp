@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/recordings/replay.hpp"
-#include "flatline/results/store.hpp"
+#include "recordings/replay.hpp"
+#include "results/store.hpp"
 
 namespace flatline::cli {
 

@@ -4,7 +4,7 @@
 
 #include "cli/core/command.hpp"
 #include "cli/core/folder.hpp"
-#include "flatline/recordings/replay.hpp"
+#include "recordings/replay.hpp"
 
 namespace flatline::cli {
 

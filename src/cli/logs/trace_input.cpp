@@ -4,11 +4,11 @@
 #include <array>
 
 #include "base/shell_path.hpp"
+#include "base/words.hpp"
+#include "check/check.hpp"
 #include "cli/core/command.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/check/check.hpp"
-#include "flatline/study/input_file.hpp"
 #include "recordings/column_options.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::cli {
 

@@ -4,7 +4,7 @@
 #include <boost/program_options.hpp>
 #include <string>
 
-#include "flatline/recordings/observed.hpp"
+#include "recordings/observed.hpp"
 
 namespace flatline::cli {
 

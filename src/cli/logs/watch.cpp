@@ -1,15 +1,15 @@
 // flatline watch: what settings would have done so far, beside the running cluster.
 
-#include "flatline/watch/watch.hpp"
+#include "watch/watch.hpp"
 
 #include <iostream>
 
+#include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/plugins.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::cli {
 

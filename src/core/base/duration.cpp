@@ -5,9 +5,9 @@
 #include <cmath>
 #include <vector>
 
+#include "base/text.hpp"
 #include "base/typed_number.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/words.hpp"
 
 namespace flatline {
 namespace {

@@ -1,7 +1,7 @@
 // Finds the cells of CSV that a spreadsheet would run as formulas. An apostrophe guards them.
-#include "flatline/base/formula_guard.hpp"
+#include "base/formula_guard.hpp"
 
-#include "flatline/base/words.hpp"
+#include "base/words.hpp"
 
 namespace flatline {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/base/instruction_set.hpp"
+#include "base/instruction_set.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,13 +1,13 @@
 // Breaks text into lines for a terminal. Words are first tied together: a command must stay on one
 // line so that users can paste it, and a number should stay beside its unit.
-#include "flatline/base/layout.hpp"
+#include "base/layout.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cstdint>
 
-#include "flatline/base/printable.hpp"
-#include "flatline/base/words.hpp"
+#include "base/printable.hpp"
+#include "base/words.hpp"
 
 namespace flatline::layout {
 namespace {

@@ -1,5 +1,5 @@
 // Opens an input by its path, whether the file lies on disk, in memory or inside the program.
-#include "flatline/base/open_input.hpp"
+#include "base/open_input.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>

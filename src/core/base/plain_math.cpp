@@ -1,9 +1,9 @@
-#include "flatline/base/plain_math.hpp"
+#include "base/plain_math.hpp"
 
 #include <cmath>
 #include <limits>
 
-#include "flatline/base/exp_steps.hpp"
+#include "base/exp_steps.hpp"
 
 namespace flatline {
 namespace {

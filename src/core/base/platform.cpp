@@ -23,7 +23,7 @@
 #include <fstream>
 #include <vector>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 namespace flatline::platform {
 

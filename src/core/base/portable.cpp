@@ -1,5 +1,5 @@
 // log, exp and pow from basic arithmetic alone, so that all machines give the same bits.
-#include "flatline/base/portable.hpp"
+#include "base/portable.hpp"
 
 #include <bit>
 #include <cstdint>

@@ -1,5 +1,5 @@
 // Makes users' text safe to print, so that no terminal or CI runner takes it for a command.
-#include "flatline/base/printable.hpp"
+#include "base/printable.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/printable.hpp"
+#include "base/printable.hpp"
 
 namespace flatline {
 

@@ -1,4 +1,4 @@
-#include "flatline/base/round_numbers.hpp"
+#include "base/round_numbers.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
-#include "flatline/base/shell.hpp"
+#include "base/shell.hpp"
 
 #include <algorithm>
 #include <string_view>
 
+#include "base/printable.hpp"
 #include "base/shell_path.hpp"
-#include "flatline/base/printable.hpp"
 
 namespace flatline {
 

@@ -1,4 +1,4 @@
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -6,9 +6,9 @@
 #include <charconv>
 #include <cmath>
 
+#include "base/digits.hpp"
 #include "base/read_double.hpp"
-#include "flatline/base/digits.hpp"
-#include "flatline/base/words.hpp"
+#include "base/words.hpp"
 
 namespace flatline {
 namespace {

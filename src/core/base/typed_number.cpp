@@ -4,8 +4,8 @@
 #include <array>
 #include <vector>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 
 namespace flatline {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/base/words.hpp"
+#include "base/words.hpp"
 
 #include <algorithm>
 #include <numeric>

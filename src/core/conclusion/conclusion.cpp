@@ -1,11 +1,14 @@
 // Makes the one decision on the rows of a sweep. report::conclude() chooses from the rows alone,
 // because it may not see a scenario. This file passes it the targets as callbacks, and then adds
 // what needs the plan: headroom, the faults, and the --set arguments of the choice.
-#include "flatline/tune/conclusion.hpp"
+#include "conclusion/conclusion.hpp"
 
 #include <algorithm>
 #include <memory>
 
+#include "base/holds.hpp"
+#include "base/printable.hpp"
+#include "base/text.hpp"
 #include "conclusion/conclusion_world.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/findings.hpp"
@@ -15,24 +18,21 @@
 #include "conclusion/next_step.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/whole_curves.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/grid.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/verdict_words.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/shortlist.hpp"
+#include "report/grid/grid.hpp"
 #include "report/text/conclusion_json.hpp"
 #include "scenario/fault_facts.hpp"
 #include "scenario/lost_majority.hpp"
 #include "scenario/target_period.hpp"
 #include "study/add_ons.hpp"
+#include "study/answer.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
 #include "study/plan_facts.hpp"
+#include "study/verdict_words.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {

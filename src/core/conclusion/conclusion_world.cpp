@@ -7,12 +7,12 @@
 #include <memory>
 #include <set>
 
-#include "flatline/qos/troubles.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "qos/troubles.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <functional>
 
-#include "flatline/report/asked.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "report/input/asked.hpp"
 
 namespace flatline::study {
 

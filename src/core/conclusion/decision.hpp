@@ -4,10 +4,10 @@
 
 #include <string>
 
+#include "conclusion/conclusion.hpp"
 #include "conclusion/doubts.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/tune/conclusion.hpp"
 #include "study/folder_table.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

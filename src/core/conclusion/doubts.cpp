@@ -7,6 +7,8 @@
 #include <functional>
 #include <utility>
 
+#include "base/evenly.hpp"
+#include "base/holds.hpp"
 #include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
@@ -15,8 +17,6 @@
 #include "conclusion/prober.hpp"
 #include "conclusion/worsening.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/holds.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/work_size.hpp"

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/conclusion.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/tune/judging.hpp"
+#include "conclusion/judging.hpp"
+#include "report/choice/conclusion.hpp"
 #include "report/choice/grid_gap.hpp"
+#include "study/input_file.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

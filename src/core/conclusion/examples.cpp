@@ -3,8 +3,8 @@
 #include <tuple>
 
 #include "conclusion/worsening.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/starter.hpp"
+#include "study/failure.hpp"
+#include "study/starter.hpp"
 
 namespace flatline::study {
 namespace {

@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "build_info.hpp"
-#include "flatline/results/edition.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
 #include "results/caches.hpp"
+#include "results/edition.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 
 namespace flatline::study {
 namespace {

@@ -7,16 +7,16 @@
 #include <set>
 #include <span>
 
+#include "conclusion/conclusion.hpp"
 #include "conclusion/findings.hpp"
-#include "flatline/qos/measures.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/tune/conclusion.hpp"
-#include "flatline/tune/standing.hpp"
+#include "conclusion/standing.hpp"
+#include "qos/measures.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "report/choice/choosing.hpp"
 #include "results/caches.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
+#include "study/answer.hpp"
+#include "study/failure.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"

@@ -4,7 +4,7 @@
 // decided. The tables of a results folder stay as they are.
 
 #include "conclusion/doubts.hpp"
-#include "flatline/results/table.hpp"
+#include "results/table.hpp"
 #include "study/folder_table.hpp"
 
 namespace flatline::study {

@@ -16,7 +16,7 @@
 #include "conclusion/rerun.hpp"
 #include "conclusion/worsening.hpp"
 #include "detect/program.hpp"
-#include "flatline/random/kept_laws.hpp"
+#include "random/kept_laws.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
 #include "world/link_rules.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::study {
 

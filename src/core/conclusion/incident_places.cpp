@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
+#include "base/evenly.hpp"
 #include "conclusion/incidents.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::study {
 namespace {

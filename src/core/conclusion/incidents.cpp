@@ -10,16 +10,16 @@
 #include <set>
 #include <utility>
 
+#include "base/evenly.hpp"
+#include "base/holds.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
 #include "conclusion/worsening.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/rare/one_offs.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "rare/one_offs.hpp"
+#include "report/text/rates.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "flatline/report/conclusion.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "report/choice/conclusion.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

@@ -1,14 +1,14 @@
-#include "flatline/tune/judging.hpp"
+#include "conclusion/judging.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
 #include "conclusion/lot_judge.hpp"
-#include "flatline/rare/estimate.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/study/failure.hpp"
+#include "rare/estimate.hpp"
+#include "report/input/rows.hpp"
 #include "sim/external/programs.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

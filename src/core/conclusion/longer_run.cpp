@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/text.hpp"
 #include "conclusion/conclusion_world.hpp"
 #include "conclusion/lot_judge.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {

@@ -6,11 +6,11 @@
 #include <tuple>
 #include <utility>
 
-#include "flatline/report/rows.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
 #include "report/input/judged_row.hpp"
+#include "report/input/rows.hpp"
 #include "scenario/lost_majority.hpp"
+#include "study/failure.hpp"
+#include "study/months.hpp"
 
 namespace flatline::study {
 

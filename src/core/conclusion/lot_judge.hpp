@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "flatline/qos/intervals.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/results/table.hpp"
-#include "flatline/tune/judging.hpp"
-#include "flatline/tune/standing.hpp"
+#include "conclusion/judging.hpp"
+#include "conclusion/standing.hpp"
+#include "qos/intervals.hpp"
+#include "report/input/rows.hpp"
+#include "results/table.hpp"
 
 namespace flatline::study {
 

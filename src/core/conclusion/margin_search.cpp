@@ -10,7 +10,7 @@
 #include <cmath>
 #include <vector>
 
-#include "flatline/base/portable.hpp"
+#include "base/portable.hpp"
 
 namespace flatline::study {
 namespace {

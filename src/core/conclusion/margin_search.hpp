@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::study {
 

@@ -7,13 +7,13 @@
 #include <tuple>
 #include <utility>
 
+#include "base/holds.hpp"
+#include "base/portable.hpp"
 #include "conclusion/doubts.hpp"
 #include "conclusion/prober.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/portable.hpp"
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/report/conclusion.hpp"
-#include "flatline/report/rates.hpp"
+#include "random/kept_laws.hpp"
+#include "report/choice/conclusion.hpp"
+#include "report/text/rates.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 
 namespace flatline::study {

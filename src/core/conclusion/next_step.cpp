@@ -5,21 +5,21 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/evenly.hpp"
+#include "base/shell.hpp"
 #include "base/shell_path.hpp"
+#include "base/text.hpp"
 #include "conclusion/conclusion_world.hpp"
 #include "conclusion/lot_judge.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/rare/estimate.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "rare/estimate.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
+#include "report/text/rates.hpp"
 #include "scenario/target_period.hpp"
 #include "study/add_ons.hpp"
+#include "study/failure.hpp"
 #include "study/question_plan.hpp"
+#include "study/verdict_words.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/work_size.hpp"
 

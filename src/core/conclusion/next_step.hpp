@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/conclusion.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/tune/judging.hpp"
+#include "conclusion/judging.hpp"
+#include "report/choice/conclusion.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 #include "sweep/groups.hpp"
 
 namespace flatline::study {

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
+#include "conclusion/judging.hpp"
 #include "conclusion/margin_search.hpp"
 #include "conclusion/worsening.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/tune/judging.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

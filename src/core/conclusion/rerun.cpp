@@ -5,20 +5,20 @@
 #include <cmath>
 #include <utility>
 
+#include "base/holds.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "conclusion/node_groups.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/qos/measures.hpp"
-#include "flatline/rare/estimate.hpp"
-#include "flatline/rare/one_offs.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "qos/measures.hpp"
+#include "rare/estimate.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/uncertainty/knowledge.hpp"
+#include "study/months.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"
 #include "sweep/world_measurer.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::study {
 namespace {

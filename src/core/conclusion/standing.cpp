@@ -1,4 +1,4 @@
-#include "flatline/tune/standing.hpp"
+#include "conclusion/standing.hpp"
 
 namespace flatline::study {
 

@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <map>
 
+#include "base/words.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/further_crashes.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/tune/standing.hpp"
+#include "conclusion/standing.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/conclusion_json.hpp"
+#include "study/answer.hpp"
 #include "study/edits.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,16 +5,16 @@
 #include <cmath>
 #include <utility>
 
+#include "base/text.hpp"
+#include "conclusion/judging.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/results/table.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/sweep/rows.hpp"
-#include "flatline/tune/judging.hpp"
+#include "results/table.hpp"
+#include "sim/uncertainty/knowledge.hpp"
+#include "study/answer.hpp"
+#include "study/failure.hpp"
 #include "study/plan_facts.hpp"
 #include "study/question_plan.hpp"
+#include "sweep/rows.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::study {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/sweep/execute.hpp"
 #include "study/loading.hpp"
+#include "sweep/execute.hpp"
 
 namespace flatline::study {
 

@@ -7,6 +7,10 @@
 #include <deque>
 #include <map>
 
+#include "base/evenly.hpp"
+#include "base/holds.hpp"
+#include "base/plain_math.hpp"
+#include "base/text.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
@@ -14,11 +18,7 @@
 #include "conclusion/rerun.hpp"
 #include "conclusion/whole_curves.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/plain_math.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/rare/one_offs.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/choosing.hpp"

@@ -9,18 +9,18 @@
 #include <mutex>
 #include <utility>
 
+#include "base/plain_math.hpp"
 #include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/next_step.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/plain_math.hpp"
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/report/rates.hpp"
+#include "random/kept_laws.hpp"
 #include "rare/scripted.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "report/grid/system_sums.hpp"
+#include "report/text/rates.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"

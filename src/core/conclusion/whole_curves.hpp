@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 #include "study/folder_table.hpp"
 
 namespace flatline::study {

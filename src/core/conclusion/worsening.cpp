@@ -7,13 +7,13 @@
 #include <map>
 #include <set>
 
+#include "base/holds.hpp"
 #include "conclusion/conclusion_world.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/random/exponential_times.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "random/exponential_times.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/fault_facts.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::study {
 namespace {

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "flatline/qos/cause.hpp"
-#include "flatline/report/conclusion.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::study {
 

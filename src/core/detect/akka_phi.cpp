@@ -1,6 +1,6 @@
 #include "detect/akka_phi.hpp"
 
-#include "flatline/base/plain_math.hpp"
+#include "base/plain_math.hpp"
 
 namespace flatline::detect {
 namespace {

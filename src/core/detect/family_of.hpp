@@ -2,7 +2,7 @@
 // A family of settings that share one estimator, whatever they suspect.
 
 #include "detect/estimator.hpp"
-#include "flatline/detect/sliding.hpp"
+#include "detect/sliding.hpp"
 
 namespace flatline::detect {
 

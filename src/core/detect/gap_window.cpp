@@ -9,7 +9,7 @@
 #include <bit>
 #include <utility>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 
 namespace flatline::detect {
 namespace {

@@ -14,8 +14,8 @@
 #include "detect/fixed_point.hpp"
 #include "detect/reciprocal.hpp"
 #include "detect/sample_ring.hpp"
+#include "detect/sliding.hpp"
 #include "flatline/base/time.hpp"
-#include "flatline/detect/sliding.hpp"
 
 namespace flatline::detect {
 

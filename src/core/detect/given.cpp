@@ -1,5 +1,5 @@
 // Registers the detector "given", whose deadlines come from a user's table.
-#include "flatline/detect/given.hpp"
+#include "detect/given.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <limits>
 
-#include "flatline/base/plain_math.hpp"
+#include "base/plain_math.hpp"
 
 namespace flatline::detect {
 namespace {

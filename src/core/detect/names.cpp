@@ -1,9 +1,9 @@
-#include "flatline/detect/names.hpp"
+#include "detect/names.hpp"
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "flatline/detect/registry.hpp"
 
 namespace flatline::detect {

@@ -1,10 +1,10 @@
-#include "flatline/detect/phi.hpp"
+#include "detect/phi.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
 
-#include "flatline/base/plain_math.hpp"
+#include "base/plain_math.hpp"
 #include "flatline/base/check.hpp"
 
 namespace flatline::detect {

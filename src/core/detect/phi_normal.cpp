@@ -3,7 +3,7 @@
 
 #include "detect/family_of.hpp"
 #include "detect/gap_window.hpp"
-#include "flatline/detect/phi.hpp"
+#include "detect/phi.hpp"
 
 namespace flatline::detect {
 namespace {

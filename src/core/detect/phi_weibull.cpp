@@ -4,9 +4,9 @@
 #include <cmath>
 #include <limits>
 
+#include "base/plain_math.hpp"
 #include "detect/family_of.hpp"
 #include "detect/gap_window.hpp"
-#include "flatline/base/plain_math.hpp"
 
 namespace flatline::detect {
 namespace {

@@ -5,8 +5,8 @@
 #include <cmath>
 #include <utility>
 
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
 #include "flatline/detect/plugin.hpp"
 
 namespace flatline::detect {

@@ -5,12 +5,12 @@
 #include <charconv>
 #include <cmath>
 
+#include "base/text.hpp"
 #include "detect/entry.hpp"
 #include "detect/fixed_point.hpp"
 #include "detect/ping_counter.hpp"
 #include "detect/program.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
 
 // Every detector, one a line, in the order in which they are listed. NAME_entry() is in its own
 // file.

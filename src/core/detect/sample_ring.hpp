@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 
 namespace flatline::detect {
 

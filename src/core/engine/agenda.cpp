@@ -1,4 +1,4 @@
-#include "flatline/engine/agenda.hpp"
+#include "engine/agenda.hpp"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "flatline/oracle/chen_configurator.hpp"
+#include "oracle/chen_configurator.hpp"
 
 #include <algorithm>
 #include <cmath>

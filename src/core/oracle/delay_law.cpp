@@ -1,4 +1,4 @@
-#include "flatline/oracle/delay_law.hpp"
+#include "oracle/delay_law.hpp"
 
 #include <algorithm>
 #include <boost/math/distributions/gamma.hpp>

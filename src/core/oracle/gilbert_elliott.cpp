@@ -1,4 +1,4 @@
-#include "flatline/oracle/gilbert_elliott.hpp"
+#include "oracle/gilbert_elliott.hpp"
 
 #include <Eigen/Dense>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "flatline/oracle/lease.hpp"
+#include "oracle/lease.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "flatline/oracle/load.hpp"
+#include "oracle/load.hpp"
 
 #include <algorithm>
 #include <cmath>

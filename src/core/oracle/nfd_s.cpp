@@ -1,4 +1,4 @@
-#include "flatline/oracle/nfd_s.hpp"
+#include "oracle/nfd_s.hpp"
 
 #include <cmath>
 #include <limits>

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <cstdint>
 
-#include "flatline/oracle/delay_law.hpp"
+#include "oracle/delay_law.hpp"
 
 namespace flatline::oracle {
 

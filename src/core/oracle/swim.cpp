@@ -1,4 +1,4 @@
-#include "flatline/oracle/swim.hpp"
+#include "oracle/swim.hpp"
 
 #include <cmath>
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "flatline/base/pair_map.hpp"
+#include "base/pair_map.hpp"
 #include "flatline/base/time.hpp"
 
 namespace flatline::protocol {

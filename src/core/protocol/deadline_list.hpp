@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "flatline/base/prefetch.hpp"
+#include "base/prefetch.hpp"
 #include "flatline/base/time.hpp"
 
 namespace flatline::protocol {

@@ -13,13 +13,13 @@
 #include <utility>
 #include <vector>
 
+#include "base/huge_pages.hpp"
 #include "flatline/base/draws.hpp"
-#include "flatline/base/huge_pages.hpp"
 #include "flatline/detect/registry.hpp"
-#include "flatline/protocol/beliefs.hpp"
 #include "flatline/protocol/program.hpp"
 #include "flatline/protocol/push.hpp"
 #include "flatline/protocol/team.hpp"
+#include "protocol/beliefs.hpp"
 #include "protocol/news.hpp"
 #include "protocol/program_parts.hpp"
 #include "protocol/shuffled_order.hpp"

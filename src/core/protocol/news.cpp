@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/pair_map.hpp"
-#include "flatline/base/prefetch.hpp"
+#include "base/pair_map.hpp"
+#include "base/prefetch.hpp"
 
 namespace flatline::protocol {
 

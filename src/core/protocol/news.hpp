@@ -11,8 +11,8 @@
 #include <memory>
 #include <span>
 
-#include "flatline/base/pool.hpp"
-#include "flatline/protocol/beliefs.hpp"
+#include "base/pool.hpp"
+#include "protocol/beliefs.hpp"
 
 namespace flatline::protocol {
 

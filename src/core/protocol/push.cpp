@@ -4,9 +4,9 @@
 #include <cstring>
 #include <utility>
 
+#include "base/lanes.hpp"
 #include "flatline/base/check.hpp"
 #include "flatline/base/draws.hpp"
-#include "flatline/base/lanes.hpp"
 #include "protocol/timer_jitter.hpp"
 
 namespace flatline::protocol {

@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "flatline/base/number_map.hpp"
-#include "flatline/base/pair_map.hpp"
+#include "base/number_map.hpp"
+#include "base/pair_map.hpp"
 #include "flatline/base/time.hpp"
 #include "protocol/deadline_list.hpp"
 

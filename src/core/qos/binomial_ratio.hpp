@@ -2,7 +2,7 @@
 // Helpers for both comparisons of rates: of settings that met the same faults, and of settings
 // that met different ones.
 
-#include "flatline/qos/contrast.hpp"
+#include "qos/contrast.hpp"
 
 namespace flatline::qos {
 

@@ -1,4 +1,4 @@
-#include "flatline/qos/contrast.hpp"
+#include "qos/contrast.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "flatline/base/check.hpp"
-#include "flatline/qos/contrast.hpp"
 #include "qos/binomial_ratio.hpp"
+#include "qos/contrast.hpp"
 
 namespace flatline::qos {
 namespace {

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <limits>
 
-#include "flatline/qos/troubles.hpp"
+#include "qos/troubles.hpp"
 
 namespace flatline::qos {
 namespace {

@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "flatline/qos/intervals.hpp"
-#include "flatline/qos/measures.hpp"
 #include "qos/detection.hpp"
+#include "qos/intervals.hpp"
+#include "qos/measures.hpp"
 
 namespace flatline::qos {
 

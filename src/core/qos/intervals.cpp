@@ -1,4 +1,4 @@
-#include "flatline/qos/intervals.hpp"
+#include "qos/intervals.hpp"
 
 #include <algorithm>
 #include <array>

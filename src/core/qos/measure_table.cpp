@@ -4,7 +4,7 @@
 #include <array>
 
 #include "flatline/base/check.hpp"
-#include "flatline/qos/measures.hpp"
+#include "qos/measures.hpp"
 
 namespace flatline::qos {
 namespace {

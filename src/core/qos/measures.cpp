@@ -1,4 +1,4 @@
-#include "flatline/qos/measures.hpp"
+#include "qos/measures.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 
 #include "base/time_units.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/qos/scaled.hpp"
 #include "qos/detection_shares.hpp"
+#include "qos/scaled.hpp"
 
 namespace flatline::qos {
 namespace {

@@ -1,7 +1,7 @@
 // One list of what a tally holds serves both ways: `go` is a Writer or a Reader, and is given every
 // number in turn. Most numbers are 0, so a run of them takes two bytes.
 
-#include "flatline/qos/tally_bytes.hpp"
+#include "qos/tally_bytes.hpp"
 
 #include <algorithm>
 #include <type_traits>

@@ -1,6 +1,6 @@
 // Widens confidence intervals for random faults, which the released header calls troubles. A run
 // that saw few faults, or only part of a long one, tells less than its length suggests.
-#include "flatline/qos/troubles.hpp"
+#include "qos/troubles.hpp"
 
 #include <algorithm>
 #include <cmath>

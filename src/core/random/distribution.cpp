@@ -7,12 +7,12 @@
 #include <mutex>
 #include <tuple>
 
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/random/exponential_times.hpp"
-#include "flatline/random/kept_laws.hpp"
 #include "flatline/random/stream.hpp"
 #include "random/exact_quantile.hpp"
+#include "random/exponential_times.hpp"
+#include "random/kept_laws.hpp"
 
 namespace flatline::random {
 namespace {

@@ -9,11 +9,11 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "flatline/random/distribution.hpp"
-#include "flatline/random/instruction_set.hpp"
-#include "flatline/random/lane_samples.hpp"
 #include "flatline/random/stream.hpp"
+#include "random/instruction_set.hpp"
+#include "random/lane_samples.hpp"
 
 namespace flatline::random {
 

@@ -8,7 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "flatline/random/stream.hpp"
 
 #define FLATLINE_V3_PART FLATLINE_V3 __attribute__((always_inline)) inline

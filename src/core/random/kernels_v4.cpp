@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "flatline/random/distribution.hpp"
 
 // g++ 12 takes the undefined operands of its own intrinsics for a mistake of ours (GCC bug 105593).

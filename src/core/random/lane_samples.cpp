@@ -1,9 +1,9 @@
 // Draws samples of a distribution in a layout that suits vector instructions.
-#include "flatline/random/lane_samples.hpp"
+#include "random/lane_samples.hpp"
 
 #include <cstdlib>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "random/kernels.hpp"
 
 namespace flatline::random {

@@ -1,5 +1,5 @@
 // Takes a distribution apart, into the components of a mixture or a range of its quantiles.
-#include "flatline/random/part.hpp"
+#include "random/part.hpp"
 
 #include "flatline/base/check.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "flatline/random/part.hpp"
+#include "random/part.hpp"
 
 namespace flatline::random {
 namespace {

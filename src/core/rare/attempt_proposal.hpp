@@ -15,10 +15,10 @@
 #include <vector>
 
 #include "flatline/world/link.hpp"
-#include "flatline/world/steering.hpp"
 #include "rare/check_losses.hpp"
 #include "rare/sequential_draws.hpp"
 #include "rare/tails.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::rare {
 

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "flatline/base/plain_math.hpp"
+#include "base/plain_math.hpp"
 #include "rare/episodes.hpp"
 #include "rare/sequential_draws.hpp"
 

@@ -5,8 +5,8 @@
 #include <cmath>
 #include <vector>
 
+#include "base/plain_math.hpp"
 #include "base/time_units.hpp"
-#include "flatline/base/plain_math.hpp"
 
 namespace flatline::rare {
 

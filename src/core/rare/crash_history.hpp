@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "flatline/sim/run.hpp"
-#include "flatline/world/steering.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::rare {
 

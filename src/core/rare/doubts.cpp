@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "base/time_units.hpp"
-#include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
 #include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 #include "world/own_cuts.hpp"
 

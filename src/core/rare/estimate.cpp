@@ -1,20 +1,20 @@
 // Estimates rare false alarms by importance sampling (steered_run.hpp has the method). This file
 // runs the groups of settings in turn, and then makes the rates of neighbouring timeouts agree.
-#include "flatline/rare/estimate.hpp"
+#include "rare/estimate.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <set>
 
+#include "base/holds.hpp"
 #include "base/time_units.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/qos/scaled.hpp"
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/rare/one_offs.hpp"
 #include "flatline/sim/run.hpp"
+#include "qos/scaled.hpp"
+#include "random/kept_laws.hpp"
 #include "rare/doubts.hpp"
 #include "rare/group_estimate.hpp"
 #include "rare/model_queries.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/restarts.hpp"
 #include "rare/scripted.hpp"
 #include "rare/subset.hpp"

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "base/time_units.hpp"
-#include "flatline/world/clock.hpp"
 #include "qos/fault_kinds.hpp"
 #include "rare/model_queries.hpp"
 #include "sim/question_steering.hpp"
+#include "world/clock.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {

@@ -17,10 +17,10 @@
 #include <vector>
 
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/world/fault_list.hpp"
 #include "rare/episodes.hpp"
 #include "rare/senders.hpp"
 #include "rare/timeout_order.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::rare {
 

@@ -25,13 +25,13 @@
 #include <vector>
 
 #include "flatline/world/link.hpp"
-#include "flatline/world/steering.hpp"
 #include "rare/attempt_proposal.hpp"
 #include "rare/episodes.hpp"
 #include "rare/proposal_weights.hpp"
 #include "rare/scattered_losses.hpp"
 #include "rare/sequential_draws.hpp"
 #include "rare/tails.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::rare {
 

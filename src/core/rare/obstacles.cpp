@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/random/part.hpp"
-#include "flatline/rare/one_offs.hpp"
+#include "base/holds.hpp"
+#include "random/part.hpp"
 #include "rare/doubts.hpp"
 #include "rare/groups.hpp"
 #include "rare/model_queries.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "rare/tails.hpp"
 #include "sim/check_exchange.hpp"

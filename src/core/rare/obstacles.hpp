@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "flatline/rare/estimate.hpp"
+#include "rare/estimate.hpp"
 
 namespace flatline::rare {
 

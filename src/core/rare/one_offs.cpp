@@ -1,7 +1,7 @@
 // One-off faults strike at a set time and have no rate. This file separates them from the recurring
 // faults, and finds the settings that each one trips. For that, it compares short runs with and
 // without the fault, at many phases between two heartbeats.
-#include "flatline/rare/one_offs.hpp"
+#include "rare/one_offs.hpp"
 
 #include <algorithm>
 #include <array>
@@ -10,13 +10,12 @@
 #include <map>
 #include <set>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/random/kept_laws.hpp"
+#include "base/evenly.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "flatline/sim/run.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "random/kept_laws.hpp"
 #include "rare/groups.hpp"
 #include "rare/scripted.hpp"
 #include "rare/subset.hpp"
@@ -24,6 +23,7 @@
 #include "rare/teams/team_estimate.hpp"
 #include "scenario/fault_facts.hpp"
 #include "scenario/node_sample.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 #include "world/process.hpp"
 

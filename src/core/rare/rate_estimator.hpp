@@ -11,7 +11,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "flatline/rare/estimate.hpp"
+#include "rare/estimate.hpp"
 
 namespace flatline::rare {
 

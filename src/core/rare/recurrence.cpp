@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "flatline/base/plain_math.hpp"
+#include "base/plain_math.hpp"
 
 namespace flatline::rare {
 namespace {

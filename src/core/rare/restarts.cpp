@@ -7,11 +7,11 @@
 #include <numeric>
 
 #include "base/time_units.hpp"
-#include "flatline/qos/troubles.hpp"
-#include "flatline/rare/one_offs.hpp"
+#include "qos/troubles.hpp"
 #include "rare/crash_history.hpp"
 #include "rare/group_estimate.hpp"
 #include "rare/model_queries.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/subset.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "world/link_rules.hpp"

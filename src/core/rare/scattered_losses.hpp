@@ -15,8 +15,8 @@
 #include <optional>
 #include <utility>
 
-#include "flatline/world/steering.hpp"
 #include "rare/sequential_draws.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::rare {
 

@@ -7,7 +7,7 @@
 
 #include "flatline/qos/cause.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::rare {
 

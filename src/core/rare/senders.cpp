@@ -8,10 +8,10 @@
 #include <numeric>
 #include <optional>
 
-#include "flatline/rare/node_kinds.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "rare/node_kinds.hpp"
 #include "scenario/node_sample.hpp"
 #include "scenario/pair_traits.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 #include "world/stand_ins.hpp"
 

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
+#include "base/plain_math.hpp"
 #include "base/time_units.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/plain_math.hpp"
-#include "flatline/world/fault_list.hpp"
 #include "rare/episodes.hpp"
 #include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "flatline/random/part.hpp"
+#include "random/part.hpp"
 
 namespace flatline::rare {
 namespace {

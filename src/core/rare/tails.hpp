@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "flatline/random/distribution.hpp"
-#include "flatline/world/steering.hpp"
 #include "rare/sequential_draws.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::rare {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "base/time_units.hpp"
-#include "flatline/qos/measures.hpp"
 #include "flatline/sim/run.hpp"
+#include "qos/measures.hpp"
 #include "rare/episodes.hpp"
 #include "rare/subset.hpp"
 #include "rare/tails.hpp"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/rare/estimate.hpp"
+#include "rare/estimate.hpp"
 
 namespace flatline::rare {
 

@@ -1,4 +1,4 @@
-#include "flatline/results/begun.hpp"
+#include "results/begun.hpp"
 
 #include <algorithm>
 #include <array>

@@ -6,8 +6,8 @@
 #include <string>
 #include <tuple>
 
-#include "flatline/results/own_files.hpp"
-#include "flatline/results/store.hpp"
+#include "results/own_files.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "flatline/results/judged_state.hpp"
+#include "results/judged_state.hpp"
 
 namespace flatline::results {
 

@@ -1,5 +1,5 @@
 // Names the editions of results. Stored digests contain these names, so "0.1.0" must never change.
-#include "flatline/results/edition.hpp"
+#include "results/edition.hpp"
 
 namespace flatline::results {
 

@@ -12,9 +12,9 @@
 #include <tuple>
 
 #include "files.hpp"
-#include "flatline/results/own_files.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
+#include "results/own_files.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 namespace {

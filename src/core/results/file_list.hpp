@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "flatline/base/result.hpp"
-#include "flatline/results/own_files.hpp"
+#include "results/own_files.hpp"
 
 namespace flatline::results {
 

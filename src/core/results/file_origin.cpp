@@ -7,8 +7,8 @@
 
 #include "file_list.hpp"
 #include "files.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 namespace {

@@ -15,10 +15,10 @@
 #include <tuple>
 #include <utility>
 
+#include "base/open_input.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 namespace {

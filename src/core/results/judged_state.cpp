@@ -1,5 +1,5 @@
 // Picks the state, such as "dead" or "suspected", by which a setting is judged.
-#include "flatline/results/judged_state.hpp"
+#include "results/judged_state.hpp"
 
 #include <algorithm>
 #include <array>

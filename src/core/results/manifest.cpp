@@ -4,9 +4,9 @@
 #include <set>
 #include <utility>
 
-#include "flatline/base/text.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
+#include "base/text.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 namespace {

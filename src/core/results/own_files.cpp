@@ -1,5 +1,5 @@
 // Writes output files, but never replaces or deletes a file that the user made or changed.
-#include "flatline/results/own_files.hpp"
+#include "results/own_files.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -7,8 +7,8 @@
 
 #include "file_list.hpp"
 #include "files.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 namespace {

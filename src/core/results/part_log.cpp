@@ -13,9 +13,9 @@
 #include <optional>
 #include <utility>
 
+#include "base/text.hpp"
 #include "files.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/results/sha256.hpp"
+#include "results/sha256.hpp"
 
 namespace flatline::results {
 namespace {

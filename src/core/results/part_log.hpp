@@ -15,7 +15,7 @@
 #include <variant>
 
 #include "flatline/base/result.hpp"
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 

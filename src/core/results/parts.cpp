@@ -6,9 +6,9 @@
 #include <array>
 #include <filesystem>
 
+#include "base/text.hpp"
 #include "files.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::results {
 namespace {

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "flatline/base/result.hpp"
-#include "flatline/results/store.hpp"
 #include "part_log.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 

@@ -6,9 +6,9 @@
 
 #include "begun_digests.hpp"
 #include "files.hpp"
-#include "flatline/results/own_files.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
+#include "results/own_files.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/results/sha256.hpp"
+#include "results/sha256.hpp"
 
 #include <algorithm>
 #include <cstring>

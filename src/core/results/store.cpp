@@ -1,6 +1,6 @@
 // A folder of results: whose it is, its parts, and how it is finished.
 
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 
 #include <unistd.h>
 
@@ -16,9 +16,9 @@
 #include "caches.hpp"
 #include "files.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/results/own_files.hpp"
-#include "flatline/results/sha256.hpp"
 #include "parts.hpp"
+#include "results/own_files.hpp"
+#include "results/sha256.hpp"
 #include "run_files.hpp"
 
 namespace flatline::results {

@@ -1,4 +1,4 @@
-#include "flatline/results/table.hpp"
+#include "results/table.hpp"
 
 #include <algorithm>
 #include <array>
@@ -8,13 +8,13 @@
 #include <set>
 #include <utility>
 
+#include "base/formula_guard.hpp"
 #include "base/read_double.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "csv_reader.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/formula_guard.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 
 namespace flatline::results {
 namespace {

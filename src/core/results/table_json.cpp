@@ -2,7 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "flatline/base/check.hpp"
-#include "flatline/results/table.hpp"
+#include "results/table.hpp"
 
 namespace flatline::results {
 namespace {

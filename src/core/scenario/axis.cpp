@@ -6,9 +6,9 @@
 #include <cmath>
 #include <optional>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/scenario/node.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
+#include "base/holds.hpp"
 #include "scenario/key_suggestions.hpp"
 #include "scenario/reader.hpp"
 

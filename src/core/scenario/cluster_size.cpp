@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <numeric>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "scenario/reader.hpp"
 
 namespace flatline::scenario {

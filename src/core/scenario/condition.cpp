@@ -4,7 +4,7 @@
 #include <memory>
 #include <optional>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "scenario/reader.hpp"
 

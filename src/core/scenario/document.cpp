@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 #include "scenario/places.hpp"
 #include "scenario/short_forms.hpp"
 #include "scenario/time_range.hpp"

@@ -1,8 +1,8 @@
 // Looks up the names of a kind of fault, and the causes under which its false alarms are counted.
 #pragma once
 
-#include "flatline/world/fault_list.hpp"
 #include "qos/fault_kinds.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::scenario {
 

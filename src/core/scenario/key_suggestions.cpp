@@ -4,11 +4,11 @@
 #include <array>
 #include <sstream>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/scenario/manual.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "scenario/keys.hpp"
+#include "scenario/manual.hpp"
 
 namespace flatline::scenario {
 namespace {

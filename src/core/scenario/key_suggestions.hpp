@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "scenario/shapes_scenario.hpp"
 #include "scenario/watch.hpp"
 

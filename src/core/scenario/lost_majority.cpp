@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 namespace flatline::scenario {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/scenario/manual.hpp"
+#include "scenario/manual.hpp"
 
 #include <type_traits>
 #include <variant>

@@ -1,4 +1,4 @@
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -6,8 +6,8 @@
 #include <functional>
 #include <vector>
 
-#include "flatline/scenario/node.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 

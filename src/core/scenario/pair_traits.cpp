@@ -7,9 +7,9 @@
 #include <string_view>
 #include <utility>
 
-#include "flatline/world/fault_list.hpp"
 #include "scenario/resolve.hpp"
 #include "scenario/shapes_scenario.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::scenario {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/scenario/node.hpp"
 #include "flatline/world/model.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 

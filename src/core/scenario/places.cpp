@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "scenario/cluster_size.hpp"
 #include "scenario/key_suggestions.hpp"
 #include "scenario/reader.hpp"

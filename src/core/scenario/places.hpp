@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "flatline/scenario/document.hpp"
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 

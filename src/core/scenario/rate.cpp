@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 
 namespace flatline::scenario {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <map>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
 #include "detect/ping_counter.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
 #include "scenario/shapes_scenario.hpp"
 
 namespace flatline::scenario {

@@ -5,11 +5,11 @@
 #include <initializer_list>
 #include <map>
 
-#include "flatline/base/text.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "base/text.hpp"
 #include "scenario/read_victims.hpp"
 #include "scenario/reader.hpp"
 #include "scenario/shapes_faults.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::scenario {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "scenario/resolve.hpp"
 #include "scenario/shapes_links.hpp"
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <valarray>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "scenario/shapes_scenario.hpp"
 
 namespace flatline::scenario {

@@ -1,7 +1,7 @@
 #include <cmath>
 #include <filesystem>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "scenario/connected.hpp"
 #include "scenario/shapes_scenario.hpp"
 #include "scenario/watch.hpp"

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <filesystem>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "scenario/shapes_scenario.hpp"
 
 namespace flatline::scenario {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/detect/names.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "detect/names.hpp"
 #include "flatline/random/distribution.hpp"
 #include "scenario/key_suggestions.hpp"
 #include "scenario/time_range.hpp"

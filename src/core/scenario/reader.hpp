@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/scenario/node.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "scenario/keys.hpp"
+#include "scenario/node.hpp"
 #include "scenario/places.hpp"
 #include "scenario/thinning.hpp"
 

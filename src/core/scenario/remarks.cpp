@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "base/holds.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::scenario {

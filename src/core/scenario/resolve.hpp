@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "flatline/base/shape.hpp"
-#include "flatline/scenario/node.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "scenario/node.hpp"
 #include "scenario/write.hpp"
 
 namespace flatline::scenario {

@@ -7,9 +7,9 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/scenario/node.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "scenario/node.hpp"
 #include "scenario/not_json.hpp"
 
 namespace flatline::scenario {

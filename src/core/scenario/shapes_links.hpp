@@ -1,7 +1,7 @@
 #pragma once
 // Links: delays, loss, queues and transports.
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "scenario/reader.hpp"
 #include "scenario/shapes_laws.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "scenario/keys.hpp"
 #include "scenario/places.hpp"
 

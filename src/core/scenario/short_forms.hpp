@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 

@@ -1,5 +1,5 @@
 // Adjusts the scenario that a results folder stores, so that its axes still find their values.
-#include "flatline/scenario/stored.hpp"
+#include "scenario/stored.hpp"
 
 #include <algorithm>
 #include <vector>

@@ -5,7 +5,7 @@
 #include <initializer_list>
 #include <vector>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/detect/state.hpp"
 #include "scenario/rate.hpp"
 

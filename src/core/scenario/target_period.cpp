@@ -4,7 +4,7 @@
 #include <array>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 namespace flatline::scenario {
 namespace {

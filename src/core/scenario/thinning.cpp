@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "scenario/cluster_size.hpp"
 #include "scenario/reader.hpp"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
-#include "flatline/base/text.hpp"
-#include "flatline/scenario/node.hpp"
+#include "base/text.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 namespace {

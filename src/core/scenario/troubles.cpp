@@ -1,4 +1,4 @@
-#include "flatline/scenario/troubles.hpp"
+#include "scenario/troubles.hpp"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "qos/fault_kinds.hpp"
 #include "scenario/reader.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/places.hpp"

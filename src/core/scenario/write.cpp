@@ -5,7 +5,7 @@
 #include <charconv>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 namespace flatline::scenario {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "flatline/base/time.hpp"
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::scenario {
 

@@ -1,5 +1,5 @@
 // A rough rate of false alarms from formulas alone: runs of losses, plus long faults.
-#include "flatline/sim/forecast.hpp"
+#include "sim/forecast.hpp"
 
 #include <cmath>
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <span>
 
-#include "flatline/world/fault_list.hpp"
 #include "sim/event/event_engine.hpp"
+#include "world/fault_list.hpp"
 #include "world/late_faults.hpp"
 
 namespace flatline::sim {

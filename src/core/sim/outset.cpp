@@ -1,5 +1,5 @@
 // Tells who leads and when a sender beats at the start of a run, so that a fault can be aimed.
-#include "flatline/sim/outset.hpp"
+#include "sim/outset.hpp"
 
 #include "sim/event/event_engine.hpp"
 #include "sim/membership/ledger.hpp"

@@ -2,7 +2,7 @@
 // A steering that also decides on the packets of a second connection, which carries the questions
 // of a monitor.
 
-#include "flatline/world/steering.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::sim {
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "sim/event/event_engine.hpp"
 #include "sim/stream/stream_engine.hpp"
 

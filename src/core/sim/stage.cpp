@@ -2,10 +2,9 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
 #include "detect/ping_counter.hpp"
 #include "flatline/base/draws.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/world/steering.hpp"
 #include "sim/check_exchange.hpp"
 #include "sim/external/programs.hpp"
 #include "sim/membership/ledger.hpp"
@@ -13,6 +12,7 @@
 #include "sim/uncertainty/phases.hpp"
 #include "world/asked_connections.hpp"
 #include "world/pair_links.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::sim {
 namespace {

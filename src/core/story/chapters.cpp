@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <set>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/report/units.hpp"
+#include "base/holds.hpp"
+#include "report/text/units.hpp"
 #include "story/leaders.hpp"
 #include "story/words.hpp"
 

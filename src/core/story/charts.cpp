@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/report/text.hpp"
+#include "base/evenly.hpp"
+#include "base/holds.hpp"
+#include "report/text/text.hpp"
 #include "story/chapters.hpp"
 #include "story/gauge.hpp"
 #include "story/leaders.hpp"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "story/story.hpp"
 #include "story/words.hpp"
 

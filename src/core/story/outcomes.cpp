@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "flatline/base/holds.hpp"
+#include "base/holds.hpp"
 #include "story/retelling.hpp"
 #include "world/link_rules.hpp"
 #include "world/stand_ins.hpp"

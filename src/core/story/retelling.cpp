@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <mutex>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/holds.hpp"
+#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cores.hpp"
 #include "sweep/reported_rows.hpp"

@@ -14,9 +14,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/sweep/plan.hpp"
 #include "sim/chronicle.hpp"
 #include "sim/leader_faults.hpp"
+#include "sweep/plan.hpp"
 #include "world/fault_history.hpp"
 
 namespace flatline::story {

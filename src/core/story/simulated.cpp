@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/evenly.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "random/kept_laws.hpp"
+#include "report/text/rates.hpp"
 #include "story/story.hpp"
 #include "story/words.hpp"
 #include "world/own_cuts.hpp"

@@ -4,16 +4,16 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
 #include "base/shell_path.hpp"
+#include "base/text.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/text.hpp"
-#include "flatline/study/failure.hpp"
+#include "report/text/text.hpp"
 #include "scenario/lost_majority.hpp"
 #include "scenario/node_sample.hpp"
 #include "story/chapters.hpp"
 #include "story/words.hpp"
+#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::story {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 #include "report/story/story_view.hpp"
 #include "story/retelling.hpp"
 

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/units.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "report/story/story_view.hpp"
+#include "report/text/units.hpp"
 #include "scenario/node_sample.hpp"
 
 namespace flatline::story {

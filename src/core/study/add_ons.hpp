@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "flatline/report/source.hpp"
-#include "flatline/report/text.hpp"
+#include "report/input/source.hpp"
+#include "report/text/text.hpp"
 #include "study/loading.hpp"
 
 namespace flatline::study::add_on {

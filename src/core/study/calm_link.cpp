@@ -1,8 +1,8 @@
-#include "flatline/study/calm_link.hpp"
+#include "study/calm_link.hpp"
 
 #include <algorithm>
 
-#include "flatline/sim/record.hpp"
+#include "sim/replay/record.hpp"
 
 namespace flatline::study {
 

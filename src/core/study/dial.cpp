@@ -1,10 +1,10 @@
-#include "flatline/study/dial.hpp"
+#include "study/dial.hpp"
 
 #include <algorithm>
 #include <cmath>
 
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::study {
 namespace {

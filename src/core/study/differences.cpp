@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 
 namespace flatline::study {
 namespace {

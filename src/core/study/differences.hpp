@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "flatline/sweep/plan.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

@@ -5,11 +5,11 @@
 
 #include "detect/program.hpp"
 #include "flatline/random/distribution.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "study/failure.hpp"
 #include "study/listed_alarm.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/study/failure.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 

@@ -1,5 +1,5 @@
 // Shrinks a scenario with many equal nodes to a few of them, so that trials are cheap.
-#include "flatline/study/few_nodes.hpp"
+#include "study/few_nodes.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -8,9 +8,9 @@
 #include <variant>
 #include <vector>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "base/holds.hpp"
 #include "study/small_cluster.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <memory>
 
-#include "flatline/results/own_files.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/own_files.hpp"
+#include "results/sha256.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "world/link_rules.hpp"

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "flatline/report/grid.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "report/grid/grid.hpp"
+#include "results/store.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

@@ -1,4 +1,4 @@
-#include "flatline/study/input_file.hpp"
+#include "study/input_file.hpp"
 
 #include <unistd.h>
 
@@ -13,11 +13,11 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/open_input.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/shipped.hpp"
+#include "base/open_input.hpp"
+#include "base/text.hpp"
+#include "results/sha256.hpp"
+#include "study/failure.hpp"
+#include "study/shipped.hpp"
 
 namespace flatline::study {
 namespace {

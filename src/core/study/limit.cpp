@@ -1,14 +1,14 @@
 // Compares a count of false alarms with a limit. Alarms come in clusters, so n alarms count as n /
 // lump Poisson events, and the interval of those events is multiplied by lump. The "lump" is the
 // mean size of an alarm's cluster, or the dispersion between days or weeks if that is larger.
-#include "flatline/study/limit.hpp"
+#include "study/limit.hpp"
 
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/portable.hpp"
-#include "flatline/study/event_bounds.hpp"
-#include "flatline/study/months.hpp"
+#include "base/portable.hpp"
+#include "study/event_bounds.hpp"
+#include "study/months.hpp"
 
 namespace flatline::study {
 namespace {

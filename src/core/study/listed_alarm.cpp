@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "detect/program.hpp"
-#include "flatline/report/grid.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/failure.hpp"
+#include "report/grid/grid.hpp"
+#include "study/answer.hpp"
+#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/reported_rows.hpp"
 

@@ -4,15 +4,15 @@
 #include <filesystem>
 #include <map>
 
-#include "flatline/base/open_input.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
+#include "base/open_input.hpp"
+#include "base/text.hpp"
+#include "results/store.hpp"
 #include "scenario/axis_places.hpp"
+#include "scenario/node.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 #include "study/older_folder.hpp"
 #include "study/set_in_axes.hpp"
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "study/input_file.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

@@ -8,19 +8,19 @@
 #include <sstream>
 #include <vector>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/results/own_files.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/sweep/execute.hpp"
+#include "base/evenly.hpp"
+#include "results/begun.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/own_files.hpp"
+#include "scenario/node.hpp"
 #include "scenario/places.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "study/add_ons.hpp"
+#include "study/failure.hpp"
 #include "study/question_plan.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/estimated_plan.hpp"
+#include "sweep/execute.hpp"
 #include "sweep/tables.hpp"
 
 namespace flatline::study {

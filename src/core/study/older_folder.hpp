@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string>
 
-#include "flatline/report/source.hpp"
-#include "flatline/results/edition.hpp"
-#include "flatline/study/answer.hpp"
+#include "report/input/source.hpp"
+#include "results/edition.hpp"
+#include "study/answer.hpp"
 
 namespace flatline::study {
 

@@ -1,9 +1,9 @@
 // Tells whether a scenario is simple enough for the closed formulas of the module `oracle`.
-#include "flatline/study/plain_link.hpp"
+#include "study/plain_link.hpp"
 
 #include <algorithm>
 
-#include "flatline/world/fault_list.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::study {
 namespace {

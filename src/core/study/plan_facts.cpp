@@ -4,15 +4,15 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/grid.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
+#include "base/text.hpp"
+#include "report/grid/grid.hpp"
+#include "report/text/rates.hpp"
 #include "results/one_off_columns.hpp"
+#include "scenario/node.hpp"
 #include "scenario/places.hpp"
+#include "study/answer.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "flatline/report/grid.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "report/grid/grid.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

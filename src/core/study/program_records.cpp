@@ -3,9 +3,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/open_input.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/open_input.hpp"
+#include "results/store.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
+#include "base/evenly.hpp"
+#include "base/text.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/external/programs.hpp"
+#include "study/failure.hpp"
+#include "study/months.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 

@@ -1,23 +1,23 @@
-// Results folders, as flatline/study/answer.hpp declares them.
+// Results folders, as study/answer.hpp declares them.
 
 #include <algorithm>
 #include <filesystem>
 #include <utility>
 
+#include "base/text.hpp"
 #include "build_info.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/results/own_files.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/version.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/own_files.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
+#include "study/answer.hpp"
 #include "study/differences.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 #include "study/older_folder.hpp"
 #include "study/program_records.hpp"
 #include "study/question_plan.hpp"
+#include "study/version.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 

@@ -5,11 +5,11 @@
 #include <cctype>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/holds.hpp"
 #include "scenario/axis_places.hpp"
+#include "scenario/node.hpp"
 #include "scenario/places.hpp"
+#include "study/failure.hpp"
 #include "study/loading.hpp"
 
 namespace flatline::study {

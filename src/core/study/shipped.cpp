@@ -1,11 +1,11 @@
-#include "flatline/study/shipped.hpp"
+#include "study/shipped.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
 
+#include "base/open_input.hpp"
 #include "base/platform.hpp"
-#include "flatline/base/open_input.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,5 +1,5 @@
 // Writes the scenario of `flatline init` for heartbeats or pings.
-#include "flatline/study/starter.hpp"
+#include "study/starter.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/text.hpp"
+#include "study/failure.hpp"
 #include "study/starter_parts.hpp"
 
 namespace flatline::study {

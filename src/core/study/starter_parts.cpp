@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/layout.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/holds.hpp"
+#include "base/layout.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 
 namespace flatline::study {
 namespace {

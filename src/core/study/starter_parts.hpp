@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/study/starter.hpp"
+#include "study/starter.hpp"
 
 namespace flatline::study {
 

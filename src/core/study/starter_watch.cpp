@@ -9,10 +9,10 @@
 #include <cmath>
 #include <vector>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "study/failure.hpp"
 #include "study/starter_parts.hpp"
 
 namespace flatline::study {

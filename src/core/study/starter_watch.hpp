@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "flatline/study/starter.hpp"
+#include "study/starter.hpp"
 
 namespace flatline::study {
 

@@ -1,13 +1,13 @@
-#include "flatline/study/verdict_words.hpp"
+#include "study/verdict_words.hpp"
 
 #include <array>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/months.hpp"
+#include "base/text.hpp"
+#include "report/text/rates.hpp"
+#include "report/text/units.hpp"
 #include "scenario/target_period.hpp"
+#include "study/months.hpp"
 
 namespace flatline::study {
 

@@ -1,7 +1,7 @@
 // Implements study/add_ons.hpp for the core alone, which knows no product and reads no recording.
 
-#include "flatline/study/shipped.hpp"
 #include "study/add_ons.hpp"
+#include "study/shipped.hpp"
 
 namespace flatline::study {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "flatline/sweep/plan.hpp"
 #include "sim/retrace.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "base/holds.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/connected.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/planner.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sweep {

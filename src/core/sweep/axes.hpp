@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/results/watch_entries.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "results/watch_entries.hpp"
 #include "scenario/axis_places.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

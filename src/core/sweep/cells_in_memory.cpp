@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/sweep/rows.hpp"
 #include "sweep/executor.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::sweep {
 namespace {

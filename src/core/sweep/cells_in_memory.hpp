@@ -3,9 +3,9 @@
 
 #include <optional>
 
-#include "flatline/results/store.hpp"
-#include "flatline/results/table.hpp"
-#include "flatline/sweep/execute.hpp"
+#include "results/store.hpp"
+#include "results/table.hpp"
+#include "sweep/execute.hpp"
 #include "sweep/measure.hpp"
 #include "sweep/portions.hpp"
 

@@ -8,23 +8,23 @@
 #include <numeric>
 #include <utility>
 
+#include "base/plain_math.hpp"
+#include "base/text.hpp"
 #include "base/time_units.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/plain_math.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/qos/measures.hpp"
-#include "flatline/qos/scaled.hpp"
-#include "flatline/rare/one_offs.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/sweep/rows.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "qos/measures.hpp"
+#include "qos/scaled.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "results/consequence.hpp"
 #include "results/counted_mark.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/reported_rows.hpp"
+#include "sweep/rows.hpp"
 #include "sweep/world_measurer.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sweep {

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "flatline/qos/tally.hpp"
-#include "flatline/results/table.hpp"
-#include "flatline/sweep/plan.hpp"
 #include "rare/vouched.hpp"
+#include "results/table.hpp"
 #include "sweep/cores.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "flatline/rare/one_offs.hpp"
+#include "rare/one_offs.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/planner.hpp"
 #include "sweep/work_size.hpp"

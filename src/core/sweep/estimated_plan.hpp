@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "flatline/sweep/plan.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

@@ -1,16 +1,16 @@
-#include "flatline/sweep/execute.hpp"
+#include "sweep/execute.hpp"
 
 #include <algorithm>
 #include <mutex>
 #include <vector>
 
-#include "flatline/results/edition.hpp"
-#include "flatline/sweep/rows.hpp"
-#include "flatline/sweep/strands.hpp"
-#include "flatline/sweep/timeline.hpp"
+#include "results/edition.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/executor.hpp"
+#include "sweep/rows.hpp"
+#include "sweep/strands.hpp"
 #include "sweep/tables.hpp"
+#include "sweep/timeline.hpp"
 #include "sweep/together.hpp"
 
 namespace flatline::sweep {

@@ -10,12 +10,12 @@
 #include <thread>
 #include <utility>
 
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/sweep/timeline.hpp"
+#include "random/kept_laws.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/one_off_split.hpp"
 #include "sweep/reported_rows.hpp"
 #include "sweep/strata.hpp"
+#include "sweep/timeline.hpp"
 
 namespace flatline::sweep {
 namespace {

@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "flatline/base/result.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/sweep/strands.hpp"
+#include "sweep/execute.hpp"
 #include "sweep/measure.hpp"
+#include "sweep/plan.hpp"
 #include "sweep/portions.hpp"
+#include "sweep/strands.hpp"
 
 namespace flatline::sweep {
 

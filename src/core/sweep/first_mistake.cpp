@@ -4,10 +4,10 @@
 #include <cmath>
 #include <set>
 
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/sweep/rows.hpp"
 #include "sweep/alarm_timeline.hpp"
+#include "sweep/rows.hpp"
 #include "sweep/tables.hpp"
 
 namespace flatline::sweep {

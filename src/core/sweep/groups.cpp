@@ -7,11 +7,11 @@
 #include <cmath>
 #include <map>
 
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/rare/node_kinds.hpp"
-#include "flatline/rare/one_offs.hpp"
+#include "rare/node_kinds.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/measure.hpp"

@@ -8,8 +8,6 @@
 #include <set>
 
 #include "detect/program.hpp"
-#include "flatline/sweep/rows.hpp"
-#include "flatline/world/fault_list.hpp"
 #include "rare/groups.hpp"
 #include "rare/scripted.hpp"
 #include "rare/senders.hpp"
@@ -19,8 +17,10 @@
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"
+#include "sweep/rows.hpp"
 #include "sweep/work_size.hpp"
 #include "sweep/world_measurer.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sweep {

@@ -7,9 +7,9 @@
 #include <optional>
 #include <vector>
 
-#include "flatline/qos/measures.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "qos/measures.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

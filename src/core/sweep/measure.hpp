@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "flatline/qos/measures.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/strands.hpp"
+#include "qos/measures.hpp"
 #include "sweep/estimated.hpp"
+#include "sweep/execute.hpp"
 #include "sweep/groups.hpp"
 #include "sweep/never_trusted.hpp"
+#include "sweep/strands.hpp"
 
 namespace flatline::sweep {
 

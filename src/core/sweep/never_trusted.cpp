@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/rare/node_kinds.hpp"
 #include "flatline/world/link.hpp"
+#include "rare/node_kinds.hpp"
 #include "rare/teams/team_links.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/measure.hpp"

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "flatline/sweep/plan.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "base/holds.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/holds.hpp"
 #include "results/one_off_columns.hpp"
 #include "sweep/axes.hpp"
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/sweep/plan.hpp"
 #include "rare/scripted.hpp"
 #include "sweep/measure.hpp"
+#include "sweep/plan.hpp"
 #include "sweep/world_measurer.hpp"
 
 namespace flatline::sweep {

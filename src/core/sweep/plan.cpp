@@ -1,13 +1,13 @@
-#include "flatline/sweep/plan.hpp"
+#include "sweep/plan.hpp"
 
 #include <algorithm>
 #include <utility>
 
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/results/edition.hpp"
-#include "flatline/results/sha256.hpp"
+#include "results/edition.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/sha256.hpp"
 #include "scenario/places.hpp"
 #include "sweep/planner.hpp"
 #include "sweep/reported_rows.hpp"

@@ -8,17 +8,17 @@
 #include <set>
 #include <tuple>
 
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/rare/estimate.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/sweep/strands.hpp"
+#include "rare/estimate.hpp"
+#include "results/store.hpp"
 #include "scenario/resolve.hpp"
 #include "sim/leader_faults.hpp"
 #include "sweep/counted_checks.hpp"
 #include "sweep/groups.hpp"
 #include "sweep/reported_rows.hpp"
+#include "sweep/strands.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::sweep {

@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/results/sha256.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "results/sha256.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/plan.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::sweep {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/text.hpp"
 #include "sweep/planner.hpp"
 
 namespace flatline::sweep {

@@ -6,9 +6,9 @@
 #include <span>
 #include <vector>
 
-#include "flatline/results/store.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/sweep/strands.hpp"
+#include "results/store.hpp"
+#include "sweep/plan.hpp"
+#include "sweep/strands.hpp"
 
 namespace flatline::sweep {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "flatline/sweep/plan.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

@@ -1,10 +1,10 @@
-#include "flatline/sweep/slice.hpp"
+#include "sweep/slice.hpp"
 
 #include <algorithm>
 
-#include "flatline/sweep/strands.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/one_off_split.hpp"
+#include "sweep/strands.hpp"
 #include "sweep/strata.hpp"
 #include "sweep/work_size.hpp"
 

@@ -2,8 +2,8 @@
 // axes would then give other worlds: "profile", for example, changes the defaults of its protocol.
 #include <array>
 
-#include "flatline/scenario/stored.hpp"
 #include "scenario/places.hpp"
+#include "scenario/stored.hpp"
 #include "sweep/planner.hpp"
 
 namespace flatline::sweep {

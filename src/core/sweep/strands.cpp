@@ -1,11 +1,11 @@
-#include "flatline/sweep/strands.hpp"
+#include "sweep/strands.hpp"
 
 #include <algorithm>
 #include <numeric>
 
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/qos/tally_bytes.hpp"
+#include "qos/tally_bytes.hpp"
 #include "sim/external/programs.hpp"
 
 namespace flatline::sweep {

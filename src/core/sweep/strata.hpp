@@ -8,7 +8,7 @@
 
 #include "flatline/qos/tally.hpp"
 #include "flatline/sim/run.hpp"
-#include "flatline/sweep/execute.hpp"
+#include "sweep/execute.hpp"
 
 namespace flatline::sweep {
 

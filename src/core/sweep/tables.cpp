@@ -6,18 +6,18 @@
 #include <numeric>
 #include <optional>
 
-#include "flatline/base/digits.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/qos/measures.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/sweep/rows.hpp"
-#include "flatline/sweep/slice.hpp"
+#include "base/digits.hpp"
+#include "base/text.hpp"
+#include "qos/measures.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/sha256.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/long_times.hpp"
 #include "sweep/one_off_split.hpp"
+#include "sweep/rows.hpp"
+#include "sweep/slice.hpp"
 #include "sweep/world_measurer.hpp"
 
 namespace flatline::sweep {

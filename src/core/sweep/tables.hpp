@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <optional>
 
-#include "flatline/results/store.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/sweep/strands.hpp"
+#include "results/store.hpp"
 #include "sweep/measure.hpp"
+#include "sweep/plan.hpp"
+#include "sweep/strands.hpp"
 
 namespace flatline::sweep {
 

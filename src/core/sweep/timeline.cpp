@@ -1,13 +1,13 @@
 // Records timeline.csv and the levels of --levels for a few senders and a short part of the run.
-#include "flatline/sweep/timeline.hpp"
+#include "sweep/timeline.hpp"
 
 #include <algorithm>
 #include <set>
 
+#include "base/text.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/sim/levels.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "sim/verdicts/levels.hpp"
+#include "sweep/rows.hpp"
 #include "sweep/tables.hpp"
 
 namespace flatline::sweep {

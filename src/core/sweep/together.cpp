@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "sweep/executor.hpp"
 
 namespace flatline::sweep {

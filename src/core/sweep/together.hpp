@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "flatline/sweep/execute.hpp"
+#include "sweep/execute.hpp"
 #include "sweep/portions.hpp"
 
 namespace flatline::sweep {

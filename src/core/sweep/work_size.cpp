@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <variant>
 
+#include "base/evenly.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/rare/one_offs.hpp"
+#include "random/kept_laws.hpp"
 #include "rare/groups.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "sim/least_memory.hpp"
 #include "sweep/estimated_plan.hpp"

@@ -2,8 +2,8 @@
 // Prices the simulations of measure.hpp, in nanoseconds of a core with 2 GHz. No clock takes part,
 // so a price may decide a result. It may be off by a factor of 5.
 
-#include "flatline/sweep/plan.hpp"
 #include "rare/vouched.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

@@ -7,11 +7,11 @@
 #include <numeric>
 #include <string_view>
 
+#include "base/plain_math.hpp"
 #include "base/time_units.hpp"
-#include "flatline/base/plain_math.hpp"
-#include "flatline/qos/scaled.hpp"
-#include "flatline/sim/knowledge.hpp"
+#include "qos/scaled.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
 #include "sweep/axes.hpp"

@@ -8,10 +8,10 @@
 #include <span>
 #include <vector>
 
-#include "flatline/qos/measures.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "qos/measures.hpp"
 #include "sweep/estimated.hpp"
 #include "sweep/never_trusted.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 

@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "flatline/base/check.hpp"
-#include "flatline/random/exponential_times.hpp"
+#include "random/exponential_times.hpp"
 #include "world/laws.hpp"
 #include "world/packets.hpp"
 

@@ -1,4 +1,4 @@
-#include "flatline/world/clock.hpp"
+#include "world/clock.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -2,7 +2,7 @@
 // probes and retransmissions.
 #include "world/connection.hpp"
 
-#include "flatline/world/steering.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::world {
 namespace {

@@ -6,9 +6,9 @@
 #include <bit>
 #include <cmath>
 
-#include "flatline/base/exp_steps.hpp"
-#include "flatline/base/lanes.hpp"
-#include "flatline/base/plain_math.hpp"
+#include "base/exp_steps.hpp"
+#include "base/lanes.hpp"
+#include "base/plain_math.hpp"
 #include "world/normal.hpp"
 #include "world/part.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "flatline/world/clock.hpp"
+#include "world/clock.hpp"
 #include "world/process.hpp"
 #include "world/stand_ins.hpp"
 

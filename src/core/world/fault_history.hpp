@@ -7,8 +7,8 @@
 #include <span>
 #include <vector>
 
-#include "flatline/world/fault_list.hpp"
 #include "flatline/world/timeline.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::world {
 

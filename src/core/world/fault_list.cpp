@@ -1,5 +1,5 @@
 // Presents the separate lists of world::Faults as one list whose entries all have the same form.
-#include "flatline/world/fault_list.hpp"
+#include "world/fault_list.hpp"
 
 #include <cstddef>
 

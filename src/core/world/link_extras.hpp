@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "flatline/world/link.hpp"
-#include "flatline/world/steering.hpp"
 #include "world/asked_connections.hpp"
 #include "world/correlated_draws.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::world {
 

@@ -5,7 +5,7 @@
 #include <bit>
 #include <limits>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "flatline/world/link.hpp"
 #include "world/link_extras.hpp"
 #include "world/part.hpp"

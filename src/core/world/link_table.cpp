@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "flatline/base/check.hpp"
-#include "flatline/random/exponential_times.hpp"
 #include "flatline/world/link.hpp"
+#include "random/exponential_times.hpp"
 #include "world/laws.hpp"
 
 namespace flatline::world {

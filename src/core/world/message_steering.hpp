@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "flatline/world/steering.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::world {
 

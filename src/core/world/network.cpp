@@ -1,4 +1,4 @@
-#include "flatline/world/network.hpp"
+#include "world/network.hpp"
 
 #include <algorithm>
 #include <map>
@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "flatline/world/extra_delay.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "world/fault_list.hpp"
 #include "world/message_steering.hpp"
 #include "world/pair_links.hpp"
 

@@ -5,8 +5,8 @@
 #include <bit>
 #include <cmath>
 
-#include "flatline/base/lanes.hpp"
-#include "flatline/base/plain_math.hpp"
+#include "base/lanes.hpp"
+#include "base/plain_math.hpp"
 #include "world/laws.hpp"
 #include "world/part.hpp"
 

@@ -7,7 +7,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 
 namespace flatline::world {
 namespace {

@@ -11,8 +11,8 @@
 #include <span>
 #include <vector>
 
-#include "flatline/random/lane_samples.hpp"
 #include "flatline/world/bottleneck.hpp"
+#include "random/lane_samples.hpp"
 
 namespace flatline::world {
 

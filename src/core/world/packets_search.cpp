@@ -4,7 +4,7 @@
 
 #include <bit>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "world/packets.hpp"
 
 #if defined(__x86_64__)

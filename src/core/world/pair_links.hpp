@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/base/number_map.hpp"
+#include "base/number_map.hpp"
 #include "flatline/world/link.hpp"
 #include "flatline/world/model.hpp"
 

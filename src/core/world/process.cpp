@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/random/exponential_times.hpp"
+#include "random/exponential_times.hpp"
 #include "world/laws.hpp"
 
 namespace flatline::world {

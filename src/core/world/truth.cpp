@@ -2,15 +2,15 @@
 
 #include <algorithm>
 
-#include "flatline/world/clock.hpp"
 #include "flatline/world/extra_delay.hpp"
-#include "flatline/world/steering.hpp"
 #include "flatline/world/timeline.hpp"
+#include "world/clock.hpp"
 #include "world/late_faults.hpp"
 #include "world/laws.hpp"
 #include "world/process.hpp"
 #include "world/roster.hpp"
 #include "world/stand_ins.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::world {
 namespace {

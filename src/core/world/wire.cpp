@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "flatline/world/steering.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::world {
 namespace {

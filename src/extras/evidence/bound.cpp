@@ -1,15 +1,15 @@
-#include "flatline/evidence/bound.hpp"
+#include "evidence/bound.hpp"
 
 #include <cmath>
 
+#include "base/text.hpp"
 #include "build_info.hpp"
 #include "evidence/numbers_json.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/qos/intervals.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/limit.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "qos/intervals.hpp"
+#include "report/text/units.hpp"
+#include "study/limit.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {

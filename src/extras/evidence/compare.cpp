@@ -1,4 +1,4 @@
-#include "flatline/evidence/compare.hpp"
+#include "evidence/compare.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 #include "evidence/compare_pairs.hpp"
 #include "evidence/compare_words.hpp"
 #include "evidence/numbers_json.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/failure.hpp"
+#include "report/text/units.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -2,7 +2,7 @@
 // The ratio of B's false alarms to A's, with its confidence interval.
 
 #include "evidence/compare_side.hpp"
-#include "flatline/qos/contrast.hpp"
+#include "qos/contrast.hpp"
 
 namespace flatline::study {
 

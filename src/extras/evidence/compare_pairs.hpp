@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "evidence/compare_side.hpp"
-#include "flatline/qos/contrast.hpp"
+#include "qos/contrast.hpp"
 
 namespace flatline::study {
 

@@ -7,19 +7,19 @@
 #include <numeric>
 #include <tuple>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/results/judged_state.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "base/text.hpp"
+#include "report/input/rows.hpp"
+#include "report/text/units.hpp"
+#include "results/begun.hpp"
+#include "results/judged_state.hpp"
+#include "results/store.hpp"
+#include "scenario/node.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/uncertainty/knowledge.hpp"
+#include "study/failure.hpp"
 #include "study/folder_table.hpp"
+#include "study/months.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::study {
 namespace {

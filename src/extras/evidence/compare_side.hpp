@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/evidence/compare.hpp"
-#include "flatline/qos/measures.hpp"
+#include "evidence/compare.hpp"
+#include "qos/measures.hpp"
 
 namespace flatline::study {
 

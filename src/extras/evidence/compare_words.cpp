@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/text.hpp"
+#include "report/text/units.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {

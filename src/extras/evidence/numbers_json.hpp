@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "flatline/qos/intervals.hpp"
+#include "qos/intervals.hpp"
 
 namespace flatline::study {
 

@@ -5,9 +5,9 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "base/text.hpp"
 #include "build_info.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
+#include "report/text/units.hpp"
 #include "story/story.hpp"
 #include "study/listed_alarm.hpp"
 #include "sweep/axes.hpp"

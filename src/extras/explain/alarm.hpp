@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "flatline/study/answer.hpp"
+#include "study/answer.hpp"
 
 namespace flatline::study {
 

@@ -1,15 +1,15 @@
-#include "flatline/explain/causes.hpp"
+#include "explain/causes.hpp"
 
 #include <algorithm>
 
 #include "explain/causes_found.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/scenario/troubles.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/sweep/rows.hpp"
 #include "results/consequence.hpp"
+#include "scenario/troubles.hpp"
 #include "story/story.hpp"
+#include "study/failure.hpp"
 #include "sweep/cells_in_memory.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::study {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/page_of_charts.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::study {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <iterator>
 
+#include "base/text.hpp"
 #include "build_info.hpp"
 #include "explain/causes_found.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::study {
 namespace {

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <numeric>
 
+#include "base/text.hpp"
 #include "explain/causes_found.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/explain/costs.hpp"
+#include "explain/costs.hpp"
 
 #include <array>
 #include <cmath>
@@ -6,13 +6,13 @@
 
 #include "build_info.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/oracle/load.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "oracle/load.hpp"
+#include "product_study/load.hpp"
+#include "report/text/units.hpp"
+#include "study/failure.hpp"
 #include "sweep/cells_in_memory.hpp"
+#include "sweep/execute.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::study {
 namespace {

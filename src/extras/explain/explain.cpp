@@ -1,15 +1,15 @@
-#include "flatline/explain/explain.hpp"
+#include "explain/explain.hpp"
 
 #include <algorithm>
 #include <array>
 #include <map>
 
+#include "base/text.hpp"
 #include "explain/explanation.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
+#include "product_study/load.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 

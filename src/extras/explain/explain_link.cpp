@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "base/text.hpp"
 #include "explain/explanation.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
+#include "product_study/load.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "build_info.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/explain/explain.hpp"
-#include "flatline/scenario/manual.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/systems/system.hpp"
+#include "explain/explain.hpp"
+#include "scenario/manual.hpp"
+#include "study/failure.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::study {
 namespace {

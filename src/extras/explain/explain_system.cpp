@@ -6,17 +6,17 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "build_info.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/explain/explain.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/chain.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/survival.hpp"
+#include "explain/explain.hpp"
+#include "product_study/chain.hpp"
+#include "product_study/load.hpp"
+#include "product_study/product.hpp"
 #include "product_study/store_outage.hpp"
+#include "product_study/survival.hpp"
+#include "report/text/units.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "base/text.hpp"
 #include "build_info.hpp"
+#include "explain/explain.hpp"
 #include "explain/explanation.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/explain/explain.hpp"
 
 namespace flatline::study {
 namespace {

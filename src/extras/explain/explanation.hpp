@@ -6,8 +6,8 @@
 
 #include "flatline/base/time.hpp"
 #include "flatline/detect/registry.hpp"
-#include "flatline/study/answer.hpp"
-#include "flatline/study/calm_link.hpp"
+#include "study/answer.hpp"
+#include "study/calm_link.hpp"
 
 namespace flatline::study {
 

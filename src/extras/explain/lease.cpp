@@ -1,13 +1,13 @@
-#include "flatline/explain/lease.hpp"
+#include "explain/lease.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "build_info.hpp"
-#include "flatline/oracle/lease.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/months.hpp"
+#include "oracle/lease.hpp"
+#include "report/text/units.hpp"
+#include "study/months.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,17 +1,17 @@
-#include "flatline/explain/lists.hpp"
+#include "explain/lists.hpp"
 
 #include <algorithm>
 
+#include "base/text.hpp"
 #include "explain/reference.hpp"
-#include "flatline/base/text.hpp"
 #include "flatline/detect/registry.hpp"
-#include "flatline/qos/measures.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/scenario/manual.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/shipped.hpp"
-#include "flatline/systems/system.hpp"
+#include "qos/measures.hpp"
+#include "results/store.hpp"
+#include "scenario/manual.hpp"
+#include "scenario/node.hpp"
+#include "study/failure.hpp"
+#include "study/shipped.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "build_info.hpp"
-#include "flatline/explain/explain.hpp"
-#include "flatline/qos/measures.hpp"
-#include "flatline/report/text.hpp"
+#include "explain/explain.hpp"
+#include "qos/measures.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::study {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/scenario/manual.hpp"
+#include "scenario/manual.hpp"
 
 namespace flatline::study {
 

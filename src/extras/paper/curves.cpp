@@ -6,10 +6,10 @@
 #include <set>
 #include <utility>
 
-#include "flatline/report/conclusion.hpp"
-#include "flatline/report/printed_curves.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
+#include "report/choice/conclusion.hpp"
+#include "report/print/printed_curves.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
 #include "study/folder_table.hpp"
 
 namespace flatline::study {

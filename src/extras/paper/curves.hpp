@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "flatline/paper/figure.hpp"
+#include "paper/figure.hpp"
 #include "paper/points.hpp"
 
 namespace flatline::study {

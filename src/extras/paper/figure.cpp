@@ -1,15 +1,15 @@
 // Builds the figures (SVG and LaTeX) and the tables for a paper from results folders.
-#include "flatline/paper/figure.hpp"
+#include "paper/figure.hpp"
 
 #include <algorithm>
 #include <fstream>
 
-#include "flatline/recordings/many_traces.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/study/failure.hpp"
 #include "paper/curves.hpp"
 #include "paper/panels.hpp"
 #include "paper/tables.hpp"
+#include "recordings/many_traces.hpp"
+#include "results/store.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

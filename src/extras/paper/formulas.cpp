@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "flatline/oracle/gilbert_elliott.hpp"
-#include "flatline/oracle/nfd_s.hpp"
-#include "flatline/oracle/simple_timeout.hpp"
-#include "flatline/oracle/swim.hpp"
 #include "flatline/protocol/swim.hpp"
-#include "flatline/study/plain_link.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "oracle/gilbert_elliott.hpp"
+#include "oracle/nfd_s.hpp"
+#include "oracle/simple_timeout.hpp"
+#include "oracle/swim.hpp"
+#include "study/plain_link.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::study {
 namespace {

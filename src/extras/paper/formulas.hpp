@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "flatline/report/units.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::study {
 

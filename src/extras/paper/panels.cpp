@@ -7,13 +7,13 @@
 #include <optional>
 #include <set>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/qos/pareto.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/report/text.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/evenly.hpp"
+#include "base/words.hpp"
+#include "qos/pareto.hpp"
 #include "report/grid/dial_lines.hpp"
+#include "report/text/rates.hpp"
+#include "report/text/text.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

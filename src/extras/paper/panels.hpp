@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/figure.hpp"
 #include "paper/points.hpp"
+#include "report/print/figure.hpp"
 
 namespace flatline::study {
 

@@ -8,23 +8,23 @@
 #include <set>
 #include <span>
 
+#include "base/evenly.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/recordings/replay.hpp"
-#include "flatline/report/grid.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/sim/last_heartbeat.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/months.hpp"
+#include "recordings/replay.hpp"
 #include "report/grid/dial_lines.hpp"
+#include "report/grid/grid.hpp"
 #include "report/input/judged_row.hpp"
+#include "report/input/rows.hpp"
 #include "results/file_list.hpp"
+#include "results/sha256.hpp"
+#include "sim/replay/last_heartbeat.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
 #include "study/folder_table.hpp"
+#include "study/input_file.hpp"
+#include "study/months.hpp"
 
 namespace flatline::study {
 namespace {

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/paper/figure.hpp"
-#include "flatline/report/units.hpp"
+#include "paper/figure.hpp"
 #include "paper/formulas.hpp"
 #include "report/grid/dial_lines.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::study {
 
@@ -29,7 +29,7 @@ struct PaperPoint {
   /// The parameters that vary, with their values: "timeout", "3 s".
   std::vector<std::pair<std::string, std::string>> knobs;
   report::Estimate from_crash;
-  double from_heartbeat = report::kAbsent;  ///< See sim/last_heartbeat.hpp.
+  double from_heartbeat = report::kAbsent;  ///< See sim/replay/last_heartbeat.hpp.
   double mistakes = 0;
   /// The rates are per second. An estimate has no mean if no event was seen.
   report::Estimate rate, inaccuracy, failed_probes;

@@ -5,9 +5,9 @@
 #include <functional>
 #include <tuple>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/figure.hpp"
+#include "base/evenly.hpp"
+#include "base/text.hpp"
+#include "report/print/figure.hpp"
 
 namespace flatline::study {
 namespace {

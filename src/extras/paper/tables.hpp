@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "flatline/report/page_of_charts.hpp"
-#include "flatline/results/table.hpp"
 #include "paper/points.hpp"
+#include "report/html/page_of_charts.hpp"
+#include "results/table.hpp"
 
 namespace flatline::study {
 

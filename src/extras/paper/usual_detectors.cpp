@@ -1,13 +1,13 @@
 // Chooses the detectors and parameter values that `flatline figure` replays if the user gives none.
-#include "flatline/paper/usual_detectors.hpp"
+#include "paper/usual_detectors.hpp"
 
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/dial.hpp"
+#include "base/text.hpp"
 #include "paper/usual_grids.hpp"
+#include "report/text/units.hpp"
+#include "study/dial.hpp"
 
 namespace flatline::study {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "flatline/recordings/replay.hpp"
+#include "recordings/replay.hpp"
 
 namespace flatline::study {
 

@@ -1,5 +1,5 @@
 // `flatline verify`: compares a stored results folder with a new run of the same inputs.
-#include "flatline/paper/verify.hpp"
+#include "paper/verify.hpp"
 
 #include <unistd.h>
 
@@ -8,16 +8,16 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "base/open_input.hpp"
+#include "base/words.hpp"
 #include "build_info.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/recordings/many_traces.hpp"
-#include "flatline/recordings/replay.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/results_folder.hpp"
-#include "flatline/study/version.hpp"
+#include "product_study/product_folder.hpp"
+#include "recordings/many_traces.hpp"
+#include "recordings/replay.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 #include "study/program_records.hpp"
+#include "study/version.hpp"
 
 namespace flatline::study {
 namespace {

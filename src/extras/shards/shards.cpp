@@ -1,15 +1,15 @@
-#include "flatline/shards/shards.hpp"
+#include "shards/shards.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/results/begun.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/shards/submit.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/text.hpp"
+#include "report/text/text.hpp"
+#include "report/text/units.hpp"
+#include "results/begun.hpp"
+#include "results/store.hpp"
+#include "shards/submit.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,9 +1,9 @@
-#include "flatline/shards/shared_work.hpp"
+#include "shards/shared_work.hpp"
 
 #include <filesystem>
 
-#include "flatline/results/sha256.hpp"
-#include "flatline/study/failure.hpp"
+#include "results/sha256.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/shards/submit.hpp"
+#include "shards/submit.hpp"
 
 #include <cstdio>
 

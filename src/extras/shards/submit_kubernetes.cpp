@@ -1,8 +1,8 @@
 #include <cstdint>
 #include <nlohmann/json.hpp>
 
-#include "flatline/shards/submit.hpp"
 #include "shards/filled.hpp"
+#include "shards/submit.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/fit/clock.hpp"
+#include "fit/clock.hpp"
 
 #include <algorithm>
 #include <cmath>

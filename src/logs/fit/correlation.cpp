@@ -4,9 +4,9 @@
 #include <cmath>
 #include <numeric>
 
+#include "base/text.hpp"
 #include "fit/law_functions.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/fit/trace_fit.hpp"
+#include "fit/trace_fit.hpp"
 
 namespace flatline::fit {
 namespace {

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <string_view>
 
+#include "base/text.hpp"
 #include "fit/correlation.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::fit {
 namespace {

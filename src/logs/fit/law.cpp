@@ -1,13 +1,13 @@
-#include "flatline/fit/law.hpp"
+#include "fit/law.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
+#include "base/portable.hpp"
 #include "fit/cells.hpp"
 #include "fit/law_model.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/portable.hpp"
 
 namespace flatline::fit {
 namespace {

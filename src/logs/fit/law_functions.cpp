@@ -10,9 +10,9 @@
 #include <boost/math/distributions/weibull.hpp>
 #include <cmath>
 
+#include "base/portable.hpp"
+#include "fit/law.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/portable.hpp"
-#include "flatline/fit/law.hpp"
 
 namespace flatline::fit {
 namespace {

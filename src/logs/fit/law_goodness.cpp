@@ -3,12 +3,12 @@
 #include <numbers>
 #include <vector>
 
+#include "base/portable.hpp"
 #include "fit/cells.hpp"
 #include "fit/correlation.hpp"
+#include "fit/law.hpp"
 #include "fit/law_functions.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/portable.hpp"
-#include "flatline/fit/law.hpp"
 
 namespace flatline::fit {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/portable.hpp"
+#include "base/portable.hpp"
 
 namespace flatline::fit {
 

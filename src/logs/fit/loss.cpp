@@ -1,14 +1,14 @@
-#include "flatline/fit/loss.hpp"
+#include "fit/loss.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
 #include <utility>
 
+#include "base/portable.hpp"
 #include "fit/loss_chain.hpp"
 #include "fit/maximise.hpp"
 #include "fit/rounded_bounds.hpp"
-#include "flatline/base/portable.hpp"
 
 namespace flatline::fit {
 namespace {

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <limits>
 
+#include "base/portable.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/portable.hpp"
 
 namespace flatline::fit {
 namespace {

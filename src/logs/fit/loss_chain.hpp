@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "flatline/fit/loss.hpp"
+#include "fit/loss.hpp"
 
 namespace flatline::fit {
 

@@ -5,8 +5,8 @@
 #include <cmath>
 #include <numeric>
 
+#include "base/portable.hpp"
 #include "fit/loss_chain.hpp"
-#include "flatline/base/portable.hpp"
 #include "flatline/random/stream.hpp"
 
 namespace flatline::fit {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "flatline/fit/trace_fit.hpp"
+#include "fit/trace_fit.hpp"
 
 namespace flatline::fit {
 

@@ -1,13 +1,13 @@
-#include "flatline/fit/pauses.hpp"
+#include "fit/pauses.hpp"
 
 #include <algorithm>
 #include <cmath>
 
+#include "base/text.hpp"
 #include "fit/correlation.hpp"
 #include "fit/features.hpp"
 #include "fit/rounded_bounds.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::fit {
 namespace {

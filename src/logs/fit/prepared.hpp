@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "flatline/fit/trace_fit.hpp"
+#include "fit/trace_fit.hpp"
 
 namespace flatline::fit {
 

@@ -1,9 +1,9 @@
-#include "flatline/fit/round_trips.hpp"
+#include "fit/round_trips.hpp"
 
 #include <algorithm>
 
+#include "base/text.hpp"
 #include "fit/features.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::fit {
 namespace {

@@ -1,8 +1,8 @@
 #pragma once
 // Rounds confidence bounds, so that a fit writes the same bytes on every machine.
 
-#include "flatline/base/text.hpp"
-#include "flatline/qos/intervals.hpp"
+#include "base/text.hpp"
+#include "qos/intervals.hpp"
 
 namespace flatline::fit {
 

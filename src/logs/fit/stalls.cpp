@@ -1,13 +1,13 @@
-#include "flatline/fit/stalls.hpp"
+#include "fit/stalls.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
 
+#include "base/portable.hpp"
 #include "fit/correlation.hpp"
 #include "fit/rounded_bounds.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/portable.hpp"
 
 namespace flatline::fit {
 namespace {

@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "fit/lower_hull.hpp"
+#include "fit/stalls.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/fit/stalls.hpp"
 
 namespace flatline::fit {
 namespace {

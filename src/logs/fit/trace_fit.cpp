@@ -1,4 +1,4 @@
-#include "flatline/fit/trace_fit.hpp"
+#include "fit/trace_fit.hpp"
 
 #include <algorithm>
 #include <cmath>

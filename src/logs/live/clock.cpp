@@ -8,7 +8,7 @@
 #include <fstream>
 #include <vector>
 
-#include "flatline/live/record.hpp"
+#include "live/record.hpp"
 
 namespace flatline::live {
 namespace {

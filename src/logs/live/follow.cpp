@@ -1,6 +1,6 @@
 // Reads a pipe or a growing file as `tail -F` does, also after a rotation or a truncation.
 
-#include "flatline/live/follow.hpp"
+#include "live/follow.hpp"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -1,6 +1,6 @@
 // A minimal HTTP server for Prometheus' GET /metrics. It has no thread and never blocks.
 
-#include "flatline/live/metrics_server.hpp"
+#include "live/metrics_server.hpp"
 
 #include <array>
 #include <cerrno>
@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "live/clock.hpp"
 #include "live/socket.hpp"
 

@@ -1,6 +1,6 @@
-#include "flatline/live/options.hpp"
+#include "live/options.hpp"
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "live/packet.hpp"
 
 namespace flatline::live {

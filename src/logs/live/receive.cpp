@@ -9,13 +9,13 @@
 #include <system_error>
 #include <utility>
 
-#include "flatline/live/record.hpp"
-#include "flatline/trace/recording.hpp"
 #include "live/clock.hpp"
 #include "live/log_histogram.hpp"
 #include "live/packet.hpp"
+#include "live/record.hpp"
 #include "live/sequence.hpp"
 #include "live/socket.hpp"
+#include "trace/heartbeats/recording.hpp"
 
 namespace flatline::live {
 namespace {

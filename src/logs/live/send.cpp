@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "flatline/base/check.hpp"
-#include "flatline/live/record.hpp"
 #include "live/clock.hpp"
 #include "live/log_histogram.hpp"
 #include "live/packet.hpp"
+#include "live/record.hpp"
 #include "live/socket.hpp"
 
 namespace flatline::live {

@@ -1,8 +1,8 @@
-#include "flatline/live/summary.hpp"
+#include "live/summary.hpp"
 
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 namespace flatline::live {
 namespace {

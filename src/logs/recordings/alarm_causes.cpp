@@ -1,7 +1,7 @@
 // Suggests causes for the false alarms of a log. It groups the alarms by node, pause, log line,
 // hour and zone, and writes a sentence for each group that stands out.
 
-#include "flatline/recordings/alarm_causes.hpp"
+#include "recordings/alarm_causes.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -10,13 +10,13 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "flatline/base/words.hpp"
-#include "flatline/qos/intervals.hpp"
-#include "flatline/recordings/alarm_count.hpp"
-#include "flatline/recordings/alarm_log.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/trace/rotated.hpp"
+#include "base/words.hpp"
+#include "qos/intervals.hpp"
+#include "recordings/alarm_count.hpp"
+#include "recordings/alarm_log.hpp"
 #include "recordings/likely_causes.hpp"
+#include "report/text/units.hpp"
+#include "trace/text/rotated.hpp"
 
 namespace flatline::study {
 namespace {

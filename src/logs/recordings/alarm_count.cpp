@@ -1,13 +1,13 @@
 // Counts the false alarms of a log that would remain with a longer timeout. An alarm is spared if
 // its node came back within the extra wait. Uncertain alarms enter only the upper bound.
 
-#include "flatline/recordings/alarm_count.hpp"
+#include "recordings/alarm_count.hpp"
 
 #include <algorithm>
 
-#include "flatline/study/failure.hpp"
-#include "flatline/study/verdict_words.hpp"
 #include "recordings/regular_alarms.hpp"
+#include "study/failure.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 

@@ -1,13 +1,13 @@
 // Gathers the patterns that find alarms in logs, and words the remarks on a log that was read.
 
-#include "flatline/recordings/alarm_log.hpp"
+#include "recordings/alarm_log.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "flatline/base/words.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/words.hpp"
+#include "report/text/units.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

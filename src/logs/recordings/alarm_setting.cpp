@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/recordings/alarm_log.hpp"
+#include "base/text.hpp"
+#include "recordings/alarm_log.hpp"
 
 namespace flatline::study {
 

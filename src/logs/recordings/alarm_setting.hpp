@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/systems/system.hpp"
-#include "flatline/trace/alarms.hpp"
+#include "systems/system.hpp"
+#include "trace/alarms/alarms.hpp"
 
 namespace flatline::study {
 

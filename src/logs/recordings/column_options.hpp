@@ -4,7 +4,7 @@
 #include <array>
 #include <string>
 
-#include "flatline/recordings/trace_scan.hpp"
+#include "recordings/trace_scan.hpp"
 
 namespace flatline::study {
 

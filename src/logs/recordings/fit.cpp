@@ -1,15 +1,15 @@
-#include "flatline/recordings/fit.hpp"
+#include "recordings/fit.hpp"
 
 #include <algorithm>
 
+#include "base/text.hpp"
 #include "build_info.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/failure.hpp"
 #include "recordings/fit_page.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/fit_record.hpp"
 #include "recordings/left_out.hpp"
+#include "report/text/units.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 

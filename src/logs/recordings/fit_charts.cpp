@@ -5,9 +5,9 @@
 #include <cmath>
 #include <string_view>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
+#include "base/text.hpp"
 #include "recordings/fit_scenario.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/fit/trace_fit.hpp"
-#include "flatline/report/page_of_charts.hpp"
-#include "flatline/results/table.hpp"
+#include "fit/trace_fit.hpp"
+#include "report/html/page_of_charts.hpp"
+#include "results/table.hpp"
 
 namespace flatline::study {
 

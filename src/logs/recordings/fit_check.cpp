@@ -12,14 +12,14 @@
 #include <functional>
 #include <numeric>
 
-#include "flatline/base/round_numbers.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/qos/measures.hpp"
-#include "flatline/recordings/replay.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
+#include "base/round_numbers.hpp"
+#include "base/text.hpp"
+#include "product_study/load.hpp"
+#include "qos/measures.hpp"
 #include "recordings/left_out.hpp"
+#include "recordings/replay.hpp"
+#include "report/input/rows.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

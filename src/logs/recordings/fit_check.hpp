@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/recordings/fit.hpp"
-#include "flatline/report/page_of_charts.hpp"
+#include "recordings/fit.hpp"
 #include "recordings/fit_scenario.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::study {
 

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/shell.hpp"
 #include "base/shell_path.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "recordings/column_options.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_check.hpp"

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
+#include "base/text.hpp"
 #include "build_info.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/trace/durations.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/round_fit.hpp"
+#include "report/text/units.hpp"
+#include "study/failure.hpp"
+#include "trace/time/durations.hpp"
 
 namespace flatline::study {
 

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/recordings/alarm_log.hpp"
-#include "flatline/report/units.hpp"
+#include "base/text.hpp"
+#include "recordings/alarm_log.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {

@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "flatline/fit/trace_fit.hpp"
-#include "flatline/report/page_of_charts.hpp"
+#include "fit/trace_fit.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_scenario.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::study {
 

@@ -3,13 +3,13 @@
 #include <cmath>
 #include <filesystem>
 
+#include "base/printable.hpp"
+#include "base/text.hpp"
 #include "build_info.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/results/edition.hpp"
-#include "flatline/results/sha256.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/study/input_file.hpp"
+#include "results/edition.hpp"
+#include "results/sha256.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/recordings/fit.hpp"
+#include "recordings/fit.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_check.hpp"
 #include "recordings/fit_scenario.hpp"

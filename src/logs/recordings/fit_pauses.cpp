@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/text.hpp"
 #include "build_info.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/fit/pauses.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/failure.hpp"
+#include "fit/pauses.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/left_out.hpp"
+#include "report/text/units.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "flatline/fit/trace_fit.hpp"
-#include "flatline/recordings/trace_scan.hpp"
+#include "fit/trace_fit.hpp"
+#include "recordings/trace_scan.hpp"
 
 namespace flatline::study {
 

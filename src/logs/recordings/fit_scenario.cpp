@@ -4,14 +4,14 @@
 #include <cmath>
 #include <filesystem>
 
-#include "flatline/base/printable.hpp"
-#include "flatline/base/round_numbers.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
+#include "base/printable.hpp"
+#include "base/round_numbers.hpp"
+#include "base/text.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "recordings/column_options.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/round_fit.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/fit/trace_fit.hpp"
-#include "flatline/recordings/fit.hpp"
+#include "fit/trace_fit.hpp"
+#include "recordings/fit.hpp"
 
 namespace flatline::study {
 

@@ -5,11 +5,11 @@
 #include <numeric>
 #include <set>
 
-#include "flatline/base/text.hpp"
-#include "flatline/detect/given.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/trace/deadlines.hpp"
+#include "base/text.hpp"
+#include "detect/given.hpp"
 #include "recordings/given_detector.hpp"
+#include "study/failure.hpp"
+#include "trace/time/deadlines.hpp"
 
 namespace flatline::study {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/recordings/replay.hpp"
+#include "recordings/replay.hpp"
 
 namespace flatline::study {
 

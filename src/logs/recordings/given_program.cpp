@@ -1,10 +1,10 @@
 // A program as a detector of a replay. It is asked once, and each pass reads its answers.
 // Nothing is rehearsed, because a replay knows no crash experiment beforehand.
 
-#include "flatline/base/holds.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/holds.hpp"
 #include "recordings/given_detector.hpp"
 #include "sim/external/programs.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

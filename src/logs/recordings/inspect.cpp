@@ -1,15 +1,15 @@
 // Builds the answer of `flatline inspect`: what the files hold, and how they were read.
 
-#include "flatline/recordings/inspect.hpp"
+#include "recordings/inspect.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "flatline/study/failure.hpp"
-#include "flatline/trace/instants.hpp"
 #include "recordings/inspect_parts.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/silences.hpp"
+#include "study/failure.hpp"
+#include "trace/time/instants.hpp"
 
 namespace flatline::study {
 namespace {

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/recordings/alarm_causes.hpp"
-#include "flatline/recordings/alarm_count.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/trace/instants.hpp"
+#include "recordings/alarm_causes.hpp"
+#include "recordings/alarm_count.hpp"
 #include "recordings/inspect_parts.hpp"
+#include "report/text/units.hpp"
+#include "trace/time/instants.hpp"
 
 namespace flatline::study {
 namespace {

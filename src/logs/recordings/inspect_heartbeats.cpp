@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "flatline/report/units.hpp"
 #include "recordings/inspect_parts.hpp"
 #include "recordings/left_out.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {

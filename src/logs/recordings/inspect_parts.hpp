@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/recordings/observed.hpp"
-#include "flatline/recordings/trace_scan.hpp"
-#include "flatline/report/page_of_charts.hpp"
+#include "recordings/observed.hpp"
+#include "recordings/trace_scan.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::study {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "flatline/report/units.hpp"
-#include "flatline/trace/pauses.hpp"
 #include "recordings/inspect_parts.hpp"
 #include "recordings/left_out.hpp"
+#include "report/text/units.hpp"
+#include "trace/pauses/pauses.hpp"
 
 namespace flatline::study {
 namespace {

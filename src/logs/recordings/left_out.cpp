@@ -8,9 +8,9 @@
 #include <algorithm>
 #include <set>
 
-#include "flatline/report/units.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
+#include "report/text/units.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/recordings/observed.hpp"
+#include "recordings/observed.hpp"
 
 namespace flatline::study {
 

@@ -1,15 +1,15 @@
 // Builds the tables of a replay of several traces: their spread, and which detector beats which.
 
-#include "flatline/recordings/many_traces.hpp"
+#include "recordings/many_traces.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <numeric>
 #include <optional>
 
-#include "flatline/qos/contrast.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/study/failure.hpp"
+#include "qos/contrast.hpp"
+#include "report/input/rows.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,14 +1,14 @@
 // Reads the user's files once, and hands out the alarms, pauses or heartbeats in them.
 
-#include "flatline/recordings/observed.hpp"
+#include "recordings/observed.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "flatline/base/check.hpp"
-#include "flatline/recordings/alarm_count.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
+#include "recordings/alarm_count.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/recordings/query.hpp"
+#include "recordings/query.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,10 +7,10 @@
 #include <numeric>
 #include <vector>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/trace/times.hpp"
+#include "base/text.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
+#include "trace/time/times.hpp"
 
 namespace flatline::study {
 namespace {

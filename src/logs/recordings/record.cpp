@@ -2,7 +2,7 @@
 // a longer wait spares the short alarms. Heartbeats are replayed if the setting allows it.
 // Otherwise each silence or pause counts with the simulated chance that it raises an alarm.
 
-#include "flatline/recordings/record.hpp"
+#include "recordings/record.hpp"
 
 #include <fmt/format.h>
 
@@ -12,17 +12,17 @@
 #include <map>
 #include <mutex>
 
-#include "flatline/recordings/alarm_causes.hpp"
-#include "flatline/recordings/alarm_log.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "recordings/alarm_causes.hpp"
+#include "recordings/alarm_log.hpp"
 #include "recordings/alarm_setting.hpp"
 #include "recordings/fit_check.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "recordings/silences.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,11 +1,11 @@
-#include "flatline/recordings/recording.hpp"
+#include "recordings/recording.hpp"
 
 #include <algorithm>
 
 #include "build_info.hpp"
-#include "flatline/sim/record.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/trace/recording.hpp"
+#include "sim/replay/record.hpp"
+#include "study/failure.hpp"
+#include "trace/heartbeats/recording.hpp"
 
 namespace flatline::study {
 namespace {

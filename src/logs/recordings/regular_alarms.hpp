@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "flatline/recordings/record.hpp"
+#include "recordings/record.hpp"
 
 namespace flatline::study {
 

@@ -1,19 +1,19 @@
-#include "flatline/recordings/replay.hpp"
+#include "recordings/replay.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <memory>
 #include <utility>
 
+#include "base/text.hpp"
 #include "detect/program.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/recordings/observed.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/results/sha256.hpp"
-#include "flatline/sim/last_heartbeat.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
 #include "recordings/given_detector.hpp"
+#include "recordings/observed.hpp"
+#include "report/text/units.hpp"
+#include "results/sha256.hpp"
+#include "sim/replay/last_heartbeat.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,13 +5,13 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/recordings/replay.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "product_study/load.hpp"
 #include "recordings/given_detector.hpp"
+#include "recordings/replay.hpp"
 #include "sim/external/programs.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

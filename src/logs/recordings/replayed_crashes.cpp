@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "flatline/study/failure.hpp"
 #include "recordings/left_out.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 

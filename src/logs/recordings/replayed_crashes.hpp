@@ -4,9 +4,9 @@
 #include <optional>
 #include <vector>
 
-#include "flatline/qos/measures.hpp"
-#include "flatline/recordings/observed.hpp"
-#include "flatline/sim/replay.hpp"
+#include "qos/measures.hpp"
+#include "recordings/observed.hpp"
+#include "sim/replay/replay.hpp"
 
 namespace flatline::study {
 

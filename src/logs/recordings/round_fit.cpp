@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/report/units.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 // Rounds the numbers of a fit to those that a person would write into a scenario.
 
-#include "flatline/fit/trace_fit.hpp"
+#include "fit/trace_fit.hpp"
 
 namespace flatline::study {
 

@@ -8,12 +8,12 @@
 #include <cmath>
 #include <tuple>
 
-#include "flatline/recordings/alarm_log.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/sim/shadow.hpp"
-#include "flatline/study/failure.hpp"
+#include "recordings/alarm_log.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/likely_causes.hpp"
+#include "report/text/units.hpp"
+#include "sim/replay/shadow.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

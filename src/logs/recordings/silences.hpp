@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "flatline/recordings/alarm_causes.hpp"
-#include "flatline/recordings/observed.hpp"
-#include "flatline/study/limit.hpp"
-#include "flatline/study/tolerance.hpp"
+#include "product_study/tolerance.hpp"
+#include "recordings/alarm_causes.hpp"
+#include "recordings/observed.hpp"
 #include "recordings/tail.hpp"
+#include "study/limit.hpp"
 
 namespace flatline::study {
 

@@ -5,12 +5,12 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/open_input.hpp"
-#include "flatline/recordings/replay.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
+#include "base/open_input.hpp"
 #include "recordings/column_options.hpp"
+#include "recordings/replay.hpp"
+#include "results/store.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,13 +1,13 @@
-#include "flatline/recordings/trace_scan.hpp"
+#include "recordings/trace_scan.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <vector>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
+#include "base/text.hpp"
 #include "recordings/left_out.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 
 namespace flatline::study {
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 
-#include "flatline/base/open_input.hpp"
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/durations.hpp"
-#include "flatline/trace/rtt_matrix.hpp"
+#include "base/open_input.hpp"
 #include "study/add_ons.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/table/rtt_matrix.hpp"
+#include "trace/time/durations.hpp"
 
 namespace flatline::study {
 namespace {

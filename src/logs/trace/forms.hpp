@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/line_reader.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/text/line_reader.hpp"
 
 namespace flatline::trace {
 

@@ -1,15 +1,15 @@
 // Decides what the user's files hold, once all of them are read.
 
-#include "flatline/trace/observe.hpp"
+#include "trace/observe.hpp"
 
 #include <algorithm>
 #include <array>
 
 #include "flatline/base/check.hpp"
-#include "flatline/trace/alarms.hpp"
-#include "flatline/trace/rotated.hpp"
+#include "trace/alarms/alarms.hpp"
 #include "trace/heartbeats/source.hpp"
 #include "trace/reading.hpp"
+#include "trace/text/rotated.hpp"
 
 namespace flatline::trace {
 namespace {

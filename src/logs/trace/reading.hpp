@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/trace/observe.hpp"
 #include "trace/alarms/log_scan.hpp"
 #include "trace/forms.hpp"
+#include "trace/observe.hpp"
 #include "trace/pauses/pause_source.hpp"
 
 namespace flatline::trace {

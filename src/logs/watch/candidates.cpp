@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
+#include "base/text.hpp"
+#include "product_study/load.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

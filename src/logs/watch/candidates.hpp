@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/recordings/replay.hpp"
+#include "recordings/replay.hpp"
 
 namespace flatline::study {
 

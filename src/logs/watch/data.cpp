@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/text.hpp"
-#include "flatline/scenario/node.hpp"
+#include "base/text.hpp"
+#include "scenario/node.hpp"
 #include "watch/reports.hpp"
 
 namespace flatline::study {

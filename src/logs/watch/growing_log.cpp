@@ -7,9 +7,9 @@
 #include <system_error>
 #include <utility>
 
-#include "flatline/study/failure.hpp"
-#include "flatline/trace/instants.hpp"
-#include "flatline/trace/line_reader.hpp"
+#include "study/failure.hpp"
+#include "trace/text/line_reader.hpp"
+#include "trace/time/instants.hpp"
 
 namespace flatline::study {
 namespace {

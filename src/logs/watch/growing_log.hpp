@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/live/follow.hpp"
-#include "flatline/trace/feed.hpp"
+#include "live/follow.hpp"
+#include "trace/text/feed.hpp"
 
 namespace flatline::study {
 

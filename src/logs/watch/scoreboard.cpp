@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/study/failure.hpp"
-#include "flatline/trace/alarms.hpp"
 #include "recordings/left_out.hpp"
+#include "study/failure.hpp"
+#include "trace/alarms/alarms.hpp"
 
 namespace flatline::study {
 namespace {

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "flatline/scenario/target.hpp"
-#include "flatline/sim/shadow.hpp"
-#include "flatline/study/limit.hpp"
-#include "flatline/trace/arrivals.hpp"
+#include "sim/replay/shadow.hpp"
+#include "study/limit.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 #include "watch/candidates.hpp"
 
 namespace flatline::study {

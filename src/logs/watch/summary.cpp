@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/text.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 #include "watch/reports.hpp"
 
 namespace flatline::study {

@@ -1,14 +1,14 @@
 // Reads the log as it grows, and reports at the right times.
 
-#include "flatline/watch/watch.hpp"
+#include "watch/watch.hpp"
 
 #include <algorithm>
 #include <climits>
 #include <utility>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/live/metrics_server.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/layout.hpp"
+#include "live/metrics_server.hpp"
+#include "study/failure.hpp"
 #include "watch/growing_log.hpp"
 #include "watch/reports.hpp"
 

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/page_of_charts.hpp"
-#include "flatline/report/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/verdict_words.hpp"
-#include "flatline/trace/instants.hpp"
+#include "base/text.hpp"
+#include "report/html/page_of_charts.hpp"
+#include "report/text/text.hpp"
+#include "report/text/units.hpp"
+#include "study/verdict_words.hpp"
+#include "trace/time/instants.hpp"
 #include "watch/reports.hpp"
 
 namespace flatline::study {

@@ -6,13 +6,13 @@
 #include <span>
 #include <utility>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
 #include "config/hidden_settings.hpp"
 #include "config/shared_settings.hpp"
 #include "config/switches.hpp"
 #include "config/syntaxes.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::config {
 namespace {

@@ -6,8 +6,8 @@
 #include <cctype>
 #include <string_view>
 
+#include "base/words.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/words.hpp"
 #include "config/hits.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

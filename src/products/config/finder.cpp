@@ -2,12 +2,15 @@
 // hits of each file are grouped by their enclosing block, and the groups are merged unless they
 // disagree. A value that cannot be known for sure is marked `is_variable`, with the reason.
 
-#include "flatline/config/finder.hpp"
+#include "config/finder.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "config/hidden_settings.hpp"
 #include "config/hits.hpp"
 #include "config/reach.hpp"
@@ -15,9 +18,6 @@
 #include "config/syntaxes.hpp"
 #include "config/tree.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

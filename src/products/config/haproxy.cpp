@@ -9,11 +9,11 @@
 #include <string_view>
 #include <utility>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "config/haproxy_lines.hpp"
 #include "config/syntaxes.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

@@ -6,7 +6,7 @@
 #include <array>
 #include <utility>
 
-#include "flatline/config/text.hpp"
+#include "config/text.hpp"
 
 namespace flatline::config {
 namespace {

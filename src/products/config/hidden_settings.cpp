@@ -7,10 +7,10 @@
 #include <set>
 #include <string_view>
 
+#include "base/words.hpp"
 #include "config/tree.hpp"
 #include "config/value.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

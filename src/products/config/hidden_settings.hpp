@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "config/finder.hpp"
 #include "config/hits.hpp"
-#include "flatline/config/finder.hpp"
 
 namespace flatline::config {
 

@@ -9,13 +9,13 @@
 #include <set>
 #include <utility>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "config/calls.hpp"
 #include "config/tree.hpp"
 #include "config/value.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

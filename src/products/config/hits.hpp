@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "config/calls.hpp"
-#include "flatline/config/finder.hpp"
+#include "config/finder.hpp"
 
 namespace flatline::config {
 

@@ -5,8 +5,8 @@
 #include <sstream>
 #include <utility>
 
+#include "config/text.hpp"
 #include "config/tree.hpp"
-#include "flatline/config/text.hpp"
 
 namespace flatline::config {
 namespace {

@@ -6,8 +6,8 @@
 #include <map>
 #include <set>
 
+#include "base/words.hpp"
 #include "config/hidden_settings.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

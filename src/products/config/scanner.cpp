@@ -10,9 +10,9 @@
 #include <string>
 #include <utility>
 
+#include "base/words.hpp"
 #include "config/template_branches.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/base/words.hpp"
-#include "flatline/config/text.hpp"
+#include "base/words.hpp"
+#include "config/text.hpp"
 
 namespace flatline::config {
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <utility>
 
+#include "base/text.hpp"
 #include "config/syntaxes.hpp"
 #include "config/value.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::config {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "flatline/config/finder.hpp"
+#include "config/finder.hpp"
 
 namespace flatline::config {
 

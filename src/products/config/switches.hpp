@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "flatline/config/text.hpp"
+#include "config/text.hpp"
 
 namespace flatline::config {
 

@@ -5,9 +5,9 @@
 #include <functional>
 #include <vector>
 
+#include "config/finder.hpp"
 #include "config/hidden_settings.hpp"
 #include "config/hits.hpp"
-#include "flatline/config/finder.hpp"
 
 namespace flatline::config {
 

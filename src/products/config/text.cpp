@@ -1,17 +1,17 @@
 // Reads a configuration into words in nested blocks, and looks up dotted paths such as "a.b.c".
 
-#include "flatline/config/text.hpp"
+#include "config/text.hpp"
 
 #include <algorithm>
 #include <array>
 #include <set>
 #include <utility>
 
+#include "base/words.hpp"
 #include "config/scanner.hpp"
 #include "config/template_branches.hpp"
 #include "config/tree.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/words.hpp"
+#include "base/words.hpp"
 
 namespace flatline::config {
 

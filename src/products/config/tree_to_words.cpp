@@ -5,9 +5,9 @@
 #include <set>
 #include <utility>
 
+#include "base/text.hpp"
 #include "config/tree.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::config {
 namespace {

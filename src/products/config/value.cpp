@@ -10,10 +10,10 @@
 #include <string_view>
 #include <utility>
 
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "config/tree.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::config {
 namespace {

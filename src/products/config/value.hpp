@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "flatline/config/finder.hpp"
+#include "config/finder.hpp"
 
 namespace flatline::config {
 

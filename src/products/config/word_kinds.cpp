@@ -6,8 +6,8 @@
 #include <array>
 #include <cctype>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 
 namespace flatline::config {
 

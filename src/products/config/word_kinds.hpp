@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/config/text.hpp"
+#include "config/text.hpp"
 
 namespace flatline::config {
 

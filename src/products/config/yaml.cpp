@@ -6,8 +6,8 @@
 #include <map>
 #include <utility>
 
+#include "config/text.hpp"
 #include "config/tree.hpp"
-#include "flatline/config/text.hpp"
 
 namespace flatline::config {
 namespace {

@@ -1,6 +1,6 @@
 // Adds the column survives_s to a product's results: the longest pause that each setting survives.
 
-#include "flatline/study/cell_survival.hpp"
+#include "product_study/cell_survival.hpp"
 
 #include <fmt/format.h>
 
@@ -8,11 +8,11 @@
 #include <utility>
 
 #include "detect/program.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/results_folder.hpp"
-#include "flatline/study/survival.hpp"
+#include "product_study/product.hpp"
+#include "product_study/product_folder.hpp"
+#include "product_study/survival.hpp"
 #include "results/consequence.hpp"
+#include "study/failure.hpp"
 #include "study/older_folder.hpp"
 #include "sweep/axes.hpp"
 

@@ -1,12 +1,12 @@
-#include "flatline/study/chain.hpp"
+#include "product_study/chain.hpp"
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/product.hpp"
+#include "base/text.hpp"
+#include "product_study/load.hpp"
+#include "product_study/product.hpp"
 #include "report/text/grid_words.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

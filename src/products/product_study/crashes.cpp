@@ -1,18 +1,18 @@
-#include "flatline/study/crashes.hpp"
+#include "product_study/crashes.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "base/text.hpp"
+#include "product_study/load.hpp"
+#include "report/input/rows.hpp"
 #include "results/consequence.hpp"
+#include "study/failure.hpp"
 #include "sweep/cells_in_memory.hpp"
+#include "sweep/execute.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::study {
 namespace {

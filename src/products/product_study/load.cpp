@@ -1,18 +1,18 @@
-#include "flatline/study/load.hpp"
+#include "product_study/load.hpp"
 
 #include <algorithm>
 #include <charconv>
 #include <map>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/input_file.hpp"
-#include "flatline/study/product.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "product_study/product.hpp"
+#include "scenario/node.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
+#include "study/failure.hpp"
+#include "study/input_file.hpp"
 #include "study/loading.hpp"
 
 namespace flatline::study {

@@ -1,4 +1,4 @@
-#include "flatline/study/product.hpp"
+#include "product_study/product.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,18 +7,18 @@
 #include <system_error>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/open_input.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/results/store.hpp"
-#include "flatline/scenario/node.hpp"
+#include "base/holds.hpp"
+#include "base/open_input.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/shipped.hpp"
-#include "flatline/study/starter.hpp"
+#include "product_study/load.hpp"
+#include "results/store.hpp"
+#include "scenario/node.hpp"
 #include "scenario/time_range.hpp"
+#include "study/failure.hpp"
+#include "study/shipped.hpp"
+#include "study/starter.hpp"
 
 namespace flatline::study {
 namespace {

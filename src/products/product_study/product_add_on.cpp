@@ -3,10 +3,10 @@
 #include <memory>
 #include <utility>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/cell_survival.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/results_folder.hpp"
+#include "base/text.hpp"
+#include "product_study/cell_survival.hpp"
+#include "product_study/product.hpp"
+#include "product_study/product_folder.hpp"
 #include "product_study/store_outage.hpp"
 #include "study/add_ons.hpp"
 #include "world/link_rules.hpp"

@@ -4,13 +4,13 @@
 #include <filesystem>
 #include <vector>
 
-#include "flatline/results/edition.hpp"
-#include "flatline/results/own_files.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/results_folder.hpp"
+#include "product_study/product.hpp"
+#include "product_study/product_folder.hpp"
+#include "results/edition.hpp"
+#include "results/own_files.hpp"
+#include "scenario/node.hpp"
 #include "scenario/places.hpp"
+#include "study/failure.hpp"
 #include "study/older_folder.hpp"
 
 namespace flatline::study {

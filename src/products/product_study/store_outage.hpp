@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "flatline/study/tolerance.hpp"
-#include "flatline/systems/system.hpp"
+#include "product_study/tolerance.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::study {
 

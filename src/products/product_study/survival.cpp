@@ -1,6 +1,6 @@
 // Compares the pause that a setting survives with documented silences, and words the result.
 
-#include "flatline/study/survival.hpp"
+#include "product_study/survival.hpp"
 
 #include <fmt/format.h>
 

@@ -3,11 +3,11 @@
 // then refine its lower tail. They are cheap, because a single run shows that a trial survives the
 // whole tail.
 
-#include "flatline/study/tolerance.hpp"
+#include "product_study/tolerance.hpp"
 
 #include <algorithm>
 
-#include "flatline/study/load.hpp"
+#include "product_study/load.hpp"
 #include "product_study/tolerance_curve.hpp"
 #include "product_study/tolerance_trials.hpp"
 

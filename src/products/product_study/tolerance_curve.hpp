@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "flatline/study/tolerance.hpp"
+#include "product_study/tolerance.hpp"
 
 namespace flatline::study {
 

@@ -7,12 +7,12 @@
 #include <cmath>
 #include <variant>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/random/part.hpp"
-#include "flatline/sim/outset.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/few_nodes.hpp"
+#include "base/holds.hpp"
+#include "random/part.hpp"
 #include "results/consequence.hpp"
+#include "sim/outset.hpp"
+#include "study/failure.hpp"
+#include "study/few_nodes.hpp"
 #include "study/small_cluster.hpp"
 
 namespace flatline::study {

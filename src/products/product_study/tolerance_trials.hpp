@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "flatline/sim/run.hpp"
-#include "flatline/study/tolerance.hpp"
+#include "product_study/tolerance.hpp"
 
 namespace flatline::study {
 

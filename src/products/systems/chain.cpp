@@ -3,8 +3,8 @@
 #include <cmath>
 #include <optional>
 
-#include "flatline/scenario/node.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "scenario/node.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "systems/beyond_simulation.hpp"
 #include "systems/product.hpp"
 

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <optional>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/base/time.hpp"
 
 namespace flatline::systems {

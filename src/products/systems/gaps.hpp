@@ -1,7 +1,7 @@
 #pragma once
 // Gaps in coverage are times in which one node loses its network, like a phone in a tunnel.
 
-#include "flatline/systems/system.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::systems {
 

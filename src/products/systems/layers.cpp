@@ -1,13 +1,13 @@
 // Pairs layers by their relations, and finds their conflicts and recovery times.
 
-#include "flatline/systems/layers.hpp"
+#include "systems/layers.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <limits>
 
-#include "flatline/base/holds.hpp"
+#include "base/holds.hpp"
 #include "systems/relation_evaluation.hpp"
 
 namespace flatline::systems {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 #include "scenario/time_range.hpp"
 
 namespace flatline::systems {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "flatline/scenario/document.hpp"
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 #include "systems/reader.hpp"
 
 namespace flatline::systems {

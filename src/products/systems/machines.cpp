@@ -8,8 +8,8 @@
 #include <cmath>
 #include <utility>
 
+#include "base/words.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/words.hpp"
 #include "scenario/time_range.hpp"
 #include "systems/length_ranges.hpp"
 #include "systems/placeholders.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 // The pauses of a product's nodes: those assumed for its machines, or those that the user sets.
 
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 #include "systems/product.hpp"
 #include "systems/reader.hpp"
 

@@ -11,8 +11,8 @@
 
 #include "flatline/base/result.hpp"
 #include "flatline/scenario/document.hpp"
-#include "flatline/systems/system.hpp"
 #include "systems/formula.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::systems {
 

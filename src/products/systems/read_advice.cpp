@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "systems/read_facts.hpp"
 
 namespace flatline::systems {

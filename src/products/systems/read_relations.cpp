@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
 #include "systems/embedded.hpp"
 #include "systems/reader.hpp"
 #include "systems/relation.hpp"

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/text.hpp"
-#include "flatline/scenario/node.hpp"
+#include "base/text.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::systems {
 

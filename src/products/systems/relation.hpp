@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "config/reach.hpp"
-#include "flatline/systems/layers.hpp"
 #include "systems/formula.hpp"
+#include "systems/layers.hpp"
 
 namespace flatline::systems {
 

@@ -7,9 +7,9 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
 #include "config/word_kinds.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {

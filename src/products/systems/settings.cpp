@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/scenario/node.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "scenario/node.hpp"
 #include "systems/beyond_simulation.hpp"
 #include "systems/product.hpp"
 

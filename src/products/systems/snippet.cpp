@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/base/text.hpp"
+#include "base/layout.hpp"
+#include "base/text.hpp"
 #include "systems/placeholders.hpp"
 #include "systems/product.hpp"
 

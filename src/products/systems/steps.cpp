@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/round_numbers.hpp"
+#include "base/round_numbers.hpp"
 #include "systems/product.hpp"
 
 namespace flatline::systems {

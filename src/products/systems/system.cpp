@@ -1,15 +1,15 @@
-#include "flatline/systems/system.hpp"
+#include "systems/system.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <iterator>
 #include <mutex>
 
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/scenario/node.hpp"
+#include "scenario/node.hpp"
 #include "systems/embedded.hpp"
 #include "systems/length_ranges.hpp"
 #include "systems/placeholders.hpp"

@@ -1,14 +1,14 @@
 // Reads the files of scenarios/troubles.
 
-#include "flatline/systems/troubles.hpp"
+#include "systems/troubles.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
 #include "systems/embedded.hpp"
 #include "systems/machines.hpp"
 

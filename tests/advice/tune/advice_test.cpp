@@ -1,13 +1,13 @@
 // Tests how `tune` words its recommendation, from made-up results. No setting is searched.
 
-#include "flatline/tune/advice.hpp"
+#include "tune/advice.hpp"
 
 #include <algorithm>
 #include <sstream>
 #include <string>
 
-#include "flatline/tune/advice_words.hpp"
 #include "support/catch.hpp"
+#include "tune/output/advice_words.hpp"
 #include "tune/settings/setting_rules.hpp"
 #include "tune/settings/trial_setting.hpp"
 

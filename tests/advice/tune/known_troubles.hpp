@@ -9,9 +9,9 @@
 #include <limits>
 #include <string>
 
-#include "flatline/base/text.hpp"
-#include "flatline/oracle/gilbert_elliott.hpp"
-#include "flatline/oracle/simple_timeout.hpp"
+#include "base/text.hpp"
+#include "oracle/gilbert_elliott.hpp"
+#include "oracle/simple_timeout.hpp"
 #include "support/pause_formulas.hpp"
 
 namespace flatline::study::known {

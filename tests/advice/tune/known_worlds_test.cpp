@@ -7,11 +7,11 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "flatline/study/failure.hpp"
-#include "flatline/tune/tune.hpp"
+#include "study/failure.hpp"
 #include "support/catch.hpp"
 #include "support/seeds.hpp"
 #include "support/worlds.hpp"
+#include "tune/tune.hpp"
 
 namespace flatline::study::known {
 namespace {

@@ -5,12 +5,12 @@
 #include <cstdlib>
 #include <string>
 
-#include "flatline/base/text.hpp"
-#include "flatline/oracle/gilbert_elliott.hpp"
-#include "flatline/oracle/simple_timeout.hpp"
-#include "flatline/tune/tune.hpp"
+#include "base/text.hpp"
+#include "oracle/gilbert_elliott.hpp"
+#include "oracle/simple_timeout.hpp"
 #include "support/catch.hpp"
 #include "support/seeds.hpp"
+#include "tune/tune.hpp"
 
 namespace flatline::study {
 namespace {

@@ -1,7 +1,7 @@
 #include <array>
 #include <cstdint>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "support/catch.hpp"
 
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/base/layout.hpp"
+#include "base/layout.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "flatline/base/number_map.hpp"
+#include "base/number_map.hpp"
 
 #include <map>
 #include <random>

@@ -1,4 +1,4 @@
-#include "flatline/base/open_input.hpp"
+#include "base/open_input.hpp"
 
 #include <algorithm>
 #include <cerrno>

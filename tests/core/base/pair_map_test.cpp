@@ -1,4 +1,4 @@
-#include "flatline/base/pair_map.hpp"
+#include "base/pair_map.hpp"
 
 #include <array>
 #include <map>

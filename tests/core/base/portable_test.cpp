@@ -1,7 +1,7 @@
 // Tests the portable elementary functions against libm in long double. A unit in the last place of
 // a double is 2^-52 of the value at most.
 
-#include "flatline/base/portable.hpp"
+#include "base/portable.hpp"
 
 #include <cmath>
 #include <limits>

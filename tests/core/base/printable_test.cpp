@@ -1,9 +1,9 @@
-#include "flatline/base/printable.hpp"
+#include "base/printable.hpp"
 
 #include <cstdint>
 #include <string>
 
-#include "flatline/base/formula_guard.hpp"
+#include "base/formula_guard.hpp"
 #include "support/catch.hpp"
 
 TEST_CASE("printable replaces control characters and nothing else") {

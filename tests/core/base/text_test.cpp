@@ -1,4 +1,4 @@
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 #include <array>
 #include <charconv>
@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <random>
 
-#include "flatline/base/digits.hpp"
+#include "base/digits.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;

@@ -1,12 +1,12 @@
-#include "flatline/tune/judging.hpp"
+#include "conclusion/judging.hpp"
 
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/tune/conclusion.hpp"
-#include "flatline/tune/standing.hpp"
+#include "base/text.hpp"
+#include "conclusion/conclusion.hpp"
+#include "conclusion/standing.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "study/failure.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/detect/phi.hpp"
+#include "detect/phi.hpp"
 #include "kit.hpp"
 #include "support/catch.hpp"
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/instruction_set.hpp"
-#include "flatline/detect/sliding.hpp"
+#include "base/instruction_set.hpp"
+#include "detect/sliding.hpp"
 #include "kit.hpp"
 #include "support/catch.hpp"
 

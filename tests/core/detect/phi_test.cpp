@@ -1,4 +1,4 @@
-#include "flatline/detect/phi.hpp"
+#include "detect/phi.hpp"
 
 #include <cmath>
 #include <limits>

@@ -3,8 +3,8 @@
 #include <cmath>
 
 #include "detect/fixed_point.hpp"
+#include "detect/phi.hpp"
 #include "exact.hpp"
-#include "flatline/detect/phi.hpp"
 #include "kit.hpp"
 #include "support/catch.hpp"
 

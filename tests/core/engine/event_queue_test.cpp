@@ -1,4 +1,4 @@
-#include "flatline/engine/event_queue.hpp"
+#include "engine/event_queue.hpp"
 
 #include <algorithm>
 #include <cstdint>

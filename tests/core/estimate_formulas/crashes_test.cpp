@@ -1,6 +1,6 @@
 // Crash experiments against crashes, and intervals against what they promise.
 
-#include "flatline/oracle/simple_timeout.hpp"
+#include "oracle/simple_timeout.hpp"
 #include "support/batch_error.hpp"
 #include "support/catch.hpp"
 #include "support/random_worlds.hpp"

@@ -2,11 +2,11 @@
 
 #include "core/oracle/printed.hpp"
 #include "flatline/detect/registry.hpp"
-#include "flatline/oracle/nfd_s.hpp"
-#include "support/phi_formulas.hpp"
 #include "flatline/random/stream.hpp"
+#include "oracle/nfd_s.hpp"
 #include "support/batch_error.hpp"
 #include "support/catch.hpp"
+#include "support/phi_formulas.hpp"
 #include "support/worlds.hpp"
 
 namespace flatline::oracle {

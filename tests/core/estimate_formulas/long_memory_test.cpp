@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/scenario/document.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 #include "support/catch.hpp"

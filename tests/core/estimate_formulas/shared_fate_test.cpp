@@ -5,7 +5,7 @@
 // the true rate is one over the mean distance and the stall's length, whoever watches. Runs expect 1
 // to 3 stalls in all, where a run without any is common.
 
-#include "flatline/sim/knowledge.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "support/catch.hpp"
 #include "support/worlds.hpp"
 

@@ -1,6 +1,6 @@
 // Leases against their closed forms.
 
-#include "flatline/oracle/lease.hpp"
+#include "oracle/lease.hpp"
 
 #include "support/catch.hpp"
 #include "support/leases.hpp"

@@ -1,7 +1,7 @@
 // SWIM against its analysis. Tolerances are four standard errors of what is measured; where the
 // model of the analysis differs from the protocol, the difference is named and allowed for.
 
-#include "flatline/oracle/swim.hpp"
+#include "oracle/swim.hpp"
 
 #include <algorithm>
 #include <cmath>

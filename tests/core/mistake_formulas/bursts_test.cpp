@@ -1,8 +1,8 @@
 // Loss in bursts. The simulated states live in time and are looked at when a heartbeat is sent;
 // sojourn means are chosen such that a slot of one interval has the chain's probabilities.
 
-#include "flatline/oracle/gilbert_elliott.hpp"
 #include "kit.hpp"
+#include "oracle/gilbert_elliott.hpp"
 
 namespace flatline::oracle {
 namespace {

@@ -1,8 +1,8 @@
 // NFD-S and the simple timeout in worlds of independent losses and delays.
 
-#include "flatline/oracle/nfd_s.hpp"
-#include "flatline/oracle/simple_timeout.hpp"
 #include "kit.hpp"
+#include "oracle/nfd_s.hpp"
+#include "oracle/simple_timeout.hpp"
 
 namespace flatline::oracle {
 namespace {

@@ -1,9 +1,9 @@
-#include "flatline/oracle/chen_configurator.hpp"
+#include "oracle/chen_configurator.hpp"
 
 #include <cmath>
 
 #include "flatline/base/check.hpp"
-#include "flatline/oracle/nfd_s.hpp"
+#include "oracle/nfd_s.hpp"
 #include "printed.hpp"
 #include "support/catch.hpp"
 

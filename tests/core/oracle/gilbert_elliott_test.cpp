@@ -1,8 +1,8 @@
-#include "flatline/oracle/gilbert_elliott.hpp"
+#include "oracle/gilbert_elliott.hpp"
 
 #include <cmath>
 
-#include "flatline/oracle/nfd_s.hpp"
+#include "oracle/nfd_s.hpp"
 #include "printed.hpp"
 #include "support/catch.hpp"
 

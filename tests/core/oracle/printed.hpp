@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "flatline/oracle/delay_law.hpp"
+#include "oracle/delay_law.hpp"
 
 namespace flatline::oracle {
 

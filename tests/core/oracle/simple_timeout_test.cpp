@@ -1,4 +1,4 @@
-#include "flatline/oracle/simple_timeout.hpp"
+#include "oracle/simple_timeout.hpp"
 
 #include <algorithm>
 #include <cmath>

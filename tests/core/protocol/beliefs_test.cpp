@@ -1,4 +1,4 @@
-#include "flatline/protocol/beliefs.hpp"
+#include "protocol/beliefs.hpp"
 
 #include <algorithm>
 #include <array>

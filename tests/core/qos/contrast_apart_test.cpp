@@ -4,7 +4,7 @@
 #include <cmath>
 #include <vector>
 
-#include "flatline/qos/contrast.hpp"
+#include "qos/contrast.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::qos {

@@ -1,5 +1,5 @@
 // What a comparison calls different, over many draws whose truth is known.
-#include "flatline/qos/contrast.hpp"
+#include "qos/contrast.hpp"
 
 #include <cmath>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "flatline/qos/measures.hpp"
+#include "qos/measures.hpp"
 
 #include <cmath>
 

@@ -1,4 +1,4 @@
-#include "flatline/qos/pareto.hpp"
+#include "qos/pareto.hpp"
 
 #include <cmath>
 

@@ -1,4 +1,4 @@
-#include "flatline/qos/tally_bytes.hpp"
+#include "qos/tally_bytes.hpp"
 
 #include "support/catch.hpp"
 

@@ -1,7 +1,7 @@
 #include "flatline/qos/tally.hpp"
 
 #include "flatline/base/check.hpp"
-#include "flatline/qos/measures.hpp"
+#include "qos/measures.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::qos {

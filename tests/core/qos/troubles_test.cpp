@@ -1,4 +1,4 @@
-#include "flatline/qos/troubles.hpp"
+#include "qos/troubles.hpp"
 
 #include <cmath>
 #include <vector>

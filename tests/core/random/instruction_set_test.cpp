@@ -1,6 +1,6 @@
 // Blocks of draws and samples: with every instruction set, what the one-by-one functions give.
 
-#include "flatline/random/instruction_set.hpp"
+#include "random/instruction_set.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "flatline/random/distribution.hpp"
-#include "flatline/random/exponential_times.hpp"
-#include "flatline/random/lane_samples.hpp"
 #include "flatline/random/stream.hpp"
+#include "random/exponential_times.hpp"
+#include "random/lane_samples.hpp"
 #include "reference.hpp"
 
 using namespace flatline;

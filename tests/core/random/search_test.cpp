@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "flatline/base/draws.hpp"
-#include "flatline/random/instruction_set.hpp"
 #include "flatline/random/tail.hpp"
+#include "random/instruction_set.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::random {

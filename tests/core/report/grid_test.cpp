@@ -1,8 +1,8 @@
-#include "flatline/report/grid.hpp"
+#include "report/grid/grid.hpp"
 
-#include "flatline/report/rates.hpp"
 #include "report/charts/curves.hpp"
 #include "report/drawing/label_placer.hpp"
+#include "report/text/rates.hpp"
 #include "sample.hpp"
 #include "support/catch.hpp"
 

@@ -1,4 +1,4 @@
-#include "flatline/report/page_of_charts.hpp"
+#include "report/html/page_of_charts.hpp"
 
 #include <cmath>
 #include <filesystem>

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "flatline/report/page_of_charts.hpp"
+#include "report/html/page_of_charts.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;

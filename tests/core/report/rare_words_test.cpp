@@ -2,7 +2,7 @@
 #include <cmath>
 #include <memory>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/robustness_words.hpp"

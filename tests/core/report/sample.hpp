@@ -4,8 +4,8 @@
 #include <map>
 #include <string>
 
-#include "flatline/results/table.hpp"
 #include "report/html/page.hpp"
+#include "results/table.hpp"
 
 namespace flatline::report::sample {
 

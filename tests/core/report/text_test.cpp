@@ -1,4 +1,4 @@
-#include "flatline/report/text.hpp"
+#include "report/text/text.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "flatline/report/units.hpp"
+#include "report/text/units.hpp"
 
 #include "support/catch.hpp"
 

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <set>
 
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
 

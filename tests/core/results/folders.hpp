@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "flatline/results/sha256.hpp"
-#include "flatline/results/store.hpp"
+#include "results/sha256.hpp"
+#include "results/store.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::test {

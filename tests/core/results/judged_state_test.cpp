@@ -1,4 +1,4 @@
-#include "flatline/results/judged_state.hpp"
+#include "results/judged_state.hpp"
 
 #include <vector>
 

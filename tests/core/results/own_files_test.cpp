@@ -1,9 +1,9 @@
-#include "flatline/results/own_files.hpp"
+#include "results/own_files.hpp"
 
 #include <filesystem>
 #include <string>
 
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
 

@@ -1,4 +1,4 @@
-#include "flatline/results/store.hpp"
+#include "results/store.hpp"
 
 #include <unistd.h>
 
@@ -8,7 +8,7 @@
 #include <set>
 
 #include "core/results/folders.hpp"
-#include "flatline/results/sha256.hpp"
+#include "results/sha256.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
 

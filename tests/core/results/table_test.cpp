@@ -1,10 +1,10 @@
-#include "flatline/results/table.hpp"
+#include "results/table.hpp"
 
 #include <limits>
 #include <random>
 
-#include "flatline/base/text.hpp"
-#include "flatline/results/store.hpp"
+#include "base/text.hpp"
+#include "results/store.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
 

@@ -1,7 +1,7 @@
 #include "flatline/scenario/document.hpp"
 
-#include "flatline/scenario/node.hpp"
 #include "helpers.hpp"
+#include "scenario/node.hpp"
 
 using namespace flatline;
 using namespace flatline::scenario;

@@ -1,6 +1,6 @@
 #include "failing.hpp"
-#include "flatline/scenario/node.hpp"
 #include "helpers.hpp"
+#include "scenario/node.hpp"
 
 using namespace flatline;
 using namespace flatline::scenario;

@@ -3,9 +3,9 @@
 #include <set>
 #include <sstream>
 
-#include "flatline/scenario/node.hpp"
 #include "helpers.hpp"
 #include "scenario/keys.hpp"
+#include "scenario/node.hpp"
 #include "scenario/reader.hpp"
 #include "support/source_folder.hpp"
 

@@ -1,7 +1,7 @@
-#include "flatline/scenario/troubles.hpp"
+#include "scenario/troubles.hpp"
 
-#include "flatline/scenario/node.hpp"
 #include "helpers.hpp"
+#include "scenario/node.hpp"
 
 using namespace flatline;
 using namespace flatline::scenario;

@@ -5,9 +5,9 @@
 #include <string>
 
 #include "core/sim/engines.hpp"
-#include "flatline/qos/measures.hpp"
-#include "flatline/qos/tally_bytes.hpp"
-#include "flatline/random/instruction_set.hpp"
+#include "qos/measures.hpp"
+#include "qos/tally_bytes.hpp"
+#include "random/instruction_set.hpp"
 #include "support/calm_worlds.hpp"
 
 namespace flatline::sim {

@@ -1,7 +1,7 @@
 // Rows of a curve are judged together as long as all of them trust. Each must get what it gets by
 // itself over the same arrivals.
 
-#include "flatline/qos/measures.hpp"
+#include "qos/measures.hpp"
 #include "support/catch.hpp"
 #include "support/random_worlds.hpp"
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "flatline/random/instruction_set.hpp"
+#include "random/instruction_set.hpp"
 #include "support/tiny_pair.hpp"
 #include "support/troubled_worlds.hpp"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/sim/engines.hpp"
-#include "flatline/random/instruction_set.hpp"
+#include "random/instruction_set.hpp"
 #include "support/calm_worlds.hpp"
 
 namespace flatline::sim {

@@ -3,8 +3,8 @@
 #include <cmath>
 #include <vector>
 
-#include "flatline/qos/measures.hpp"
 #include "flatline/sim/run.hpp"
+#include "qos/measures.hpp"
 #include "support/catch.hpp"
 #include "support/worlds.hpp"
 

@@ -1,10 +1,10 @@
 // A simulated pair, written down and replayed, gives the account that the simulation gave.
 
-#include "flatline/sim/replay.hpp"
+#include "sim/replay/replay.hpp"
 
 #include <algorithm>
 
-#include "flatline/sim/record.hpp"
+#include "sim/replay/record.hpp"
 #include "support/catch.hpp"
 #include "support/random_worlds.hpp"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "flatline/sim/record.hpp"
+#include "sim/replay/record.hpp"
 #include "support/catch.hpp"
 #include "support/worlds.hpp"
 

@@ -1,8 +1,8 @@
-#include "flatline/study/dial.hpp"
+#include "study/dial.hpp"
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "support/catch.hpp"
 #include "support/worlds.hpp"
 

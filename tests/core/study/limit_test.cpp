@@ -1,4 +1,4 @@
-#include "flatline/study/limit.hpp"
+#include "study/limit.hpp"
 
 #include <cmath>
 

@@ -1,4 +1,4 @@
-#include "flatline/study/verdict_words.hpp"
+#include "study/verdict_words.hpp"
 
 #include "support/catch.hpp"
 

@@ -1,6 +1,6 @@
 // Work cut into strands, and shared out.
 
-#include "flatline/sweep/strands.hpp"
+#include "sweep/strands.hpp"
 
 #include <numeric>
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <set>
 
-#include "flatline/results/store.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "results/store.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
+#include "sweep/execute.hpp"
+#include "sweep/plan.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::sweep {
 namespace {

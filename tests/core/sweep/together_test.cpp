@@ -4,9 +4,9 @@
 
 #include <map>
 
-#include "flatline/qos/tally_bytes.hpp"
-#include "flatline/sweep/plan.hpp"
+#include "qos/tally_bytes.hpp"
 #include "support/catch.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::sweep {
 namespace {

@@ -1,6 +1,6 @@
 // Clocks: drift, wander, steps, coarse timers. Readings and instants are exact inverses.
 
-#include "flatline/world/clock.hpp"
+#include "world/clock.hpp"
 
 #include <algorithm>
 

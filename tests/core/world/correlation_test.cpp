@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "base/plain_math.hpp"
 #include "core/world/kit.hpp"
-#include "flatline/base/plain_math.hpp"
 #include "support/catch.hpp"
 #include "world/normal.hpp"
 

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "core/world/kit.hpp"
-#include "flatline/world/clock.hpp"
-#include "flatline/world/pace.hpp"
 #include "support/catch.hpp"
+#include "world/clock.hpp"
 #include "world/normal.hpp"
+#include "world/pace.hpp"
 
 namespace flatline::world {
 namespace {

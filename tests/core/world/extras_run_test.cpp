@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "core/world/kit.hpp"
-#include "flatline/random/instruction_set.hpp"
 #include "flatline/world/divisor.hpp"
 #include "flatline/world/link.hpp"
+#include "random/instruction_set.hpp"
 #include "support/catch.hpp"
 #include "world/correlated_draws.hpp"
 

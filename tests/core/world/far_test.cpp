@@ -5,9 +5,9 @@
 #include <random>
 
 #include "core/world/kit.hpp"
-#include "flatline/random/exponential_times.hpp"
-#include "flatline/world/clock.hpp"
+#include "random/exponential_times.hpp"
 #include "support/catch.hpp"
+#include "world/clock.hpp"
 
 namespace flatline::world {
 namespace {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "core/world/kit.hpp"
-#include "flatline/random/instruction_set.hpp"
 #include "flatline/world/link.hpp"
+#include "random/instruction_set.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::world {

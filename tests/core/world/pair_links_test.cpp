@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "core/world/kit.hpp"
-#include "flatline/world/network.hpp"
 #include "support/catch.hpp"
+#include "world/network.hpp"
 
 namespace flatline::world {
 

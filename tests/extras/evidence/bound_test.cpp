@@ -1,9 +1,9 @@
-#include "flatline/evidence/bound.hpp"
+#include "evidence/bound.hpp"
 
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;

@@ -1,17 +1,17 @@
 // Who is called worse, on simulated worlds whose truth is known.
-#include "flatline/evidence/compare.hpp"
+#include "evidence/compare.hpp"
 
 #include <array>
 #include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "evidence/compare_pairs.hpp"
-#include "flatline/results/store.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "results/store.hpp"
+#include "study/failure.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
+#include "sweep/rows.hpp"
 
 using namespace flatline;
 using namespace flatline::study;

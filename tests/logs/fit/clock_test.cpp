@@ -1,6 +1,6 @@
 // Offset and drift against planted ones. Seeds are fixed.
 
-#include "flatline/fit/clock.hpp"
+#include "fit/clock.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "fit/law.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/fit/law.hpp"
 #include "flatline/random/stream.hpp"
 
 namespace flatline::fit::traces {

@@ -3,7 +3,7 @@
 // A simulated p value of a fitted law is rather too large than too small: up to 20 of 200 (10 %)
 // lie below 0.05 but for a chance of 1e-3.
 
-#include "flatline/fit/loss.hpp"
+#include "fit/loss.hpp"
 
 #include <algorithm>
 #include <cmath>

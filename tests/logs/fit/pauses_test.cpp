@@ -1,7 +1,7 @@
 // Pauses of a log as stalls of a scenario: planted laws come back, and what is not as the model
 // assumes is seen.
 
-#include "flatline/fit/pauses.hpp"
+#include "fit/pauses.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // Matrices of round trips as one-way delays.
 
-#include "flatline/fit/round_trips.hpp"
+#include "fit/round_trips.hpp"
 
 #include "logs/fit/law_traces.hpp"
 #include "support/catch.hpp"

@@ -1,16 +1,16 @@
 // Stalls against planted ones. Seeds are fixed. An interval that covers with 95 % does so in 180 to
 // 198 of 200 traces (90 % to 99 %) but for a chance of 2e-3 below and 3e-3 above (binomial).
 
-#include "flatline/fit/stalls.hpp"
+#include "fit/stalls.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <iterator>
 #include <vector>
 
-#include "flatline/qos/intervals.hpp"
 #include "flatline/random/stream.hpp"
 #include "planted.hpp"
+#include "qos/intervals.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;

@@ -1,6 +1,6 @@
 // Whole records of planted worlds: a fit names what is there, and nothing else.
 
-#include "flatline/fit/trace_fit.hpp"
+#include "fit/trace_fit.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -7,8 +7,8 @@
 #include <thread>
 #include <vector>
 
-#include "flatline/live/record.hpp"
 #include "live/clock.hpp"
+#include "live/record.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
 

@@ -1,4 +1,4 @@
-#include "flatline/live/options.hpp"
+#include "live/options.hpp"
 
 #include "support/catch.hpp"
 

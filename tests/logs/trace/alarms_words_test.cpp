@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/trace/alarm_words.hpp"
 #include "support/catch.hpp"
+#include "trace/alarms/alarm_words.hpp"
 
 namespace {
 

@@ -1,4 +1,4 @@
-#include "flatline/trace/arrivals.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 #include <vector>
 

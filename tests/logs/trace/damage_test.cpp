@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "flatline/trace/arrivals.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

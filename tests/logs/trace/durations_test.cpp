@@ -1,4 +1,4 @@
-#include "flatline/trace/durations.hpp"
+#include "trace/time/durations.hpp"
 
 #include "flatline/base/time.hpp"
 #include "logs/trace/files.hpp"

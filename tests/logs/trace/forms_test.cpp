@@ -1,6 +1,6 @@
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/pauses.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/pauses/pauses.hpp"
 
 using flatline::test::TemporaryFolder;
 using flatline::test::write_plain;

@@ -1,4 +1,4 @@
-#include "flatline/trace/instants.hpp"
+#include "trace/time/instants.hpp"
 
 #include "support/catch.hpp"
 

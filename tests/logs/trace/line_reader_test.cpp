@@ -1,4 +1,4 @@
-#include "flatline/trace/line_reader.hpp"
+#include "trace/text/line_reader.hpp"
 
 #include <vector>
 

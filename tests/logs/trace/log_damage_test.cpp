@@ -1,10 +1,10 @@
 // Logs and matrices of every format, cut and with bytes changed at random places (fixed seed):
 // reading gives what can be, or a problem with its line, and nothing else.
 
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/rtt_matrix.hpp"
 #include "logs/trace/hdr_encoder.hpp"
 #include "logs/trace/pause_files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/table/rtt_matrix.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -8,8 +8,8 @@
 #include <filesystem>
 #include <new>
 
-#include "flatline/trace/arrivals.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 namespace {
 std::size_t allocations = 0;  // NOLINT: the replaced operator new has no other place for it

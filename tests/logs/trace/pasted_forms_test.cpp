@@ -3,10 +3,10 @@
 #include <map>
 #include <vector>
 
-#include "flatline/trace/alarms.hpp"
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/observe.hpp"
 #include "logs/trace/pause_files.hpp"
+#include "trace/alarms/alarms.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/observe.hpp"
 
 using flatline::Result;
 using flatline::test::Lengths;

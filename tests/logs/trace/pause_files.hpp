@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/trace/pauses.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/pauses/pauses.hpp"
 
 namespace flatline::test {
 

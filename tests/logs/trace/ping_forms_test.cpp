@@ -2,8 +2,8 @@
 
 #include <vector>
 
-#include "flatline/trace/arrivals.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 using flatline::Result;
 using flatline::test::TemporaryFolder;

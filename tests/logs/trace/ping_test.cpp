@@ -1,7 +1,7 @@
 #include <vector>
 
-#include "flatline/trace/arrivals.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

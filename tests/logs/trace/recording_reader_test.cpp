@@ -2,9 +2,9 @@
 
 #include <vector>
 
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/durations.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/time/durations.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -1,12 +1,12 @@
-#include "flatline/trace/recording.hpp"
+#include "trace/heartbeats/recording.hpp"
 
 #include <sys/resource.h>
 
 #include <csignal>
 #include <filesystem>
 
-#include "flatline/trace/arrivals.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -1,10 +1,10 @@
 // Matrices of round trips, and files of other formats that readers of arrivals refuse.
 
-#include "flatline/trace/rtt_matrix.hpp"
+#include "trace/table/rtt_matrix.hpp"
 
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/durations.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/time/durations.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

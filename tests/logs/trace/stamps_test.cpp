@@ -5,8 +5,8 @@
 #include <array>
 #include <string>
 
-#include "flatline/trace/instants.hpp"
 #include "support/catch.hpp"
+#include "trace/time/instants.hpp"
 
 using flatline::trace::find_stamp;
 using flatline::trace::in_utc;

@@ -1,7 +1,7 @@
-#include "flatline/trace/times.hpp"
+#include "trace/time/times.hpp"
 
-#include "flatline/trace/arrivals.hpp"
 #include "logs/trace/files.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 using namespace flatline;
 using namespace flatline::trace;

@@ -1,10 +1,10 @@
-#include "flatline/study/few_nodes.hpp"
+#include "study/few_nodes.hpp"
 
-#include "flatline/qos/measures.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/sweep/execute.hpp"
+#include "product_study/load.hpp"
+#include "qos/measures.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "support/catch.hpp"
+#include "sweep/execute.hpp"
 
 namespace sweep = flatline::sweep;
 

@@ -1,6 +1,6 @@
-#include "flatline/study/load.hpp"
+#include "product_study/load.hpp"
 
-#include "flatline/study/failure.hpp"
+#include "study/failure.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;

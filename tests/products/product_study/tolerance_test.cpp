@@ -1,13 +1,13 @@
-#include "flatline/study/tolerance.hpp"
+#include "product_study/tolerance.hpp"
 
 #include <cmath>
 
-#include "flatline/qos/measures.hpp"
-#include "flatline/results/judged_state.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/survival.hpp"
+#include "product_study/load.hpp"
+#include "product_study/survival.hpp"
+#include "qos/measures.hpp"
+#include "results/judged_state.hpp"
+#include "sim/uncertainty/knowledge.hpp"
+#include "study/failure.hpp"
 #include "support/catch.hpp"
 
 namespace tolerance_test {

@@ -1,6 +1,6 @@
-#include "flatline/systems/system.hpp"
 #include "support/catch.hpp"
 #include "systems/relation.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::systems {
 

@@ -2,8 +2,8 @@
 #include <map>
 
 #include "flatline/scenario/scenario.hpp"
-#include "flatline/systems/system.hpp"
 #include "support/catch.hpp"
+#include "systems/system.hpp"
 
 namespace {
 

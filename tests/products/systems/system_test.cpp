@@ -1,4 +1,4 @@
-#include "flatline/systems/system.hpp"
+#include "systems/system.hpp"
 
 #include "flatline/base/time.hpp"
 #include "support/catch.hpp"

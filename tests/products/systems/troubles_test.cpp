@@ -1,11 +1,11 @@
-#include "flatline/systems/troubles.hpp"
+#include "systems/troubles.hpp"
 
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/systems/system.hpp"
+#include "base/text.hpp"
+#include "scenario/node.hpp"
 #include "support/catch.hpp"
+#include "systems/system.hpp"
 
 namespace {
 

@@ -64,62 +64,6 @@ GROUPS = {
 ARROWS = {room: uses for rooms in GROUPS.values() for room, uses in rooms.items()}
 GROUP_OF = {room: group for group, rooms in GROUPS.items() for room in rooms}
 
-# Public headers are released, so they stay in their folder. These belong to another room than the folder says.
-OWNERS = {
-    **{f"flatline/tune/{name}.hpp": "conclusion" for name in ("conclusion", "judging", "standing")},
-    **{f"flatline/study/{name}.hpp": "product_study" for name in
-       ("cell_survival", "chain", "crashes", "load", "product", "results_folder", "survival", "tolerance")},
-}
-# The private headers that other rooms may include, if they use the room.
-SHARED = {"base/built_in.hpp", "base/fifo.hpp", "base/platform.hpp", "base/read_double.hpp",
-          "base/shell_path.hpp", "base/sort_stretches.hpp", "conclusion/findings.hpp", "rare/groups.hpp",
-          "sim/least_memory.hpp", "sweep/work_size.hpp", "world/pair_links.hpp", "qos/fault_kinds.hpp",
-          "scenario/fault_facts.hpp",
-          "base/time_units.hpp", "conclusion/decision.hpp",
-          "conclusion/headroom.hpp", "conclusion/incidents.hpp", "conclusion/node_groups.hpp",
-          "report/choice/choosing.hpp", "report/text/robustness_words.hpp",
-          "conclusion/doubts.hpp", "conclusion/lot_judge.hpp", "config/reach.hpp",
-          "config/shared_settings.hpp", "config/switches.hpp", "config/word_kinds.hpp",
-          "detect/given_family.hpp", "detect/ping_counter.hpp", "detect/program.hpp", "paper/usual_grids.hpp",
-          "protocol/timer_jitter.hpp", "rare/scripted.hpp", "rare/vouched.hpp", "recordings/alarm_setting.hpp",
-          "rare/obstacles.hpp", "rare/senders.hpp", "rare/subset.hpp", "conclusion/worsening.hpp",
-          "recordings/regular_alarms.hpp", "recordings/replayed_crashes.hpp",
-          "recordings/left_out.hpp", "report/adapter/one_offs.hpp", "report/choice/grid_gap.hpp",
-          "report/text/conclusion_words.hpp",
-          "report/choice/shortlist.hpp", "report/text/one_off_words.hpp", "conclusion/further_crashes.hpp",
-          "conclusion/two_sweeps.hpp", "study/edits.hpp", "report/grid/grid_counter.hpp",
-          "report/text/traffic_words.hpp", "results/counted_mark.hpp", "results/one_off_columns.hpp",
-          "results/outside_kind.hpp", "scenario/connected.hpp", "scenario/node_sample.hpp", "scenario/pair_traits.hpp",
-          "scenario/places.hpp", "scenario/target_period.hpp", "scenario/time_range.hpp",
-          "scenario/remarks.hpp", "results/file_list.hpp", "sim/external/dialogue.hpp",
-          "sim/external/programs.hpp", "sim/uncertainty/duration_statistics.hpp", "sim/uncertainty/phases.hpp",
-          "detect/ties.hpp",
-          "detect/own_clock.hpp", "sim/question_steering.hpp", "world/asked_connections.hpp", "world/stand_ins.hpp",
-          "sim/uncertainty/team_crashes.hpp", "study/add_ons.hpp", "study/loading.hpp", "study/older_folder.hpp",
-          "study/plan_facts.hpp", "study/program_records.hpp", "study/small_cluster.hpp", "sweep/axes.hpp",
-          "sweep/cells_in_memory.hpp", "sweep/cores.hpp", "sweep/estimated.hpp", "sweep/estimated_plan.hpp",
-          "sweep/reported_rows.hpp", "sweep/tables.hpp",
-          "sweep/world_measurer.hpp", "systems/beyond_simulation.hpp", "tune/output/advice_json.hpp",
-          "tune/output/reasons.hpp",
-          "tune/output/spare_sentences.hpp", "tune/request/set_values.hpp", "world/connection.hpp",
-          "world/late_faults.hpp", "world/link_rules.hpp", "world/own_cuts.hpp", "world/process.hpp", "world/wire.hpp",
-          "sim/check_exchange.hpp", "sweep/counted_checks.hpp", "scenario/axis_places.hpp",
-          "study/starter_watch.hpp", "report/text/fitted_rows.hpp", "report/choice/contenders.hpp",
-          "explain/alarm.hpp", "report/html/shown_alarm.hpp", "sim/retrace.hpp", "study/listed_alarm.hpp",
-          "sweep/alarm_timeline.hpp", "report/story/story_view.hpp", "sim/chronicle.hpp", "story/story.hpp",
-          "rare/teams/team_estimate.hpp", "sim/short_run.hpp", "world/message_steering.hpp",
-          "world/fault_history.hpp", "report/text/conclusion_json.hpp", "report/text/grid_words.hpp",
-          "systems/gaps.hpp", "recordings/likely_causes.hpp", "recordings/column_options.hpp",
-          "conclusion/until_decided.hpp", "study/question_plan.hpp", "sweep/groups.hpp",
-          "sweep/measure.hpp", "sim/verdicts/panel.hpp",
-          "sim/stream/forgetful_steering.hpp", "results/caches.hpp", "results/consequence.hpp",
-          "report/input/judged_row.hpp", "scenario/lost_majority.hpp", "sim/leader_faults.hpp",
-          "scenario/resolve.hpp",
-          "product_study/store_outage.hpp", "tune/request/logged_cluster.hpp",
-          "study/folder_table.hpp", "report/grid/dial_lines.hpp", "conclusion/whole_curves.hpp",
-          "report/grid/system_sums.hpp",
-          "sweep/never_trusted.hpp", "rare/teams/team_links.hpp", "report/text/conclusion_notes.hpp"}
-
 # The folders of a module that has layers, from the lowest up. A file includes only its own folder and lower ones.
 LAYERS = {"tune": ["settings", "request", "trials", "products", "search", "output"]}
 
@@ -260,8 +204,7 @@ class House:
         """The room of a source or of a public header; "cli" for a command; None if it has none."""
         parts = path.relative_to(self.root / folder).parts
         if folder != "src":
-            room = OWNERS.get("/".join(["flatline", *parts]), parts[0])
-            return room if len(parts) > 1 and room in self.rooms else None
+            return parts[0] if len(parts) > 1 and parts[0] in self.rooms else None
         if parts[0] == "cli":
             return "cli"
         return parts[1] if len(parts) > 2 and GROUP_OF.get(parts[1]) == parts[0] else None
@@ -303,7 +246,7 @@ class House:
     def check_include(self, path, line, room, folder, mark, name):
         first = name.split("/")[0]
         if first == "flatline":
-            if not self.may_include(path, room, OWNERS.get(name, name.split("/")[1])):
+            if not self.may_include(path, room, name.split("/")[1]):
                 self.report(path, line, "arrow", f"{room} may not include {name}")
             return
         if ".." in name.split("/"):
@@ -326,31 +269,38 @@ class House:
             self.report(path, line, "plugin-only", f"<{name}> in {room}")
         if IMPURE_HEADERS.fullmatch(name) and room not in CLOCK_ROOMS:
             self.report(path, line, "pure", f"<{name}> in {room}")
-        # No other room can include what is in src, so that a private header may use its room's third parties.
-        target = THIRD_PARTIES.get(first)
+        self.check_third_party(path, line, room, name)
+
+    def check_third_party(self, path, line, room, name):
+        target = THIRD_PARTIES.get(name.split("/")[0])
         if target and target not in self.rooms[room][1]:
             self.report(path, line, "third-party", f"<{name}>: {room} does not name {target} in CMakeLists.txt")
 
     def check_private_include(self, path, line, room, folder, name):
+        owner = name.split("/")[0] if "/" in name else room
+        header = self.root / "src" / GROUP_OF.get(owner, "") / owner / name.removeprefix(owner + "/")
         if folder.startswith("include"):
             self.report(path, line, "arrow", f'public headers include "flatline/..." and no "{name}"')
         elif name == "build_info.hpp" and (room in ("cli", "study") or "study" in self.rooms[room][0]):
             return  # CMake makes it, for answers that name the version.
-        elif name in SHARED and self.may_include(path, room, name.split("/")[0]):
-            return
-        elif name.split("/")[0] != room and "/" in name:
-            self.report(path, line, "arrow", f"{name} is private to its module")
-        elif path.is_relative_to(self.root / "src/cli/core") and not name.startswith("cli/core/"):
+        elif not header.is_file():
+            self.report(path, line, "arrow", f"there is no {name}")
+        elif owner != room and not self.may_include(path, room, owner):
+            self.report(path, line, "arrow", f"{room} may not include {name}")
+        elif owner != room and room != "cli":
+            for mark, used in INCLUDE.findall(header.read_text(encoding="utf-8")):
+                if mark == "<":
+                    self.check_third_party(path, line, room, used)
+        elif owner == "cli" and path.is_relative_to(self.root / "src/cli/core") and not name.startswith("cli/core/"):
             self.report(path, line, "arrow", f"the commands of the core may not include {name}")
-        elif not (self.root / "src" / GROUP_OF.get(room, "") / room / name.removeprefix(room + "/")).is_file():
-            self.report(path, line, "arrow", f"there is no {name} in the module {room}")
-        elif room in LAYERS:
+        elif room in LAYERS and name.count("/") > 1:
             self.check_layers(path, line, LAYERS[room], name)
 
     def check_layers(self, path, line, layers, name):
-        """The files beside the folders stand above all layers."""
+        """Beside the folders, a source stands above all layers, and a header below them."""
         own, used = path.parent.name, Path(name).parent.name
-        if used not in layers or (own != name.split("/")[0] and own not in layers[layers.index(used):]):
+        is_top = own == name.split("/")[0] and path.suffix == ".cpp"
+        if used not in layers or (not is_top and own not in layers[layers.index(used):]):
             self.report(path, line, "layer", f"{own} may not include {name}; the layers are {', '.join(layers)}")
 
     def check_size(self, path):

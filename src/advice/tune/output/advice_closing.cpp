@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 #include "systems/gaps.hpp"
 #include "tune/output/advice_writer.hpp"
 

@@ -4,13 +4,13 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/chain.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/product.hpp"
+#include "base/text.hpp"
+#include "product_study/chain.hpp"
+#include "product_study/product.hpp"
 #include "report/text/robustness_words.hpp"
 #include "results/consequence.hpp"
+#include "study/dial.hpp"
+#include "study/months.hpp"
 #include "tune/output/advice_json.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/views.hpp"

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/portable.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/chain.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/portable.hpp"
+#include "base/words.hpp"
+#include "product_study/chain.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/output/advice_writer.hpp"
 
 namespace flatline::study {

@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
 #include "results/consequence.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/output/advice_writer.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/products/pace.hpp"

@@ -5,13 +5,13 @@
 
 #include <algorithm>
 
-#include "flatline/base/words.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
-#include "flatline/tune/advice_words.hpp"
+#include "base/words.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "report/text/grid_words.hpp"
 #include "results/consequence.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
+#include "tune/output/advice_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/shown_figures.hpp"
 

@@ -1,17 +1,17 @@
 // Names a setting and words its figures, for the answers of `tune` and `check`.
 
-#include "flatline/tune/advice_words.hpp"
+#include "tune/output/advice_words.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/words.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/words.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 #include "results/consequence.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/shown_figures.hpp"
 

@@ -7,23 +7,23 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/verdict_words.hpp"
-#include "flatline/sweep/rows.hpp"
-#include "flatline/tune/advice_words.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "base/holds.hpp"
+#include "base/words.hpp"
+#include "product_study/product.hpp"
 #include "product_study/store_outage.hpp"
 #include "report/text/traffic_words.hpp"
 #include "scenario/remarks.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/rows.hpp"
+#include "tune/output/advice_words.hpp"
 #include "tune/settings/setting.hpp"
 #include "tune/settings/setting_rules.hpp"
 #include "tune/settings/space.hpp"
 #include "tune/trials/trial_worlds.hpp"
 #include "tune/trials/worse_times.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/tune/advice_words.hpp"
+#include "tune/output/advice_words.hpp"
 
 namespace flatline::study {
 

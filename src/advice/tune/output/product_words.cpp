@@ -4,14 +4,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/chain.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/verdict_words.hpp"
-#include "flatline/tune/advice_words.hpp"
+#include "base/layout.hpp"
+#include "base/shell.hpp"
+#include "base/text.hpp"
+#include "product_study/chain.hpp"
+#include "product_study/product.hpp"
+#include "study/dial.hpp"
+#include "study/verdict_words.hpp"
+#include "tune/output/advice_words.hpp"
 #include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {

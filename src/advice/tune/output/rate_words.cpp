@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
-#include "flatline/tune/advice_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "results/consequence.hpp"
 #include "scenario/target_period.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
+#include "tune/output/advice_words.hpp"
 #include "tune/output/shown_figures.hpp"
 
 namespace flatline::study {

@@ -6,15 +6,15 @@
 
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/recordings/alarm_log.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/survival.hpp"
-#include "flatline/study/verdict_words.hpp"
-#include "flatline/tune/advice_words.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "product_study/survival.hpp"
+#include "recordings/alarm_log.hpp"
 #include "recordings/likely_causes.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
+#include "tune/output/advice_words.hpp"
 #include "tune/output/spare_sentences.hpp"
 #include "tune/settings/setting_rules.hpp"
 #include "tune/settings/trial_setting.hpp"

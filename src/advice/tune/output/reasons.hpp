@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/page_of_charts.hpp"
-#include "flatline/tune/advice.hpp"
+#include "report/html/page_of_charts.hpp"
+#include "tune/advice.hpp"
 
 namespace flatline::study {
 

@@ -6,10 +6,10 @@
 
 #include <algorithm>
 
-#include "flatline/rare/estimate.hpp"
-#include "flatline/tune/advice_words.hpp"
+#include "rare/estimate.hpp"
 #include "report/text/traffic_words.hpp"
 #include "sweep/axes.hpp"
+#include "tune/output/advice_words.hpp"
 #include "tune/output/views.hpp"
 #include "world/link_rules.hpp"
 

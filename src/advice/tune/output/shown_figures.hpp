@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "flatline/report/rates.hpp"
-#include "flatline/tune/advice.hpp"
+#include "report/text/rates.hpp"
 #include "scenario/target_period.hpp"
+#include "tune/advice.hpp"
 #include "tune/output/views.hpp"
 
 namespace flatline::study {

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/systems/troubles.hpp"
-#include "flatline/tune/advice.hpp"
+#include "systems/troubles.hpp"
+#include "tune/advice.hpp"
 
 namespace flatline::study {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/tune/advice_words.hpp"
+#include "tune/output/advice_words.hpp"
 
 namespace flatline::study {
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "flatline/base/open_input.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/product.hpp"
+#include "base/open_input.hpp"
+#include "base/text.hpp"
+#include "product_study/load.hpp"
+#include "product_study/product.hpp"
+#include "study/failure.hpp"
 #include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {

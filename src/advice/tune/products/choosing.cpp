@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/study/dial.hpp"
+#include "base/holds.hpp"
 #include "recordings/regular_alarms.hpp"
+#include "study/dial.hpp"
 #include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {

@@ -7,9 +7,9 @@
 #include <cmath>
 #include <map>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/round_numbers.hpp"
-#include "flatline/study/dial.hpp"
+#include "base/holds.hpp"
+#include "base/round_numbers.hpp"
+#include "study/dial.hpp"
 #include "systems/gaps.hpp"
 #include "tune/settings/space.hpp"
 

@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/round_numbers.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/dial.hpp"
+#include "base/holds.hpp"
+#include "base/round_numbers.hpp"
+#include "base/text.hpp"
+#include "report/text/units.hpp"
+#include "study/dial.hpp"
 #include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {

@@ -7,12 +7,12 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/round_numbers.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/load.hpp"
-#include "flatline/study/months.hpp"
+#include "base/round_numbers.hpp"
+#include "base/text.hpp"
+#include "product_study/load.hpp"
 #include "report/text/traffic_words.hpp"
+#include "study/dial.hpp"
+#include "study/months.hpp"
 #include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {

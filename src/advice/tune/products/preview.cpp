@@ -1,16 +1,16 @@
 // Estimates from formulas how long a product must wait, as a first answer while `tune` simulates.
 
-#include "flatline/tune/preview.hpp"
+#include "tune/products/preview.hpp"
 
 #include <algorithm>
 #include <cmath>
 
 #include "build_info.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/sim/forecast.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "product_study/product.hpp"
+#include "report/text/units.hpp"
+#include "sim/forecast.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {

@@ -1,17 +1,17 @@
 // tune with a log of alarms: finds the product and the settings that wrote the log.
 
-#include "flatline/tune/alarms.hpp"
+#include "tune/request/alarms.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <set>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/product.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "product_study/product.hpp"
 #include "recordings/alarm_setting.hpp"
+#include "study/failure.hpp"
 #include "tune/request/logged_cluster.hpp"
 #include "tune/request/set_values.hpp"
 #include "tune/settings/trial_setting.hpp"

@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/product.hpp"
+#include "base/text.hpp"
+#include "product_study/product.hpp"
 #include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "flatline/recordings/record.hpp"
-#include "flatline/systems/system.hpp"
+#include "recordings/record.hpp"
+#include "systems/system.hpp"
 
 namespace flatline::study {
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/text.hpp"
+#include "study/failure.hpp"
 #include "study/question_plan.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/never_trusted.hpp"

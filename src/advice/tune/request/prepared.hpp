@@ -1,7 +1,7 @@
 #pragma once
 // Validates a request to `tune` before the search, and drops a recording that cannot answer it.
 
-#include "flatline/tune/tune.hpp"
+#include "tune/tune.hpp"
 
 namespace flatline::study {
 

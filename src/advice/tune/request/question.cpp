@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <limits>
 
-#include "flatline/qos/intervals.hpp"
-#include "flatline/study/months.hpp"
+#include "qos/intervals.hpp"
 #include "report/choice/choosing.hpp"
+#include "study/months.hpp"
 #include "tune/settings/space.hpp"
 
 namespace flatline::study {

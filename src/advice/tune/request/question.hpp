@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "conclusion/doubts.hpp"
-#include "flatline/tune/standing.hpp"
-#include "flatline/tune/tune.hpp"
+#include "conclusion/standing.hpp"
 #include "tune/settings/figures.hpp"
+#include "tune/tune.hpp"
 
 namespace flatline::study {
 

@@ -1,15 +1,15 @@
-#include "flatline/tune/recorded.hpp"
+#include "tune/request/recorded.hpp"
 
 #include <algorithm>
 #include <functional>
 #include <map>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/scenario/node.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/product.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/text.hpp"
+#include "product_study/product.hpp"
+#include "report/text/units.hpp"
+#include "scenario/node.hpp"
+#include "study/failure.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/request/set_values.hpp"
 #include "tune/settings/trial_setting.hpp"
 

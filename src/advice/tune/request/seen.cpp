@@ -1,7 +1,7 @@
 #include <array>
 
-#include "flatline/base/text.hpp"
-#include "flatline/tune/tune.hpp"
+#include "base/text.hpp"
+#include "tune/tune.hpp"
 
 namespace flatline::study {
 namespace {

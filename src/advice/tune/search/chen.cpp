@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/oracle/chen_configurator.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/plain_link.hpp"
+#include "base/text.hpp"
+#include "oracle/chen_configurator.hpp"
+#include "report/text/units.hpp"
+#include "study/months.hpp"
+#include "study/plain_link.hpp"
 
 namespace flatline::study {
 namespace {

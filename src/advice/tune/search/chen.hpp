@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "flatline/tune/tune.hpp"
+#include "tune/tune.hpp"
 
 namespace flatline::study {
 

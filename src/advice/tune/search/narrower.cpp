@@ -11,8 +11,8 @@
 #include <numeric>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/study/dial.hpp"
+#include "base/holds.hpp"
+#include "study/dial.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {

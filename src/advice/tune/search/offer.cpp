@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/qos/pareto.hpp"
+#include "qos/pareto.hpp"
 #include "tune/settings/space.hpp"
 
 namespace flatline::study {

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/incidents.hpp"
 #include "conclusion/node_groups.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/failure.hpp"
 #include "rare/scripted.hpp"
+#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/trials/cell_figures.hpp"

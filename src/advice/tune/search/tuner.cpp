@@ -7,11 +7,11 @@
 #include <memory>
 #include <utility>
 
+#include "base/words.hpp"
 #include "conclusion/node_groups.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
 #include "rare/scripted.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/search/narrower.hpp"

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/sweep/plan.hpp"
+#include "sweep/plan.hpp"
 
 namespace flatline::study {
 

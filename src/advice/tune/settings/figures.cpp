@@ -6,7 +6,7 @@
 #include <cmath>
 #include <utility>
 
-#include "flatline/study/months.hpp"
+#include "study/months.hpp"
 
 namespace flatline::study {
 namespace {

@@ -9,8 +9,8 @@
 
 #include "flatline/base/time.hpp"
 #include "flatline/qos/cause.hpp"
-#include "flatline/qos/intervals.hpp"
 #include "flatline/scenario/target.hpp"
+#include "qos/intervals.hpp"
 
 namespace flatline::study {
 

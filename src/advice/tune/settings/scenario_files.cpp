@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "flatline/results/store.hpp"
-#include "flatline/study/failure.hpp"
+#include "results/store.hpp"
+#include "study/failure.hpp"
 #include "tune/settings/setting.hpp"
 
 namespace flatline::study {

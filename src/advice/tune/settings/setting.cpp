@@ -7,9 +7,9 @@
 #include <utility>
 #include <variant>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/failure.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

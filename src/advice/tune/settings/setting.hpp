@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/tune/tune.hpp"
 #include "sweep/axes.hpp"
 #include "tune/settings/cluster_setup.hpp"
+#include "tune/tune.hpp"
 
 namespace flatline::study {
 

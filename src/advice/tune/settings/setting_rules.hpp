@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "flatline/tune/advice.hpp"
+#include "tune/advice.hpp"
 
 namespace flatline::study {
 

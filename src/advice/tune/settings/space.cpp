@@ -7,12 +7,12 @@
 #include <set>
 #include <utility>
 
+#include "base/evenly.hpp"
+#include "base/text.hpp"
 #include "conclusion/worsening.hpp"
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
 #include "scenario/node_sample.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/counted_checks.hpp"
 #include "tune/settings/setting.hpp"

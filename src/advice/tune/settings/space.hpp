@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "flatline/tune/tune.hpp"
 #include "tune/settings/cluster_setup.hpp"
+#include "tune/tune.hpp"
 
 namespace flatline::study {
 

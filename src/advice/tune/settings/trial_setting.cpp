@@ -8,13 +8,13 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
-#include "flatline/study/chain.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "base/text.hpp"
+#include "product_study/chain.hpp"
+#include "report/text/units.hpp"
 #include "scenario/node_sample.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/settings/setting.hpp"
 #include "tune/settings/space.hpp"
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/tune/advice_words.hpp"
+#include "tune/advice.hpp"
 #include "tune/settings/cluster_setup.hpp"
 
 namespace flatline::study {
@@ -56,6 +56,9 @@ TrialSetting todays_setting(const TuneRequest& request);
 
 /// The exact value of a time setting: "250 ms", "3 min 30 s".
 std::string set_time(Duration time);
+
+/// The value of a setting as people read it: "1000 (1 s)", "50 s".
+NamedValue named_value(const systems::System& system, const std::string& setting);
 
 /// The value of a setting as the product writes it.
 std::string value_in(const systems::System& system, const std::string& setting);

@@ -6,11 +6,11 @@
 #include <cmath>
 #include <utility>
 
-#include "flatline/qos/scaled.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
+#include "qos/scaled.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "scenario/node_sample.hpp"
+#include "study/failure.hpp"
+#include "study/months.hpp"
 #include "tune/trials/setting_evaluator.hpp"
 #include "tune/trials/trial_worlds.hpp"
 #include "world/link_rules.hpp"

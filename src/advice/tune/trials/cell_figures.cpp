@@ -8,14 +8,14 @@
 #include <span>
 #include <utility>
 
+#include "base/words.hpp"
 #include "conclusion/lot_judge.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/qos/scaled.hpp"
-#include "flatline/rare/estimate.hpp"
-#include "flatline/report/rows.hpp"
-#include "flatline/study/failure.hpp"
+#include "qos/scaled.hpp"
+#include "rare/estimate.hpp"
+#include "report/input/rows.hpp"
 #include "results/consequence.hpp"
 #include "scenario/node_sample.hpp"
+#include "study/failure.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/measure.hpp"
 

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "flatline/report/grid.hpp"
-#include "flatline/results/table.hpp"
+#include "report/grid/grid.hpp"
+#include "results/table.hpp"
 #include "sweep/estimated.hpp"
 #include "tune/trials/trial.hpp"
 

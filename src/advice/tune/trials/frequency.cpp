@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/holds.hpp"
 #include "conclusion/worsening.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/random/part.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/study/verdict_words.hpp"
+#include "random/part.hpp"
+#include "study/failure.hpp"
+#include "study/months.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {

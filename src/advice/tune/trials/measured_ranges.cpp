@@ -7,14 +7,14 @@
 #include <span>
 #include <utility>
 
-#include "flatline/qos/scaled.hpp"
-#include "flatline/rare/estimate.hpp"
-#include "flatline/rare/one_offs.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/study/months.hpp"
+#include "qos/scaled.hpp"
+#include "rare/estimate.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 #include "scenario/node_sample.hpp"
+#include "study/months.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/trials/cell_figures.hpp"

@@ -6,8 +6,8 @@
 #include <cmath>
 #include <numeric>
 
-#include "flatline/qos/scaled.hpp"
-#include "flatline/study/months.hpp"
+#include "qos/scaled.hpp"
+#include "study/months.hpp"
 
 namespace flatline::study {
 namespace {

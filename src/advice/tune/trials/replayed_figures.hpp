@@ -2,7 +2,7 @@
 // Takes a setting's detection times and tolerated pauses from a replay of recorded heartbeats, in
 // place of the model that was fitted to them.
 
-#include "flatline/study/tolerance.hpp"
+#include "product_study/tolerance.hpp"
 #include "recordings/replayed_crashes.hpp"
 #include "tune/settings/figures.hpp"
 

@@ -10,9 +10,9 @@
 #include <set>
 #include <utility>
 
-#include "flatline/qos/scaled.hpp"
-#include "flatline/study/months.hpp"
+#include "qos/scaled.hpp"
 #include "recordings/regular_alarms.hpp"
+#include "study/months.hpp"
 #include "sweep/cores.hpp"
 #include "tune/trials/replayed_figures.hpp"
 

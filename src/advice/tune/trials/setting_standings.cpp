@@ -5,10 +5,10 @@
 #include <tuple>
 #include <utility>
 
-#include "flatline/qos/scaled.hpp"
-#include "flatline/study/months.hpp"
 #include "product_study/store_outage.hpp"
+#include "qos/scaled.hpp"
 #include "rare/scripted.hpp"
+#include "study/months.hpp"
 #include "tune/settings/setting_rules.hpp"
 #include "tune/trials/setting_evaluator.hpp"
 #include "tune/trials/trial_worlds.hpp"

@@ -9,19 +9,19 @@
 #include <memory>
 #include <utility>
 
+#include "base/shell.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/further_crashes.hpp"
 #include "conclusion/whole_curves.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/study/dial.hpp"
-#include "flatline/study/failure.hpp"
-#include "flatline/study/verdict_words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/one_off_words.hpp"
+#include "study/dial.hpp"
+#include "study/failure.hpp"
 #include "study/question_plan.hpp"
+#include "study/verdict_words.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/settings/setting.hpp"

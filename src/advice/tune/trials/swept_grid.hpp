@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/conclusion.hpp"
-#include "flatline/results/table.hpp"
+#include "report/choice/conclusion.hpp"
+#include "results/table.hpp"
 #include "tune/settings/space.hpp"
 #include "tune/trials/trial.hpp"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/sweep/execute.hpp"
+#include "sweep/execute.hpp"
 #include "tune/request/question.hpp"
 #include "tune/settings/cluster_setup.hpp"
 #include "tune/settings/figures.hpp"

@@ -8,20 +8,20 @@
 #include <numeric>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/random/part.hpp"
-#include "flatline/rare/one_offs.hpp"
+#include "base/holds.hpp"
+#include "base/words.hpp"
 #include "flatline/sim/run.hpp"
-#include "flatline/study/few_nodes.hpp"
-#include "flatline/study/months.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "random/part.hpp"
 #include "rare/obstacles.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
+#include "study/few_nodes.hpp"
+#include "study/months.hpp"
 #include "study/small_cluster.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {

@@ -10,15 +10,15 @@
 #include <utility>
 #include <variant>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/random/kept_laws.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "base/holds.hpp"
+#include "random/kept_laws.hpp"
 #include "rare/episodes.hpp"
 #include "rare/model_queries.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "rare/teams/team_faults.hpp"
 #include "sim/short_run.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::rare {

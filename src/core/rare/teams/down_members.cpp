@@ -8,7 +8,7 @@
 #include <utility>
 #include <variant>
 
-#include "flatline/base/plain_math.hpp"
+#include "base/plain_math.hpp"
 #include "rare/episodes.hpp"
 
 namespace flatline::rare {

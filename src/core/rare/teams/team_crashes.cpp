@@ -3,10 +3,10 @@
 
 #include <set>
 
+#include "base/plain_math.hpp"
 #include "base/time_units.hpp"
-#include "flatline/base/plain_math.hpp"
-#include "flatline/rare/one_offs.hpp"
 #include "rare/doubts.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_links.hpp"
 #include "world/process.hpp"

@@ -8,10 +8,10 @@
 #include <tuple>
 #include <variant>
 
+#include "base/holds.hpp"
+#include "base/plain_math.hpp"
 #include "base/time_units.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/base/plain_math.hpp"
-#include "flatline/qos/scaled.hpp"
+#include "qos/scaled.hpp"
 #include "rare/group_estimate.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/fault_trials.hpp"

@@ -9,11 +9,11 @@
 #include <set>
 #include <tuple>
 
-#include "flatline/base/plain_math.hpp"
-#include "flatline/world/network.hpp"
+#include "base/plain_math.hpp"
 #include "rare/fault_sources.hpp"
 #include "rare/model_queries.hpp"
 #include "world/link_rules.hpp"
+#include "world/network.hpp"
 
 namespace flatline::rare {
 namespace {

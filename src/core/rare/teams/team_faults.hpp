@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/world/fault_list.hpp"
 #include "rare/teams/team_script.hpp"
+#include "world/fault_list.hpp"
 #include "world/process.hpp"
 
 namespace flatline::rare {

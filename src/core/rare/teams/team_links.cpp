@@ -5,9 +5,9 @@
 #include <map>
 #include <tuple>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/world/network.hpp"
+#include "base/holds.hpp"
 #include "rare/model_queries.hpp"
+#include "world/network.hpp"
 
 namespace flatline::rare {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/plain_math.hpp"
+#include "base/plain_math.hpp"
 
 namespace flatline::rare {
 

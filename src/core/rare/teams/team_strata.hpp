@@ -20,7 +20,7 @@
 #include <optional>
 #include <vector>
 
-#include "flatline/rare/estimate.hpp"
+#include "rare/estimate.hpp"
 #include "rare/teams/team_script.hpp"
 
 namespace flatline::rare {

@@ -8,11 +8,11 @@
 #include <tuple>
 #include <variant>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/rare/node_kinds.hpp"
-#include "flatline/world/network.hpp"
+#include "base/holds.hpp"
 #include "rare/groups.hpp"
+#include "rare/node_kinds.hpp"
 #include "world/link_rules.hpp"
+#include "world/network.hpp"
 
 namespace flatline::rare {
 namespace {

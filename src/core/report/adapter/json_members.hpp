@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
+#include "base/text.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::report {
 

@@ -7,9 +7,9 @@
 #include <array>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/report/rows.hpp"
+#include "base/text.hpp"
+#include "report/input/rows.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

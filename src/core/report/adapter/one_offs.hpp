@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/report/grid.hpp"
+#include "report/grid/grid.hpp"
 
 namespace flatline::report {
 

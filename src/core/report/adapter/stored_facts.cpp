@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "report/adapter/json_members.hpp"
 
 namespace flatline::report {

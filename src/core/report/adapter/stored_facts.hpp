@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/grid.hpp"
+#include "report/grid/grid.hpp"
 
 namespace flatline::report {
 

@@ -1,10 +1,10 @@
 // The faults, nodes and texts of a stored scenario.
 #include <algorithm>
 
-#include "flatline/report/rates.hpp"
-#include "flatline/report/source.hpp"
 #include "qos/fault_kinds.hpp"
 #include "report/adapter/json_members.hpp"
+#include "report/input/source.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 

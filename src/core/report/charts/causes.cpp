@@ -4,12 +4,12 @@
 #include <array>
 
 #include "flatline/qos/cause.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/report/text.hpp"
 #include "report/drawing/bar_chart.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 namespace {

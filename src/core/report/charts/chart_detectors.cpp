@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/qos/pareto.hpp"
+#include "qos/pareto.hpp"
 #include "report/html/page.hpp"
 
 namespace flatline::report {

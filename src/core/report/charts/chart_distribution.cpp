@@ -3,7 +3,7 @@
 #include <map>
 #include <tuple>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "report/charts/charts.hpp"
 #include "report/drawing/scene.hpp"
 #include "report/drawing/thinning.hpp"

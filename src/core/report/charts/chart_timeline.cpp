@@ -4,8 +4,8 @@
 #include <array>
 #include <cmath>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/text.hpp"
+#include "base/evenly.hpp"
+#include "base/text.hpp"
 #include "qos/fault_kinds.hpp"
 #include "report/charts/charts.hpp"
 #include "report/drawing/scene.hpp"

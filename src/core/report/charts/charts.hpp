@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "flatline/base/time.hpp"
-#include "flatline/report/grid.hpp"
 #include "report/drawing/svg.hpp"
+#include "report/grid/grid.hpp"
 #include "report/story/story_view.hpp"
 
 namespace flatline::report {

@@ -1,11 +1,11 @@
 // Chooses the ticks and labels for axes of detection times and of false-alarm rates.
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/holds.hpp"
 #include "report/charts/curves.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/scene.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

@@ -5,8 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/holds.hpp"
 #include "report/charts/curve_paths.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/label_placer.hpp"
@@ -14,6 +13,7 @@
 #include "report/grid/dial_lines.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

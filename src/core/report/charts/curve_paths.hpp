@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "flatline/base/holds.hpp"
+#include "base/holds.hpp"
 #include "report/charts/curves.hpp"
 
 namespace flatline::report {

@@ -6,14 +6,14 @@
 #include <map>
 #include <utility>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/evenly.hpp"
+#include "base/text.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
 
 namespace flatline::report {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 #include "report/drawing/scale.hpp"
 #include "report/drawing/scene.hpp"
 

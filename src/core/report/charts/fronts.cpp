@@ -6,9 +6,9 @@
 #include <numeric>
 #include <set>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/base/holds.hpp"
-#include "flatline/qos/pareto.hpp"
+#include "base/evenly.hpp"
+#include "base/holds.hpp"
+#include "qos/pareto.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/grid/grid_counter.hpp"

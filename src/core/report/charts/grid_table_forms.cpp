@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/layout.hpp"
+#include "base/layout.hpp"
 #include "report/charts/grid_tables.hpp"
 
 namespace flatline::report {

@@ -6,13 +6,13 @@
 #include <functional>
 #include <map>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/report/conclusion.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/evenly.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/conclusion.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/rough_rates.hpp"
 
 namespace flatline::report {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "report/html/page.hpp"
 #include "report/text/doubt_words.hpp"
 

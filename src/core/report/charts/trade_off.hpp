@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/rows.hpp"
+#include "report/input/rows.hpp"
 
 namespace flatline::report {
 

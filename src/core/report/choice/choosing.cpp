@@ -9,9 +9,9 @@
 #include <limits>
 #include <tuple>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/holds.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

@@ -1,5 +1,5 @@
 // Reads the grid and chooses a setting, by its worst figures under all conditions.
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -7,7 +7,7 @@
 #include <set>
 #include <tuple>
 
-#include "flatline/base/evenly.hpp"
+#include "base/evenly.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::report {
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/holds.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

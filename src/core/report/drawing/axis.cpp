@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
+#include "base/text.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::report {
 namespace {

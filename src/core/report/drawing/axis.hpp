@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "flatline/report/page_of_charts.hpp"
 #include "report/drawing/scale.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::report {
 

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "flatline/base/check.hpp"
-#include "flatline/report/units.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::report {
 namespace {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/units.hpp"
+#include "base/text.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/html/page_assets.hpp"
 #include "report/text/columns.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::report {
 namespace {

@@ -1,8 +1,8 @@
 #pragma once
 // Draws a Waterfall.
 
-#include "flatline/report/page_of_charts.hpp"
 #include "report/charts/charts.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::report {
 

@@ -7,12 +7,12 @@
 #include <map>
 #include <utility>
 
-#include "flatline/base/text.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/results/own_files.hpp"
-#include "flatline/results/store.hpp"
+#include "base/text.hpp"
 #include "report/grid/system_sums.hpp"
+#include "report/text/rates.hpp"
 #include "results/counted_mark.hpp"
+#include "results/own_files.hpp"
+#include "results/store.hpp"
 
 namespace flatline::report {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::report {
 

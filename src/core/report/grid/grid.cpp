@@ -1,6 +1,6 @@
 // The panels and lines of a grid, and the names of its settings.
 
-#include "flatline/report/grid.hpp"
+#include "report/grid/grid.hpp"
 
 #include <algorithm>
 #include <map>

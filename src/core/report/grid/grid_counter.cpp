@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "flatline/base/words.hpp"
+#include "base/words.hpp"
 #include "report/grid/grid_roles.hpp"
 
 namespace flatline::report {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "flatline/report/grid.hpp"
+#include "report/grid/grid.hpp"
 #include "results/consequence.hpp"
 
 namespace flatline::report {

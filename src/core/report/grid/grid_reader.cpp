@@ -7,17 +7,17 @@
 #include <set>
 #include <tuple>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/grid.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/grid/grid.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/grid/system_sums.hpp"
 #include "report/input/judged_row.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

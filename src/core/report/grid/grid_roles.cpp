@@ -8,7 +8,7 @@
 #include <set>
 #include <tuple>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "report/grid/grid_counter.hpp"
 
 namespace flatline::report {

@@ -2,7 +2,7 @@
 // Assigns a role to each parameter of a grid: the dial varies along a line, another parameter
 // separates the lines, and the rest separate the panels.
 
-#include "flatline/report/grid.hpp"
+#include "report/grid/grid.hpp"
 
 namespace flatline::report {
 

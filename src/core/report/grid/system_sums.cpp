@@ -4,8 +4,8 @@
 #include <map>
 #include <vector>
 
-#include "flatline/report/rates.hpp"
 #include "report/grid/dial_lines.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

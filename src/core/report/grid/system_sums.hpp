@@ -2,7 +2,7 @@
 // The entries of a list `watch` that share no node make one system. Each has rows of its own, but
 // the cluster has the false alarms and the messages of all.
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::report {
 

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/page_of_charts.hpp"
-#include "flatline/report/report.hpp"
 #include "report/charts/charts.hpp"
 #include "report/charts/curves.hpp"
 #include "report/charts/trade_off.hpp"
+#include "report/html/page_of_charts.hpp"
+#include "report/html/report.hpp"
 #include "report/html/shown_alarm.hpp"
 
 namespace flatline::report {

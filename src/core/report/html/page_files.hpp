@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/page_of_charts.hpp"
-#include "flatline/results/own_files.hpp"
 #include "report/charts/charts.hpp"
+#include "report/html/page_of_charts.hpp"
+#include "results/own_files.hpp"
 
 namespace flatline::report {
 

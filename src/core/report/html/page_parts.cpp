@@ -5,10 +5,10 @@
 #include <nlohmann/json.hpp>
 
 #include "flatline/base/check.hpp"
-#include "flatline/results/sha256.hpp"
 #include "report/html/page_assets.hpp"
 #include "report/text/columns.hpp"
 #include "report/text/table_fitting.hpp"
+#include "results/sha256.hpp"
 
 namespace flatline::report {
 namespace {

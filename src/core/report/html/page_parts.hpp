@@ -5,8 +5,8 @@
 #include <string_view>
 #include <utility>
 
-#include "flatline/report/page_of_charts.hpp"
 #include "report/charts/charts.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::report {
 

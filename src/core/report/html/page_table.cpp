@@ -3,10 +3,10 @@
 #include <map>
 #include <set>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/report/rows.hpp"
+#include "base/evenly.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
+#include "report/input/rows.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {

@@ -1,17 +1,17 @@
 // Reads what a page shows beyond its conclusion.
 
-#include "flatline/report/report.hpp"
+#include "report/html/report.hpp"
 
 #include <algorithm>
 #include <set>
 
-#include "flatline/base/evenly.hpp"
-#include "flatline/results/store.hpp"
-#include "report/html/page.hpp"
-#include "report/html/page_files.hpp"
+#include "base/evenly.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/grid/dial_lines.hpp"
+#include "report/html/page.hpp"
+#include "report/html/page_files.hpp"
 #include "report/text/conclusion_json.hpp"
+#include "results/store.hpp"
 
 namespace flatline::report {
 namespace {

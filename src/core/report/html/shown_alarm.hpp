@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/report.hpp"
+#include "report/html/report.hpp"
 #include "report/story/story_view.hpp"
 
 namespace flatline::report {

@@ -1,8 +1,8 @@
 #pragma once
 // A slider over settings, with the chart in which it moves a point.
 
-#include "flatline/report/page_of_charts.hpp"
 #include "report/charts/charts.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::report {
 

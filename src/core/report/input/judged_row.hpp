@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <span>
 
-#include "flatline/report/rows.hpp"
+#include "report/input/rows.hpp"
 #include "results/consequence.hpp"
 
 namespace flatline::report {

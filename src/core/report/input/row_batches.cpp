@@ -2,7 +2,7 @@
 
 #include <iterator>
 
-#include "flatline/report/text.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 

@@ -1,4 +1,4 @@
-#include "flatline/report/rows.hpp"
+#include "report/input/rows.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -6,11 +6,11 @@
 #include <set>
 #include <utility>
 
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/report/grid.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/adapter/stored_facts.hpp"
+#include "report/grid/grid.hpp"
 #include "results/consequence.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"

@@ -1,4 +1,4 @@
-#include "flatline/report/source.hpp"
+#include "report/input/source.hpp"
 
 #include <nlohmann/json.hpp>
 

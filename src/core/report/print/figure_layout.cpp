@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/text/columns.hpp"
 

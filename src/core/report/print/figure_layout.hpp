@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/report/figure.hpp"
 #include "report/drawing/scale.hpp"
+#include "report/print/figure.hpp"
 
 namespace flatline::report {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "report/print/figure_layout.hpp"
 
 namespace flatline::report {

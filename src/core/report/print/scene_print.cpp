@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <sstream>
 
-#include "flatline/report/printed_curves.hpp"
 #include "report/charts/curves.hpp"
 #include "report/print/figure_layout.hpp"
+#include "report/print/printed_curves.hpp"
 
 namespace flatline::report {
 namespace {

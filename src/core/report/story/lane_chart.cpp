@@ -4,7 +4,7 @@
 #include <cmath>
 #include <set>
 
-#include "flatline/base/evenly.hpp"
+#include "base/evenly.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/scene.hpp"
 #include "report/story/story_page.hpp"

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/base/printable.hpp"
+#include "base/layout.hpp"
+#include "base/printable.hpp"
 #include "report/story/story_view.hpp"
 #include "report/text/table_fitting.hpp"
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/report/page_of_charts.hpp"
+#include "report/html/page_of_charts.hpp"
 
 namespace flatline::report {
 

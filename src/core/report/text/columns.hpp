@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/base/printable.hpp"
-#include "flatline/report/text.hpp"
+#include "base/layout.hpp"
+#include "base/printable.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 

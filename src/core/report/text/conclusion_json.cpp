@@ -4,14 +4,14 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "flatline/report/rates.hpp"
-#include "flatline/results/own_files.hpp"
-#include "flatline/results/store.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/choice/shortlist.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
+#include "results/own_files.hpp"
+#include "results/store.hpp"
 
 namespace flatline::report {
 namespace {

@@ -4,15 +4,15 @@
 #include <cmath>
 #include <map>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/fleet_words.hpp"
 #include "report/text/one_off_words.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
 #include "report/text/traffic_words.hpp"
 

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <tuple>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/base/words.hpp"
+#include "base/layout.hpp"
+#include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/grid_gap.hpp"

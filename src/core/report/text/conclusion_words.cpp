@@ -6,7 +6,7 @@
 #include <cmath>
 #include <functional>
 
-#include "flatline/base/words.hpp"
+#include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/conclusion.hpp"
-#include "flatline/report/page_of_charts.hpp"
+#include "report/choice/conclusion.hpp"
+#include "report/html/page_of_charts.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {

@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/plain_math.hpp"
-#include "flatline/base/shell.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/plain_math.hpp"
+#include "base/shell.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
 
 namespace flatline::report {

@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "flatline/report/grid.hpp"
+#include "report/grid/grid.hpp"
 
 namespace flatline::report {
 

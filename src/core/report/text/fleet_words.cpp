@@ -2,9 +2,9 @@
 
 #include <cmath>
 
-#include "flatline/report/rates.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/traffic_words.hpp"
 
 namespace flatline::report {

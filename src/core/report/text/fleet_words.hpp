@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::report {
 

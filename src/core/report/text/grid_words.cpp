@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/report/rates.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/grid_counter.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

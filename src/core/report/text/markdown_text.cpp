@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "flatline/base/printable.hpp"
-#include "flatline/base/words.hpp"
+#include "base/printable.hpp"
+#include "base/words.hpp"
 
 namespace flatline::report {
 namespace {

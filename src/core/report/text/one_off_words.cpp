@@ -3,12 +3,12 @@
 #include <cmath>
 #include <map>
 
-#include "flatline/base/holds.hpp"
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/conclusion.hpp"
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/conclusion.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/outside_kind.hpp"

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "flatline/base/layout.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/page_of_charts.hpp"
+#include "base/layout.hpp"
+#include "base/words.hpp"
+#include "report/html/page_of_charts.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/text/columns.hpp"
 #include "report/text/markdown_text.hpp"

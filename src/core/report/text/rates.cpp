@@ -1,12 +1,12 @@
 // Rounds rates and times for people. A rate gets the shortest period that holds about one event.
 
-#include "flatline/report/rates.hpp"
+#include "report/text/rates.hpp"
 
 #include <array>
 #include <cmath>
 #include <string_view>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/text/rough_rates.hpp"
 

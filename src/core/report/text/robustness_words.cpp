@@ -4,9 +4,9 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
-#include "flatline/report/rates.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "flatline/report/conclusion.hpp"
+#include "report/choice/conclusion.hpp"
 
 namespace flatline::report {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/words.hpp"
-#include "flatline/report/conclusion.hpp"
+#include "base/words.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/conclusion.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {

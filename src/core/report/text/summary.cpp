@@ -1,6 +1,6 @@
 // Lays out the words of a conclusion for a terminal. An empty place takes no line.
 
-#include "flatline/base/words.hpp"
+#include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/table_fitting.hpp"

@@ -6,8 +6,8 @@
 #include <optional>
 #include <sstream>
 
+#include "base/layout.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/layout.hpp"
 
 namespace flatline::report {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/report/page_of_charts.hpp"
+#include "report/html/page_of_charts.hpp"
 #include "report/text/columns.hpp"
 
 namespace flatline::report {

@@ -1,4 +1,4 @@
-#include "flatline/report/text.hpp"
+#include "report/text/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "base/time_units.hpp"
-#include "flatline/report/grid.hpp"
-#include "flatline/report/rates.hpp"
-#include "flatline/report/rows.hpp"
+#include "report/grid/grid.hpp"
+#include "report/input/rows.hpp"
 #include "report/text/columns.hpp"
 #include "report/text/fitted_rows.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/table_fitting.hpp"
 
 namespace flatline::report {

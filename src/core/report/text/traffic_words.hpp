@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "flatline/report/units.hpp"
+#include "report/text/units.hpp"
 
 namespace flatline::report {
 

@@ -1,12 +1,12 @@
-#include "flatline/report/units.hpp"
+#include "report/text/units.hpp"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
 
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
 
 namespace flatline::report {
 namespace {

@@ -8,13 +8,12 @@
 #include <string>
 #include <vector>
 
+#include "base/huge_pages.hpp"
+#include "engine/agenda.hpp"
 #include "flatline/base/draws.hpp"
-#include "flatline/base/huge_pages.hpp"
-#include "flatline/engine/agenda.hpp"
 #include "flatline/protocol/program.hpp"
 #include "flatline/protocol/team.hpp"
 #include "flatline/sim/run.hpp"
-#include "flatline/world/network.hpp"
 #include "flatline/world/timeline.hpp"
 #include "sim/asking_pair.hpp"
 #include "sim/listener.hpp"
@@ -22,6 +21,7 @@
 #include "sim/membership/ledger.hpp"
 #include "sim/stage.hpp"
 #include "world/message_steering.hpp"
+#include "world/network.hpp"
 
 namespace flatline::sim {
 

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "base/prefetch.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/prefetch.hpp"
 #include "flatline/protocol/push.hpp"
 #include "flatline/random/stream.hpp"
 #include "flatline/world/link.hpp"

@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/huge_pages.hpp"
-#include "flatline/base/pair_map.hpp"
-#include "flatline/base/prefetch.hpp"
+#include "base/huge_pages.hpp"
+#include "base/pair_map.hpp"
+#include "base/prefetch.hpp"
 #include "flatline/protocol/team.hpp"
 #include "flatline/qos/tally.hpp"
 #include "flatline/sim/run.hpp"

@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/holds.hpp"
+#include "base/holds.hpp"
 #include "flatline/world/extra_delay.hpp"
-#include "flatline/world/network.hpp"
 #include "flatline/world/timeline.hpp"
 #include "world/link_rules.hpp"
+#include "world/network.hpp"
 
 namespace flatline::sim {
 

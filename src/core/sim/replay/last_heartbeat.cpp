@@ -1,11 +1,11 @@
 // Measures the detection time of a node that crashes right after a heartbeat that arrives.
-#include "flatline/sim/last_heartbeat.hpp"
+#include "sim/replay/last_heartbeat.hpp"
 
 #include <algorithm>
 
-#include "flatline/sim/record.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "sim/replay/record.hpp"
 #include "sim/verdicts/panel.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::sim {
 

@@ -1,4 +1,4 @@
-#include "flatline/sim/record.hpp"
+#include "sim/replay/record.hpp"
 
 #include <deque>
 #include <map>

@@ -1,4 +1,4 @@
-#include "flatline/sim/replay.hpp"
+#include "sim/replay/replay.hpp"
 
 #include <algorithm>
 #include <deque>

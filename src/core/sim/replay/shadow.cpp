@@ -1,5 +1,5 @@
 // Runs detectors on the heartbeats of a live system, one by one, with the rules of a replay.
-#include "flatline/sim/shadow.hpp"
+#include "sim/replay/shadow.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "flatline/world/steering.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::sim {
 

@@ -5,7 +5,7 @@
 #include <bit>
 #include <cstring>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 
 #if defined(__x86_64__)
 #include <immintrin.h>

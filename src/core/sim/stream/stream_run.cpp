@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "sim/stop_flag.hpp"
 #include "sim/stream/stream_engine.hpp"
 

@@ -1,4 +1,4 @@
-#include "flatline/sim/knowledge.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -7,12 +7,12 @@
 #include <utility>
 #include <vector>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/sim/run.hpp"
-#include "flatline/world/fault_list.hpp"
 #include "sim/uncertainty/affected_pairs.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
 #include "sim/uncertainty/troubles.hpp"
+#include "world/fault_list.hpp"
 #include "world/own_cuts.hpp"
 
 namespace flatline::sim {

@@ -6,9 +6,9 @@
 #include <cmath>
 
 #include "detect/own_clock.hpp"
-#include "flatline/sim/knowledge.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "sim/verdicts/guard.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::sim {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "flatline/qos/cause.hpp"
-#include "flatline/qos/intervals.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "qos/intervals.hpp"
 
 namespace flatline::sim {
 

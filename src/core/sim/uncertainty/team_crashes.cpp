@@ -7,8 +7,8 @@
 #include <set>
 #include <vector>
 
-#include "flatline/qos/intervals.hpp"
 #include "flatline/random/distribution.hpp"
+#include "qos/intervals.hpp"
 
 namespace flatline::sim {
 namespace {

@@ -9,12 +9,12 @@
 #include <map>
 #include <utility>
 
-#include "flatline/random/exponential_times.hpp"
 #include "flatline/sim/run.hpp"
-#include "flatline/world/fault_list.hpp"
+#include "random/exponential_times.hpp"
 #include "sim/uncertainty/affected_pairs.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 #include "sim/uncertainty/phases.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::sim {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "flatline/qos/troubles.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "qos/troubles.hpp"
 
 namespace flatline::sim {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/holds.hpp"
+#include "base/holds.hpp"
 
 namespace flatline::sim {
 namespace {

@@ -17,11 +17,11 @@
 #include "flatline/detect/detector.hpp"
 #include "flatline/qos/cause.hpp"
 #include "flatline/random/stream.hpp"
-#include "flatline/world/clock.hpp"
 #include "flatline/world/timeline.hpp"
 #include "sim/verdicts/guard.hpp"
 #include "sim/verdicts/judge_scratch.hpp"
 #include "sim/verdicts/panel.hpp"
+#include "world/clock.hpp"
 
 namespace flatline::sim {
 

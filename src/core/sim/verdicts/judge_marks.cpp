@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "sim/verdicts/judge.hpp"
 
 namespace flatline::sim {

@@ -4,7 +4,7 @@
 #include <bit>
 #include <utility>
 
-#include "flatline/base/lanes.hpp"
+#include "base/lanes.hpp"
 #include "sim/verdicts/judge.hpp"
 
 namespace flatline::sim {

@@ -8,10 +8,10 @@
 #include <span>
 #include <vector>
 
+#include "detect/sliding.hpp"
 #include "flatline/base/ids.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/detect/line.hpp"
-#include "flatline/detect/sliding.hpp"
 #include "sim/verdicts/panel.hpp"
 
 namespace flatline::sim {

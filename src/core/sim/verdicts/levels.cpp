@@ -1,5 +1,5 @@
 // Records the detectors' levels of suspicion over time, for plots.
-#include "flatline/sim/levels.hpp"
+#include "sim/verdicts/levels.hpp"
 
 #include <memory>
 #include <string_view>

@@ -13,7 +13,7 @@
 #include "flatline/detect/detector.hpp"
 #include "flatline/qos/tally.hpp"
 #include "flatline/sim/run.hpp"
-#include "flatline/world/clock.hpp"
+#include "world/clock.hpp"
 
 namespace flatline::sim {
 

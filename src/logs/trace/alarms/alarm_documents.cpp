@@ -10,7 +10,7 @@
 #include <optional>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 namespace flatline::trace {
 namespace {

@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "flatline/trace/line_reader.hpp"
 #include "trace/alarms/alarm_samples.hpp"
 #include "trace/alarms/alarm_signs.hpp"
+#include "trace/text/line_reader.hpp"
 
 namespace flatline::trace {
 

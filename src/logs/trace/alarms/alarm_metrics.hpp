@@ -9,7 +9,7 @@
 #include <tuple>
 #include <vector>
 
-#include "flatline/trace/arrivals.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 namespace flatline::trace {
 

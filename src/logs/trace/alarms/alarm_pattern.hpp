@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/trace/alarm_words.hpp"
+#include "trace/alarms/alarm_words.hpp"
 
 namespace flatline::trace {
 

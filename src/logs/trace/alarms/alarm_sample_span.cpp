@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/alarms/alarm_samples.hpp"
 
 namespace flatline::trace {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/alarms/alarm_merging.hpp"
 
 namespace flatline::trace {

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/trace/alarms.hpp"
+#include "trace/alarms/alarms.hpp"
 
 namespace flatline::trace {
 

@@ -1,7 +1,7 @@
 // Searches a line for the anchors of all patterns at once, then tries only the patterns whose
 // anchor it has.
 
-#include "flatline/trace/alarm_words.hpp"
+#include "trace/alarms/alarm_words.hpp"
 
 #include <algorithm>
 #include <array>

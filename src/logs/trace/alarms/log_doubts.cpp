@@ -5,9 +5,9 @@
 #include <iterator>
 #include <set>
 
-#include "flatline/base/text.hpp"
-#include "flatline/trace/rotated.hpp"
+#include "base/text.hpp"
 #include "trace/alarms/log_scan.hpp"
+#include "trace/text/rotated.hpp"
 #include "trace/time/decimal.hpp"
 
 namespace flatline::trace {

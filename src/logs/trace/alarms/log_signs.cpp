@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <tuple>
 
-#include "flatline/trace/rotated.hpp"
 #include "trace/alarms/log_scan.hpp"
+#include "trace/text/rotated.hpp"
 
 namespace flatline::trace {
 namespace {

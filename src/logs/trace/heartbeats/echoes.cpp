@@ -8,7 +8,7 @@
 #include <deque>
 #include <map>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/heartbeats/echo_parser.hpp"
 
 namespace flatline::trace {

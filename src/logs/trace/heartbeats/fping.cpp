@@ -12,7 +12,7 @@
 #include <map>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/heartbeats/echo_parser.hpp"
 #include "trace/time/decimal.hpp"
 #include "trace/time/stamps.hpp"

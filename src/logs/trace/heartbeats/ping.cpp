@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/heartbeats/echo_parser.hpp"
 #include "trace/heartbeats/ping_line.hpp"
 

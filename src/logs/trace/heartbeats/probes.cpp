@@ -8,8 +8,8 @@
 #include <cmath>
 #include <map>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 
 namespace flatline::trace {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/trace/senders.hpp"
+#include "trace/heartbeats/senders.hpp"
 #include "trace/table/layout.hpp"
 
 namespace flatline::trace {

@@ -1,4 +1,4 @@
-#include "flatline/trace/recording.hpp"
+#include "trace/heartbeats/recording.hpp"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -11,8 +11,8 @@
 #include <system_error>
 
 #include "base/platform.hpp"
+#include "base/text.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/text.hpp"
 #include "trace/heartbeats/recording_text.hpp"
 
 namespace flatline::trace {

@@ -4,7 +4,7 @@
 #include <array>
 #include <charconv>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/heartbeats/recording_text.hpp"
 #include "trace/heartbeats/source.hpp"
 #include "trace/time/decimal.hpp"

@@ -7,7 +7,7 @@
 #include <bit>
 #include <string>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 
 namespace flatline::trace {
 namespace {

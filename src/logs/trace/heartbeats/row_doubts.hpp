@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "flatline/trace/arrivals.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 namespace flatline::trace {
 

@@ -1,6 +1,6 @@
 // Splits a file's heartbeats by sender, and stores them compactly as varints of differences.
 
-#include "flatline/trace/senders.hpp"
+#include "trace/heartbeats/senders.hpp"
 
 #include "trace/heartbeats/source.hpp"
 

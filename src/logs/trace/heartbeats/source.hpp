@@ -4,11 +4,11 @@
 #include <memory>
 #include <string_view>
 
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/line_reader.hpp"
-#include "flatline/trace/senders.hpp"
 #include "trace/forms.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/heartbeats/senders.hpp"
 #include "trace/table/rows.hpp"
+#include "trace/text/line_reader.hpp"
 #include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <tuple>
 
-#include "flatline/trace/line_reader.hpp"
-#include "flatline/trace/pauses.hpp"
+#include "trace/pauses/pauses.hpp"
+#include "trace/text/line_reader.hpp"
 #include "trace/time/line_times.hpp"
 
 namespace flatline::trace {

@@ -1,12 +1,12 @@
-#include "flatline/trace/pauses.hpp"
+#include "trace/pauses/pauses.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "flatline/base/check.hpp"
-#include "flatline/trace/rotated.hpp"
 #include "trace/forms.hpp"
 #include "trace/pauses/pause_source.hpp"
+#include "trace/text/rotated.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/local_decimal.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/text/vocabulary.hpp"
 #include "trace/text/wrappers.hpp"
 

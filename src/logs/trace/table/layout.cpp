@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/table/cells.hpp"
 #include "trace/table/columns.hpp"
 #include "trace/table/layout_chooser.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/trace/arrivals.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 #include "trace/table/round_trip_columns.hpp"
 
 namespace flatline::trace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/table/cells.hpp"
 #include "trace/table/layout_chooser.hpp"
 #include "trace/table/table_shape.hpp"

@@ -12,8 +12,8 @@
 #include <tuple>
 #include <utility>
 
-#include "flatline/base/text.hpp"
-#include "flatline/base/words.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
 #include "trace/text/vocabulary.hpp"
 
 namespace flatline::trace {

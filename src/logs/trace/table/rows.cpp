@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {

@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/line_reader.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 #include "trace/table/table_shape.hpp"
+#include "trace/text/line_reader.hpp"
 #include "trace/time/decimal.hpp"
 
 namespace flatline::trace {

@@ -1,4 +1,4 @@
-#include "flatline/trace/rtt_matrix.hpp"
+#include "trace/table/rtt_matrix.hpp"
 
 #include <algorithm>
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <set>
 
-#include "flatline/base/formula_guard.hpp"
+#include "base/formula_guard.hpp"
 #include "trace/table/column_words.hpp"
 #include "trace/text/encoding.hpp"
 #include "trace/text/wrappers.hpp"

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "flatline/trace/line_reader.hpp"
+#include "trace/text/line_reader.hpp"
 
 namespace flatline::trace {
 

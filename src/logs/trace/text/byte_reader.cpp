@@ -16,9 +16,9 @@
 #include <system_error>
 #include <utility>
 
-#include "flatline/base/open_input.hpp"
-#include "flatline/trace/feed.hpp"
-#include "flatline/trace/reading.hpp"
+#include "base/open_input.hpp"
+#include "trace/reading_progress.hpp"
+#include "trace/text/feed.hpp"
 
 namespace flatline::trace {
 namespace {

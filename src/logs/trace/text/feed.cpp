@@ -1,6 +1,6 @@
 // Decides from the first bytes of a growing log whether and how `flatline watch` can follow it.
 
-#include "flatline/trace/feed.hpp"
+#include "trace/text/feed.hpp"
 
 #include <algorithm>
 

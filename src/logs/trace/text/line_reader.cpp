@@ -1,12 +1,12 @@
-#include "flatline/trace/line_reader.hpp"
+#include "trace/text/line_reader.hpp"
 
 #include <algorithm>
 #include <cstring>
 #include <limits>
 
 #include "flatline/base/check.hpp"
-#include "flatline/trace/feed.hpp"
 #include "trace/text/encoding.hpp"
+#include "trace/text/feed.hpp"
 #include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {

@@ -5,9 +5,9 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "flatline/trace/instants.hpp"
 #include "trace/text/encoding.hpp"
 #include "trace/text/labels.hpp"
+#include "trace/time/instants.hpp"
 
 namespace flatline::trace {
 namespace {

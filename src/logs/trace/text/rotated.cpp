@@ -1,6 +1,6 @@
 // Groups rotated logs by their names: "system.log.2.gz" belongs to "system.log".
 
-#include "flatline/trace/rotated.hpp"
+#include "trace/text/rotated.hpp"
 
 #include <map>
 #include <string_view>

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "base/words.hpp"
 #include "flatline/base/check.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::trace {
 

@@ -1,6 +1,6 @@
 // Reads the table of --deadlines: for each arrival, the deadlines that a user's detector computed.
 
-#include "flatline/trace/deadlines.hpp"
+#include "trace/time/deadlines.hpp"
 
 #include <algorithm>
 #include <array>

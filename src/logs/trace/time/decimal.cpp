@@ -5,7 +5,7 @@
 #include <limits>
 #include <utility>
 
-#include "flatline/base/printable.hpp"
+#include "base/printable.hpp"
 #include "trace/text/encoding.hpp"
 
 namespace flatline::trace {

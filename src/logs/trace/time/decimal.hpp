@@ -8,9 +8,9 @@
 #include <string>
 #include <string_view>
 
+#include "base/words.hpp"
 #include "flatline/base/result.hpp"
 #include "flatline/base/time.hpp"
-#include "flatline/base/words.hpp"
 
 namespace flatline::trace {
 

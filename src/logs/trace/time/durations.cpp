@@ -1,4 +1,4 @@
-#include "flatline/trace/durations.hpp"
+#include "trace/time/durations.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "trace/text/vocabulary.hpp"
 #include "trace/time/decimal.hpp"
 

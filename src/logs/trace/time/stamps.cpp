@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "flatline/trace/instants.hpp"
 #include "trace/time/decimal.hpp"
+#include "trace/time/instants.hpp"
 
 namespace flatline::trace {
 namespace {

@@ -1,4 +1,4 @@
-#include "flatline/trace/times.hpp"
+#include "trace/time/times.hpp"
 
 #include "trace/table/rows.hpp"
 

@@ -1,6 +1,6 @@
 // What a world that is not finished has come to, as a results folder keeps it.
 
-#include "flatline/qos/tally_bytes.hpp"
+#include "qos/tally_bytes.hpp"
 #include "support/fuzz.hpp"
 
 using namespace flatline;

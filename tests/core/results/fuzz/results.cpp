@@ -2,9 +2,9 @@
 
 #include <map>
 
-#include "flatline/results/store.hpp"
-#include "flatline/results/table.hpp"
 #include "results/part_log.hpp"
+#include "results/store.hpp"
+#include "results/table.hpp"
 #include "support/fuzz.hpp"
 
 using namespace flatline;

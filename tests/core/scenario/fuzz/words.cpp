@@ -1,7 +1,7 @@
 // What people write on a command line or within a scenario: durations, numbers, targets, axes,
 // conditions, settings.
 
-#include "flatline/base/text.hpp"
+#include "base/text.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "support/fuzz.hpp"
 

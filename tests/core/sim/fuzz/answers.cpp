@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "flatline/base/printable.hpp"
+#include "base/printable.hpp"
 #include "sim/external/dialogue.hpp"
 #include "support/fuzz.hpp"
 

@@ -5,11 +5,11 @@
 #include <cstring>
 
 #include "core/sweep/fuzz/scenario_mutator.hpp"
-#include "flatline/scenario/troubles.hpp"
-#include "flatline/sweep/execute.hpp"
-#include "flatline/sweep/plan.hpp"
-#include "flatline/sweep/rows.hpp"
+#include "scenario/troubles.hpp"
 #include "support/fuzz.hpp"
+#include "sweep/execute.hpp"
+#include "sweep/plan.hpp"
+#include "sweep/rows.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

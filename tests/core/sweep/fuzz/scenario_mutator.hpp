@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "flatline/detect/registry.hpp"
-#include "flatline/scenario/node.hpp"
 #include "scenario/keys.hpp"
+#include "scenario/node.hpp"
 #include "scenario/write.hpp"
 #include "support/fuzz.hpp"
 

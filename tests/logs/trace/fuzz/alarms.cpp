@@ -1,9 +1,9 @@
 // Fuzzes the readers of node-down alarms in logs, events, metrics and tables, and their patterns.
 
-#include "flatline/trace/alarms.hpp"
+#include "trace/alarms/alarms.hpp"
 
-#include "flatline/trace/observe.hpp"
 #include "support/fuzz.hpp"
+#include "trace/observe.hpp"
 
 namespace trace = flatline::trace;
 using flatline::Duration;

@@ -1,6 +1,6 @@
 // Traces of heartbeats in every format: tables, recordings, the output of ping and fping.
 
-#include "flatline/trace/arrivals.hpp"
+#include "trace/heartbeats/arrivals.hpp"
 
 #include <zlib.h>
 

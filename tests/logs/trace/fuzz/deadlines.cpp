@@ -1,6 +1,6 @@
 // Fuzzes the reader of the files of heartbeat deadlines that a user's own failure detector writes.
 
-#include "flatline/trace/deadlines.hpp"
+#include "trace/time/deadlines.hpp"
 
 #include "flatline/base/time.hpp"
 #include "support/fuzz.hpp"

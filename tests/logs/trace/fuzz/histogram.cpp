@@ -1,9 +1,9 @@
 // Logs of HdrHistogram. The input is what lies inside base64 and zlib, where no mutation would get
 // by itself: the header of a histogram and its counts.
 
-#include "flatline/trace/pauses.hpp"
 #include "logs/trace/hdr_encoder.hpp"
 #include "support/fuzz.hpp"
+#include "trace/pauses/pauses.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

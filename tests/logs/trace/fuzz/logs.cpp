@@ -1,11 +1,11 @@
 // Logs of pauses, matrices and lists of round trips, recorded durations and lists of times.
 
-#include "flatline/trace/arrivals.hpp"
-#include "flatline/trace/durations.hpp"
-#include "flatline/trace/pauses.hpp"
-#include "flatline/trace/rtt_matrix.hpp"
-#include "flatline/trace/times.hpp"
 #include "support/fuzz.hpp"
+#include "trace/heartbeats/arrivals.hpp"
+#include "trace/pauses/pauses.hpp"
+#include "trace/table/rtt_matrix.hpp"
+#include "trace/time/durations.hpp"
+#include "trace/time/times.hpp"
 
 using namespace flatline;
 using namespace flatline::fuzz;

@@ -1,8 +1,8 @@
 // Fuzzes the readers of tables of outages, state changes, node states and pauses, with any rows
 // below each kind of header, and with single cells.
 
-#include "flatline/trace/observe.hpp"
 #include "support/fuzz.hpp"
+#include "trace/observe.hpp"
 #include "trace/table/cells.hpp"
 #include "trace/table/column_words.hpp"
 #include "trace/text/encoding.hpp"

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
-#include "flatline/config/finder.hpp"
-#include "flatline/systems/system.hpp"
+#include "config/finder.hpp"
 #include "support/fuzz.hpp"
+#include "systems/system.hpp"
 
 namespace config = flatline::config;
 namespace fuzz = flatline::fuzz;

@@ -1,6 +1,6 @@
 // Files of products, as scenarios/systems holds them.
 
-#include "flatline/systems/system.hpp"
+#include "systems/system.hpp"
 
 #include "flatline/scenario/scenario.hpp"
 #include "support/fuzz.hpp"

@@ -1,0 +1,36 @@
+#pragma once
+// Rates and limits as people say them. A month has 30 days and a year 365.
+
+#include <string>
+
+#include "report/text/units.hpp"
+
+namespace flatline::report {
+
+// Events per second.
+inline constexpr double kOnceAnHour = 1.0 / 3600;
+inline constexpr double kOnceADay = kOnceAnHour / 24;
+inline constexpr double kOnceAWeek = kOnceADay / 7;
+inline constexpr double kOnceAMonth = kOnceADay / 30;
+inline constexpr double kOnceAYear = kOnceADay / 365;
+
+/// "once a month", "6 times a year", "once in 14 years". REQUIRES: per_second > 0.
+std::string times_said(double per_second);
+
+/// A limit in words, in a unit that makes it a whole number: "once a week".
+std::string limit_said(double per_second);
+
+/// A rate with its confidence interval: "about 6 times a year (4 to 9)". Without a mean: "less than
+/// twice a month". The ends are rounded outwards.
+std::string times_said(const Estimate& per_second);
+
+/// For a table: "6 a year", "1 in 14 years". Without a mean: "< 2 a month", or "unknown".
+std::string count_said(const Estimate& per_second);
+
+/// A long time, in the largest unit that makes it a whole number: "1 h", "400 days".
+std::string span_said(double seconds);
+
+/// A time rounded up to two or three digits: "5.1 s", "30.1 s", "2 min 17 s".
+std::string time_rounded_up(double seconds);
+
+}  // namespace flatline::report
