@@ -5,8 +5,8 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
     COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DSOURCE=${commit_source}
             -P ${CMAKE_CURRENT_LIST_FILE}
     BYPRODUCTS ${commit_source} COMMENT "Noting the commit" VERBATIM)
-  target_sources(flatline_study_part PRIVATE ${commit_source})
-  add_dependencies(flatline_study_part flatline_commit)
+  target_sources(flatline_study PRIVATE ${commit_source})
+  add_dependencies(flatline_study flatline_commit)
   return()
 endif()
 

@@ -22,8 +22,8 @@ add_executable(flatline_standalone ${PROJECT_SOURCE_DIR}/cmake/standalone/no_loa
                                    $<TARGET_OBJECTS:flatline_core_commands>)
 # The modules are named as files, because as targets they would bring their shared libraries along.
 set(module_archives "")
-foreach(library IN LISTS flatline_libraries)
-  list(APPEND module_archives $<TARGET_FILE:flatline_${library}>)
+foreach(module IN LISTS flatline_modules)
+  list(APPEND module_archives $<TARGET_FILE:${module}>)
 endforeach()
 add_dependencies(flatline_standalone flatline)
 target_link_libraries(flatline_standalone PRIVATE flatline_build_flags -Wl,--start-group ${module_archives} -Wl,--end-group

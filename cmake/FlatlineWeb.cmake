@@ -47,10 +47,10 @@ function(flatline_for_the_web)
   # The download should be small, so only the modules in which a question spends its time are made fast.
   set(fast_modules base random detect engine world protocol qos sim rare)
   # These modules mostly read settings, or put figures into words.
-  set(small_modules scenario config systems results sweep report study_part conclusion_part product_study_part recordings tune
-                  explain shards check core_commands)
-  get_property(modules GLOBAL PROPERTY FLATLINE_LIBRARIES)
-  foreach(module IN LISTS modules small_modules)
+  set(small_modules scenario config systems results sweep report study conclusion product_study recordings tune explain
+                    shards check core_commands)
+  list(TRANSFORM flatline_modules REPLACE "^flatline_" "" OUTPUT_VARIABLE modules)
+  foreach(module IN LISTS modules ITEMS core_commands)
     if(module IN_LIST fast_modules)
       target_compile_options(flatline_${module} PRIVATE -O3)
     elseif(module IN_LIST small_modules)
@@ -66,7 +66,7 @@ function(flatline_for_the_web)
   # A browser has no sockets and starts no programs.
   list(REMOVE_ITEM modules live watch evidence paper)
   list(TRANSFORM modules PREPEND flatline_)
-  set_property(TARGET flatline_all PROPERTY INTERFACE_LINK_LIBRARIES ${modules})
+  set_property(TARGET flatline_all PROPERTY INTERFACE_LINK_LIBRARIES flatline_add_ons ${modules})
   target_sources(flatline PRIVATE ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.cpp)
   target_link_options(flatline PRIVATE -Os -sMODULARIZE=1 -sEXPORT_NAME=newFlatline -sINVOKE_RUN=0
     -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=ENV,FS,callMain

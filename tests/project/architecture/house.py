@@ -179,7 +179,7 @@ class House:
         for call in ROOM_CALL.finditer(text):
             place, *rest = call.group(1).split()
             group, _, name = place.rpartition("/")
-            lists_of = {"USES": [], "PRIVATE": [], "COLD": [], "IN_STUDY": []}
+            lists_of = {"USES": [], "PRIVATE": [], "COLD": [], "INSTALLED": []}
             current = None
             for word in rest:
                 current = lists_of.get(word, current)

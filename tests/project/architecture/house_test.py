@@ -169,7 +169,8 @@ class Planted(unittest.TestCase):
         path = self.root / "CMakeLists.txt"
         old = path.read_text(encoding="utf-8")
         try:
-            path.write_text(old.replace("(core/detect     USES base)", "(core/detect USES base random)"))
+            path.write_text(old.replace("(core/detect     INSTALLED USES base)",
+                                        "(core/detect INSTALLED USES base random)"))
             self.assertTrue(any("[table]" in v and "detect" in v for v in violations(self.root, path)))
             path.write_text("\n".join(line for line in old.split("\n") if "flatline_module(core/oracle" not in line))
             self.assertTrue(any("[table]" in v and "oracle is missing" in v for v in violations(self.root, path)))
