@@ -9,15 +9,15 @@
 #include "base/time_units.hpp"
 #include "qos/fault_kinds.hpp"
 #include "rare/model_queries.hpp"
-#include "sim/question_steering.hpp"
 #include "world/clock.hpp"
 #include "world/link_rules.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::rare {
 namespace {
 
 // Steers nothing. It only records the faults and links that a run asks about.
-struct SourceRecorder final : FaultLister, sim::QuestionSteering {
+struct SourceRecorder final : FaultLister {
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring& fault) override {
     faults.emplace(stream, fault);

@@ -13,17 +13,14 @@
 #include "rare/check_proposal.hpp"
 #include "rare/fault_proposal.hpp"
 #include "rare/subset.hpp"
-#include "sim/question_steering.hpp"
-#include "sim/stream/forgetful_steering.hpp"
 #include "sim/uncertainty/phases.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::rare {
 namespace {
 
 // The mixture of all proposals, for the episodes of one run.
-class SteeredRun final : public sim::ForgetfulSteering,
-                         public sim::CheckSteering,
-                         public sim::QuestionSteering {
+class SteeredRun final : public world::Steering {
  public:
   SteeredRun(const FaultSources& sources, const Episodes& episodes, BeatGrid beats,
              const random::StreamFactory& streams)

@@ -8,7 +8,6 @@
 #include "sim/check_exchange.hpp"
 #include "sim/external/programs.hpp"
 #include "sim/membership/ledger.hpp"
-#include "sim/question_steering.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "world/asked_connections.hpp"
 #include "world/pair_links.hpp"
@@ -196,7 +195,7 @@ const Monitor& Stage::monitor(NodeId node) {
   }
   // Each monitor has a slip of its own, so that monitors do not stay in step with each other.
   monitor.slip = 0.25 + static_cast<double>(random::rehash(bits) >> 11) * 0x1p-55;
-  if (const auto* steering = dynamic_cast<const CheckSteering*>(truth.steering()))
+  if (const world::Steering* steering = truth.steering())
     monitor.steered_waits = steering->waits_of(node);
   return monitor;
 }
@@ -304,7 +303,7 @@ void Stage::add_questions(NodeId node, NodeId monitor, world::ReturnPath& back) 
       *(back.questions = std::make_shared<world::QuestionPath>(world::QuestionPath{
             return_path(answerer, asker).link, return_path(asker, answerer), truth.crashes(node)}));
   if (push.questions == protocol::Questions::mutual) path.mutual_interval = push.interval;
-  auto* const steering = dynamic_cast<QuestionSteering*>(truth.steering());
+  world::Steering* const steering = truth.steering();
   path.link.conditions.steering =
       steering != nullptr ? steering->link_of_questions(asker, answerer) : nullptr;
   path.back.link.conditions.steering =

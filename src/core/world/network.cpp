@@ -7,8 +7,8 @@
 
 #include "flatline/world/extra_delay.hpp"
 #include "world/fault_list.hpp"
-#include "world/message_steering.hpp"
 #include "world/pair_links.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::world {
 
@@ -79,9 +79,9 @@ std::vector<std::size_t> kinds_of_nodes(const Model& model) {
 std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const {
   auto path = std::make_unique<Path>();
   LinkLaw law = links_->law(from, to);
-  const auto* of_messages = dynamic_cast<const MessageSteering*>(truth_->steering());
-  const bool is_steered = of_messages != nullptr && of_messages->steers_messages();
-  path->remembers = (truth_->steering() != nullptr && of_messages == nullptr) ||
+  const Steering* steering = truth_->steering();
+  const bool is_steered = steering != nullptr && steering->steers_messages();
+  path->remembers = (steering != nullptr && steering->needs_every_link()) ||
                     law.duplicate > 0 || law.order == Order::fifo || law.correlation_time.ns > 0 ||
                     law.record || law.queue.bytes_per_second > 0 ||
                     law.transport == Transport::tcp || !truth_->hold_ups(from, to).empty() ||
@@ -104,8 +104,7 @@ std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const 
 Passage Network::transmit_steered(SimInstant t, Path& path, const random::Stream& draws,
                                   std::uint64_t index, NodeId from, NodeId to) const {
   if (path.cuts.covers(t)) return {Fate::cut, {}, {}};
-  const std::optional<Transmission> decided =
-      static_cast<MessageSteering*>(truth_->steering())->transmit(from, to, t);
+  const std::optional<Transmission> decided = truth_->steering()->transmit(from, to, t);
   if (decided ? decided->is_lost : path.loses(draws.bits(2 * index + 1)))
     return {Fate::lost, {}, {}};
   const bool has_delay = decided && decided->delay;

@@ -7,6 +7,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -52,14 +53,44 @@ class LinkSteering {
   [[nodiscard]] virtual std::shared_ptr<const std::vector<SimInstant>> burst_changes() const = 0;
 };
 
-/// Steers one replication.
+/// Steers one replication. The functions with a body steer nothing.
 class Steering {
  public:
+  /// Gives the wait of the deadline at an instant, as a share of the time between two checks.
+  using Waits = std::function<double(SimInstant)>;
+
   virtual ~Steering() = default;
   /// The intervals that replace those of a trouble. The same stream must get the same intervals.
   virtual std::vector<Interval> intervals(const std::string& stream, const Recurring& trouble) = 0;
   /// Null if the link is left alone. The result lives as long as this object.
   virtual LinkSteering* link(NodeId from, NodeId to) = 0;
+  /// The same for a second connection, which carries the questions of a monitor. Its link to the
+  /// monitor carries only acknowledgements.
+  virtual LinkSteering* link_of_questions(NodeId /*from*/, NodeId /*to*/) { return nullptr; }
+  /// How long each deadline of the monitor waits for the next check.
+  [[nodiscard]] virtual Waits waits_of(NodeId /*monitor*/) const { return {}; }
+  /// The start and the end of each stretch that the detectors forget, in turn and ascending. At an
+  /// end, those that keep a window of gaps get back the window that they had at the start. Only the
+  /// stream engine does that, and only for pushed heartbeats. REQUIRES: no crash, no wrong clock,
+  /// and no stall at a start or an end.
+  [[nodiscard]] virtual std::span<const SimInstant> forgotten() const { return {}; }
+
+  // Where any member may send to any other, most pairs have no Link. The network then asks about
+  // each message instead.
+
+  /// Whether every pair needs a Link, so that link() is asked about it.
+  [[nodiscard]] virtual bool needs_every_link() const { return true; }
+  /// If not, transmit() and partner() are never called.
+  [[nodiscard]] virtual bool steers_messages() const { return false; }
+  /// Decides a message that is not cut off. An empty result leaves the decision to the network.
+  virtual std::optional<Transmission> transmit(NodeId /*from*/, NodeId /*to*/, SimInstant /*at*/) {
+    return std::nullopt;
+  }
+  /// The receiver of a message that a timer of `from` has addressed to `to`.
+  virtual NodeId partner(NodeId /*from*/, NodeId to, SimInstant /*at*/) { return to; }
+
+  /// The member whose timer began the exchange of the current message. The engine sets it.
+  NodeId initiator{};
 };
 
 }  // namespace flatline::world

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "rare/teams/team_links.hpp"
-#include "world/message_steering.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::rare {
 
@@ -35,7 +35,7 @@ struct TrialYields {
   double work = 0;
 };
 
-class TeamScript : public world::MessageSteering {
+class TeamScript : public world::Steering {
  public:
   /// Without `links`, the network draws all losses. REQUIRES: they outlive this.
   TeamScript(const TeamLinks* links, SequentialDraws draws) : links_(links), draws_(draws) {}
@@ -50,9 +50,9 @@ class TeamScript : public world::MessageSteering {
   std::vector<world::Interval> intervals(const std::string& stream,
                                          const world::Recurring& fault) override;
   world::LinkSteering* link(NodeId from, NodeId to) override;
+  [[nodiscard]] bool needs_every_link() const override { return false; }
   [[nodiscard]] bool steers_messages() const override;
   std::optional<world::Transmission> transmit(NodeId from, NodeId to, SimInstant at) override;
-  NodeId partner(NodeId /*from*/, NodeId to, SimInstant /*at*/) override { return to; }
 
  protected:
   /// The probability that this message is lost, given what its link has done before.

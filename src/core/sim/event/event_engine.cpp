@@ -114,7 +114,7 @@ void EventEngine::open_network() {
   network_ = std::make_unique<world::Network>(
       stage_->world->scenario().world, stage_->world->links(), stage_->truth,
       [this](NodeId from, NodeId to) { return stage_->open_link(from, to); });
-  auto* const steering = dynamic_cast<world::MessageSteering*>(stage_->truth.steering());
+  world::Steering* const steering = stage_->truth.steering();
   if (steering != nullptr && steering->steers_messages()) steering_ = steering;
   for (Node& node : nodes_)
     node.sender.draws = stage_->streams.stream("network/" + node.background->name);

@@ -20,8 +20,8 @@
 #include "sim/membership/hearsay.hpp"
 #include "sim/membership/ledger.hpp"
 #include "sim/stage.hpp"
-#include "world/message_steering.hpp"
 #include "world/network.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::sim {
 
@@ -175,7 +175,7 @@ class EventEngine final : private protocol::Context {
   bool answers_for_service_ = false;
   bool is_in_timer_ = false;                 // kept only under `steering_`
   std::unique_ptr<world::Network> network_;  // for messages that go along no route
-  world::MessageSteering* steering_ = nullptr;  // null unless it steers messages
+  world::Steering* steering_ = nullptr;  // null unless it steers messages
   std::unique_ptr<Hearsay> hearsay_;         // where heartbeats are told by others; else null
   std::unique_ptr<Ledger> ledger_;
   std::vector<std::unique_ptr<AskingPair>> ping_pairs_;  // in place of programs

@@ -57,7 +57,7 @@ struct EventEngine::Message {
   NodeId from{};
   std::uint32_t place = 0;   // in messages_
   std::uint32_t length = 0;  // kParcel: it is one
-  NodeId initiator{};        // see world::MessageSteering
+  NodeId initiator{};        // see world::Steering
   union {
     std::array<std::byte, kShort> bytes{};
     Parcel* parcel;

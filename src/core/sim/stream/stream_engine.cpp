@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/stop_flag.hpp"
-#include "sim/stream/forgetful_steering.hpp"
+#include "world/steering.hpp"
 
 namespace flatline::sim {
 
@@ -76,7 +76,7 @@ StreamPair::StreamPair(Stage& stage, NodeId sender, NodeId monitor, SimInstant e
       phase_(stage.streams.stream("node/" + sender_.name + "/phase")),
       clock_(stage.truth.begin()),
       calm_finder_(stage.calm_finder(sender, monitor)) {
-  if (const auto* steering = dynamic_cast<const ForgetfulSteering*>(stage.truth.steering()))
+  if (const world::Steering* steering = stage.truth.steering())
     forgotten_ = steering->forgotten();
   start(sender_);
 }

@@ -178,7 +178,7 @@ class StreamPair {
   std::int64_t to_simulate_ = 0;  // heartbeats until calm time is looked for again
   std::int64_t calm_wait_ = 1;
 
-  std::span<const SimInstant> forgotten_;  // what is left of ForgetfulSteering::forgotten()
+  std::span<const SimInstant> forgotten_;  // what is left of Steering::forgotten()
 
   std::int64_t sent_ = 0, arrived_ = 0;  // measured
 };

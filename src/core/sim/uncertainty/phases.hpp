@@ -5,7 +5,6 @@
 
 #include <array>
 #include <cstdint>
-#include <functional>
 #include <vector>
 
 #include "flatline/qos/cause.hpp"
@@ -49,15 +48,5 @@ Duration kept_period(const scenario::Scenario& scenario, const scenario::JudgedS
 /// Widens the intervals of the detection times among the measures of a row with such a timer.
 void allow_for_kept_phases(const scenario::Scenario& scenario, Duration period,
                            std::vector<qos::Estimate>& measures);
-
-/// A steering that decides how long each deadline waits for the next check.
-class CheckSteering {
- public:
-  /// Gives the wait of the deadline at an instant, as a share of the time between two checks.
-  using Waits = std::function<double(SimInstant)>;
-
-  virtual ~CheckSteering() = default;
-  [[nodiscard]] virtual Waits waits_of(NodeId monitor) const = 0;
-};
 
 }  // namespace flatline::sim
