@@ -139,9 +139,9 @@ class Judge {
     const auto load_sized = [&](const systems::System& one) {
       return load(asked.record ? with_logged_cluster(one, *asked.record) : one, besides);
     };
-    const Loaded loaded = load_sized(system);
+    const LoadedScenario loaded = load_sized(system);
     asked.plans = {plan_of(loaded, false)};
-    asked.system = loaded.system;
+    asked.system = product_of(loaded);
     asked.set_besides = besides_;
     asked.targets = request_.targets;
     asked.survives = request_.survives;
@@ -149,8 +149,8 @@ class Judge {
     if (advices_.size() == 1 && request_.on_product) request_.on_product(system, asked.nodes());
     if (asked.record) asked.cluster = asked.record->cluster();
     if (theirs != own) {
-      const Loaded old = load_sized(ran);
-      asked.choices = {{"", "", "now", *old.system, plan_of(old, false), false}};
+      const LoadedScenario old = load_sized(ran);
+      asked.choices = {{"", "", "now", *product_of(old), plan_of(old, false), false}};
     }
     return known = std::make_shared<const Advice>(appraise(asked, Bar::count));
   }

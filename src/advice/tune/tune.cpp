@@ -25,8 +25,9 @@ std::size_t TuneRequest::nodes() const {
   return cluster.value_or(plans.size() * watched_in_all(base()));
 }
 
-bool is_dial(const Loaded& loaded, const std::string& key) {
-  if (loaded.system && loaded.system->has(key)) return loaded.system->dial().name == key;
+bool is_dial(const LoadedScenario& loaded, const std::string& key) {
+  if (const auto product = product_of(loaded); product && product->has(key))
+    return product->dial().name == key;
   const auto places = loaded.document.places(key);
   if (!places.ok()) return false;
   for (const scenario::DetectorEntry& entry : loaded.scenario.detectors) {

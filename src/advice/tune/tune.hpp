@@ -121,7 +121,7 @@ std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& o
 bool is_setting(const systems::System& system, const std::string& name);
 
 /// Whether tune() searches what `key` sets, in the words of --set: a timeout, a threshold.
-bool is_dial(const Loaded& loaded, const std::string& key);
+bool is_dial(const LoadedScenario& loaded, const std::string& key);
 
 /// Finds the setting, and says what it costs. Throws Failure.
 Answer tune(const TuneRequest& request);

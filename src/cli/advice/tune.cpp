@@ -129,10 +129,11 @@ std::optional<study::Seen> seen_of(const po::variables_map& values) {
 }
 
 // What is searched cannot be held as well.
-void remark_on_search(const Texts& set, const study::Loaded& loaded, study::TuneRequest& request) {
+void remark_on_search(const Texts& set, const study::LoadedScenario& loaded,
+                      study::TuneRequest& request) {
   for (const std::string& text : set) {
     const std::string key = text.substr(0, text.find('='));
-    if (loaded.system) continue;
+    if (loaded.product) continue;
     std::string remark = study::is_dial(loaded, key)
                              ? "tune searches " + key + " itself, so --set " + text +
                                    " is ignored. To compare that value with the proposal: --now " +
@@ -175,12 +176,12 @@ void take_scenario(const std::string& input, study::Overrides overrides,
       overrides = std::move(rest);
     }
   }
-  study::Loaded loaded = study::load(input, overrides);
+  const study::LoadedScenario loaded = study::load(input, overrides);
   require_programs(loaded.scenario);
   request.plans = {study::plan_of(loaded, true)};
   request.targets = study::with_given(loaded.scenario.targets, given);
   if (request.choices.empty()) remark_on_search(overrides.set, loaded, request);
-  request.system = std::move(loaded.system);
+  request.system = study::product_of(loaded);
   if (!request.system) return;
   // A product chooses an interval that is left open by itself.
   const std::string& interval = request.system->pace().interval;

@@ -27,7 +27,7 @@ constexpr Command kCommand{
     nullptr};  // explain calls it
 
 study::Answer answer_of(const std::string& scenario, const Simulation& simulation, bool quiet) {
-  study::Loaded loaded = study::load(scenario, simulation.overrides);
+  study::LoadedScenario loaded = study::load(scenario, simulation.overrides);
   count_only(loaded.document, loaded.scenario, "explain causes", quiet);
   const sweep::Plan plan = study::plan_of(loaded, false);
   forecast_run(plan, quiet);

@@ -93,10 +93,10 @@ int explain_command(const Command& command, const Arguments& given) {
   const Delivery delivery = delivery_of(values);
   load_plugins(values);
   if (option_or(values, "topic") == "system") {
-    const study::Loaded loaded =
+    const study::LoadedScenario loaded =
         study::load(study::system_named(required(values, "name", command)),
                     {texts_of(values, "set"), {}, {}, study::Where::quiet_network});
-    return deliver(study::explain_system(*loaded.system), delivery);
+    return deliver(study::explain_system(*study::product_of(loaded)), delivery);
   }
   const std::string topic = option_or(values, "topic");
   const bool is_on_screen =

@@ -62,17 +62,17 @@ std::vector<CauseRow> rows_of(const results::Table& table, const std::vector<std
 }
 
 // The states of the limits on false alarms, and then the product's verdict.
-std::vector<std::string> asked_states(const Loaded& loaded) {
+std::vector<std::string> asked_states(const LoadedScenario& loaded) {
   std::vector<std::string> out;
   for (const scenario::Target& target : loaded.scenario.targets) {
     if (target.is_rate()) out.push_back(target.state);
   }
-  if (loaded.system) out.push_back(loaded.system->dial().state);
+  if (loaded.product) out.push_back(loaded.product->verdict_state());
   return out;
 }
 
 // The plan of the scenario as it is, then one for each trouble.
-std::vector<sweep::Plan> plans_of(const Loaded& loaded,
+std::vector<sweep::Plan> plans_of(const LoadedScenario& loaded,
                                   const std::vector<scenario::Trouble>& troubles) {
   std::vector<sweep::Plan> plans;
   const auto add = [&](const scenario::Document& document, const scenario::ReadOptions& options) {
@@ -159,7 +159,7 @@ results::Table rows_of(const Causes& causes) {
 
 }  // namespace
 
-Answer explain_causes(const Loaded& loaded, const sweep::ExecuteOptions& execute) {
+Answer explain_causes(const LoadedScenario& loaded, const sweep::ExecuteOptions& execute) {
   const auto troubles =
       value_or_fail(scenario::troubles(loaded.document, loaded.folder, loaded.options), kInvalid);
   const Causes causes =

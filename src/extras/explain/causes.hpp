@@ -10,6 +10,6 @@ namespace flatline::study {
 
 /// Runs the scenario as it is, and once without each source. Throws Failure, also if it is
 /// interrupted.
-Answer explain_causes(const Loaded& loaded, const sweep::ExecuteOptions& execute);
+Answer explain_causes(const LoadedScenario& loaded, const sweep::ExecuteOptions& execute);
 
 }  // namespace flatline::study

@@ -41,7 +41,8 @@ Crashes crashes_in(const results::Table& table, const std::string& own_state) {
 
 // Few nodes for a short time are enough: every moment is tried as that of a crash. In many worlds,
 // because a node that sends as often as its monitor looks keeps its phase for a whole run.
-Loaded without_trouble(const systems::System& system, const std::vector<std::string>& changes) {
+LoadedScenario without_trouble(const systems::System& system,
+                               const std::vector<std::string>& changes) {
   constexpr std::int64_t kHeartbeats = 100, kWorlds = 40, kFewNodes = 3;
   constexpr std::int64_t kMostPeers = 32, kPairsOfPeers = 3000, kFewestWorlds = 8;
   Overrides quiet{{"/faults=[]"}, {}, {}};
@@ -74,7 +75,8 @@ Duration long_enough(const systems::System& system, const random::Distribution& 
 
 // What members do after a crash changes their world: only crashes that happen tell how soon. They
 // come one after the other, and among many members a few at a time.
-Loaded with_crashes_alone(const systems::System& system, const std::vector<std::string>& changes) {
+LoadedScenario with_crashes_alone(const systems::System& system,
+                                  const std::vector<std::string>& changes) {
   constexpr std::int64_t kCrashes = 200, kOneOutOf = 30, kSlotInDowns = 3;
   constexpr double kGolden = 0.6180339887;  // its multiples spread crashes over all phases
   const scenario::Scenario usual =
@@ -122,7 +124,7 @@ Loaded with_crashes_alone(const systems::System& system, const std::vector<std::
 
 Crashes crashes_of(const systems::System& system, const std::vector<std::string>& changes) {
   const bool is_of_protocol = system.dial().judge->of_team();
-  const Loaded loaded =
+  const LoadedScenario loaded =
       is_of_protocol ? with_crashes_alone(system, changes) : without_trouble(system, changes);
   const std::array plans{plan_of(loaded, false)};
   Crashes crashes;

@@ -98,11 +98,6 @@ std::vector<std::int64_t> durations_in(const SideFile& file) {
   return out;
 }
 
-Loaded with_product(LoadedScenario loaded, std::optional<systems::System> system) {
-  return {std::move(loaded.document), std::move(loaded.scenario), std::move(loaded.folder),
-          std::move(loaded.options), std::move(system)};
-}
-
 // Names the first value of an axis that the product changes.
 systems::System with_remark_on_rounding(const systems::System& system, const std::string& text) {
   const auto axis = scenario::parse_axis(text);
@@ -131,8 +126,8 @@ scenario::Document with_asked_crashes(scenario::Document document,
   return document;
 }
 
-Loaded loaded(scenario::Document document, const scenario::ReadOptions& options,
-              const Overrides& overrides, std::optional<systems::System> system) {
+LoadedScenario loaded(scenario::Document document, const scenario::ReadOptions& options,
+                      const Overrides& overrides, std::optional<systems::System> system) {
   if (system) {
     document = with_asked_crashes(std::move(document), overrides.set);
     document = with_asked_crashes(std::move(document), overrides.axes);
@@ -158,18 +153,18 @@ std::vector<std::string> take_for_programs(std::vector<std::string>& texts) {
 }
 
 // A product knows nothing of --program, so programs join its finished scenario.
-Loaded load_beside_programs(const systems::System& product, Overrides overrides) {
+LoadedScenario load_beside_programs(const systems::System& product, Overrides overrides) {
   if (sim::named_programs().empty()) return load(product, std::move(overrides));
   const Overrides own{take_for_programs(overrides.set), take_for_programs(overrides.axes), ""};
-  Loaded alone = load(product, std::move(overrides));
-  scenario::Document document = with_overrides(with_programs(std::move(alone.document)), own.set);
+  const LoadedScenario alone = load(product, std::move(overrides));
+  scenario::Document document = with_overrides(with_programs(alone.document), own.set);
   return with_product(validated(std::move(document), alone.folder, alone.options, own),
-                      std::move(alone.system));
+                      product_of(alone));
 }
 
 }  // namespace
 
-Loaded load(const systems::System& product, Overrides overrides) {
+LoadedScenario load(const systems::System& product, Overrides overrides) {
   require_different_axes(overrides.axes);
   systems::System system = with_settings(as_meant(product, overrides.named()), overrides.set);
   for (std::string& axis : overrides.axes) {
@@ -192,18 +187,18 @@ scenario::ReadOptions read_options() {
   return add_on::file_readers();
 }
 
-Loaded load(const std::string& given, const Overrides& overrides) {
+LoadedScenario load(const std::string& given, const Overrides& overrides) {
   if (is_system(given)) return load_beside_programs(system_named(given), overrides);
   ScenarioFile file = read_scenario_file(require_input(given));
   if (file.document.root().find("system") != nullptr)
     return load_beside_programs(
         value_or_fail(systems::System::parse(file.text, file.path), kInvalid), overrides);
-  return with_product(load_file(std::move(file), overrides), std::nullopt);
+  return load_file(std::move(file), overrides);
 }
 
-Loaded load_text(const std::string& text, const std::string& name,
-                 const std::vector<SideFile>& files, const Overrides& overrides,
-                 std::optional<systems::System> system) {
+LoadedScenario load_text(const std::string& text, const std::string& name,
+                         const std::vector<SideFile>& files, const Overrides& overrides,
+                         std::optional<systems::System> system) {
   std::map<std::string, std::vector<std::int64_t>> durations;
   for (const SideFile& file : files) durations[file.name] = durations_in(file);
   scenario::ReadOptions options = read_options();
@@ -215,12 +210,6 @@ Loaded load_text(const std::string& text, const std::string& name,
   };
   return loaded(value_or_fail(scenario::Document::parse(text, name), kInvalid), options, overrides,
                 std::move(system));
-}
-
-sweep::Plan plan_of(const Loaded& loaded, bool axes) {
-  return value_or_fail(
-      sweep::make_plan(loaded.document, loaded.scenario, loaded.folder, loaded.options, axes),
-      kInvalid);
 }
 
 }  // namespace flatline::study

@@ -11,18 +11,15 @@
 #include "flatline/scenario/scenario.hpp"
 #include "study/answer.hpp"
 #include "study/input_file.hpp"
-#include "sweep/plan.hpp"
+#include "study/loading.hpp"
 #include "systems/system.hpp"
 
 namespace flatline::study {
 
-struct Loaded {
-  scenario::Document document;
-  scenario::Scenario scenario;
-  std::string folder;                     ///< Where relative file names start.
-  scenario::ReadOptions options;          ///< How it was read, for who reads it again with changes.
-  std::optional<systems::System> system;  ///< The product whose scenario it is, as it was set.
-};
+/// The product whose scenario it is, as it was set.
+std::optional<systems::System> product_of(const LoadedScenario& loaded);
+/// Makes it the scenario of that product, or of none.
+LoadedScenario with_product(LoadedScenario loaded, std::optional<systems::System> system);
 
 /// Options for read_scenario: recorded durations and round trips are read with the trace room.
 scenario::ReadOptions read_options();
@@ -30,18 +27,14 @@ scenario::ReadOptions read_options();
 /// `path`: "-" is stdin. The name or the file of a product gives its scenario; what --set and
 /// --axis say of its own settings goes to the product. Throws Failure: 4 if the file cannot be
 /// read, 2 for a bad --set or --axis, 3 for a bad scenario.
-Loaded load(const std::string& path, const Overrides& overrides);
+LoadedScenario load(const std::string& path, const Overrides& overrides);
 /// The same for a product.
-Loaded load(const systems::System& product, Overrides overrides);
+LoadedScenario load(const systems::System& product, Overrides overrides);
 
 /// The same for a scenario that is in no file, such as that of a fit. `files`: what it draws from.
 /// `name` stands for its path in problems. `system`: the product that watches there.
-Loaded load_text(const std::string& text, const std::string& name,
-                 const std::vector<SideFile>& files, const Overrides& overrides,
-                 std::optional<systems::System> system = std::nullopt);
-
-/// Every world and cell of it; without `axes` those that the scenario itself names. Throws
-/// Failure(kInvalid).
-sweep::Plan plan_of(const Loaded& loaded, bool axes);
+LoadedScenario load_text(const std::string& text, const std::string& name,
+                         const std::vector<SideFile>& files, const Overrides& overrides,
+                         std::optional<systems::System> system = std::nullopt);
 
 }  // namespace flatline::study

@@ -5,6 +5,7 @@
 
 #include "base/text.hpp"
 #include "product_study/cell_survival.hpp"
+#include "product_study/load.hpp"
 #include "product_study/product.hpp"
 #include "product_study/product_folder.hpp"
 #include "product_study/store_outage.hpp"
@@ -18,6 +19,7 @@ class SystemNotes final : public ProductNotes {
  public:
   explicit SystemNotes(systems::System system) : system_(std::move(system)) {}
 
+  [[nodiscard]] const systems::System& system() const { return system_; }
   [[nodiscard]] std::string name() const override { return system_.name(); }
   [[nodiscard]] std::string verdict_state() const override { return system_.dial().state; }
   [[nodiscard]] std::string gaps_in(const scenario::Scenario& scenario) const override {
@@ -55,16 +57,23 @@ class SystemNotes final : public ProductNotes {
 
 }  // namespace
 
+std::optional<systems::System> product_of(const LoadedScenario& loaded) {
+  if (!loaded.product) return std::nullopt;
+  return dynamic_cast<const SystemNotes&>(*loaded.product).system();
+}
+
+LoadedScenario with_product(LoadedScenario loaded, std::optional<systems::System> system) {
+  loaded.product = system ? std::make_shared<const SystemNotes>(*std::move(system)) : nullptr;
+  return loaded;
+}
+
 bool add_on::is_product_name(const std::string& name) {
   return systems::System::is_known(name);
 }
 
 LoadedScenario add_on::load(const std::string& given, const Overrides& overrides,
                             const std::string& folder) {
-  Loaded loaded = load_as_begun(given, folder, overrides);
-  return {std::move(loaded.document), std::move(loaded.scenario), std::move(loaded.folder),
-          std::move(loaded.options),
-          loaded.system ? std::make_shared<const SystemNotes>(*std::move(loaded.system)) : nullptr};
+  return load_as_begun(given, folder, overrides);
 }
 
 std::string add_on::verdict_state(const report::Source& source) {

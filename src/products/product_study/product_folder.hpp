@@ -13,6 +13,7 @@ namespace flatline::study {
 std::string as_begun(const std::string& given, const std::string& folder);
 /// Loads that. If the same command began the folder while the product assumed other faults, the
 /// scenario keeps those faults, so that the work can go on.
-Loaded load_as_begun(const std::string& given, const std::string& folder, Overrides overrides);
+LoadedScenario load_as_begun(const std::string& given, const std::string& folder,
+                             Overrides overrides);
 
 }  // namespace flatline::study

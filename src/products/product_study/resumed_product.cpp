@@ -78,9 +78,10 @@ std::string as_begun(const std::string& given, const std::string& folder) {
   return former.empty() ? given : former;
 }
 
-Loaded load_as_begun(const std::string& given, const std::string& folder, Overrides overrides) {
+LoadedScenario load_as_begun(const std::string& given, const std::string& folder,
+                             Overrides overrides) {
   const std::string input = as_begun(given, folder);
-  Loaded today = load(input, overrides);
+  LoadedScenario today = load(input, overrides);
   if (folder.empty() || !is_system(input) ||
       !has_same_settings(noted_in(folder).command, given, overrides.set) ||
       results::has_changed_scenario(folder))
@@ -88,26 +89,27 @@ Loaded load_as_begun(const std::string& given, const std::string& folder, Overri
   try {
     Overrides depth;
     depth.down_to = overrides.down_to;
-    Loaded then = load(folder + "/scenario.json", depth);
+    LoadedScenario then = load(folder + "/scenario.json", depth);
     const Noted noted = noted_in(folder);
     const bool is_older = noted.edition < results::kEdition || !earlier_rows(folder).empty();
     const bool keeps_all = is_older &&
                            has_same_settings(noted.command, given, overrides.axes, " --axis") &&
                            was_watched_otherwise(then.scenario, today.scenario);
     if (keeps_all) {
-      then.system = today.system;
+      then.product = today.product;
     } else {
       const std::vector<std::string> stored_faults = faults_in(folder, today.scenario);
       if (stored_faults.empty()) return today;
       overrides.set.insert(overrides.set.end(), stored_faults.begin(), stored_faults.end());
       then = load(input, overrides);
     }
-    if (then.system)
-      then.system = then.system->with_remark(
-          folder + " was begun when flatline assumed other " +
-          (keeps_all ? "heartbeats or checks" : "faults, links or durations") + " for " + given +
-          ", and keeps them. For today's, run the same command with a new --out.");
-    return then;
+    const std::optional<systems::System> product = product_of(then);
+    if (!product) return then;
+    const std::string remark =
+        folder + " was begun when flatline assumed other " +
+        (keeps_all ? "heartbeats or checks" : "faults, links or durations") + " for " + given +
+        ", and keeps them. For today's, run the same command with a new --out.";
+    return with_product(std::move(then), product->with_remark(remark));
   } catch (const Failure&) {
     return today;  // The caller then refuses the folder, because its plan differs.
   }

@@ -240,7 +240,8 @@ Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& st
 Tolerance tolerance_of(const systems::System& system, Interruption interruption,
                        const sweep::ExecuteOptions& execute) {
   const auto shorter = interruption == Interruption::cut ? system.over_network() : std::nullopt;
-  const Loaded loaded = load_text(shorter.value_or(system).scenario(), system.name(), {}, {});
+  const LoadedScenario loaded =
+      load_text(shorter.value_or(system).scenario(), system.name(), {}, {});
   return tolerance_of(loaded.scenario, system.dial().state, interruption, execute);
 }
 

@@ -18,7 +18,7 @@ constexpr const char* kScenario =
 
 TEST_CASE("a scenario in memory draws from files in memory") {
   const std::vector<SideFile> files{{"delays.csv", "delay_ns\n1000000\n3000000\n"}};
-  const Loaded loaded = load_text(kScenario, "fit", files, {{"timeout=5s"}, {}, "7"});
+  const LoadedScenario loaded = load_text(kScenario, "fit", files, {{"timeout=5s"}, {}, "7"});
   CHECK(loaded.scenario.seed == 7);
   CHECK(loaded.options.read_durations("delays.csv").value() ==
         std::vector<std::int64_t>{1'000'000, 3'000'000});

@@ -212,13 +212,13 @@ TEST_CASE("the rate agrees with a full simulation where monitors stop or one nod
 
 TEST_CASE("the rate of every product agrees with a full simulation", "[exhaustive]") {
   for (const std::string& name : flatline::systems::System::names()) {
-    study::Loaded loaded = study::load(name, {});
+    study::LoadedScenario loaded = study::load(name, {});
     auto& stops = loaded.scenario.world.faults.random_stalls;
     if (stops.empty()) continue;
     // The broker's own stops cause no alarm and give no ratio, so the clients stop instead.
     if (name == "mqtt") stops.erase(stops.begin());
     INFO(name);
-    check_rate(loaded.scenario, loaded.system->dial().state, loaded.scenario.team ? 6000 : 3000,
+    check_rate(loaded.scenario, loaded.product->verdict_state(), loaded.scenario.team ? 6000 : 3000,
                0.15);
   }
 }

@@ -86,7 +86,7 @@ std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& o
   Overrides rest = overrides;
   rest.also_named = overrides.named();
   rest.axes.clear();
-  const std::optional<systems::System> product = load(input, rest).system;
+  const std::optional<systems::System> product = product_of(load(input, rest));
   if (!product) return {};
   require_different_axes(overrides.axes);
   const auto axis = std::find_if(
@@ -109,21 +109,21 @@ std::vector<Choice> choices_of(const std::string& input, Overrides& overrides,
   Overrides rest = overrides;
   rest.axes.clear();
   rest.also_named.push_back(axis);
-  const Loaded loaded = load(input, rest);
-  if (!loaded.system || !loaded.system->has(name)) return {};
+  const std::optional<systems::System> product = product_of(load(input, rest));
+  if (!product || !product->has(name)) return {};
   // What is the product's own has been taken in.
-  (void)with_settings(*loaded.system, rest.set);
+  (void)with_settings(*product, rest.set);
   std::vector<Choice> out;
   const auto add = [&](const systems::System& system, const std::string& value) {
-    const Loaded one = load_text(system.scenario(), system.name(), {}, rest, system);
+    const LoadedScenario one = load_text(system.scenario(), system.name(), {}, rest, system);
     out.push_back({name, value, "", system, plan_of(one, false)});
   };
-  for (const auto& [value, system] : along(*loaded.system, axis)) add(system, value);
+  for (const auto& [value, system] : along(*product, axis)) add(system, value);
   overrides.axes.clear();
   overrides.also_named.push_back(axis);
-  for (const Reference& reference : references_of(*loaded.system, name, now, given.set)) {
+  for (const Reference& reference : references_of(*product, name, now, given.set)) {
     // With what else is set, the product may refuse its own default.
-    const auto usual = loaded.system->with(name, reference.value);
+    const auto usual = product->with(name, reference.value);
     if (!usual.ok()) continue;
     // As the product writes it: "45s" and "45000ms" are one value.
     const std::string written = parameter_of(usual.value(), name).value;

@@ -145,9 +145,9 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   if (std::string note = note_on_size(system, *out.record); !note.empty())
     out.origin.left_aside.push_back(std::move(note));
 
-  Loaded loaded = load(system, rest);
+  const LoadedScenario loaded = load(system, rest);
   out.plans = {plan_of(loaded, false)};
-  out.system = std::move(loaded.system);
+  out.system = product_of(loaded);
   out.set_besides = rest.set;
   out.choices = choices_along(system, request.overrides.axes, rest);
   out.targets = request.targets;

@@ -300,7 +300,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     const trace::Format format = trace.input.format();
     const std::string& name = trace.input.path;
     require_recorded_delays(fitted, name, overrides.set);
-    const Loaded loaded =
+    const LoadedScenario loaded =
         load_text(system ? watched_by(*out.system, fitted.scenario, name) : fitted.scenario, name,
                   fitted.answer.files, all, out.system);
     out.plans.push_back(plan_of(loaded, true));
