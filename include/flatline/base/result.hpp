@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 #include <utility>
-#include <variant>  // Programs that were written for earlier releases may rely on it.
 #include <vector>
 
 #include "flatline/base/check.hpp"

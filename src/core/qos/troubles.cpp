@@ -1,4 +1,4 @@
-// Widens confidence intervals for random faults, which the released header calls troubles. A run
+// Widens confidence intervals for random faults, which its header calls troubles. A run
 // that saw few faults, or only part of a long one, tells less than its length suggests.
 #include "qos/troubles.hpp"
 

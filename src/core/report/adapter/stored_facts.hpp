@@ -1,5 +1,5 @@
-// Facts for results without a plan: older folders, replays, a missing plug-in, and the released
-// functions of this library. Only this folder reads a stored scenario.
+// Facts for results without a plan: older folders, replays and a missing plug-in. Only this folder
+// reads a stored scenario.
 #pragma once
 
 #include <string>

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <utility>
+#include <variant>
 
 #include "flatline/base/time.hpp"
 #include "trace/table/rows.hpp"
