@@ -12,6 +12,17 @@ from program import SOURCE, build_folder, build_setting, main
 from tiers import exhaustive, slow
 
 BUILD = COMPILER = FLAGS = ""  # setUpModule sets them.
+CONSUMER = Path(__file__).parent / "consumer"
+MANUAL = SOURCE / "docs/reference/PLUGINS.md"
+LISTED = (Path(__file__).parent / "headers.txt").read_text().split()
+LOADING = """#include <cstdio>
+#include "flatline/detect/plugin.hpp"
+#include "flatline/plugin/load.hpp"
+int main(int, char** words) {
+  const auto added = flatline::detect::add_plugin(flatline::plugin::load(words[1]).value(), words[1]);
+  std::puts(std::string(added.value()->name).c_str());
+}
+"""
 
 
 def setUpModule():
@@ -44,20 +55,23 @@ class Install(unittest.TestCase):
     def test_another_project_builds_and_runs(self):
         build = Path(self.folder.name) / "consumer"
         # It is set to an older standard, and gets the one that the headers need.
-        self.run_quietly(["cmake", "-S", str(Path(__file__).parent / "consumer"), "-B", str(build), "-G", "Ninja",
+        self.run_quietly(["cmake", "-S", str(CONSUMER), "-B", str(build), "-G", "Ninja",
                           f"-DCMAKE_PREFIX_PATH={self.prefix}", f"-DCMAKE_CXX_COMPILER={COMPILER}",
                           "-DCMAKE_CXX_STANDARD=17",
                           f"-DCMAKE_CXX_FLAGS={FLAGS} -Wall -Wextra -Werror", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON"])
         self.run_quietly(["cmake", "--build", str(build)])
-        self.assertIn("mistakes", self.run_quietly([str(build / "simulation")]))
+        mistakes = int(re.fullmatch(r"(\d+) mistakes\n", self.run_quietly([str(build / "simulation")]))[1])
+        # A tenth of 7,200 heartbeats is lost, and the first loss of a row is a mistake: 648, within 4 deviations.
+        self.assertAlmostEqual(mistakes, 648, delta=90)
+        self.assertIn(f"```cpp\n{(CONSUMER / 'simulation.cpp').read_text()}```", MANUAL.read_text())
         # What was linked came from the installed package and brought no flags of ours.
         commands = (build / "compile_commands.json").read_text()
         self.assertIn(str(self.prefix), commands)
         self.assertNotIn("-ffp-contract", commands)
 
     def from_the_manual(self, folder):
-        """Writes the program and the CMakeLists.txt of PLUGINS.md into a new folder; gives the commands."""
-        manual = (SOURCE / "docs/reference/PLUGINS.md").read_text()
+        """Writes the monitor and the CMakeLists.txt of PLUGINS.md into a new folder; gives the commands."""
+        manual = MANUAL.read_text().partition("## A simulation in your program")[0]
         blocks = {language: re.findall(rf"```{language}\n(.*?)```", manual, re.DOTALL)
                   for language in ("cpp", "cmake", "bash")}
         self.assertEqual([len(found) for found in blocks.values()], [1, 1, 1])
@@ -96,7 +110,7 @@ class Install(unittest.TestCase):
     @slow
     def test_every_installed_target_asks_for_the_standard_and_the_manuals_name_it(self):
         targets = (next(self.prefix.rglob("flatlineTargets.cmake"))).read_text().split("add_library(")[1:]
-        self.assertGreater(len(targets), 15)
+        self.assertEqual(len(targets), 11)
         for target in targets:
             self.assertIn('INTERFACE_COMPILE_FEATURES "cxx_std_20"', target, target.split()[0])
         for manual in ("docs/development/DEVELOP.md", "docs/reference/PLUGINS.md"):
@@ -136,15 +150,40 @@ class Install(unittest.TestCase):
             self.run_quietly([str(program), "validate", str(scenario)])
 
     @slow
-    def test_every_public_header_and_no_private_one_is_installed(self):
-        expected = sorted(str(p.relative_to(SOURCE / "include")) for p in (SOURCE / "include").rglob("*.h*"))
-        installed = sorted(str(p.relative_to(self.prefix / "include"))
+    def test_only_the_listed_headers_are_installed(self):
+        installed = sorted(str(p.relative_to(self.prefix / "include/flatline"))
                            for p in (self.prefix / "include").rglob("*.h*"))
-        self.assertIn("flatline/detect/plugin.h", installed)
-        self.assertEqual(installed, expected)
+        self.assertEqual(installed, LISTED)
+
+    @slow
+    def test_a_program_loads_a_plug_in_as_the_manual_says(self):
+        folder = Path(self.folder.name) / "loading"
+        self.from_the_manual(folder)
+        lists = folder / "CMakeLists.txt"
+        lists.write_text(lists.read_text().replace("flatline::detect", "flatline::plugin").replace(" 1.0 ", " 0.1 "))
+        (folder / "main.cpp").write_text(LOADING)
+        self.run_quietly(["cmake", "-S", str(folder), "-B", str(folder / "build"), "-G", "Ninja",
+                          f"-DCMAKE_PREFIX_PATH={self.prefix}", f"-DCMAKE_CXX_COMPILER={COMPILER}",
+                          f"-DCMAKE_CXX_FLAGS={FLAGS}"])
+        self.run_quietly(["cmake", "--build", str(folder / "build")])
+        self.run_quietly(["cc", "-shared", "-fPIC", "-I", str(self.prefix / "include"), "-o", str(folder / "libk.so"),
+                          str(SOURCE / "docs/examples/plugin/k_missed.c")])
+        self.assertEqual(self.run_quietly([str(folder / "build/monitor"), str(folder / "libk.so")]), "k_missed\n")
 
 
 class Headers(unittest.TestCase):
+    def test_the_list_has_what_the_manual_shows_and_what_that_includes(self):
+        folder = SOURCE / "include/flatline"
+        table = (SOURCE / "docs/reference/COMPATIBILITY.md").read_text()
+        waiting, needed = re.findall(r"`(\w+/\w+\.h(?:pp)?)`", table), set()
+        while waiting:
+            if (header := waiting.pop()) not in needed:
+                needed.add(header)
+                waiting += re.findall(r'#include "flatline/([^"]+)"', (folder / header).read_text())
+        self.assertEqual(sorted(needed), LISTED)
+        self.assertEqual(sorted(str(path.relative_to(folder)) for path in folder.glob("*/*")), LISTED)
+        self.assertLessEqual(len(LISTED), 55)
+
     @exhaustive
     def test_each_public_header_compiles_alone(self):
         """tools/lint does the same for the headers that were changed."""

@@ -1,14 +1,12 @@
-// A simulation run by another program, through the installed library.
-
+// Reads a scenario, simulates it, and counts the false alarms ("mistakes") of its first detector.
 #include <cstdio>
 
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/sim/run.hpp"
 
-namespace {
+using namespace flatline;
 
 constexpr const char* kScenario = R"({
-  "name": "embedded",
   "nodes": {"worker": 2, "monitor": 1},
   "link": {"delay": {"exponential": {"mean": "20ms"}}, "loss": 0.1},
   "watch": {"push": {"from": "worker", "to": "monitor", "interval": "1s"}},
@@ -16,21 +14,22 @@ constexpr const char* kScenario = R"({
   "duration": "1h"
 })";
 
-}  // namespace
+int refuse(const Problems& problems) {
+  std::fprintf(stderr, "%s\n", text_of(problems).c_str());
+  return 1;
+}
 
 int main() {
-  using namespace flatline;
-  const auto document = scenario::Document::parse(kScenario, "embedded");
-  if (!document.ok()) return 1;
+  const auto document = scenario::Document::parse(kScenario, "example");
+  if (!document.ok()) return refuse(document.problems());
   const auto read = scenario::read_scenario(document.value(), "");
-  if (!read.ok()) return 1;
+  if (!read.ok()) return refuse(read.problems());
   const scenario::Scenario& scenario = read.value();
-  const scenario::DetectorEntry& entry = scenario.detectors.front();
-  const sim::PreparedWorld world(scenario, seconds(10));
-  const qos::Tally tally = sim::run_events(world, {{entry.info, entry.setting, {}, {}}}, {0, 0, 2}, nullptr);
-  std::int64_t mistakes = 0;
-  for (const auto& batch : tally.rows.at(0).batches) mistakes += static_cast<std::int64_t>(batch.mistakes);
-  std::printf("%lld mistakes\n", static_cast<long long>(mistakes));
-  // 7200 beats of which a tenth is lost, and each loss is a mistake: 720 +- 25, six of these apart.
-  return mistakes > 570 && mistakes < 870 ? 0 : 1;
+
+  const sim::PreparedWorld world(scenario, seconds(10));  // with its warm-up
+  const sim::Block all{0, 0, scenario.push.from.size()};  // replication 0, all watched nodes
+  const qos::Tally tally = sim::run_events(world, {scenario.detectors.front()}, all, nullptr);
+  long long mistakes = 0;
+  for (const auto& batch : tally.rows.at(0).batches) mistakes += batch.mistakes;
+  std::printf("%lld mistakes\n", mistakes);
 }
