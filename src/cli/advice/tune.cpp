@@ -376,8 +376,11 @@ int tune_command(const Command& command, const Arguments& arguments) {
   Simulation simulation = simulation_of(values);
   simulation.overrides.axes = texts_of(values, "axis");
   simulation.overrides.is_searched = true;
-  simulation.overrides.also_named = texts_of(values, "now");
   study::TuneRequest request = request_of(values, command, simulation);
+  if (request.system) {
+    study::require_own_settings(*request.system, "--now", texts_of(values, "now"));
+    study::require_own_settings(*request.system, "--axis", texts_of(values, "axis"));
+  }
   std::optional<double>& headroom = request.plans.front().base.headroom;
   take_headroom(option_or(values, "headroom"), headroom);
   if (headroom && (request.system || request.record))

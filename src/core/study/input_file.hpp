@@ -43,13 +43,9 @@ struct Overrides {
   std::vector<std::string> axes;             ///< NAME=values
   std::string seed;                          ///< Empty: as the file says.
   Where where = Where::scenario;             ///< Who sets what changes nothing there is refused.
-  std::vector<std::string> also_named = {};  ///< KEY=VALUE of other options, such as --now.
   bool is_searched = false;  ///< tune tries the values of the axes, each with all that it changes.
 
   std::optional<std::string> down_to = {};  ///< Empty: as the file says.
-
-  /// All KEY=VALUE that the user has written.
-  [[nodiscard]] std::vector<std::string> named() const;
 };
 
 /// Throws Failure(kUsage) if two --axis have one name: the second would undo the first.

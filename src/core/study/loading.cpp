@@ -73,13 +73,6 @@ scenario::Document with_given_axes(scenario::Document document, const Overrides&
 
 }  // namespace
 
-std::vector<std::string> Overrides::named() const {
-  std::vector<std::string> all = also_named;
-  all.insert(all.end(), set.begin(), set.end());
-  all.insert(all.end(), axes.begin(), axes.end());
-  return all;
-}
-
 std::pair<std::string, std::string> key_value(const std::string& text, const std::string& option) {
   const std::size_t equals = text.find('=');
   if (equals == 0 || equals == std::string::npos) {

@@ -166,7 +166,9 @@ LoadedScenario load_beside_programs(const systems::System& product, Overrides ov
 
 LoadedScenario load(const systems::System& product, Overrides overrides) {
   require_different_axes(overrides.axes);
-  systems::System system = with_settings(as_meant(product, overrides.named()), overrides.set);
+  require_own_settings(product, "--set", overrides.set);
+  require_own_settings(product, "--axis", overrides.axes);
+  systems::System system = with_settings(product, overrides.set);
   for (std::string& axis : overrides.axes) {
     system = prepared_for(system, axis);
     const std::string given = std::exchange(axis, scenario_axis(system, axis));

@@ -1,5 +1,7 @@
 #include "product_study/product.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <filesystem>
@@ -123,18 +125,18 @@ std::string require_input(const std::string& input) {
                          " try:" + systems::System::ways_on(input));
 }
 
-systems::System as_meant(const systems::System& system, const std::vector<std::string>& named) {
-  if (system.former().name.empty()) return system;
-  const auto former = value_or_fail(systems::System::find(system.former().name), kInvalid);
-  for (const std::string& text : named) {
+void require_own_settings(const systems::System& system, const std::string& option,
+                          const std::vector<std::string>& texts) {
+  if (system.former().name.empty()) return;
+  const auto relative = value_or_fail(systems::System::find(system.former().name), kInvalid);
+  for (const std::string& text : texts) {
     const std::string key = text.substr(0, text.find('='));
     const bool is_own = system.has(key) && (system.fixed().empty() || key != system.dial().name);
     if (!is_own &&
-        (former.has(key) || (is_in_scenario(former, key) && !is_in_scenario(system, key))))
-      return former.with_remark(key + ": " + system.former().meaning + " This answer is that for " +
-                                former.name() + ".");
+        (relative.has(key) || (is_in_scenario(relative, key) && !is_in_scenario(system, key))))
+      fail(kUsage, fmt::format("{} {}: {} To set it, write {} in place of {}.", option, text,
+                               system.former().meaning, relative.name(), system.name()));
   }
-  return system;
 }
 
 systems::System with_settings(const systems::System& system, std::vector<std::string>& set) {

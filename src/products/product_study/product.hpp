@@ -24,9 +24,10 @@ systems::System system_named(const std::string& name);
 /// Failure(kInputOutput) if there is none, with the nearest name of a product or scenario.
 std::string require_input(const std::string& input);
 
-/// The product that is meant by who names these settings (KEY=VALUE each). That is `system`, unless
-/// only the product that its name used to mean has one of them: then that one, with a remark.
-systems::System as_meant(const systems::System& system, const std::vector<std::string>& named);
+/// Throws Failure(kUsage) if one of `texts` (KEY=VALUE each) is a setting of the product's relative
+/// ("formerly" in its file) and not of the product. The message names the relative.
+void require_own_settings(const systems::System& system, const std::string& option,
+                          const std::vector<std::string>& texts);
 
 /// The product with those of its own settings that are in `set`. They are taken out of it; what is
 /// left is for the scenario. Throws Failure(kUsage).

@@ -87,7 +87,7 @@ class Members(ProgramTest):
     @slow
     def test_the_cure_is_told_beside_the_setting(self):
         self.assertIn("Give the agents enough CPU", flowing(self.succeed("explain", "system", "consul").out)[:900])
-        told = flowing(self.succeed("tune", "serf", "--axis", "suspicion_mult=4", "--why").out)
+        told = flowing(self.succeed("tune", "consul", "--axis", "suspicion_mult=4", "--why").out)
         self.assertRegex(told, "If you see more, .*Give the agents enough CPU")
 
     def test_rows_say_what_they_mean(self):

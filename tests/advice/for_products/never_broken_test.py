@@ -76,9 +76,7 @@ class EveryProduct(ProductTest):
             self.assertNotIn("Keep", answer["sentences"][0])
             self.assertRegex(told, "more than one false alarm|no pause at all|No setting meets|misses")
         if answer["snippet"] and targets:
-            # A setting that only a relative has leads to the answer for that relative.
-            other = re.search(r"This answer is that for (\S+)\.", told)
-            self.assert_passes_check(other[1] if other else name, answer, targets)
+            self.assert_passes_check(name, answer, targets)
 
     def assert_passes_check(self, name, answer, targets):
         files = [self.write(f"pasted-{place}", one["text"]) for place, one in enumerate(answer["snippets"])]

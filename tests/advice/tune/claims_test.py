@@ -59,7 +59,7 @@ class Claims(ProgramTest):
 
     @slow
     def test_the_likely_causes_fit_the_protocol(self):
-        gossip = self.said("tune", "serf", "--set", "nodes=4", "--now", "suspicion_mult=4", "--seen", "40/hour")
+        gossip = self.said("tune", "consul", "--set", "nodes=4", "--now", "suspicion_mult=4", "--seen", "40/hour")
         self.assertTrue("UDP" in gossip and "proxy" not in gossip, gossip)
         self.assertIn("cron", self.said("tune", "heartbeat", "--set", "transport=tcp", "--set", "interval=30m",
                                         "--now", "timeout=45m", "--seen", "1/day"))

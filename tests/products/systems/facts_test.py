@@ -215,15 +215,17 @@ class Together(FactsTest):
 
 
 class Names(FactsTest):
-    @slow
-    def test_what_an_earlier_release_took_under_a_name_still_works(self):
-        for name, setting, meaning in (("nomad", "suspicion_mult=6", "Nomad has no such setting"),
-                                       ("nomad", "/faults/0/crash/mean_time_between=2h", "Nomad has no such setting"),
-                                       ("serf", "probe_interval=2s", "the serf agent has no such setting"),
-                                       ("cockroachdb", "COCKROACH_RANGE_LEASE_DURATION=9s", "leader leases")):
-            with self.subTest(system=name):
-                done = self.succeed("tune", name, "--set", setting, "--within", "1h", "--at-most", "1000/month")
-                self.assertIn(meaning, " ".join(done.out.split()))
+    def test_a_setting_of_a_relative_is_refused_with_its_name(self):
+        for name, setting, relative in (("nomad", "suspicion_mult=6", "consul"),
+                                        ("nomad", "/faults/0/crash/mean_time_between=2h", "consul"),
+                                        ("serf", "probe_interval=2s", "consul"),
+                                        ("serf", "suspicion_mult=6", "consul"),
+                                        ("cockroachdb", "COCKROACH_RANGE_LEASE_DURATION=9s", "cockroachdb-epoch")):
+            for command, option in (("tune", "--set"), ("tune", "--now"), ("tune", "--axis"), ("run", "--set"),
+                                    ("sweep", "--axis")):
+                with self.subTest(system=name, setting=setting, command=command, option=option):
+                    self.refuse(2, [command, name, option, setting], f"{option} {setting}", f"write {relative} in")
+            self.succeed("validate", relative, "--set", setting)
 
     def test_a_provider_keeps_its_grace_period(self):
         for name in ("eks", "gke", "aks"):

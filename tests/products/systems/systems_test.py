@@ -121,7 +121,7 @@ VALUES = {
     "redis-sentinel": {
         "sentinels": ("5", "2"), "quorum": ("3", "4"), "down-after-milliseconds": ("5000", "0"),
         "failover-timeout": ("60000", "0")},
-    "serf": {"profile": ("wan", "moon"), "suspicion_mult": ("7", "0")},
+    "serf": {"profile": ("wan", "moon")},
     "socket.io": {
         "pingInterval": ("10000", "0"), "pingTimeout": ("60000", "0"), "server_pause_every": ("1h", "0s"),
         "server_pause_length": ("9s", "0s")},
@@ -173,7 +173,8 @@ class Systems(ProductTest):
             about = self.explained(name)
             known = {one["name"] for one in about["parameters"]}
             gaps = {"partition_every", "partition_length"} if name in WITH_GAPS else set()
-            self.assertEqual(known, {*COMMON, *gaps, *values})
+            fixed = {"suspicion_mult"} if name == "serf" else set()
+            self.assertEqual(known, {*COMMON, *gaps, *fixed, *values})
             for setting, (legal, illegal) in values.items():
                 with self.subTest(system=name, setting=setting):
                     self.succeed("validate", name, "--set", f"{setting}={legal}")

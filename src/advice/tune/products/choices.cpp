@@ -84,7 +84,6 @@ bool is_setting(const systems::System& system, const std::string& name) {
 std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& overrides) {
   if (overrides.axes.empty() || !can_be_read_twice(input)) return {};
   Overrides rest = overrides;
-  rest.also_named = overrides.named();
   rest.axes.clear();
   const std::optional<systems::System> product = product_of(load(input, rest));
   if (!product) return {};
@@ -95,7 +94,6 @@ std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& o
   if (axis == overrides.axes.end()) return {};
   std::vector<detect::Value> out;
   for (const auto& [value, system] : along(*product, *axis)) out.push_back(system.dial_value());
-  overrides.also_named.push_back(*axis);
   overrides.axes.erase(axis);
   return out;
 }
@@ -108,7 +106,6 @@ std::vector<Choice> choices_of(const std::string& input, Overrides& overrides,
   const Overrides given = overrides;
   Overrides rest = overrides;
   rest.axes.clear();
-  rest.also_named.push_back(axis);
   const std::optional<systems::System> product = product_of(load(input, rest));
   if (!product || !product->has(name)) return {};
   // What is the product's own has been taken in.
@@ -120,7 +117,6 @@ std::vector<Choice> choices_of(const std::string& input, Overrides& overrides,
   };
   for (const auto& [value, system] : along(*product, axis)) add(system, value);
   overrides.axes.clear();
-  overrides.also_named.push_back(axis);
   for (const Reference& reference : references_of(*product, name, now, given.set)) {
     // With what else is set, the product may refuse its own default.
     const auto usual = product->with(name, reference.value);

@@ -101,8 +101,11 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
                               std::shared_ptr<const Observed> observed) {
   const trace::AlarmLog& log = observed->alarms();
   Overrides rest{request.overrides.set, {}, request.overrides.seed, {}};
-  systems::System system =
-      with_settings(as_meant(system_of(request, *observed), request.overrides.named()), rest.set);
+  const systems::System product = system_of(request, *observed);
+  require_own_settings(product, "--set", rest.set);
+  require_own_settings(product, "--axis", request.overrides.axes);
+  require_own_settings(product, "--now", request.now);
+  systems::System system = with_settings(product, rest.set);
   const auto is_set = [&](const std::string& name) {
     return !values_set_for(name, request.overrides.set).empty();
   };

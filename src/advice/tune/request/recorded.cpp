@@ -249,8 +249,11 @@ void add_remarks_of(std::size_t which, const std::vector<FitRequest>& traces,
 }  // namespace
 
 Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::string>& detectors,
-                  const Overrides& given, const std::optional<systems::System>& product) {
-  const auto system = product ? std::optional(as_meant(*product, given.named())) : std::nullopt;
+                  const Overrides& given, const std::optional<systems::System>& system) {
+  if (system) {
+    require_own_settings(*system, "--set", given.set);
+    require_own_settings(*system, "--axis", given.axes);
+  }
   std::vector<FitRequest> traces = one_for_each_host(files);
   Recorded out;
   Overrides overrides = given;
