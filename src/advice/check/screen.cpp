@@ -10,6 +10,7 @@
 #include "build_info.hpp"
 #include "check/words.hpp"
 #include "product_study/product.hpp"
+#include "report/text/rates.hpp"
 #include "study/verdict_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/spare_sentences.hpp"
@@ -168,15 +169,15 @@ class Screen {
             return target.is_rate() &&
                    record.as_read(*advice->choice().count, target, Bar::proof) != Standing::met;
           });
-      say(fmt::format("Counted in {}, {}{}: {}.{}", record.form(), long_time(extent.seconds),
-                      extent.is_of_leader || !extent.knows_nodes
-                          ? ""
-                          : " on " + so_many(extent.nodes, "node"),
-                      monthly.hi || monthly.mean > 0 ? RateWords(*advice).phrase(monthly)
-                                                     : "no rate for this setting",
-                      is_unproved ? " The limit held in that time, but that is no proof for the "
-                                    "future."
-                                  : ""),
+      say(fmt::format(
+              "Counted in {}, {}{}: {}.{}", record.form(), report::long_time(extent.seconds),
+              extent.is_of_leader || !extent.knows_nodes ? ""
+                                                         : " on " + so_many(extent.nodes, "node"),
+              monthly.hi || monthly.mean > 0 ? RateWords(*advice).phrase(monthly)
+                                             : "no rate for this setting",
+              is_unproved ? " The limit held in that time, but that is no proof for the "
+                            "future."
+                          : ""),
           Need::much);
       for (const std::string& caution : advice->cautions) say(caution, Need::much);
       for (std::size_t c = 0;

@@ -10,6 +10,8 @@
 
 #include "base/holds.hpp"
 #include "base/words.hpp"
+#include "report/text/rates.hpp"
+#include "report/text/units.hpp"
 #include "results/consequence.hpp"
 #include "study/months.hpp"
 #include "study/verdict_words.hpp"
@@ -48,7 +50,7 @@ std::string counted_clause(const Record& record, const Count& count, const scena
                      counts_leaders(record) ? so_many(most, "change") + " of the leader"
                      : is_whole             ? false_alarms_text(most)
                                             : count_text(count.most) + " false alarms",
-                     long_time(record.extent().seconds), rounded(record.allowed(target)),
+                     report::long_time(record.extent().seconds), rounded(record.allowed(target)),
                      record.extent().may_allow_more(target) ? " for each node" : "");
 }
 
@@ -86,7 +88,7 @@ std::string why_unsure(const Finding& finding) {
   if (count.may_be_more) return "The evidence cannot show how many more so short a wait makes.";
   if (count.most <= 1 && allowed < 1)
     return fmt::format("It takes {} to tell.",
-                       long_time(record.extent().seconds / std::max(allowed, 1e-12)));
+                       report::long_time(record.extent().seconds / std::max(allowed, 1e-12)));
   return count.least < count.most && record.kind() == trace::Kind::alarms
              ? "The log does not show how many of them were false."
              : "Chance can still explain that.";
@@ -143,7 +145,8 @@ std::string reason_of(const CheckRequest& request, const Finding& finding) {
   if (finding.reason == Reason::own_silence)
     return fmt::format(
         "with {}, {} ({}) makes a false alarm. A log of pauses cannot show how often that happens.",
-        setting, advice.given_up_silence->what, rounded_time(advice.given_up_silence->length));
+        setting, advice.given_up_silence->what,
+        report::round_time(advice.given_up_silence->length.seconds()));
   if (finding.reason == Reason::margin)
     return fmt::format("with {}, {}.", setting, margin_clause(finding));
   if (finding.promise == Promise::held && !finding.is_excused)

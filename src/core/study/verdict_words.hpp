@@ -5,7 +5,6 @@
 
 #include "flatline/detect/registry.hpp"
 #include "flatline/scenario/target.hpp"
-#include "qos/intervals.hpp"
 
 namespace flatline::study {
 
@@ -18,24 +17,6 @@ std::string rounded_up(double value);
 
 /// "4.2 s", "10": as one types it, with a blank before the unit.
 std::string said(const detect::Value& value);
-
-enum class Period { week, month };
-
-/// How often something happens: "0.4 times a month", "once in 14 years". `count`: in each period.
-std::string often(double count, Period period = Period::month);
-/// Whether anything is known but that it happens less often than so.
-bool says_how_often(const qos::Estimate& count);
-/// The same with its interval: "0.4 times a month (0.2 to 0.8)", "less than 0.1 times a month".
-std::string often(const qos::Estimate& count, Period period = Period::month);
-/// Whether that interval is so wide that its upper end alone is told: "at most once in 2.5 months".
-bool is_wide(const qos::Estimate& count);
-
-/// "33 minutes", "6 days", "365 days": in the unit that people would take, rounded to two digits
-/// unless it is a whole number of them.
-std::string long_time(double seconds);
-
-/// The same with two digits: "8 s".
-std::string rounded_time(Duration time);
 
 /// How long so many nodes are watched, never less than `seconds`: "1 node for 120 days".
 std::string watched_for(double nodes, double seconds);

@@ -6,6 +6,7 @@
 #include "build_info.hpp"
 #include "evidence/numbers_json.hpp"
 #include "qos/intervals.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/units.hpp"
 #include "study/limit.hpp"
 #include "study/months.hpp"
@@ -20,19 +21,8 @@ std::string nodes_said(double nodes) {
   return report::readable_count(nodes) + (nodes == 1 ? " node" : " nodes");
 }
 
-// A time that a user gave, in whole days or hours if he did: 365 days are not 370.
-std::string time_said(Duration time) {
-  for (const auto& [unit, name] : {std::pair(days(1), "day"), std::pair(hours(1), "hour")}) {
-    const std::int64_t count = time.ns / unit.ns;
-    if (count == 0 || time.ns % unit.ns != 0) continue;
-    return report::readable_count(static_cast<double>(count)) + " " + name +
-           (count == 1 ? "" : "s");
-  }
-  return long_time(time.seconds());
-}
-
 std::string extent_said(const Extent& extent) {
-  return time_said(extent.time) + " on " + nodes_said(extent.nodes);
+  return report::long_time(extent.time.seconds()) + " on " + nodes_said(extent.nodes);
 }
 
 // What one would like to claim, and whether the count allows it.

@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "base/text.hpp"
+#include "report/input/rows.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/units.hpp"
 #include "study/verdict_words.hpp"
 
@@ -23,11 +25,15 @@ std::string factor(double value) {
   return format_number(value, value >= 10 ? 2 : digits);
 }
 
+std::string how_often(const SideRow& row) {
+  return report::times_said(report::figure_of(row.monthly, report::kOnceAMonth));
+}
+
 std::string no_difference(const Contrast& contrast, double level) {
   const std::int64_t all = contrast.a->false_alarms + contrast.b->false_alarms;
   if (all == 0) {
-    return "neither made a false alarm: A makes " + often(contrast.a->monthly) +
-           " on each node, B " + often(contrast.b->monthly);
+    return "neither made a false alarm: A makes " + how_often(*contrast.a) + " on each node, B " +
+           how_often(*contrast.b);
   }
   if (contrast.alarms.too_short) {
     return "no difference that could be told from chance: the faults last so long that more than "
@@ -81,8 +87,8 @@ std::string described(const Side& side) {
   const std::string title = is_named ? "" : " (" + side.title + ")";
   const double watched = side.settings.empty() ? 0 : side.settings.front().acted_on().watched_s;
   return side.name + title +
-         (std::isnan(watched) ? "" : ", " + long_time(watched) + " over all nodes") + ", seed " +
-         std::to_string(side.seed);
+         (std::isnan(watched) ? "" : ", " + report::long_time(watched) + " over all nodes") +
+         ", seed " + std::to_string(side.seed);
 }
 
 // Whether both went through the same troubles.

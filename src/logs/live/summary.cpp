@@ -7,15 +7,9 @@
 namespace flatline::live {
 namespace {
 
-// Three digits are enough for people.
-std::string short_time(Duration time) {
-  std::int64_t unit = 1;
-  while (time.ns / unit >= 1000) unit *= 10;
-  return format_duration({(time.ns + unit / 2) / unit * unit});
-}
-
 std::string quantiles(Duration p50, Duration p99, Duration max) {
-  return "p50 " + short_time(p50) + "  p99 " + short_time(p99) + "  max " + short_time(max);
+  return "p50 " + rough_duration(p50) + "  p99 " + rough_duration(p99) + "  max " +
+         rough_duration(max);
 }
 
 std::string percent(double share) {
@@ -42,7 +36,7 @@ class SummaryLines {
     lines_.push_back({column, label, share, percent(share)});
   }
   void time(const char* column, const char* label, Duration time) {
-    lines_.push_back({column, label, time.seconds(), short_time(time)});
+    lines_.push_back({column, label, time.seconds(), rough_duration(time)});
   }
   void nothing(const char* column) { lines_.push_back({column, "", {}, ""}); }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "recordings/regular_alarms.hpp"
+#include "report/text/rates.hpp"
 #include "study/failure.hpp"
 #include "study/verdict_words.hpp"
 
@@ -102,7 +103,8 @@ Count count_beyond(const trace::AlarmLog& log, Duration spared, bool regular_one
 void require_extent(const SaidExtent& said, double seconds, std::int64_t nodes) {
   constexpr double kRounding = 1.1;
   if (said.time && said.time->seconds() * kRounding < seconds)
-    fail(kUsage, "--in: the evidence covers " + long_time(seconds) + "; expected at least that");
+    fail(kUsage,
+         "--in: the evidence covers " + report::long_time(seconds) + "; expected at least that");
   if (said.nodes && *said.nodes < nodes)
     fail(kUsage,
          "--on: the evidence names " + std::to_string(nodes) + " nodes; expected at least that");

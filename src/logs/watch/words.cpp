@@ -4,6 +4,7 @@
 
 #include "base/text.hpp"
 #include "report/html/page_of_charts.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/text.hpp"
 #include "report/text/units.hpp"
 #include "study/verdict_words.hpp"
@@ -52,7 +53,8 @@ std::string outlook_of(const WatchSummary& summary, const WatchSummary::Row& row
   if (row.can_promise) return "yes";
   if (!row.is_fast_enough) return "too slow";
   if (!summary.has_limit && row.wait_s) return "fast enough";
-  return row.still_s > 0 ? "after " + long_time(row.still_s) + " without an alarm" : "not yet";
+  return row.still_s > 0 ? "after " + report::long_time(row.still_s) + " without an alarm"
+                         : "not yet";
 }
 
 report::PageTable table_of(const Scoreboard& board, const WatchSummary& summary) {
@@ -117,7 +119,7 @@ std::string watch_table(const Scoreboard& board, const WatchContext& context, st
   if (summary.best) {
     sentences.push_back(promise_text(board, summary));
     sentences.push_back("A fault that hits all senders at once, less often than every " +
-                        long_time(summary.longest_s) + ", may not have shown yet.");
+                        report::long_time(summary.longest_s) + ", may not have shown yet.");
   }
   if (!summary.has_limit)
     sentences.emplace_back(

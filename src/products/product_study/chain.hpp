@@ -29,9 +29,6 @@ std::vector<ChainStep> chain_of(const systems::System& system,
 /// if that is not known.
 std::optional<double> acts_after(const systems::System& system);
 
-/// "47.4 s", "5 min 52 s": as one waits for it.
-std::string waiting_time(double seconds);
-
 /// The steps as a table and a picture. Nothing for a product without a chain.
 void add_chain(const systems::System& system, const std::vector<ChainStep>& chain,
                report::ChartPage& page);

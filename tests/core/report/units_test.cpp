@@ -1,5 +1,6 @@
 #include "report/text/units.hpp"
 
+#include "report/text/rates.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline::report;
@@ -64,4 +65,19 @@ TEST_CASE("counts have separators and small numbers short exponents") {
   CHECK(plain_number(1.2e-7) == "1.2e-7");
   CHECK(plain_number(0.0301) == "0.0301");
   CHECK(plain_number(12) == "12");
+}
+
+TEST_CASE("a long time keeps a whole number of its unit, and else has two digits") {
+  CHECK(long_time(365 * 86400.0) == "365 days");
+  CHECK(long_time(400 * 86400.0) == "400 days");
+  CHECK(long_time(33 * 60 + 20) == "33 minutes");
+  CHECK(long_time(36 * 3600) == "36 hours");
+  CHECK(long_time(365.3 * 86400) == "370 days");
+  CHECK(long_time(10 * 365 * 86400.0) == "10 years");
+}
+
+TEST_CASE("a round time has two digits in its own unit") {
+  CHECK(round_time(8.04) == "8 s");
+  CHECK(round_time(137) == "2.3 min");
+  CHECK(round_time(3 * 3600) == "3 h");
 }

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "report/text/rates.hpp"
+#include "report/text/units.hpp"
 #include "study/months.hpp"
 #include "study/verdict_words.hpp"
 #include "systems/gaps.hpp"
@@ -93,7 +95,8 @@ void AdviceWriter::close_on_recording() {
   if (advice_.kept_silence) {
     say(out_.closing,
         fmt::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
-                    advice_.kept_silence->what, rounded_time(advice_.kept_silence->length)));
+                    advice_.kept_silence->what,
+                    report::round_time(advice_.kept_silence->length.seconds())));
   } else if (advice_.record->kind() == trace::Kind::pauses) {
     say(out_.closing,
         "A log of pauses shows nothing of the network." +
@@ -151,7 +154,7 @@ void AdviceWriter::close_on_length(double node_months, double nodes) {
         Need::much);
   } else if (seconds < kFewWeeks) {
     say(out_.closing,
-        fmt::format("The record covers only {}, {}.", long_time(seconds),
+        fmt::format("The record covers only {}, {}.", report::long_time(seconds),
                     seconds < 2 * kDay ? "which promises nothing for a month"
                                        : "and may have missed a bad week"),
         Need::much);

@@ -8,6 +8,8 @@
 #include "base/portable.hpp"
 #include "base/words.hpp"
 #include "product_study/chain.hpp"
+#include "report/text/rates.hpp"
+#include "report/text/units.hpp"
 #include "study/months.hpp"
 #include "study/verdict_words.hpp"
 #include "tune/output/advice_writer.hpp"
@@ -22,7 +24,7 @@ bool has_only_pauses(const Advice& advice) {
 // Two digits below two minutes, and whole seconds from there on.
 std::string silence_text(double seconds) {
   constexpr double kInMinutes = 120;
-  return seconds < kInMinutes ? report::round_time(seconds) : waiting_time(seconds);
+  return seconds < kInMinutes ? report::round_time(seconds) : report::format_with_seconds(seconds);
 }
 
 // The longest time between two heartbeats that makes no false alarm.

@@ -11,6 +11,7 @@
 #include "product_study/chain.hpp"
 #include "report/text/rates.hpp"
 #include "report/text/text.hpp"
+#include "report/text/units.hpp"
 #include "results/consequence.hpp"
 #include "study/dial.hpp"
 #include "study/months.hpp"
@@ -96,13 +97,14 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
     const std::string whose = one->is_now               ? ", now"
                               : one->default_of.empty() ? ""
                                                         : ", " + one->default_of;
-    out.stops.push_back({place(one), name, one->detection_mean.mean.value_or(report::kAbsent),
-                         *one->detection_p99.mean, plotted_rate(advice, *one),
-                         one->rank < Candidate::kAside ? name + whose : "",
-                         one->survives_s ? survives_text(one->survives_s) : "",
-                         time_text(advice, one->detection_p99.mean),
-                         waiting_time(one->detection_mean.mean.value_or(report::kAbsent)),
-                         one->estimate.value_or(report::kAbsent)});
+    out.stops.push_back(
+        {place(one), name, one->detection_mean.mean.value_or(report::kAbsent),
+         *one->detection_p99.mean, plotted_rate(advice, *one),
+         one->rank < Candidate::kAside ? name + whose : "",
+         one->survives_s ? survives_text(one->survives_s) : "",
+         time_text(advice, one->detection_p99.mean),
+         report::format_with_seconds(one->detection_mean.mean.value_or(report::kAbsent)),
+         one->estimate.value_or(report::kAbsent)});
   }
   return out.stops.size() < 2 ? std::nullopt : std::optional(out);
 }
@@ -291,11 +293,13 @@ std::vector<std::string> asked_for(const Advice& advice) {
       out.push_back(
           fmt::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
     } else {
-      out.push_back("must detect 99 % of crashes within " + waiting_time(target.most));
+      out.push_back("must detect 99 % of crashes within " +
+                    report::format_with_seconds(target.most));
     }
   }
   for (const systems::Silence& silence : advice.survives)
-    out.push_back(fmt::format("must survive {} ({})", silence.what, rounded_time(silence.length)));
+    out.push_back(fmt::format("must survive {} ({})", silence.what,
+                              report::round_time(silence.length.seconds())));
   return out;
 }
 

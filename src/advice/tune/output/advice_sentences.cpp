@@ -9,6 +9,7 @@
 #include "base/words.hpp"
 #include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
+#include "report/text/units.hpp"
 #include "results/consequence.hpp"
 #include "study/months.hpp"
 #include "study/verdict_words.hpp"
@@ -120,7 +121,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
     say(out_.lead,
         fmt::format("False alarms and undetected crashes then cost each node {} {} a month.",
                     advice_.basis == Basis::recording ? "at most" : "about",
-                    lost_time_text(*one.time_lost_s)),
+                    report::round_time(*one.time_lost_s)),
         Need::some);
   if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
   if (advice_.standing == Standing::missed && target_count() > 0 &&
@@ -351,10 +352,10 @@ void AdviceWriter::say_other_times(const Candidate& one) {
   }
   for (std::size_t s = 0; s < advice_.survives.size(); ++s) {
     if (advice_.survives[s].is_cut)
-      say(out_.lead,
-          fmt::format("It survives a cut of the network of {}; {} takes {}.",
-                      survives_text(one.targets[advice_.targets.size() + s].found.mean),
-                      advice_.survives[s].what, rounded_time(advice_.survives[s].length)));
+      say(out_.lead, fmt::format("It survives a cut of the network of {}; {} takes {}.",
+                                 survives_text(one.targets[advice_.targets.size() + s].found.mean),
+                                 advice_.survives[s].what,
+                                 report::round_time(advice_.survives[s].length.seconds())));
   }
 }
 
@@ -362,7 +363,7 @@ std::string AdviceWriter::watched_text() const {
   const AlarmExtent& extent = advice_.record->extent();
   if (advice_.basis == Basis::recording && !advice_.origin.known.empty())
     return advice_.origin.known;
-  return long_time(extent.seconds) +
+  return report::long_time(extent.seconds) +
          (extent.nodes > 1 && extent.knows_nodes ? fmt::format(" on {} nodes", extent.nodes) : "");
 }
 
@@ -441,7 +442,7 @@ std::string beyond_text(const systems::System& system) {
 
 std::string given_up_sentence(const systems::Silence& silence) {
   return fmt::format("What you give up: {} ({}) will make false alarms.", silence.what,
-                     rounded_time(silence.length));
+                     report::round_time(silence.length.seconds()));
 }
 
 Sentences sentences_of(const Advice& advice) {

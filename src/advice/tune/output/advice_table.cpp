@@ -8,6 +8,7 @@
 #include "base/words.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/units.hpp"
 #include "results/consequence.hpp"
 #include "study/months.hpp"
 #include "study/verdict_words.hpp"
@@ -195,7 +196,7 @@ report::PageTable table_of(const Advice& advice, int rank) {
   if (std::ranges::any_of(rows, [](const Candidate* one) { return one->time_lost_s.has_value(); }))
     add_column(rows, advice.nodes > 1 ? "time lost a month per node" : "time lost a month", table,
                [](const Candidate& one) {
-                 return one.time_lost_s ? lost_time_text(*one.time_lost_s) : "not known";
+                 return one.time_lost_s ? report::round_time(*one.time_lost_s) : "not known";
                });
   add_rate_columns(advice, rows, table);
   return table;

@@ -86,11 +86,6 @@ std::string time_text(const Advice& advice, const std::optional<double>& seconds
   return seconds ? report::format_detection_time(*seconds, limit_above(advice, *seconds)) : "never";
 }
 
-std::string lost_time_text(double seconds) {
-  const report::TimeUnit unit = report::time_unit(seconds);
-  return fmt::format("{} {}", rounded(seconds / unit.seconds), unit.name);
-}
-
 std::string facts_of(const Advice& advice, const Candidate& candidate) {
   const report::Estimate p99 = for_report(candidate.detection_p99);
   const std::string time = advice.sweep_headline.empty()

@@ -11,6 +11,7 @@
 #include "base/words.hpp"
 #include "product_study/product.hpp"
 #include "product_study/store_outage.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/traffic_words.hpp"
 #include "scenario/remarks.hpp"
 #include "study/months.hpp"
@@ -159,7 +160,7 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
   }
   if (advice.evidence)
     advice.assumed = fmt::format("The scenario was fitted to a record of {}.{}{}",
-                                 long_time(advice.evidence->record.seconds()),
+                                 report::long_time(advice.evidence->record.seconds()),
                                  advice.assumed.empty() ? "" : " ", advice.assumed);
   for (const std::size_t asked : advice.asked) {
     if (!advice.candidates[asked].detection_mean.mean)

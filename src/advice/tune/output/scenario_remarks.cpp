@@ -8,6 +8,7 @@
 
 #include "rare/estimate.hpp"
 #include "report/text/traffic_words.hpp"
+#include "report/text/units.hpp"
 #include "sweep/axes.hpp"
 #include "tune/output/advice_words.hpp"
 #include "tune/output/views.hpp"
@@ -80,8 +81,8 @@ void add_condition_remarks(const TuneRequest& request, const TrialOptions& optio
       sentence = fmt::format(
           "With {} alone, {} would lose {} a month, not {}. If that guess is wrong, it loses {}.",
           condition, name_of(other.setting.candidate, &advice.choice()),
-          lost_time_text(question.rank(own->second)), lost_time_text(question.rank(chosen)),
-          lost_time_text(question.rank(other.figures)));
+          report::round_time(question.rank(own->second)), report::round_time(question.rank(chosen)),
+          report::round_time(question.rank(other.figures)));
     }
   }
   if (!sentence.empty()) advice.cautions.push_back(sentence);

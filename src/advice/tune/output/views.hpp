@@ -54,9 +54,6 @@ std::string order_of(const Advice& advice);
 /// "longest silence was 99 s", "longest pause was 12 s"
 std::string longest_text(const Advice& advice, Duration longest);
 
-/// What false alarms and undetected crashes cost, with two digits: "45 s", "26 min", "1.7 h".
-std::string lost_time_text(double seconds);
-
 /// The time that the recording or the user's count covers; 0 without either.
 double recorded_node_months(const Advice& advice);
 

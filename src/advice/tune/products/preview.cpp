@@ -7,6 +7,7 @@
 
 #include "build_info.hpp"
 #include "product_study/product.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/units.hpp"
 #include "sim/forecast.hpp"
 #include "study/months.hpp"
@@ -78,16 +79,19 @@ Answer preview(const TuneRequest& request) {
   page.leads_with_answer = true;
   answer.rows.columns = {"system", "title", "nodes", "wait_s", "false_alarms_per_node_month"};
   const std::string alarms = "a healthy " + system.watched() + " is " + system.verdict();
+  const auto said_rate = [](double per_second) {
+    return per_second > 0 ? report::times_said(per_second) : "never";
+  };
   const std::string allowed =
-      often(limits.monthly || request.survives.empty() || !wait_s ? monthly
-                                                                  : forecast(*wait_s) * kMonth) +
+      said_rate(limits.monthly || request.survives.empty() || !wait_s ? monthly / kMonth
+                                                                      : forecast(*wait_s)) +
       " at most";
   if (!wait_s) {
     page.summary = {"No wait of up to a day is likely to ensure that " + alarms + " " + allowed +
                     "."};
   } else if (is_by_time) {
     page.summary = {"With a wait of " + report::readable_time(*wait_s) + ", " + alarms +
-                    " roughly " + often(forecast(*wait_s) * kMonth) + "."};
+                    " roughly " + said_rate(forecast(*wait_s)) + "."};
   } else if (*wait_s <= kShortestWait) {
     page.summary = {"The formulas know no fault that comes often enough to limit the setting."};
   } else {

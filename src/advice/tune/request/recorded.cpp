@@ -6,6 +6,7 @@
 
 #include "base/text.hpp"
 #include "product_study/product.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/units.hpp"
 #include "scenario/node.hpp"
 #include "study/failure.hpp"
@@ -60,7 +61,7 @@ void add_silences(const TraceInput& input, const Retold& retold, std::vector<Dur
 
 std::string known_text(const Kind& kind, const std::vector<Duration>& records) {
   const auto [least, most] = std::minmax_element(records.begin(), records.end());
-  const std::string time = long_time(most->seconds());
+  const std::string time = report::long_time(most->seconds());
   if (records.size() == 1) return time + " of " + kind.one;
   const bool is_even = least->seconds() > 0.9 * most->seconds();
   return kind.many + " " + std::to_string(records.size()) + " hosts, " +

@@ -10,6 +10,7 @@
 
 #include "base/text.hpp"
 #include "product_study/chain.hpp"
+#include "report/text/rates.hpp"
 #include "report/text/units.hpp"
 #include "scenario/node_sample.hpp"
 #include "study/dial.hpp"
@@ -167,7 +168,8 @@ void require_setting(const std::string& text, const std::string& dial) {
 std::string set_time(Duration time) {
   const bool is_whole = time >= minutes(2) && time < hours(2) && time.ns % seconds(1).ns == 0;
   constexpr int kAllDigits = 15;
-  return is_whole ? waiting_time(time.seconds()) : report::exact_time(time.seconds(), kAllDigits);
+  return is_whole ? report::format_with_seconds(time.seconds())
+                  : report::exact_time(time.seconds(), kAllDigits);
 }
 
 bool TrialSetting::is_same(const TrialSetting& other) const {

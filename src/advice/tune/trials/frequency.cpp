@@ -9,6 +9,7 @@
 #include "base/holds.hpp"
 #include "conclusion/worsening.hpp"
 #include "random/part.hpp"
+#include "report/text/units.hpp"
 #include "study/failure.hpp"
 #include "study/months.hpp"
 #include "study/verdict_words.hpp"
@@ -57,8 +58,8 @@ void select_by_lengths(const Seen& seen, const scenario::Scenario& scenario, con
   const Duration first = seen.lengths.front().from;
   if (most == 0)
     fail(kInvalid, "no fault of the scenario makes a node silent for " +
-                       rounded_time(first + Duration{static_cast<std::int64_t>(silence_s * 1e9)}) +
-                       ", as a false alarm of " + rounded_time(first) + " with " + seen.now +
+                       report::round_time(first.seconds() + silence_s) + ", as a false alarm of " +
+                       report::round_time(first.seconds()) + " with " + seen.now +
                        " does; expected a scenario with pauses or partitions of that length");
   for (std::size_t f = 0; f < faults.size(); ++f) {
     out.more_often.push_back(monthly[f] >= kNotable * most);

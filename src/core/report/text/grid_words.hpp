@@ -62,8 +62,6 @@ std::string format_detection_time(double seconds, double limit_s);
 std::string format_detection_time(const Estimate& seconds, double limit_s);
 /// The time that time_rounded_up() prints.
 double seconds_rounded_up(double seconds);
-/// As readable_time(), but minutes come with whole seconds: "2 min 17 s".
-std::string format_with_seconds(double seconds);
 /// Like time_cell(point), with the time limit of the conclusion.
 std::string time_cell(const Conclusion& conclusion, const GridPoint& point);
 /// "p99", "mean"

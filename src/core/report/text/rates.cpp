@@ -51,11 +51,6 @@ std::string rough_count(double count, Rounding rounding) {
   return plain_number(in_steps(count, is_short ? power : power / 10, rounding));
 }
 
-std::string so_many_times(const std::string& count) {
-  if (count == "1") return "once";
-  return count == "2" ? "twice" : count + " times";
-}
-
 bool is_rarer_than_yearly(double per_second) {
   return per_second < kNearlyOne * kOnceAYear;
 }
@@ -92,6 +87,11 @@ bool is_in_minutes(double seconds) {
 }
 
 }  // namespace
+
+std::string so_many_times(const std::string& count) {
+  if (count == "1") return "once";
+  return count == "2" ? "twice" : count + " times";
+}
 
 std::string times_said(double per_second) {
   return format_rate(per_second, Rounding::nearest, true);
@@ -160,6 +160,25 @@ std::string rate_figure(bool is_per_hour, const Estimate& rate) {
   return (rate.mean > 0 ? hourly(rate.mean, Rounding::nearest)
                         : "< " + hourly(rate.hi, Rounding::up)) +
          " an hour";
+}
+
+std::string long_time(double seconds) {
+  struct LongUnit {
+    double seconds;
+    const char* name;
+  };
+  constexpr std::array kLongUnits{LongUnit{365 * 86400.0, "year"}, LongUnit{86400, "day"},
+                                  LongUnit{3600, "hour"}, LongUnit{60, "minute"},
+                                  LongUnit{1, "second"}};
+  for (const LongUnit& unit : kLongUnits) {
+    if (seconds < 1.95 * unit.seconds && unit.seconds > 1) continue;
+    const double exact = seconds / unit.seconds, whole = std::round(exact);
+    // 365 days are not 370.
+    const bool is_whole = whole < 1000 && std::fabs(exact - whole) < 1e-9 * whole;
+    const std::string count = plain_number(is_whole ? whole : in_digits(exact, 2));
+    return count + " " + unit.name + (count == "1" ? "" : "s");
+  }
+  return readable_time(seconds);
 }
 
 std::string span_said(double seconds) {

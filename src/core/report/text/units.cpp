@@ -129,7 +129,8 @@ std::string readable_time(double seconds) {
 
 std::string round_time(double seconds) {
   constexpr int kDigits = 2;
-  return readable_time(in_digits(seconds, kDigits));
+  const double unit = std::isfinite(seconds) ? time_unit(seconds).seconds : 1;
+  return readable_time(in_digits(seconds / unit, kDigits) * unit);
 }
 
 std::string exact_time(double seconds, int digits) {

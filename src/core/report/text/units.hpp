@@ -46,7 +46,7 @@ std::string short_number(double value);
 /// "1.23 s", "250 ms", "2.5 min"; "-" for NaN.
 std::string readable_time(double seconds);
 
-/// A difference between two times, with two digits: "5 s".
+/// A time with two digits in its unit: "5 s", "2.3 min".
 std::string round_time(double seconds);
 
 /// A value that was set, not measured, in the best unit: "3 s", "1.25 s", "100 ms". Ten digits, or
