@@ -9,6 +9,7 @@
 #include "conclusion/judging.hpp"
 #include "detect/program.hpp"
 #include "results/table.hpp"
+#include "sim/prices.hpp"
 #include "sim/uncertainty/knowledge.hpp"
 #include "study/answer.hpp"
 #include "study/failure.hpp"
@@ -25,8 +26,6 @@ constexpr double kMostWorkNs = 60e9;
 constexpr double kMargin = 1.5;
 constexpr double kLeastGrowth = 2;
 constexpr double kMostReplications = 10'000;  // The limit of a scenario.
-// The event engine's time for one message. The number of messages is known only after a run.
-constexpr double kMessageNs = 120;
 
 // A script's time for one heartbeat. It is assumed, because no clock may decide a result.
 constexpr double kProgramNs = 10'000;
@@ -50,7 +49,8 @@ double work_ns(const sweep::Plan& plan, const report::TableLots& rows) {
                   return std::monostate{};
                 }),
                 kInputOutput);
-  return per_second * plan.base.duration.seconds() * plan.base.replications * kMessageNs *
+  return per_second * plan.base.duration.seconds() * plan.base.replications *
+             sim::price::kMessageNs *
              static_cast<double>(plan.base.team ? plan.cells : plan.worlds.size()) +
          programs_ns(plan);
 }

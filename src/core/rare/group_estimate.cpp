@@ -74,8 +74,8 @@ double usual_work(const scenario::Scenario& steady, std::size_t classes, const G
                                : steady.push.most_monitors() > 1 ? 4
                                                                  : 1.3;
   const double one = work_of_run(steady, group.episodes);
-  const double of_alarms = kWorkOfEvent * group.alarms_per_s * group.episodes.whole_run().seconds();
-  return std::clamp(beyond_fewest * (one + of_alarms) * static_cast<double>(classes) *
+  const double alarms = work_of_alarms(group.alarms_per_s) * group.episodes.whole_run().seconds();
+  return std::clamp(beyond_fewest * (one + alarms) * static_cast<double>(classes) *
                         runs_wanted(classes, group, one),
                     kWorkForSmooth, kMostWork);
 }
@@ -177,7 +177,7 @@ bool GroupEstimate::leave_hard_settings_open() {
   double shed = 0, kept = 0;
   for (const Progress& one : progress_) kept += work_of_run_ * one.runs;
   for (std::size_t s = 0; s < open.size(); ++s)
-    (open[s] ? kept : shed) += kWorkOfEvent * alarms_[s];
+    (open[s] ? kept : shed) += work_of_alarms(alarms_[s]);
   const bool sheds_settings = has_tried && share_done() <= kNearlyDone && work_ <= kMostWork / 3 &&
                               3 * std::ranges::count(open, true) <= 2 * std::ssize(open);
   if (shed <= kept && !sheds_settings) return false;
@@ -270,7 +270,7 @@ void GroupEstimate::add_run(std::size_t of_class, WeightedAlarms& found) {
   work_ += work_of_run_;
   for (std::size_t s = 0; s < alarms_.size(); ++s) {
     alarms_[s] += static_cast<double>(found.alarms[s]);
-    work_ += kWorkOfEvent * static_cast<double>(found.alarms[s]);
+    work_ += work_of_alarms(static_cast<double>(found.alarms[s]));
   }
 }
 

@@ -11,6 +11,7 @@
 #include "rare/model_queries.hpp"
 #include "rare/shared_past.hpp"
 #include "rare/tails.hpp"
+#include "sim/prices.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sim/verdicts/panel.hpp"
 #include "world/link_rules.hpp"
@@ -435,7 +436,8 @@ double work_of_run(const scenario::Scenario& steady, const Episodes& episodes) {
       episodes.interval.seconds();
   return (of_pair + kWorkOfEpisode) *
              static_cast<double>(episodes.count * steady.push.most_monitors()) +
-         kWorkOfEvent * faults_per_second(steady) * episodes.whole_run().seconds() + kWorkOfRun;
+         sim::price::kIncidentNs * faults_per_second(steady) * episodes.whole_run().seconds() +
+         kWorkOfRun;
 }
 
 }  // namespace flatline::rare

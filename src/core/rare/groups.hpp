@@ -20,6 +20,7 @@
 #include "rare/episodes.hpp"
 #include "rare/senders.hpp"
 #include "rare/timeout_order.hpp"
+#include "sim/prices.hpp"
 #include "world/fault_list.hpp"
 
 namespace flatline::rare {
@@ -54,7 +55,9 @@ struct Group {
 /// Work follows from counts, so that it is the same on every machine. Its unit is about a
 /// nanosecond of a core with 2 GHz.
 double work_of_run(const scenario::Scenario& steady, const Episodes& episodes);
-inline constexpr double kWorkOfEvent = 200;
+inline double work_of_alarms(double alarms) {
+  return sim::price::kIncidentNs * alarms;
+}
 /// What a detector adds to the work of each heartbeat, if it solves an equation for its deadline.
 double work_of_solving(const scenario::JudgedSetting& judged);
 

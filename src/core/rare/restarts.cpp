@@ -164,7 +164,7 @@ class RestartCount {
       count.watched_s +=
           static_cast<double>(common.both_up_ns - batch.unknown_ns) * 1e-9 / pairs + cut_s;
       count.cut_s += cut_s;
-      work += kWorkOfEvent * alarms;
+      work += work_of_alarms(alarms);
     }
     work_ += work;
     if (task_.work != nullptr) *task_.work += work;

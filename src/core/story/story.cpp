@@ -11,6 +11,7 @@
 #include "report/text/text.hpp"
 #include "scenario/lost_majority.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/prices.hpp"
 #include "story/chapters.hpp"
 #include "story/words.hpp"
 #include "study/failure.hpp"
@@ -100,9 +101,9 @@ bool has_set_times(const scenario::Scenario& scenario) {
 // About how long one core takes for the first replication of a world with so many settings.
 double seconds_to_simulate(const sweep::Plan& plan, const sweep::WorldOutline& world,
                            std::size_t settings) {
-  constexpr double kEventNs = 100, kStreamNs = 4;
+  constexpr double kStreamNs = 4;
   return 1e-9 * world.heartbeats / plan.base.replications *
-         (world.coupled ? kEventNs : kStreamNs * static_cast<double>(1 + settings));
+         (world.coupled ? sim::price::kMessageNs : kStreamNs * static_cast<double>(1 + settings));
 }
 
 // A run tells its story unless that takes long, because it at most doubles the work. The page of a

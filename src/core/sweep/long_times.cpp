@@ -14,6 +14,7 @@
 #include "rare/subset.hpp"
 #include "results/consequence.hpp"
 #include "scenario/node_sample.hpp"
+#include "sim/prices.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"
@@ -131,7 +132,7 @@ World world_for_times(World world) {
 
 // The work of one heartbeat of one setting. Over TCP, calm time cannot be skipped.
 double heartbeat_ns(const scenario::Scenario& scenario) {
-  return sim::needs_events(scenario) || scenario.push.asks ? 300
+  return sim::needs_events(scenario) || scenario.push.asks ? sim::price::kExchangeNs
          : has_tcp(scenario.world)                         ? 60
                                                            : 15;
 }
@@ -166,7 +167,6 @@ double alarms_in(const qos::Tally& tally) {
 // Times the settings that cost `solving_ns`. Returns false if the work is stopped.
 bool add_times(const World& world, const std::vector<Widths>& counted, double solving_ns,
                double most_ns, const Work& work, std::vector<qos::MeasuredRow>& out) {
-  constexpr double kAlarmNs = 300;
   const scenario::Scenario& scenario = world.scenario;
   std::vector<Widths> known = counted;
   World longer = world_for_times(world);
@@ -187,7 +187,7 @@ bool add_times(const World& world, const std::vector<Widths>& counted, double so
       continue;
     const double all_ns = std::max(work_ns * static_cast<double>(solving_ns > 0 ? open.size() : 1),
                                    count_ns(longer)) +
-                          kAlarmNs * alarms_per_s * run_s;
+                          sim::price::kTimedAlarmNs * alarms_per_s * run_s;
     if (all_ns > most_ns) break;
     done_s = run_s;
     const std::optional<qos::Tally> tally = count_world(longer, {{}, work.jobs, work.stop, {}});

@@ -13,6 +13,7 @@
 #include "rare/one_offs.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "sim/least_memory.hpp"
+#include "sim/prices.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/groups.hpp"
 #include "sweep/planner.hpp"
@@ -28,14 +29,14 @@ struct UnitCosts {
 };
 
 UnitCosts costs_of_team(const scenario::Scenario& scenario, double messages) {
-  constexpr double kMemberNs = 2e4, kMemberBytes = 1e4, kMessageNs = 300;
+  constexpr double kMemberNs = 2e4, kMemberBytes = 1e4;
   constexpr double kCounterNs = 3, kConnectionNs = 3000, kConnectionBytes = 1500;
   // The first election of Raft has many candidates, and each of them asks all members.
   constexpr double kElectionNs = 10, kElectionBytes = 4;
   const auto members = static_cast<double>(scenario.team->members.size());
   const double pairs = members * members;
   UnitCosts out{members * kMemberNs, members * kMemberBytes + sim::least_bytes_of(scenario),
-                kMessageNs};
+                sim::price::kExchangeNs};
   if (std::holds_alternative<protocol::GossipSettings>(scenario.watch))
     out.heartbeat_ns += kCounterNs * members;
   if (std::holds_alternative<protocol::RaftSettings>(scenario.watch)) {
@@ -52,7 +53,7 @@ UnitCosts costs_of_team(const scenario::Scenario& scenario, double messages) {
 }
 
 UnitCosts costs_of_pairs(const scenario::Scenario& scenario, const WorldOutline& outline) {
-  constexpr double kPairNs = 1e4, kPairBytes = 1800, kEventNs = 700, kPingNs = 60, kUnderWayNs = 3;
+  constexpr double kPairNs = 1e4, kPairBytes = 1800, kPingNs = 60, kUnderWayNs = 3;
   const auto monitors = static_cast<double>(scenario.push.most_monitors());
   const double pairs = static_cast<double>(scenario.push.from.size()) * monitors;
   const double judging_ns = expected_ns(outline) / (outline.heartbeats + 1);
@@ -60,10 +61,12 @@ UnitCosts costs_of_pairs(const scenario::Scenario& scenario, const WorldOutline&
   const std::optional<random::Distribution>& delay = scenario.world.default_link.delay;
   const double under_way =
       delay ? random::compile(*delay).value().mean_seconds() / scenario.push.interval.seconds() : 0;
-  const double of_engine = outline.coupled ? kEventNs : scenario.push.asks ? kPingNs : 0;
+  const double of_engine = outline.coupled      ? sim::price::kLargeClusterNs
+                           : scenario.push.asks ? kPingNs
+                                                : 0;
   return {pairs * (kPairNs + kUnderWayNs * under_way * under_way),
           (outline.coupled ? pairs : monitors) * kPairBytes,
-          std::min(judging_ns, kEventNs) + of_engine + kUnderWayNs * under_way};
+          std::min(judging_ns, sim::price::kLargeClusterNs) + of_engine + kUnderWayNs * under_way};
 }
 
 // The forecast for a team is a formula. That for pairs simulates a little, so it takes few worlds.
@@ -125,15 +128,14 @@ WorkSize size_of(const World& world, const WorldOutline& outline) {
 
 // The budget counts events, so that no clock decides a result.
 double crash_budget_ns(const scenario::Scenario& scenario, double messages, std::size_t worlds) {
-  constexpr double kOfMessageNs = 100, kOfSweepNs = 2e9, kOfEstimateNs = 1e10;
-  return std::max(kOfMessageNs * messages,
+  constexpr double kOfSweepNs = 2e9, kOfEstimateNs = 1e10;
+  return std::max(sim::price::kMessageNs * messages,
                   scenario.down_to ? kOfEstimateNs : kOfSweepNs / static_cast<double>(worlds));
 }
 
 double count_ns(const World& world) {
-  constexpr double kPingNs = 300;  // of a ping, or of any heartbeat on the event engine
   const WorldOutline outline = plan_of({world}).worlds.front();
-  return outline.coupled || world.scenario.push.asks ? kPingNs * outline.heartbeats
+  return outline.coupled || world.scenario.push.asks ? sim::price::kExchangeNs * outline.heartbeats
                                                      : expected_ns(outline);
 }
 

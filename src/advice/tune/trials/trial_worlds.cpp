@@ -16,6 +16,7 @@
 #include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
+#include "sim/prices.hpp"
 #include "study/few_nodes.hpp"
 #include "study/months.hpp"
 #include "study/small_cluster.hpp"
@@ -198,11 +199,12 @@ std::vector<std::vector<std::string>> tripped_by_restart(sweep::World world) {
 }  // namespace
 
 double ns_of_node_second(const Scenario& scenario, std::size_t judges) {
-  constexpr double kOfStream = 12, kOfEvents = 300, kOfTimeout = 5, kOfWindow = 80;
+  constexpr double kOfStream = 12, kOfTimeout = 5, kOfWindow = 80;
   const bool has_window = std::ranges::any_of(scenario.detectors, [](const auto& one) {
     return detect::samples_wanted(*one.info, one.setting) > 0;
   });
-  const double of_beat = sim::needs_events(scenario) || scenario.push.asks ? kOfEvents : kOfStream;
+  const double of_beat =
+      sim::needs_events(scenario) || scenario.push.asks ? sim::price::kExchangeNs : kOfStream;
   const auto pairs = static_cast<double>(scenario.push.from.size() * scenario.push.most_monitors());
   return (of_beat + (has_window ? kOfWindow : kOfTimeout) * static_cast<double>(judges)) * pairs /
          scenario.push.interval.seconds() / static_cast<double>(watched_at_once(scenario));
