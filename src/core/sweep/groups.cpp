@@ -71,6 +71,19 @@ World world_of_group(World world, const Group& group, double most_count_ns) {
   return world;
 }
 
+// The false alarms of one setting in a group's own world, by state.
+using RatesOfSetting = std::vector<std::pair<State, qos::Estimate>>;
+
+// The group's rate for a row of the whole world. If its nodes have one monitor each, it has no rows
+// of nodes. The last state of that monitor then stands for first, majority and all.
+qos::Estimate rate_for(const World& whole, State state, const RatesOfSetting& rates) {
+  if (rates.empty()) return {};
+  const protocol::PushSettings& push = whole.scenario.push;
+  const bool means_first = push.any_monitor.value_or(false) && sim::has_several_monitors(push);
+  const auto same = std::ranges::find(rates, state, &RatesOfSetting::value_type::first);
+  return same == rates.end() || means_first ? rates.back().second : same->second;
+}
+
 // A row's worst group so far, and the false alarms that the measured groups surely account for.
 struct Search {
   WorstGroup worst;
@@ -173,10 +186,13 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
     }
     World alone = world;
     alone.cells.clear();
+    std::vector<std::size_t> settings;  // of the whole world, for each of its own
     for (std::size_t c = 0; c < is_open.size(); ++c) {
-      if (is_open[c]) alone.cells.push_back(world.cells[c]);
+      if (!is_open[c]) continue;
+      alone.cells.push_back(world.cells[c]);
+      settings.push_back(c);
     }
-    std::vector<qos::Estimate> rates;  // of its rows, in their order
+    std::vector<RatesOfSetting> rates(world.cells.size());
     if (!alone.cells.empty()) {
       if (are_many) alone.scenario.down_to.reset();
       alone = world_of_group(std::move(alone), groups[g], kMostCountsNs / count);
@@ -189,13 +205,13 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
       if (!tally || (alone.scenario.down_to && !estimated)) return std::nullopt;
       const WorldMeasurer measurer(alone, *tally);
       for (const sim::JudgedRow& row : judged_rows(alone))
-        rates.push_back(monthly_of(measurer.measure(row.tallied, 0, estimated).measures));
+        rates[settings[row.setting]].emplace_back(
+            row.state, monthly_of(measurer.measure(row.tallied, 0, estimated).measures));
     }
     const std::string name = name_of_group(names_of_group(scenario, groups[g].nodes));
-    auto next = rates.begin();
     for (const sim::JudgedRow& row : rows) {
       Search& own = found[row.tallied];
-      own.add(name, is_open[row.setting] ? *next++ : qos::Estimate{},
+      own.add(name, rate_for(world, row.state, rates[row.setting]),
               own.bound(averages[row.tallied], share_in(row)), share_in(row));
     }
   }

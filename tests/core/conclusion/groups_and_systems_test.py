@@ -53,6 +53,17 @@ class Groups(Deciding):
             self.assertAlmostEqual(row[WORST] / truth, 1, delta=0.3)
         self.assertAlmostEqual(found.rows[0][RATE] / (monthly(0.05, 3.5) / 201), 1, delta=0.3)
 
+    def test_a_group_with_one_monitor_has_its_rate_in_the_rows_of_nodes(self):
+        """The two bosses watch the workers and each other, and only their own link is bad."""
+        scenario = far_and_near(nodes={"near": 4, "boss": 2}, watch=push(["near", "boss"]),
+                                links=[{"from": "boss", "to": "boss", "loss": 0.2}], duration="10h",
+                                sweep={"timeout": ["2.5s", "3.5s"]})
+        rows = json.loads(self.succeed("sweep", self.write("s.json", scenario), "--format", "json", "-q").out)
+        self.assertEqual([row["state"] for row in rows], ["suspected", "first", "majority", "all"] * 2)
+        for row in rows:
+            self.assertEqual(row["worst_group"], "boss")
+            self.assertAlmostEqual(row[WORST] / monthly(0.2, row["fixed_timeout.timeout_s"]), 1, delta=0.2)
+
     def test_the_screen_names_the_group_even_if_the_choice_has_only_a_bound(self):
         found = self.decide(far_and_near(sweep={"timeout": ["3.5s", "12s"]}), "--no-margins",
                             targets=("--at-most", "2/month", "--within", "20s"))
