@@ -58,6 +58,8 @@ ProductSearch search_for(System product, const std::vector<std::string>& set, bo
   ProductSearch out{product, {}, {product, product.ways()}};
   for (config::Way& way : product.ways()) {
     if (guesses && way.guessed == config::Guessed::never) continue;
+    // Who names a product gets no answer for its relative.
+    if (!guesses && !way.as.empty() && way.as == product.former().name) continue;
     const System system = way.as.empty() ? product : value_or_fail(System::find(way.as), kInvalid);
     out.forms.push_back({std::move(way), system, system.wanted()});
   }

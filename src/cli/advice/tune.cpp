@@ -376,6 +376,11 @@ int tune_command(const Command& command, const Arguments& arguments) {
   Simulation simulation = simulation_of(values);
   simulation.overrides.axes = texts_of(values, "axis");
   simulation.overrides.is_searched = true;
+  // A profile also sets timers that no search turns, so the whole simulation has to have it.
+  for (const std::string& text : texts_of(values, "now")) {
+    if (text.starts_with("profile="))
+      simulation.overrides.set.insert(simulation.overrides.set.begin(), text);
+  }
   study::TuneRequest request = request_of(values, command, simulation);
   if (request.system) {
     study::require_own_settings(*request.system, "--now", texts_of(values, "now"));

@@ -134,8 +134,8 @@ void require_own_settings(const systems::System& system, const std::string& opti
     const bool is_own = system.has(key) && (system.fixed().empty() || key != system.dial().name);
     if (!is_own &&
         (relative.has(key) || (is_in_scenario(relative, key) && !is_in_scenario(system, key))))
-      fail(kUsage, fmt::format("{} {}: {} To set it, write {} in place of {}.", option, text,
-                               system.former().meaning, relative.name(), system.name()));
+      fail(kUsage, fmt::format("{} {}: {} If you run {}, name that product.", option, text,
+                               system.former().meaning, relative.name()));
   }
 }
 

@@ -224,8 +224,17 @@ class Names(FactsTest):
             for command, option in (("tune", "--set"), ("tune", "--now"), ("tune", "--axis"), ("run", "--set"),
                                     ("sweep", "--axis")):
                 with self.subTest(system=name, setting=setting, command=command, option=option):
-                    self.refuse(2, [command, name, option, setting], f"{option} {setting}", f"write {relative} in")
+                    self.refuse(2, [command, name, option, setting], f"{option} {setting}", f"you run {relative},")
             self.succeed("validate", relative, "--set", setting)
+
+    def test_check_judges_the_product_that_is_named(self):
+        old = self.write("old.env", "COCKROACH_RANGE_LEASE_DURATION=9s\n")
+        self.succeed("check", old, "--system", "cockroachdb-epoch", "--survives", "4s")
+        self.assertNotEqual(self.flatline("check", old, "--system", "cockroachdb", "--survives", "4s").code, 0)
+
+    def test_a_current_profile_brings_all_its_timers(self):
+        now, given = (self.tuned("serf", option, "profile=wan", "--within", "2m") for option in ("--now", "--set"))
+        self.assertEqual(now["detection_time_s"], given["detection_time_s"])
 
     def test_a_provider_keeps_its_grace_period(self):
         for name in ("eks", "gke", "aks"):
