@@ -18,10 +18,6 @@ namespace {
 // So many heartbeats in a row are hardly missed by chance.
 constexpr std::int64_t kMissedInCrash = 10;
 
-std::string length_text(Duration length) {
-  return report::exact_time(length.seconds(), 3);
-}
-
 // Silences of one kind, and the longest of them.
 struct UncountedSilences {
   std::int64_t count = 0, line = 0;
@@ -70,19 +66,19 @@ struct UncountedTime {
     if (crashes.count == 1) {
       out.push_back(fmt::format(
           "One silence of {} is taken for a crash, and is no false alarm ({}, line {}).",
-          length_text(crashes.longest), crashes.sender, crashes.line));
+          report::exact_time(crashes.longest.seconds(), 3), crashes.sender, crashes.line));
     } else if (crashes.count > 1) {
       out.push_back(fmt::format(
           "{} silences of more than {} are taken for crashes, and are no false alarms. The longest "
           "took {} ({}, line {}).",
-          crashes.count, length_text(crashes.limit), length_text(crashes.longest), crashes.sender,
-          crashes.line));
+          crashes.count, report::exact_time(crashes.limit.seconds(), 3),
+          report::exact_time(crashes.longest.seconds(), 3), crashes.sender, crashes.line));
     }
     if (endless.count == 0) return;
     out.push_back(fmt::format(
         "{} is not heard in the last {} of its file (after line {}){}. A silence without an end is "
         "taken for a crash.",
-        endless.sender, length_text(endless.longest), endless.line,
+        endless.sender, report::exact_time(endless.longest.seconds(), 3), endless.line,
         endless.count > 1 ? fmt::format(", and {} more stop early", endless.count - 1) : ""));
   }
 };
@@ -124,8 +120,8 @@ void describe_pauses(const Observed& observed, std::vector<std::string>& out) {
       sum = std::min(sum + Duration{gap.length_ns}, kLongestTime);
   }
   if (sum.ns > 0)
-    out.push_back("The time between the runs or parts of a log (" + length_text(sum) +
-                  ") does not count as watched.");
+    out.push_back("The time between the runs or parts of a log (" +
+                  report::exact_time(sum.seconds(), 3) + ") does not count as watched.");
 }
 
 void describe_files(const Observed& observed, trace::Kind used, std::vector<std::string>& out) {

@@ -173,7 +173,7 @@ class Tune(EvidenceTest):
         self.assertEqual([one["false_alarms"] for one in found["alarms"]["remaining"]], [None, 3])
         self.assertAlmostEqual(found["simulated"][0]["false_alarms_per_month"], 36, places=3)
         self.assertEqual(found["alarms"]["seen"], 3)
-        self.assertIn("The log has 3 alarms in 2.5 days, or 36 a month", " ".join(found["sentences"]))
+        self.assertIn("The log has 3 alarms in 60 hours, or 36 a month", " ".join(found["sentences"]))
 
     def test_a_slow_election_is_simulated_too(self):
         found = self.ask("tune", "mongodb", "--set", "heartbeatIntervalMillis=800",

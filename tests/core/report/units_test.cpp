@@ -72,6 +72,9 @@ TEST_CASE("a long time keeps a whole number of its unit, and else has two digits
   CHECK(long_time(400 * 86400.0) == "400 days");
   CHECK(long_time(33 * 60 + 20) == "33 minutes");
   CHECK(long_time(36 * 3600) == "36 hours");
+  CHECK(long_time(100 * 3600) == "100 hours");
+  CHECK(long_time(86400) == "1 day");
+  CHECK(long_time(1234 * 86400.0) == "1,234 days");
   CHECK(long_time(365.3 * 86400) == "370 days");
   CHECK(long_time(10 * 365 * 86400.0) == "10 years");
 }

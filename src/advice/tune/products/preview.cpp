@@ -83,8 +83,8 @@ Answer preview(const TuneRequest& request) {
     return per_second > 0 ? report::times_said(per_second) : "never";
   };
   const std::string allowed =
-      said_rate(limits.monthly || request.survives.empty() || !wait_s ? monthly / kMonth
-                                                                      : forecast(*wait_s)) +
+      (limits.monthly || request.survives.empty() || !wait_s ? report::limit_said(monthly / kMonth)
+                                                             : said_rate(forecast(*wait_s))) +
       " at most";
   if (!wait_s) {
     page.summary = {"No wait of up to a day is likely to ensure that " + alarms + " " + allowed +

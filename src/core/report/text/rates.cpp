@@ -2,6 +2,7 @@
 
 #include "report/text/rates.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <string_view>
@@ -166,24 +167,28 @@ std::string long_time(double seconds) {
   struct LongUnit {
     double seconds;
     const char* name;
+    double least, most;  // Whole numbers in this range are said exactly.
   };
-  constexpr std::array kLongUnits{LongUnit{365 * 86400.0, "year"}, LongUnit{86400, "day"},
-                                  LongUnit{3600, "hour"}, LongUnit{60, "minute"},
-                                  LongUnit{1, "second"}};
+  constexpr std::array kLongUnits{LongUnit{365 * 86400.0, "year", 2, 1000},
+                                  LongUnit{86400, "day", 1, 2000}, LongUnit{3600, "hour", 1, 200},
+                                  LongUnit{60, "minute", 2, 120}, LongUnit{1, "second", 1, 120}};
+  const auto said = [](double count, const LongUnit& unit) {
+    return (count < 1000 ? plain_number(count) : readable_count(count)) + " " + unit.name +
+           (count == 1 ? "" : "s");
+  };
   for (const LongUnit& unit : kLongUnits) {
-    if (seconds < 1.95 * unit.seconds && unit.seconds > 1) continue;
     const double exact = seconds / unit.seconds, whole = std::round(exact);
-    // 365 days are not 370.
-    const bool is_whole = whole < 1000 && std::fabs(exact - whole) < 1e-9 * whole;
-    const std::string count = plain_number(is_whole ? whole : in_digits(exact, 2));
-    return count + " " + unit.name + (count == "1" ? "" : "s");
+    if (whole >= unit.least && whole < unit.most && std::fabs(exact - whole) < 1e-9 * whole)
+      return said(whole, unit);
   }
-  return readable_time(seconds);
+  const auto fits = [&](const LongUnit& unit) { return seconds >= 1.95 * unit.seconds; };
+  const LongUnit& unit = *std::find_if(kLongUnits.begin(), kLongUnits.end() - 1, fits);
+  return said(in_digits(seconds / unit.seconds, 2), unit);
 }
 
 std::string span_said(double seconds) {
   const auto is_whole = [&](double unit) {
-    return seconds >= unit && std::fmod(seconds, unit) == 0;
+    return seconds >= unit && std::fabs(std::remainder(seconds, unit)) < 1e-6;
   };
   constexpr double kAnHour = 3600, kADay = 24 * kAnHour;
   if (is_whole(kADay))

@@ -30,7 +30,7 @@ std::string times_said(const Estimate& per_second);
 /// For a table: "6 a year", "1 in 14 years". Without a mean: "< 2 a month", or "unknown".
 std::string count_said(const Estimate& per_second);
 
-/// "33 minutes", "6 days", "365 days": two digits, unless it is a whole number of its unit.
+/// "33 minutes", "6 days", "365 days": two digits, unless it is a whole number of some unit.
 std::string long_time(double seconds);
 
 /// A long time, in the largest unit that makes it a whole number: "1 h", "400 days".
