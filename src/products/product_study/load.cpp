@@ -50,6 +50,9 @@ std::vector<std::string> places_of(const scenario::Document& document, const std
   std::vector<std::string> names = setting_names(system);
   names.emplace_back(kRoundTrip);
   Problem& problem = problems.front();
+  std::erase_if(names, [&](const std::string& name) { return is_of_relative(system, name); });
+  if (!problem.suggestion.empty() && is_of_relative(system, problem.suggestion))
+    problem.suggestion.clear();
   const std::string nearest = suggest_name(problem, key, names);
   problem.message = with_own_names(std::move(problem.message), system);
   if (problem.kind == Problem::Kind::unknown_name)

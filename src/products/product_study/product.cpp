@@ -125,17 +125,19 @@ std::string require_input(const std::string& input) {
                          " try:" + systems::System::ways_on(input));
 }
 
+bool is_of_relative(const systems::System& system, const std::string& key) {
+  if (system.former().name.empty()) return false;
+  if (system.has(key) && (system.fixed().empty() || key != system.dial().name)) return false;
+  const auto relative = value_or_fail(systems::System::find(system.former().name), kInvalid);
+  return relative.has(key) || (is_in_scenario(relative, key) && !is_in_scenario(system, key));
+}
+
 void require_own_settings(const systems::System& system, const std::string& option,
                           const std::vector<std::string>& texts) {
-  if (system.former().name.empty()) return;
-  const auto relative = value_or_fail(systems::System::find(system.former().name), kInvalid);
   for (const std::string& text : texts) {
-    const std::string key = text.substr(0, text.find('='));
-    const bool is_own = system.has(key) && (system.fixed().empty() || key != system.dial().name);
-    if (!is_own &&
-        (relative.has(key) || (is_in_scenario(relative, key) && !is_in_scenario(system, key))))
+    if (is_of_relative(system, text.substr(0, text.find('='))))
       fail(kUsage, fmt::format("{} {}: {} If you run {}, name that product.", option, text,
-                               system.former().meaning, relative.name()));
+                               system.former().meaning, system.former().name));
   }
 }
 

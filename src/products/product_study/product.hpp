@@ -24,8 +24,9 @@ systems::System system_named(const std::string& name);
 /// Failure(kInputOutput) if there is none, with the nearest name of a product or scenario.
 std::string require_input(const std::string& input);
 
-/// Throws Failure(kUsage) if one of `texts` (KEY=VALUE each) is a setting of the product's relative
-/// ("formerly" in its file) and not of the product. The message names the relative.
+/// Whether only the product's relative ("formerly" in its file) has this setting.
+bool is_of_relative(const systems::System& system, const std::string& key);
+/// Throws Failure(kUsage), which names the relative, if one of `texts` (KEY=VALUE) is of it.
 void require_own_settings(const systems::System& system, const std::string& option,
                           const std::vector<std::string>& texts);
 

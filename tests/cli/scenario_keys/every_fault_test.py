@@ -58,7 +58,7 @@ class EveryFault(ProgramTest):
     @slow
     def test_each_kind_is_estimated_as_it_is_counted(self):
         for kind in EXAMPLES:
-            for place, world in {"rare/fault_sources.cpp": PUSH, "rare/teams/fault_bands.cpp": TEAM}.items():
+            for place, world in {"rare/fault_sources.cpp": PUSH, "rare/teams": TEAM}.items():
                 if kind == "overload" and world is TEAM:
                     continue  # This backlog outlasts a trial. ESTIMATES.md names that limit under "Teams and gossip".
                 with self.subTest(kind=kind, place=place):

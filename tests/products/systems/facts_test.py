@@ -227,6 +227,10 @@ class Names(FactsTest):
                     self.refuse(2, [command, name, option, setting], f"{option} {setting}", f"you run {relative},")
             self.succeed("validate", relative, "--set", setting)
 
+    def test_no_setting_of_a_relative_is_suggested(self):
+        for typed, refused in (("timeout=3s", "probe_timeout"), ("suspicion=3", "suspicion_mult")):
+            self.assertNotIn(refused, self.flatline("run", "serf", "--set", typed).err)
+
     def test_check_judges_the_product_that_is_named(self):
         old = self.write("old.env", "COCKROACH_RANGE_LEASE_DURATION=9s\n")
         self.succeed("check", old, "--system", "cockroachdb-epoch", "--survives", "4s")
