@@ -7,6 +7,7 @@
 #include "conclusion/lot_judge.hpp"
 #include "rare/estimate.hpp"
 #include "report/input/rows.hpp"
+#include "report/text/rates.hpp"
 #include "sim/external/programs.hpp"
 #include "study/failure.hpp"
 

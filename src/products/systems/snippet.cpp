@@ -66,15 +66,14 @@ std::vector<Lines> System::lines_to_paste(const std::vector<std::string>& commen
   for (const Snippet& snippet : product_->snippets) {
     bool has_news = false;
     const auto value_of_setting = [&](const std::string& name) -> Piece {
-      const std::optional<Unit> unit = name.ends_with(" in s")    ? std::optional(Unit::s)
-                                       : name.ends_with(" in ms") ? std::optional(Unit::ms)
-                                                                  : std::nullopt;
+      const bool has_unit = name.ends_with(" in s") || name.ends_with(" in ms");
+      const Unit unit = name.ends_with(" in s") ? Unit::s : Unit::ms;
       const auto place = product_->place_of(name.substr(0, name.rfind(" in ")));
       if (!place) return {name == "name" ? called_ : "{" + name + "}", false, false};
       const double amount = settings.granted(*place);
       const std::string value = name.ends_with(" in Go") ? in_go(amount)
-                                : unit                   ? format_number(amount / step_of(*unit))
-                                       : format_amount(product_->facts[*place], amount);
+                                : has_unit               ? format_number(amount / step_of(unit))
+                                           : format_amount(product_->facts[*place], amount);
       // The profile names the block of the other settings, so it never decides alone what is shown.
       if (place == product_->profile && !product_->facts[*place].is_switch())
         return {value, false, false};

@@ -88,15 +88,16 @@ std::string longest_text(const Advice& advice, Duration longest) {
 std::string comparison_with_silences(const Advice& advice) {
   const Candidate& one = advice.choice();
   if (!one.survives_s || (one.always_suspects && !one.detection_mean.mean)) return "";
-  std::optional<Duration> longest = advice.record ? advice.record->longest_silence() : std::nullopt;
-  const bool is_counted = longest && advice.basis == Basis::recording;
-  if (!advice.record && !advice.origin.silences.empty()) longest = advice.origin.silences.front();
-  if (!longest || longest->ns <= 0) return comparison_with_named(advice);
-  const std::string opening = "The " + longest_text(advice, *longest);
+  const bool is_counted = advice.record && advice.basis == Basis::recording;
+  const Duration longest = advice.record ? advice.record->longest_silence().value_or(Duration{})
+                           : advice.origin.silences.empty() ? Duration{}
+                                                            : advice.origin.silences.front();
+  if (longest.ns <= 0) return comparison_with_named(advice);
+  const std::string opening = "The " + longest_text(advice, longest);
   if (is_counted && one.count->may_be_more) return opening + ".";
-  const bool is_outlasted = has_only_pauses(advice) ? longest->seconds() <= *one.survives_s
+  const bool is_outlasted = has_only_pauses(advice) ? longest.seconds() <= *one.survives_s
                             : is_counted            ? is_hardly_any(one.count->least)
-                                                    : longest->seconds() <= outlasted_s(one);
+                                                    : longest.seconds() <= outlasted_s(one);
   const bool is_close = is_counted && one.count->least < 1;
   return fmt::format("{}, and this setting {}.", opening,
                      is_outlasted ? "outlasts it"

@@ -130,6 +130,7 @@ void PairAccount::observe(SimInstant now, const detect::Observation& observation
   const Duration gap = has_seen_ ? now - heard_.taken_in : Duration{INT64_MAX};
   Flight* const flight = log_.flights.find(now, observation.incarnation, observation.seq);
   const std::optional<Flight> newest = flight != nullptr ? land(*flight) : std::nullopt;
+  const Incarnation sender = newest ? newest->incarnation : Incarnation{};
   // Ties come after the crash experiments, in which this heartbeat was never sent.
   if (may_tie(now)) {
     judge_.settle_ties(verdicts_, now, [&](std::size_t row, Verdict& verdict) {
@@ -137,10 +138,10 @@ void PairAccount::observe(SimInstant now, const detect::Observation& observation
     });
   }
   if (newest) {
-    if (newest_seq_.value < 0 && newest->incarnation.value + monitor_incarnation_ > 0)
+    if (newest_seq_.value < 0 && sender.value + monitor_incarnation_ > 0)
       log_.note_empty_windows(newest->sent, judge_.panel().interval() * kFewGaps);
     newest_seq_ = newest->seq;
-    has_seen_ = has_seen_ || (monitored_up_ && newest->incarnation == incarnation_);
+    has_seen_ = has_seen_ || (monitored_up_ && sender == incarnation_);
     heard_.sent = newest->sent;
   }
   experiments_.take_in(newest_seq_, gap);

@@ -14,6 +14,7 @@
 
 #include "base/text.hpp"
 #include "trace/heartbeats/echo_parser.hpp"
+#include "trace/text/predicates.hpp"
 #include "trace/time/decimal.hpp"
 #include "trace/time/stamps.hpp"
 
