@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "base/words.hpp"
 #include "conclusion/decision.hpp"
@@ -27,7 +28,7 @@ using Values = std::map<std::string, std::string>;
 // Finds the settings of one sweep in another, whose axes may differ.
 class Matcher {
  public:
-  Matcher(const Conclusion& from, const Conclusion& in) : from_(from) {
+  Matcher(const Conclusion& from, const Conclusion& in) : from_(from), in_(in) {
     const Values given = protocol_values(in.input.source.scenario),
                  earlier = protocol_values(from.input.source.scenario);
     for (const Conclusion* side : {&from, &in}) {
@@ -35,6 +36,10 @@ class Matcher {
         if (given.contains(column.key) && earlier.contains(column.key) &&
             is_of_protocol(*side, column))
           axes_[column.key] = {earlier.at(column.key), given.at(column.key)};
+      }
+      for (const report::GridDetector& detector : side->grid.detectors) {
+        for (const std::size_t p : detector.named)
+          named_.insert(key_of(*side, side->grid.facts.columns[p]));
       }
     }
     for (const GridPoint& point : settings_of(in.grid))
@@ -54,19 +59,35 @@ class Matcher {
            });
   }
 
+  static std::string key_of(const Conclusion& c, const report::ColumnFacts& column) {
+    return is_of_protocol(c, column) ? column.key : "detector." + column.parameter.name;
+  }
+
+  // A detector is known by its label. If the other sweep lacks that, it may have been renamed.
+  [[nodiscard]] std::string identity_of(const Conclusion& c, const GridPoint& point) const {
+    const report::GridDetector& own = c.grid.detectors[point.detector];
+    const auto& others = (&c == &from_ ? in_ : from_).grid.detectors;
+    const bool is_in_both = std::ranges::count(others, own.label, &report::GridDetector::label) > 0;
+    return is_in_both ? own.label : "kind " + own.kind;
+  }
+
   [[nodiscard]] Values values_of(const Conclusion& c, const GridPoint& point) const {
-    Values out{{"", c.grid.detectors[point.detector].label}};
+    Values out{{"", identity_of(c, point)}};
     for (const auto& [key, values] : axes_) out[key] = &c == &from_ ? values.first : values.second;
     const std::vector<report::ColumnFacts>& columns = c.grid.facts.columns;
     for (std::size_t p = 0; p < columns.size(); ++p) {
       const std::string& text = c.grid.value_of(point, p).text;
-      if (!text.empty() && !columns[p].parameter.is_condition)
-        out[is_of_protocol(c, columns[p]) ? columns[p].key : columns[p].parameter.column] = text;
+      const std::string key = key_of(c, columns[p]);
+      // Any other key of a detector is an edit of the scenario, like one of its faults.
+      if (!text.empty() && !columns[p].parameter.is_condition &&
+          (is_of_protocol(c, columns[p]) || named_.contains(key)))
+        out[key] = text;
     }
     return out;
   }
 
-  const Conclusion& from_;
+  const Conclusion &from_, &in_;
+  std::set<std::string> named_;  // The keys that are part of a setting's name in either sweep.
   // The keys that either sweep varies, with their values in both scenarios.
   std::map<std::string, std::pair<std::string, std::string>> axes_;
   std::map<Values, GridPoint> settings_;

@@ -1,6 +1,7 @@
 #include "study/edits.hpp"
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 #include <vector>
 
@@ -14,6 +15,8 @@ namespace flatline::study {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+constexpr std::array<std::string_view, 6> kKeysOfNodes{"from", "to", "members", "nodes", "a", "b"};
 
 // Where a value stands: "length.median" of "pauses".
 struct Place {
@@ -67,6 +70,8 @@ class Edits {
         continue;
       if (key == "targets" || key == "evidence") {
         changed_.push_back("the " + key);
+      } else if (key == "nodes" && old.is_object() && now.is_object()) {
+        compare_groups(old, now);
       } else if (key == "sweep") {
         compare_axes(old, now);
       } else if (old.is_array() && now.is_array()) {
@@ -118,9 +123,30 @@ class Edits {
       }
       return;
     }
+    const bool names_nodes = std::ranges::count(kKeysOfNodes, key) > 0;
+    // That follows from the groups that came or went.
+    if (names_nodes && has_other_groups_) return;
     const std::string from = value_text(old, key), to = value_text(now, key);
+    if (names_nodes && place.owner.empty()) return add_once(changed_, "who watches whom");
     add_once(changed_,
              place.name() + (from.empty() || to.empty() ? "" : " from " + from + " to " + to));
+  }
+
+  void compare_groups(const Json& old, const Json& now) {
+    std::vector<std::string> gone, come;
+    for (const std::string& name : keys_in(old, now)) {
+      if (!old.contains(name) || !now.contains(name)) {
+        (now.contains(name) ? come : gone).push_back(name);
+      } else {
+        const bool is_sole = old.size() == 1 && now.size() == 1;
+        compare(old[name], now[name], {"nodes", "", is_sole ? "" : name}, name);
+      }
+    }
+    has_other_groups_ = !gone.empty() || !come.empty();
+    if (gone.size() == 1 && come.size() == 1 && old[gone.front()] == now[come.front()])
+      return changed_.push_back("the name of the group " + gone.front() + " to " + come.front());
+    for (const std::string& name : come) added_.push_back("the group " + name);
+    for (const std::string& name : gone) removed_.push_back("the group " + name);
   }
 
   // Items that both lists have are left out. The others are paired by their kind.
@@ -131,16 +157,18 @@ class Edits {
       now.erase(same);
       old.erase(i);
     }
-    const auto name_of = [&](const Json& item) {
+    const std::size_t surplus = std::max(old.size(), now.size()) - std::min(old.size(), now.size());
+    const auto name_of = [&](const Json& item, std::size_t count = 1) {
       const qos::FaultFacts* fault = qos::fault_with_key(kind_of(item));
       return fault != nullptr     ? std::string(fault->noun.many)
              : key == "detectors" ? item.value("label", kind_of(item))
+             : count > 1          ? std::to_string(count) + " entries of " + key
                                   : "an entry of " + key;
     };
     for (const Json& item : old) {
       const auto other = std::ranges::find(now, kind_of(item), kind_of);
       if (other == now.end()) {
-        add_once(removed_, name_of(item));
+        add_once(removed_, name_of(item, surplus));
         continue;
       }
       const std::size_t known = changed_.size();
@@ -150,7 +178,7 @@ class Edits {
       if (changed_.size() == known) compare(item, *other, {"", "", name_of(item)}, key);
       now.erase(other);
     }
-    for (const Json& item : now) add_once(added_, name_of(item));
+    for (const Json& item : now) add_once(added_, name_of(item, surplus));
   }
 
   void compare_axes(const Json& old, const Json& now) {
@@ -164,6 +192,7 @@ class Edits {
   }
 
   std::vector<std::string> changed_, added_, removed_;
+  bool has_other_groups_ = false;
 };
 
 }  // namespace
