@@ -111,6 +111,8 @@ struct Scenario {
   std::optional<double> headroom = {};
   /// Which of the settings that meet the targets is chosen. Decides no row.
   std::optional<Preference> prefer = {};
+  /// Whether the first detector is what the user runs today. Empty: it is. Decides no row.
+  std::optional<bool> has_current = {};
 };
 
 /// How many nodes it is a mistake to suspect, at any moment.

@@ -112,6 +112,10 @@ CurrentSetting current_setting(const ConfigFile& file, const CheckRequest& reque
   overrides.down_to = request.down_to;
   LoadedScenario loaded = load_file(read_scenario_file(file.path), overrides);
   scenario::Scenario& own = loaded.scenario;
+  if (!own.has_current.value_or(true))
+    fail(kInvalid, file.name +
+                       ": this names no setting that you run; expected it as the first of "
+                       "\"detectors\", such as {\"fixed_timeout\": {\"timeout\": \"3s\"}}");
   if (node_at(loaded.document.root(), "/detectors/0/program") != nullptr)
     fail(kUsage, file.name + ": check starts no program; expected flatline run with --program");
   own.targets = is_earlier ? request.targets : with_given(own.targets, request.targets);

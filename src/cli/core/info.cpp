@@ -27,6 +27,7 @@ int validate_command(const Command& command, const Arguments& arguments) {
   if (!parse(command, arguments, options, {"scenario"}, values)) return kOk;
   Overrides overrides;
   overrides.set = texts_of(values, "set");
+  overrides.grid_targets.emplace();
   const std::string path = required(values, "scenario", command);
   load_plugins(values);
   const LoadedScenario loaded = study::add_on::load(path, overrides);

@@ -23,6 +23,7 @@
 #include "cli/core/terminal.hpp"
 #include "conclusion/until_decided.hpp"
 #include "report/html/page_of_charts.hpp"
+#include "report/text/conclusion_json.hpp"
 #include "results/begun.hpp"
 #include "sim/uncertainty/knowledge.hpp"
 #include "story/story.hpp"
@@ -105,6 +106,7 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   request.targets = targets_of(values);
   request.simulation.overrides.axes = texts_of(values, "axis");
   request.simulation.overrides.down_to = down_to_of(values);
+  if (request.axes) request.simulation.overrides.grid_targets = request.targets;
   request.headroom = option_or(values, "headroom");
   request.out = option_or(values, "out");
   request.record = option_or(values, "record");
@@ -247,40 +249,6 @@ int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
                        made_by(request, done.plan), view);
 }
 
-LoadedScenario load_with_any_detector(const RunRequest& request) {
-  study::Overrides overrides = request.simulation.overrides;
-  overrides.set.insert(overrides.set.begin(), R"(/detectors/-={"fixed_timeout":{"timeout":"1d"}})");
-  return study::add_on::load(request.scenario, overrides, request.out);
-}
-
-bool lacks_only_detectors(const RunRequest& request) {
-  try {
-    return load_with_any_detector(request).scenario.detectors.size() == 1;
-  } catch (const study::Failure&) {
-    return false;
-  }
-}
-
-// What arrives does not depend on any detector, so a scenario without one can still be recorded.
-int record_only(const RunRequest& request) {
-  const LoadedScenario loaded = load_with_any_detector(request);
-  write_recording(request.record, study::plan_of(loaded, false).world(0), request.view.quiet);
-  if (!request.view.quiet) print_remark("the scenario has no detectors, so there are no results");
-  return kOk;
-}
-
-// Nothing if the scenario has no detectors, and only a recording is asked for.
-std::optional<LoadedScenario> load_to_judge(const RunRequest& request) {
-  try {
-    return study::add_on::load(request.scenario, request.simulation.overrides, request.out);
-  } catch (const study::Failure& failure) {
-    const bool only_records = !request.record.empty() && request.levels.empty() &&
-                              request.targets.empty() && !request.until_decided;
-    if (!only_records || failure.code != kInvalid || !lacks_only_detectors(request)) throw;
-    return std::nullopt;
-  }
-}
-
 int simulate_into(const results::ResultsFolder& folder, const RunRequest& request,
                   const LoadedScenario& loaded, const sweep::Plan& plan,
                   const sweep::WorkSize& size) {
@@ -388,12 +356,17 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     value_or_fail(sweep::keep_inputs(plan, folder), kInputOutput);
     return report_shard(request, folder.path(), "was done before");
   }
+  // An interrupted sweep may have its table, but not yet its conclusion.
+  const bool is_news = taken != Taken::complete ||
+                       (request.view.summary &&
+                        !std::filesystem::exists(folder.path() + "/" + report::kConclusionFile));
+  if (request.out.empty() && request.axes && is_news)
+    request.view.last_sweep = last_sweep_before(folder.path(), plan);
   if (taken == Taken::complete) {
     const int code = show_finished(request, folder, plan);
     print_notes(request, loaded);
     return code;
   }
-  if (request.out.empty() && request.axes) request.view.last_sweep = last_sweep_before(folder.path(), plan);
   const bool is_new = !request.shard && is_untouched(folder.path());
   try {
     return simulate_into(folder, request, loaded, plan, size);
@@ -410,8 +383,8 @@ int run_or_sweep(const Command& command, const Arguments& arguments) {
   if (!parse(command, arguments, options, {"scenario"}, values)) return kOk;
   if (const auto replayed = add_on::repeat_replay(values)) return *replayed;
   const RunRequest request = request_of(command, arguments, values);
-  std::optional<LoadedScenario> loaded = load_to_judge(request);
-  return loaded ? simulate(request, *std::move(loaded)) : record_only(request);
+  return simulate(request,
+                  study::add_on::load(request.scenario, request.simulation.overrides, request.out));
 }
 
 }  // namespace

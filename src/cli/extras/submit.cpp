@@ -214,6 +214,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   constexpr double kShort = 60;  // seconds
   Overrides overrides{texts_of(values, "set"), texts_of(values, "axis"), option_or(values, "seed")};
   overrides.down_to = down_to_of(values);
+  overrides.grid_targets.emplace();
   Work work;
   study::Submission& what = work.what;
   what.cpus = count_from_one(values, "cpus");

@@ -258,11 +258,11 @@ class FaultReader {
     if (when.timing == Timing::scheduled) schedule_crashes(fields, target, when);
     if (when.timing != Timing::random) return;
     const auto down = fields.value<Distribution>("down");
-    if (!fields.has("down")) fields.missing("down", "a duration or a distribution");
-    faults_.random_crashes.push_back(
-        {numbered(target), when.mean_time_between, down.value_or(Distribution{}), when.variation,
-         fields.value<Distribution>("slow_start"), fields.value<bool>("notice").value_or(false),
-         fields.value<bool>("timing_only").value_or(false)});
+    faults_.random_crashes.push_back({numbered(target), when.mean_time_between,
+                                      down.value_or(Distribution::constant(minutes(10))),
+                                      when.variation, fields.value<Distribution>("slow_start"),
+                                      fields.value<bool>("notice").value_or(false),
+                                      fields.value<bool>("timing_only").value_or(false)});
   }
 
   void read_stall(Fields& fields) {

@@ -140,6 +140,8 @@ Scenario read_body(Context& context, Fields& fields) {
   out.name = name_of_file(context.document().file());
   fields.get("$schema");
   fields.read(kScenario, out);
+  // The commands choose one before they read a scenario.
+  if (!fields.has("duration")) fields.missing("duration", "a duration such as \"1h\"");
   if (out.down_to == kNoEstimate) out.down_to.reset();
   if (out.evidence) complete(*out.evidence);
   context.set_nodes(read_nodes(context, fields));

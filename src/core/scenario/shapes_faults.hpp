@@ -110,7 +110,7 @@ inline constexpr auto kCrash = shape<ByHand>(
         key::above(0)),
     row("stagger", Takes::duration,
         "Each next node, or place, crashes this much later: a rolling restart.", key::above(0)),
-    row("down", Takes::law, "How long a random crash keeps the node down."),
+    row("down", Takes::law, "How long a random crash keeps the node down; absent: 10 minutes."),
     row("slow_start", Takes::law,
         "For how long after each recovery the node neither sends nor receives; a duration for a "
         "crash at a set time."),

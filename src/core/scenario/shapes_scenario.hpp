@@ -229,11 +229,16 @@ inline constexpr auto kScenario = shape<Scenario>(
           key::words({{"fast", Preference::fast},
                       {"quiet", Preference::quiet},
                       {"cheap", Preference::cheap}})),
+    field("current", &Scenario::has_current,
+          "first, or absent: the first detector, without the axes, is the setting that you run "
+          "today; none: you run none of them.",
+          key::words({{"first", true}, {"none", false}})),
     field("seed", &Scenario::seed,
           "Start of every random stream: the same seed gives the same results."),
     field("duration", &Scenario::duration,
-          "Simulated and measured time of one replication, without the warm-up.", key::required,
-          key::above(0)),
+          "Simulated and measured time of one replication, without the warm-up. Absent: as "
+          "long as takes about a second to simulate.",
+          key::optional, key::above(0)),
     field("warm_up", &Scenario::warm_up,
           "Time simulated before measurement starts; auto: 1.5 times as many of the longest "
           "intervals as the detectors keep samples, and ten election timeouts where one member "
@@ -245,11 +250,12 @@ inline constexpr auto kScenario = shape<Scenario>(
           "sample, or absent: long runs take detection times from two million heartbeats and from "
           "all faults and loss; all: from every heartbeat, which can take ten times as long.",
           key::words({{"sample", false}, {"all", true}})),
-    field("down_to", &Scenario::down_to,
-          "A rate such as \"1/year\": run and sweep estimate the false alarms of every setting "
-          "down to that rate, however short the duration is. With \"none\" they only count. "
-          "Absent: 1/year, or as rare as a target needs, unless that takes long; run then estimates "
-          "only for a limit on false alarms, or if its count meets too few phases."),
+    field(
+        "down_to", &Scenario::down_to,
+        "A rate such as \"1/year\": run and sweep estimate the false alarms of every setting "
+        "down to that rate, however short the duration is. With \"none\" they only count. "
+        "Absent: 1/year, or as rare as a target needs, unless that takes long; run then estimates "
+        "only for a limit on false alarms, or if its count meets too few phases."),
     Rule<Scenario>{bad_down_to},
     field("sample_nodes", &Scenario::sample_nodes,
           "For a fleet under push or pull: only so many of each group of watched nodes are "
@@ -290,10 +296,13 @@ inline constexpr auto kScenario = shape<Scenario>(
         "What a long stall does to the connections of a node; absent: nothing.",
         key::of("reconnect")),
     row("detectors", Takes::list,
-        "The failure detectors, which all judge the same heartbeats; absent if the protocol judges "
-        "by itself.",
+        "The failure detectors, which all judge the same heartbeats. Absent: a fixed timeout and "
+        "phi, "
+        "unless the protocol judges by itself.",
         key::of("detector"), key::from(1), key::setting),
-    row("sweep", Takes::axes, "Axes by name with their values; every combination is simulated.",
+    row("sweep", Takes::axes,
+        "Axes by name with their values; every combination is simulated. If the scenario lacks its "
+        "duration or its detectors, a sweep adds the missing axes of flatline init.",
         key::of("axis"), key::if_absent("{}")));
 
 }  // namespace flatline::scenario

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "flatline/scenario/target.hpp"
+
 namespace flatline::study {
 
 /// The path at which an input can be read again and again: its own, or, for a pipe and for "-"
@@ -46,6 +48,9 @@ struct Overrides {
   bool is_searched = false;  ///< tune tries the values of the axes, each with all that it changes.
 
   std::optional<std::string> down_to = {};  ///< Empty: as the file says.
+  /// The targets of a sweep's options. If set, an incomplete scenario gets a grid that reaches
+  /// them.
+  std::optional<std::vector<scenario::Target>> grid_targets = {};
 };
 
 /// Throws Failure(kUsage) if two --axis have one name: the second would undo the first.

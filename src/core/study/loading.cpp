@@ -11,6 +11,7 @@
 #include "scenario/node.hpp"
 #include "sim/external/programs.hpp"
 #include "study/add_ons.hpp"
+#include "study/completion.hpp"
 #include "study/failure.hpp"
 #include "study/input_file.hpp"
 #include "study/older_folder.hpp"
@@ -168,8 +169,10 @@ scenario::Document with_programs(scenario::Document document) {
 }
 
 LoadedScenario load_file(ScenarioFile file, const Overrides& overrides) {
-  return validated(with_overrides(with_programs(std::move(file.document)), overrides.set),
-                   file.folder, add_on::file_readers(), overrides);
+  const scenario::ReadOptions options = add_on::file_readers();
+  return validated(
+      completed(with_programs(std::move(file.document)), file.folder, options, overrides),
+      file.folder, options, overrides);
 }
 
 sweep::Plan plan_of(const LoadedScenario& loaded, bool axes) {

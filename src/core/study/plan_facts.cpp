@@ -30,12 +30,17 @@ std::optional<report::Pulling> pulling_of(const sweep::Plan& plan,
     }
     return out;
   };
+  const auto sets_kind = [](const sweep::ParameterColumn& one) {
+    return one.axis != nullptr &&
+           (one.axis->key() == "connection" || one.axis->key() == "transport");
+  };
   return report::Pulling{key("interval", report::exact_time(pull->interval.seconds())),
                          key("timeout", report::exact_time(pull->asks.timeout.seconds())),
                          key("fall", std::to_string(pull->fall)),
                          key("rise", std::to_string(pull->rise)),
                          sweep::summary_of(plan).has_only_pings,
-                         sweep::is_counter_idle(plan)};
+                         sweep::is_counter_idle(plan),
+                         pull->asks.connected && std::ranges::none_of(columns, sets_kind)};
 }
 
 // It equals no value of a table if the scenario has none at this place.
@@ -55,6 +60,8 @@ report::Facts facts_of(const sweep::Plan& plan) {
   const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
   report::Facts out;
   out.is_planned = true;
+  // The setting of a fitted scenario is only an example.
+  const bool has_current = plan.base.has_current.value_or(!plan.base.evidence);
   bool sweeps_transport = false;
   for (const sweep::ParameterColumn& column : columns) {
     const sweep::PlacedAxis* axis = column.axis;
@@ -63,7 +70,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
                             axis != nullptr && !axis->is_setting},
                            key,
                            column.is_count});
-    if (written && axis != nullptr && axis->is_setting)
+    if (has_current && written && axis != nullptr && axis->is_setting)
       out.columns.back().today = value_at_place(written.value(), axis->places.front());
     sweeps_transport = sweeps_transport || key == "transport";
   }

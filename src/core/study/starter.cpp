@@ -9,6 +9,7 @@
 
 #include "base/text.hpp"
 #include "study/failure.hpp"
+#include "study/starter_grid.hpp"
 #include "study/starter_parts.hpp"
 
 namespace flatline::study {
@@ -43,8 +44,7 @@ constexpr std::string_view kPushText = R"(  "name": "my cluster",
   "sweep": {
 <intervals>
 <timeouts>
-    "threshold": [<thresholds>],
-    "where": "<where>"
+    "threshold": [<thresholds>]<where>
   },
 
   // What you want: how soon 99 % of crashes are noticed, and how rarely a
@@ -109,24 +109,10 @@ constexpr std::string_view kFallLines =
 
 constexpr Duration kLongestTimeout = hours(24);
 constexpr std::int64_t kMostWorkers = 100'000;
-constexpr std::int64_t kUsualMisses = 3, kMostMisses = 1000;
-constexpr std::int64_t kMostBeatsTried = 50;
+constexpr std::int64_t kMostMisses = 1000;
 constexpr std::int64_t kLargeFleet = 1000, kSampledNodes = 200;
 constexpr Duration kUsualPingInterval = seconds(25), kUsualWait = seconds(20);
 constexpr Duration kLongestWait = hours(1);
-// A time with two digits of seconds, minutes or hours. `round` makes a whole number of them.
-template <typename Round>
-Duration in_two_digits(Duration time, Round round) {
-  std::int64_t step = 1;
-  while (time.ns / step >= 100) step *= step == seconds(10).ns || step == minutes(10).ns ? 6 : 10;
-  return Duration{step *
-                  std::llround(round(static_cast<double>(time.ns) / static_cast<double>(step)))};
-}
-
-Duration just_below(Duration time) {
-  return in_two_digits(time, [](double steps) { return std::floor(steps); });
-}
-
 Duration interval_of(const Starter& starter) {
   if (starter.ping) return starter.interval.value_or(starter.timeout.value_or(kUsualPingInterval));
   if (starter.interval || !starter.timeout) return starter.interval.value_or(seconds(1));
@@ -134,17 +120,8 @@ Duration interval_of(const Starter& starter) {
                     kLongestInterval);
 }
 
-Times intervals_around(Duration interval) {
-  return {round_near(interval / 2), interval, round_near(interval * 2)};
-}
-
-// The factor by which the example delays and faults are shortened. A short interval suggests a
-// fast network and calm machines, unless the timeout is long.
 std::int64_t calmer_for(const Starter& starter) {
-  const Duration interval =
-      std::max(interval_of(starter), starter.timeout.value_or(Duration{}) / kUsualMisses);
-  const Duration usual = starter.ping ? seconds(5) : kUsualBeat;
-  return calmer_at(interval, usual);
+  return calmer_of(interval_of(starter), starter.timeout.value_or(Duration{}), starter.ping);
 }
 
 bool is_over_tcp(const Starter& starter) {
@@ -159,25 +136,8 @@ Blanks push_blanks(const Starter& starter) {
   const Duration interval = interval_of(starter);
   const Duration timeout = starter.timeout.value_or(interval * kUsualMisses);
   const std::int64_t calmer = calmer_for(starter), simulated = simulated_of(starter);
-  // Some setting of the grid meets the targets: it outlasts most faults, and several losses. TCP
-  // can double a silence.
-  const Duration patient =
-      is_over_tcp(starter) ? std::max(seconds(20) / calmer, kSeveralResends) : seconds(10) / calmer;
-  const Duration within = round_above(std::max(timeout * 3, patient));
-  const Times intervals = intervals_around(interval);
-  // A timeout of very many heartbeats is of little use, and its false alarms take long to estimate.
-  const Duration inside = just_below(within * 96 / 100);
-  const Duration needed =
-      std::max(timeout, is_over_tcp(starter) ? patient : std::min(patient, inside));
-  const std::int64_t beats = std::max({kMostBeatsTried, (needed.ns - 1) / interval.ns + 1,
-                                       (inside.ns - 1) / intervals.back().ns + 1});
-  const Times timeouts =
-      axis_between(std::max(intervals.front() * 3 / 2, timeout / 5),
-                   std::min(round_above(within * 2), intervals.back() * beats), {timeout, inside});
-  std::string where =
-      timeout * 2 >= interval * 3 ? "timeout >= 1.5 * interval" : "timeout > interval";
-  if (timeouts.back() > intervals.front() * beats)
-    where += " and timeout <= " + std::to_string(beats) + " * interval";
+  const PushGrid grid = push_grid(interval, timeout, is_over_tcp(starter), std::nullopt);
+  const auto& [intervals, timeouts, where, within] = grid;
   // Phi fills its window before the run is measured, which takes long with many nodes.
   const int window = simulated <= 300 ? 1000 : 100;
   return {{"<timeout>", json_time(timeout)},
@@ -186,10 +146,11 @@ Blanks push_blanks(const Starter& starter) {
           {"<pause>", json_time(milliseconds(200) / calmer)},
           {"<cut>", json_time(seconds(3) / calmer)},
           {"<down>", time_down(timeouts.back())},
+          {"<intervals>", axis_lines("interval", intervals)},
           {"<window>", std::to_string(window)},
           {"<timeouts>", axis_lines("timeout", timeouts)},
           {"<thresholds>", thresholds_beside(timeouts, intervals.front())},
-          {"<where>", where},
+          {"<where>", where.empty() ? "" : ",\n    \"where\": \"" + where + "\""},
           {"<within>", format_duration(within)},
           {"<duration>", json_time(run_length(intervals, simulated, timeouts.back()))}};
 }
@@ -199,30 +160,15 @@ Blanks ping_blanks(const Starter& starter) {
   const Duration wait = starter.timeout.value_or(starter.interval.value_or(kUsualWait));
   const std::int64_t calmer = calmer_for(starter), simulated = simulated_of(starter);
   const bool is_tcp = is_over_tcp(starter);
-  // Some setting of the grid meets the targets: this wait outlasts nearly all faults, and over
-  // UDP five failures in a row outlast the losses.
-  const Duration patient = round_above(std::max(seconds(180) / calmer, kSeveralResends));
-  const Duration before = interval * (is_tcp ? 1 : 5);
-  const Duration within =
-      in_two_digits(std::max((interval + wait) * 2, (before + patient) * 102 / 100),
-                    [](double steps) { return std::ceil(steps); });
-  const Times intervals = intervals_around(interval);
-  const Duration inside = just_below(within * 100 / 102 - before);
-  Times kept{wait};
-  if (wait < inside) kept.push_back(inside);
-  // Over UDP each wait needs a simulation of its own, so there are fewer waits and pings.
-  constexpr std::size_t kWaitsOverTcp = 9, kWaitsOverUdp = 4;
-  constexpr double kPingsOverTcp = 4e6, kPingsOverUdp = 1e5;
-  const Times waits = axis_between(wait / 4, round_above(std::max(wait * 2, within)), kept,
-                                   is_tcp ? kWaitsOverTcp : kWaitsOverUdp);
-  const Duration length =
-      run_length(intervals, simulated, waits.back(), is_tcp ? kPingsOverTcp : kPingsOverUdp);
+  const auto [intervals, waits, within, pings] = ping_grid(interval, wait, is_tcp, std::nullopt);
+  const Duration length = run_length(intervals, simulated, waits.back(), pings);
   return {{"<timeout>", json_time(wait)},
           {"<delay>", json_time(milliseconds(40) / calmer)},
           {"<burst>", json_time(seconds(2) / calmer)},
           {"<pause>", json_time(milliseconds(500) / calmer)},
           {"<cut>", json_time(seconds(10) / calmer)},
           {"<down>", time_down(std::max(waits.back(), within))},
+          {"<intervals>", axis_lines("interval", intervals)},
           {"<falls>", is_tcp ? "" : std::string(kFallLines)},
           {"<timeouts>", axis_lines("timeout", waits, "]")},
           {"<within>", format_duration(within)},
@@ -236,8 +182,7 @@ Blanks common_blanks(const Starter& starter) {
           {"<sample>", simulated_of(starter) < starter.nodes ? sample : ""},
           {"<link>", std::string(kLinkText)},
           {"<transport>", is_over_tcp(starter) ? R"("tcp")" : R"("udp")"},
-          {"<interval>", json_time(interval_of(starter))},
-          {"<intervals>", axis_lines("interval", intervals_around(interval_of(starter)))}};
+          {"<interval>", json_time(interval_of(starter))}};
 }
 
 }  // namespace
@@ -254,11 +199,6 @@ void require_sense(const Starter& starter) {
     fail(kUsage, "--timeout " + format_duration(*timeout) + " is too " +
                      (*timeout > longest ? "long" : "short") +
                      "; expected a time above 1ms, up to " + (starter.ping ? "1h" : "24h"));
-  if (!starter.ping && interval && timeout && *timeout <= *interval)
-    fail(kUsage, "--timeout " + format_duration(*timeout) +
-                     " ends before the next heartbeat comes; expected a time above --interval " +
-                     format_duration(*interval) +
-                     ". If it is the wait for the answer to a ping, add --ping");
   if (interval && timeout && *timeout > *interval * kMostMisses)
     fail(kUsage, "--timeout " + format_duration(*timeout) + " waits for more than " +
                      std::to_string(kMostMisses) + " heartbeats of --interval " +
@@ -270,7 +210,11 @@ void require_sense(const Starter& starter) {
 }
 
 std::string remark_on_starter(const Starter& starter) {
-  return remark_on_calm(calmer_for(starter));
+  const std::string calm = remark_on_calm(calmer_for(starter));
+  if (starter.ping || !starter.timeout || *starter.timeout > interval_of(starter)) return calm;
+  return calm + (calm.empty() ? "" : " ") +
+         "Your timeout ends before the next heartbeat comes. If it is the wait for the answer to a "
+         "ping, add --ping.";
 }
 
 std::string starter_scenario(const Starter& starter) {

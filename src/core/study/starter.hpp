@@ -26,7 +26,7 @@ struct Starter {
 /// of at most 80 columns. Throws Failure(kUsage) for values that make no sense.
 std::string starter_scenario(const Starter& starter = {});
 
-/// A sentence if the example troubles differ from those of the default; else empty.
+/// Sentences if the example faults differ from the default ones, or the timeout is far too short.
 std::string remark_on_starter(const Starter& starter);
 
 }  // namespace flatline::study

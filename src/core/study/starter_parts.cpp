@@ -48,7 +48,34 @@ double ratio_between(Duration a, Duration b) {
   return std::max(a, b).seconds() / std::min(a, b).seconds();
 }
 
+// A time with two digits of seconds, minutes or hours. `round` makes a whole number of them.
+template <typename Round>
+Duration in_two_digits(Duration time, Round round) {
+  std::int64_t step = 1;
+  while (time.ns / step >= 100) step *= step == seconds(10).ns || step == minutes(10).ns ? 6 : 10;
+  return Duration{step *
+                  std::llround(round(static_cast<double>(time.ns) / static_cast<double>(step)))};
+}
+
 }  // namespace
+
+Duration just_below(Duration time) {
+  return in_two_digits(time, [](double steps) { return std::floor(steps); });
+}
+
+Duration just_above(Duration time) {
+  return in_two_digits(time, [](double steps) { return std::ceil(steps); });
+}
+
+std::optional<Duration> time_limit_of(const std::vector<scenario::Target>& targets) {
+  std::optional<Duration> least;
+  for (const scenario::Target& target : targets) {
+    const Duration limit{std::llround(std::min(target.most, days(365).seconds()) * 1e9)};
+    if (!target.is_rate() && limit >= kShortestInterval && (!least || limit < *least))
+      least = limit;
+  }
+  return least;
+}
 
 Duration round_near(Duration time) {
   const auto distance = [&](Duration usual) { return ratio_between(usual, time); };

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "flatline/scenario/target.hpp"
 #include "study/starter.hpp"
 
 namespace flatline::study {
@@ -28,6 +30,12 @@ void require_sense(const Starter& starter);
 /// Both give a time that people choose.
 Duration round_near(Duration time);
 Duration round_above(Duration time);
+/// Both give a time with two digits of seconds, minutes or hours.
+Duration just_below(Duration time);
+Duration just_above(Duration time);
+
+/// The shortest limit on a detection time.
+std::optional<Duration> time_limit_of(const std::vector<scenario::Target>& targets);
 
 /// Phi waits ln 10 intervals for each unit of its threshold. It gets the range of the timeouts.
 std::string thresholds_beside(const Times& timeouts, Duration shortest_interval);

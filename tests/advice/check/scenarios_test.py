@@ -29,6 +29,11 @@ class ScenarioTest(CheckTest):
 
 
 class CurrentSetting(ScenarioTest):
+    def test_a_scenario_without_detectors_has_no_setting_to_judge(self):
+        bare = {"nodes": {"worker": 2, "monitor": 1}, "link": {"delay": "1ms"},
+                "watch": {"push": {"from": "worker", "to": "monitor", "interval": "1s"}}}
+        self.refuse(3, ["check", self.write("bare.json", bare), "--within", "10s"], "no setting that you run")
+
     def test_other_detectors_and_listed_values_do_not_count(self):
         others = {"sweep": {"timeout": ["3s", "20s"], "interval": ["100ms", "2s"]}}
         self.judged(BROKEN, self.scenario(detectors=timeouts("9s", "3s"), **others), *SOON)

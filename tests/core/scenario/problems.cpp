@@ -127,8 +127,6 @@ TEST_CASE("a fault has one way of timing and strikes within the run") {
             "/faults/0/crash", "both");
   check_one(fault(R"({"crash": {"node": "worker/1", "at": "1s", "down": "1s"}})"), 7,
             "/faults/0/crash/down", "does not go with");
-  check_one(fault(R"({"crash": {"nodes": "worker", "mean_time_between": "1s"}})"), 7,
-            "/faults/0/crash", "missing key \"down\"");
   check_one(fault(R"({"crash": {"node": "worker", "at": "1s"}})"), 7, "/faults/0/crash/node",
             "means 3 nodes");
   check_one(fault(R"({"crash": {"at": "1s"}})"), 7, "/faults/0/crash", "names no nodes");

@@ -128,13 +128,15 @@ class Init(ProgramTest):
         self.assertEqual(self.succeed("init", "-", "--interval", "5s").out,
                          self.succeed("init", "-", "--timeout", "15s").out)
 
+    def test_a_timeout_that_is_too_short_is_taken_as_the_current_setting(self):
+        self.assertIn("--ping", self.succeed("init", "--interval", "25s", "--timeout", "20s", "--nodes", "3").out)
+        self.assertRegex(self.succeed("sweep", "scenario.json", "--summary", "--no-margins").out, r"now, missed")
+
     def test_nonsense_is_refused_with_its_cause(self):
         for options, cause in ((["--interval", "5"], "unit"), (["--interval", "0s"], "too short"),
                                (["--timeout", "2d"], "too long"), (["--nodes", "0"], "from 1"),
                                (["--nodes", "2000000"], "too many"),
                                (["--interval", "1ms", "--timeout", "1h"], "1000 heartbeats"),
-                               (["--interval", "5s", "--timeout", "5s"], "before the next heartbeat"),
-                               (["--interval", "25s", "--timeout", "20s"], "add --ping"),
                                (["--ping", "--timeout", "2h"], "up to 1h"), (["--transport", "quic"], "tcp"),
                                ([""], "empty")):
             self.refuse(2, ["init", *options], cause)

@@ -5,14 +5,11 @@ from program import ProgramTest, main, small
 
 
 class RecordOnly(ProgramTest):
-    def test_a_scenario_without_detectors_is_recorded_and_not_judged(self):
-        bare = small()
+    def test_a_scenario_without_detectors_gives_the_same_recording(self):
+        bare = small(warm_up="0s")
         del bare["detectors"]
-        self.assertIn("no detectors", self.succeed("run", self.write("bare.json", bare), "--record", "bare.csv").err)
-        self.assertFalse((self.folder / "results").exists())
-        self.refuse(3, ["run", "bare.json"], 'missing key "detectors"')
-        self.refuse(3, ["run", "bare.json", "--record", "b.csv", "--within", "5s"], 'missing key "detectors"')
-        self.succeed("run", self.write("judged.json", small()), "--record", "judged.csv")
+        self.succeed("run", self.write("bare.json", bare), "--record", "bare.csv")
+        self.succeed("run", self.write("judged.json", small(warm_up="0s")), "--record", "judged.csv")
         self.assertEqual((self.folder / "bare.csv").read_text(), (self.folder / "judged.csv").read_text())
 
 

@@ -40,6 +40,7 @@ struct Pulling {
   bool is_ping = false;  ///< `fall` is 1 in all settings.
   /// The scenario names detectors, and sets nothing for the counter of failures.
   bool is_counter_idle = false;
+  bool keeps_connection = false;  ///< All checks go over one TCP connection.
 };
 
 struct Facts {

@@ -1,0 +1,223 @@
+#include "study/completion.hpp"
+
+#include <algorithm>
+#include <variant>
+
+#include "base/holds.hpp"
+#include "base/text.hpp"
+#include "base/words.hpp"
+#include "scenario/node.hpp"
+#include "scenario/places.hpp"
+#include "study/failure.hpp"
+#include "study/loading.hpp"
+#include "study/starter_grid.hpp"
+#include "world/link_rules.hpp"
+
+namespace flatline::study {
+namespace {
+
+using scenario::Document;
+using scenario::Scenario;
+
+// Phi fills its window before the run is measured, which takes long with many pairs.
+constexpr std::size_t kMostPairsForLongWindow = 300;
+
+Document with_key(const Document& document, const std::string& pointer, const std::string& value) {
+  return value_or_fail(document.with(pointer, value, document.file()), kInvalid);
+}
+
+bool has_key(const Document& document, const char* key) {
+  return document.root().find(key) != nullptr;
+}
+
+// The scenario as far as it is known, without its axes.
+Result<Scenario> outline_of(Document document, const std::string& folder,
+                            scenario::ReadOptions options) {
+  if (!has_key(document, "duration")) document = with_key(document, "/duration", "365d");
+  options.sweep = false;
+  return scenario::read_scenario(document, folder, options);
+}
+
+// Refuses with the problems that the added keys have not solved. Their words are those of the file
+// as it is written, where a misspelt key still leads to the missing one.
+[[noreturn]] void refuse(Problems left, const Document& written, const std::string& folder,
+                         const scenario::ReadOptions& options) {
+  const Result<Scenario> read = scenario::read_scenario(written, folder, options);
+  for (Problem& problem : left) {
+    if (read || problem.pointer.empty()) continue;
+    const auto own = std::ranges::find(read.problems(), problem.pointer, &Problem::pointer);
+    if (own != read.problems().end() && own->kind == Problem::Kind::unknown_name) problem = *own;
+  }
+  fail(kInvalid, left);
+}
+
+// The outline of a scenario that needs detectors and has none. Empty for any other.
+std::optional<Scenario> without_judge(const Document& document, const std::string& folder,
+                                      const scenario::ReadOptions& options) {
+  if (has_key(document, "detectors") || outline_of(document, folder, options)) return std::nullopt;
+  Result<Scenario> judged =
+      outline_of(with_key(document, "/detectors", R"([{"fixed_timeout": {"timeout": "1d"}}])"),
+                 folder, options);
+  if (judged) return std::move(judged).value();
+  if (std::ranges::count(judged.problems(), "/detectors", &Problem::pointer) > 0)
+    return std::nullopt;
+  refuse(judged.problems(), document, folder, options);
+}
+
+std::size_t pairs_of(const Scenario& own) {
+  return own.push.from.size() * (own.team ? kUsualMisses : own.push.most_monitors());
+}
+
+Document with_detectors(const Document& document, const Scenario& own) {
+  const std::string window = pairs_of(own) <= kMostPairsForLongWindow ? "1000" : "100";
+  const std::string both =
+      R"([{"fixed_timeout": {"timeout": )" + json_time(own.push.interval * kUsualMisses) +
+      R"(}}, {"phi_exponential": {"threshold": 8, "window": )" + window + "}}]";
+  return with_key(with_key(document, "/detectors", both), "/current", "none");
+}
+
+std::string json_list(const Times& times) {
+  std::vector<std::string> values;
+  values.reserve(times.size());
+  for (const Duration time : times) values.push_back(json_time(time));
+  return "[" + joined(values, ", ") + "]";
+}
+
+// Adds the axes that neither the file nor an option has.
+class Axes {
+ public:
+  Axes(Document document, const Overrides& overrides) : document_(std::move(document)) {
+    std::vector<std::string> names;
+    if (const scenario::Node* const axes = document_.root().find("sweep")) {
+      for (const scenario::Member& axis : axes->members) names.push_back(axis.name);
+    }
+    for (const std::string& text : overrides.axes) names.push_back(text.substr(0, text.find('=')));
+    for (const std::string& name : names) {
+      if (const auto places = document_.places(name))
+        taken_.insert(taken_.end(), places.value().begin(), places.value().end());
+    }
+  }
+
+  bool add(const std::string& name, const std::string& values) {
+    const auto places = document_.places(name);
+    const auto is_taken = [&](const std::string& place) { return holds(taken_, place); };
+    if (!places || std::ranges::any_of(places.value(), is_taken)) return false;
+    put(name, values);
+    return true;
+  }
+  void restrict_to(const std::string& where) {
+    if (!where.empty() && document_.root().find("sweep")->find("where") == nullptr)
+      put("where", scenario::in_quotes(where));
+  }
+  [[nodiscard]] const Document& document() const { return document_; }
+
+ private:
+  void put(const std::string& name, const std::string& value) {
+    if (!has_key(document_, "sweep")) document_ = with_key(document_, "/sweep", "{}");
+    document_ = with_key(document_, "/sweep/" + name, value);
+  }
+
+  Document document_;
+  std::vector<std::string> taken_;
+};
+
+// The first value of a time in the file, such as "timeout".
+std::optional<Duration> time_at(const Document& document, const char* name) {
+  const auto places = document.places(name);
+  const scenario::Node* const node =
+      places ? scenario::node_at(document.root(), places.value().front()) : nullptr;
+  const auto time = parse_duration(node != nullptr ? node->text : "");
+  return time ? std::optional(time.value()) : std::nullopt;
+}
+
+// What the length of the run depends on.
+struct Workload {
+  Times intervals;
+  Duration longest_wait;
+  double heartbeats = 4e6;
+};
+
+Workload add_axes(Axes& axes, const Scenario& own, std::optional<Duration> limit) {
+  const Duration interval = own.push.interval;
+  const bool is_tcp = world::has_tcp(own.world);
+  if (const auto* const pull = std::get_if<protocol::PullSettings>(&own.watch)) {
+    const PingGrid grid = ping_grid(pull->interval, pull->asks.timeout, is_tcp, limit);
+    axes.add("interval", json_list(grid.intervals));
+    if (!is_tcp && pull->fall == 1) axes.add("fall", "[1, 3, 5]");
+    axes.add("timeout", json_list(grid.waits));
+    return {grid.intervals, grid.waits.back(), grid.pings};
+  }
+  const PushGrid grid =
+      push_grid(interval, time_at(axes.document(), "timeout").value_or(interval * kUsualMisses),
+                is_tcp, limit);
+  const bool has_intervals = axes.add("interval", json_list(grid.intervals));
+  const bool has_timeouts = axes.add("timeout", json_list(grid.timeouts));
+  const auto has_name = [&](const char* name) {
+    return std::ranges::any_of(own.detectors, [&](auto& one) { return one.info->name == name; });
+  };
+  // The thresholds of other detectors have other scales.
+  const auto thresholds = axes.document().places("threshold");
+  if (has_name("phi_exponential") && thresholds && thresholds.value().size() == 1)
+    axes.add("threshold", "[" + thresholds_beside(grid.timeouts, grid.intervals.front()) + "]");
+  if (has_intervals && has_timeouts) axes.restrict_to(grid.where);
+  return {grid.intervals, grid.timeouts.back()};
+}
+
+// Twice the time until the last fault with a set time begins, so that its effects are in the run.
+Duration length_for_faults(const Document& document) {
+  Duration last{};
+  const scenario::Node* const faults = document.root().find("faults");
+  if (faults == nullptr) return last;
+  for (const scenario::Member& fault : faults->members) {
+    for (const scenario::Member& kind : fault.value.members) {
+      Duration end{};
+      for (const char* key : {"at", "length", "recover_after"}) {
+        const scenario::Node* const node = kind.value.find(key);
+        if (const auto time = parse_duration(node != nullptr ? node->text : ""))
+          end += time.value();
+      }
+      if (kind.value.find("at") != nullptr) last = std::max(last, end);
+    }
+  }
+  return last.ns == 0 ? last : round_above(last * 2);
+}
+
+}  // namespace
+
+Document completed(Document document, const std::string& folder,
+                   const scenario::ReadOptions& options, const Overrides& overrides) {
+  if (document.root().kind != scenario::Kind::object) return document;
+  // A --set may name a key of a detector that is not chosen yet.
+  std::vector<std::string> later;
+  for (const std::string& text : overrides.set) {
+    const std::string key = in_scenario_words(text).first;
+    if (!has_key(document, "detectors") && !document.watches_in_several_ways() && key != "nodes" &&
+        !document.places(key)) {
+      later.push_back(text);
+    } else {
+      document = with_overrides(std::move(document), {text});
+    }
+  }
+  const std::optional<Scenario> unjudged = without_judge(document, folder, options);
+  if (unjudged) document = with_detectors(document, *unjudged);
+  document = with_overrides(std::move(document), later);
+  if (!unjudged && has_key(document, "duration")) return document;
+
+  const Result<Scenario> outline = outline_of(document, folder, options);
+  if (!outline) refuse(outline.problems(), document, folder, options);
+  const Scenario& own = outline.value();
+  constexpr double kMessagesOfTeam = 1e6;
+  Workload load{{own.push.interval}, own.push.interval * 10, own.team ? kMessagesOfTeam : 4e6};
+  if (overrides.grid_targets && !own.team && !document.watches_in_several_ways()) {
+    Axes axes(document, overrides);
+    const std::optional<Duration> given = time_limit_of(*overrides.grid_targets);
+    load = add_axes(axes, own, given ? given : time_limit_of(own.targets));
+    document = axes.document();
+  }
+  if (has_key(document, "duration")) return document;
+  const Duration length = run_length(load.intervals, static_cast<std::int64_t>(pairs_of(own)),
+                                     load.longest_wait, load.heartbeats);
+  return with_key(document, "/duration", json_time(std::max(length, length_for_faults(document))));
+}
+
+}  // namespace flatline::study
