@@ -154,6 +154,18 @@ void tie_commands(Words& words) {
   }
 }
 
+// The options of "sweep again with --axis ...": each stays whole, and all share a line if they fit.
+void tie_added_options(Words& words) {
+  for (std::size_t i = 2; i < words.size(); ++i) {
+    if (words[i - 2].text != "again" || words[i - 1].text != "with" || !is_option(words[i].text))
+      continue;
+    for (const std::size_t last = end_of_command(words, i); i < last;) {
+      Word& word = words[++i];
+      word.tie = is_option(word.text) && !word.is_quoted ? Tie::loose : Tie::firm;
+    }
+  }
+}
+
 // The end of the words from `first` on that have to share a line.
 std::size_t end_of_piece(const Words& words, std::size_t first, std::size_t width) {
   const auto end_with = [&](Tie least) {
@@ -213,6 +225,7 @@ std::vector<std::string> lines_of(std::string_view paragraph, std::size_t width)
   Words words = words_of(plain);
   tie_loosely(words);
   tie_commands(words);
+  tie_added_options(words);
   return filled(words, width);
 }
 

@@ -11,6 +11,7 @@
 #include "base/text.hpp"
 #include "conclusion/conclusion_world.hpp"
 #include "conclusion/decision.hpp"
+#include "conclusion/faster_step.hpp"
 #include "conclusion/findings.hpp"
 #include "conclusion/further_crashes.hpp"
 #include "conclusion/grid_robustness.hpp"
@@ -157,8 +158,11 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
 report::Conclusion conclude(const FolderTable& table, const Judging& judging,
                             const Effort* effort) {
   const auto survival = add_on::survival_in(table.folder);
-  return decide(table.input, survival ? &*survival : nullptr, table.plan ? &*table.plan : nullptr,
-                table.manifest, judging, effort);
+  report::Conclusion c =
+      decide(table.input, survival ? &*survival : nullptr, table.plan ? &*table.plan : nullptr,
+             table.manifest, judging, effort);
+  if (!table.input.source.replayed) c.next_out = next_out_of(table);
+  return c;
 }
 
 report::Conclusion whole_conclusion(const FolderTable& table, const Judging& given, Effort effort,
@@ -183,6 +187,7 @@ report::Conclusion whole_conclusion(const FolderTable& table, const Judging& giv
   tell(onlooker.on_step, work.curves / std::max(1.0, work.curves + work.margins),
        "measuring the curves");
   add_curves(c, table, judging, effort);
+  add_faster_step(c, table, judging, effort);
   tell(onlooker.on_step, 1, "trying worse faults");
   add_doubts(c, *plan, judging, effort, [&] { tell(onlooker.on_screen, c); });
   tell(onlooker.on_screen, c);

@@ -57,9 +57,13 @@ auto fields_of(UnlistedValues& all) {
   auto& [between, safer] = all;
   return std::tie(between, safer);
 }
+auto fields_of(report::NextStep& all) {
+  auto& [kind, add, seconds, setting] = all;
+  return std::tie(kind, add, seconds, setting);
+}
 auto fields_of(Findings& all) {
-  auto& [headroom, worse_rates, groups, incident, margins, unlisted] = all;
-  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted);
+  auto& [headroom, worse_rates, groups, incident, margins, unlisted, faster] = all;
+  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted, faster);
 }
 template <typename First, typename Second>
 auto fields_of(std::pair<First, Second>& all) {
@@ -138,7 +142,9 @@ KeptFindings::KeptFindings(std::string folder, const sweep::Plan& plan, const Ju
 
 void KeptFindings::keep() {
   const UnlistedValues values = findings_.unlisted.value_or(UnlistedValues{});
-  if (!findings_.headroom && !findings_.margins && !values.between && !values.safer) return;
+  if (!findings_.headroom && !findings_.margins && !values.between && !values.safer &&
+      !findings_.faster)
+    return;
   if (input_digest_.empty()) input_digest_ = input_digest(folder_, plan_, judging_);
   std::stringstream text;
   text << input_digest_;

@@ -22,6 +22,7 @@ struct Findings {
   std::optional<std::optional<report::Incident>> incident;
   std::optional<std::vector<report::Margin>> margins;
   std::optional<UnlistedValues> unlisted;
+  std::optional<std::optional<report::NextStep>> faster;
 };
 
 /// Gives this part of the effort's findings. It calls `find` only if the part is not known yet.

@@ -81,6 +81,7 @@ std::vector<double> needed_factors(const report::Conclusion& c, const Judging& j
 
 // Takes the setting for which the product of all factors is least.
 std::optional<NextStep> nearest_limit(const report::Conclusion& c, const Judging& judging) {
+  constexpr double kLoosest = 10;  // A limit that is further away answers another question.
   std::vector<Target> targets = judging.targets;
   std::vector<std::vector<double>> factors;
   std::vector<double> products;
@@ -89,7 +90,8 @@ std::optional<NextStep> nearest_limit(const report::Conclusion& c, const Judging
     if (std::ranges::count(targets, targets[t].measure, &Target::measure) > 1) return std::nullopt;
     const std::vector<double>& own = factors.emplace_back(needed_factors(c, judging, t));
     products.resize(own.size(), 1);
-    for (std::size_t s = 0; s < own.size(); ++s) products[s] *= own[s];
+    for (std::size_t s = 0; s < own.size(); ++s)
+      products[s] *= own[s] <= kLoosest ? own[s] : HUGE_VAL;
     if (targets[t].state == add_on::verdict_state(c.input.source)) targets[t].state.clear();
   }
   const auto least = std::ranges::min_element(products);
@@ -176,6 +178,12 @@ std::optional<NextStep> step_after(const report::Conclusion& c, const sweep::Pla
 
 void add_next_step(report::Conclusion& c, const sweep::Plan* plan, const Judging& judging) {
   c.next = step_after(c, plan, judging);
+}
+
+std::string next_out_of(const FolderTable& table) {
+  if (table.manifest.command.find(" --out") == std::string::npos) return "";
+  const std::string stem = table.folder.substr(0, table.folder.find_last_not_of('/') + 1);
+  return stem + (stem.ends_with('.') ? "/next" : "-next");
 }
 
 std::string tune_command(const scenario::Evidence& evidence, const std::vector<Target>& targets) {

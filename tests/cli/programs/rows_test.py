@@ -169,7 +169,7 @@ class Answers(WithPrograms):
         self.write("s.json", rough(faults=[]))
         self.succeed("run", "s.json", "--record", "t.csv")
         for view in ([], ["--summary"]):
-            done = self.flatline("replay", "t.csv", *mine("timeout"), "--within", "4s", "--at-most", "1/h", *view)
+            done = self.flatline("replay", "t.csv", *mine("timeout"), "--within", "4s", "--at-most", "100/h", *view)
             self.assertEqual(done.code, 10)
             self.assertIn("The nearest limit that", flowing(done.out + done.err))
             self.assertNotIn("tune", done.out + done.err)

@@ -55,16 +55,30 @@ class Steps(ProgramTest):
         self.write("s.json", scenario)
         last, steps = self.sweep(f"{name}-0", *options), []
         while last.data["next"]:
-            steps.append(last.data["next"]["add"])
+            added = last.data["next"]["add"]
+            self.assertIn(" ".join(added), last.text)
+            steps.append(added[:added.index("--out")] if "--out" in added else added)
             self.assertLessEqual(len(steps), 2, steps)
             self.assertLessEqual(len(last.text.split()), 150, last.screen)
-            self.assertIn(" ".join(steps[-1]), last.text)
             options = with_step(options, steps[-1])
             then = self.sweep(f"{name}-{len(steps)}", *options)
             self.assertNotEqual(then.outcome, last.outcome, then.screen)
             last = then
         self.assertIn(last.choice.get("targets"), ("met", None), last.screen)
         return steps
+
+    def test_a_grid_that_is_too_slow_gets_shorter_intervals_and_another_folder(self):
+        self.write("s.json", world(watch={"push": {"from": "db", "to": "boss", "interval": "60s"}}, faults=[],
+                                   sweep={"interval": ["30s", "60s"], "timeout": ["90s", "3m"]}, duration="1d"))
+        first = self.sweep("mine", "--within", "5s")
+        added = first.data["next"]["add"]
+        self.assertEqual((added[0], added[1][:9], added[-2:]), ("--axis", "interval=", ["--out", "mine-next"]))
+        self.assertTrue(any(" ".join(added[:2]) in line for line in first.screen.splitlines()), first.screen)
+        self.succeed("sweep", "s.json", "--within", "5s", *added)
+
+    def test_no_limit_beyond_ten_times_the_own_is_offered(self):
+        self.write("s.json", world(link={"round_trip": "4ms", "loss": 0.3}, sweep={"timeout": ["6s", "8s"]}))
+        self.assertIsNone(self.sweep("r", "--within", "9s", "--at-most", "1/month").data["next"])
 
     def test_each_role_is_what_its_preference_chooses(self):
         self.write("s.json", world(sweep={"interval": ["2s", "5s"], "timeout": ["8s", "15s", "20s", "35s"]},

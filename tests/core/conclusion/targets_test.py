@@ -62,7 +62,7 @@ class Targets(ProgramTest):
         done = self.flatline("sweep", "s.json", "--out", "r", *SWEEP[:2], "--at-most", "1500/month")
         self.assertIn("2 of 3 settings meet the targets. Use a timeout of 2.5 s", done.err)
         self.assertTrue(done.out.startswith("targets"), done)
-        done = self.flatline("run", "s.json", "--out", "one", "--within", "100ms")
+        done = self.flatline("run", "s.json", "--out", "one", "--within", "1s")
         self.assertEqual(done.code, 10)
         self.assertIn("surely meets is --within 2.1s", flowing(done.err))
 

@@ -120,6 +120,7 @@ struct NextStep {
   enum class Kind : std::uint8_t {
     unlisted_value,  ///< Lists a value that meets the targets.
     headroom_value,  ///< Lists a value that has the headroom.
+    faster_values,   ///< Lists shorter intervals and waits, of which one meets the targets.
     estimate,
     longer_run,
     nearest_limit
@@ -127,6 +128,7 @@ struct NextStep {
   Kind kind = Kind::nearest_limit;
   std::vector<std::string> add;
   double seconds = 0;  ///< About how long one core takes for it, if that is known.
+  std::string setting = {};  ///< Of faster_values: the one that the sweep will choose.
 };
 
 struct Conclusion {
@@ -150,6 +152,8 @@ struct Conclusion {
   /// a limit, it is much quieter.
   std::optional<Unlisted> safer = {};
   std::optional<NextStep> next = {};
+  /// Another --out for that step, if the command has one. A folder holds one plan.
+  std::string next_out = {};
   std::optional<std::int64_t> lost_in_a_row = {};  ///< The heartbeats that a timeout can miss.
   std::vector<std::string> without_margin = {};    ///< Recurring faults that cannot be made worse.
   std::optional<GridPoint> without_headroom = {};  ///< The choice without it, if that is another.
@@ -169,6 +173,13 @@ struct Conclusion {
 
   [[nodiscard]] const std::optional<Unlisted>& unlisted() const {
     return between ? between : safer;
+  }
+  /// The options of the next step. REQUIRES: there is one.
+  [[nodiscard]] std::vector<std::string> next_options() const {
+    std::vector<std::string> all = next.value().add;
+    if (!next_out.empty() && next->kind != NextStep::Kind::nearest_limit)
+      all.insert(all.end(), {"--out", next_out});
+    return all;
   }
   /// Whether a setting is known to lack the headroom that the choice has.
   [[nodiscard]] bool lacks_headroom(std::int64_t cell) const {

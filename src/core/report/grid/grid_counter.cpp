@@ -79,7 +79,8 @@ std::string ping_recommendation(const Grid& grid, const GridPoint& point) {
   const std::string with = joined(further_knobs(grid, point, pull), " and ");
   const std::string order =
       pull.is_ping ? "Ping" + every + ", and " + wait
-                   : "Check" + every + ", " + wait + ", and give up after " +
+                   : "Check" + every + (pull.keeps_connection ? " on one connection, " : ", ") +
+                         wait + ", and give up after " +
                          (fall == "1" ? "the first failure" : fall + " failures in a row");
   return with.empty() ? order : order + ", with " + with;
 }

@@ -116,7 +116,7 @@ std::string conclusion_json(const Conclusion& c) {
   all["shortlist"] = OrderedJson::array();
   for (const ShortRow& row : shortlist_of(c)) all["shortlist"].push_back(row_json(c, row));
   all["next"] = nullptr;
-  if (const std::optional<NextStep>& step = c.next) all["next"] = {{"add", step->add}};
+  if (c.next) all["next"] = {{"add", c.next_options()}};
   // The file is served beside the page, so no name in it may read as markup.
   std::string out;
   for (const char letter : all.dump(2, ' ', false, OrderedJson::error_handler_t::replace))

@@ -69,6 +69,10 @@ void add_two_states(const Conclusion& c, ConclusionWords& out) {
   const auto& best = c.choice.best;
   if (!best || !best->has_two_states || !std::isfinite(best->time_in_rate_state)) return;
   const std::string& state = c.grid.state;
+  const auto is_its_own = [&](const Limit& one) { return !one.is_rate() && one.state == state; };
+  if (std::ranges::any_of(c.asked.limits, is_its_own))
+    return out.cautions.add("In the state " + state + ", the detection time is " +
+                            time_rounded_up(best->time_in_rate_state) + ".");
   const bool misses = best->time_in_rate_state > time_limit(c.grid, c.asked);
   out.cautions.add("The targets judge different states. In the state " + state +
                    ", the detection time is " + time_rounded_up(best->time_in_rate_state) +

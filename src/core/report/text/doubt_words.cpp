@@ -178,7 +178,7 @@ std::string step_sentence(const Conclusion& c) {
                                             : c.asked.no_crashes;
   }
   std::string options;
-  for (const std::string& word : step->add) options += " " + for_shell(word);
+  for (const std::string& word : c.next_options()) options += " " + for_shell(word);
   const std::string again = c.grid.facts.is_run ? "run again with" : "sweep again with";
   const std::string cost =
       step->seconds < kLongSeconds
@@ -190,6 +190,8 @@ std::string step_sentence(const Conclusion& c) {
       return "To list that value, " + again + options;
     case NextStep::Kind::headroom_value:
       return "With " + c.safer.value().setting + " you get that headroom: " + again + options;
+    case NextStep::Kind::faster_values:
+      return "With " + step->setting + ", you meet the targets: " + again + options;
     case NextStep::Kind::estimate:
       return "To estimate rare " + alarm_word(c.grid) + "s" + cost + ", " + again + options;
     case NextStep::Kind::longer_run:

@@ -1,5 +1,6 @@
 // Lays out the words of a conclusion for a terminal. An empty place takes no line.
 
+#include "base/layout.hpp"
 #include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/text/conclusion_words.hpp"
@@ -11,7 +12,7 @@ namespace {
 std::string summary_lines(const std::string& text, std::size_t width) {
   std::string out;
   if (text.empty()) return out;
-  for (const std::string& line : lines_within(printable(text), width)) out += line + "\n";
+  for (const std::string& line : layout::lines_of(text, width)) out += line + "\n";
   return out;
 }
 
