@@ -174,7 +174,8 @@ class HeadroomSearch {
     // Faults that overlap leave no gap, so no setting holds.
     const bool has_gaps = apply_stress(world, stress, factor, judging);
     if (has_gaps)
-      found = rerun(world, wanted_for(judging, world.scenario), effort_, judging, Times::if_quiet);
+      found =
+          rerun(world, wanted_for(judging, world.scenario), effort_, judging, WhenTimed::if_quiet);
     for (std::size_t i = 0; i < batch.size(); ++i) {
       Tried& own = tried_[batch[i]];
       own.holds = found.has_value();

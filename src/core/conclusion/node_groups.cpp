@@ -50,7 +50,7 @@ std::vector<report::GroupRate> group_rates(const std::vector<sweep::World>& worl
       prepare_rerun(world, judging);
       if (constexpr double kMostNs = 3e9; count_ns(world) > kMostNs) return {};
       const std::optional<RerunResult> found =
-          rerun(world, {{state}}, effort, of_node, Times::always);
+          rerun(world, {{state}}, effort, of_node, WhenTimed::always);
       if (!found) return {};
       const std::vector<report::Row>& rows = found->cells.front();
       report::GroupRate own{sweep::names_of_group(whole.scenario, group),

@@ -132,8 +132,8 @@ namespace {
 
 std::optional<RerunResult> measure_again(const sweep::World& world,
                                          const std::vector<sweep::WantedRate>& wanted,
-                                         const Effort& effort, const Judging& judging, Times times,
-                                         double& work) {
+                                         const Effort& effort, const Judging& judging,
+                                         WhenTimed times, double& work) {
   const bool estimates = world.scenario.down_to && !wanted.empty();
   if (estimates && !rare::obstacle_in(world.scenario).empty()) return std::nullopt;
   const unsigned jobs = std::max(1U, effort.jobs);
@@ -154,7 +154,7 @@ std::optional<RerunResult> measure_again(const sweep::World& world,
     return measured_rows(world, measured);
   };
   if (!estimates) return RerunResult{add_times()};
-  if (has_time_limit && times == Times::first) {
+  if (has_time_limit && times == WhenTimed::first) {
     RerunResult counted{add_times(), true};
     const auto is_slow = [&](const auto& rows) { return fails_a_limit(rows, judging, false); };
     if (std::ranges::all_of(counted.cells, is_slow)) return counted;
@@ -171,8 +171,8 @@ std::optional<RerunResult> measure_again(const sweep::World& world,
     return std::nullopt;
   RerunResult out{measured_rows(world, measured)};
   const auto is_noisy = [&](const auto& rows) { return fails_a_limit(rows, judging, true); };
-  if (times == Times::always ||
-      (times == Times::if_quiet && !std::ranges::all_of(out.cells, is_noisy)))
+  if (times == WhenTimed::always ||
+      (times == WhenTimed::if_quiet && !std::ranges::all_of(out.cells, is_noisy)))
     out.cells = add_times();
   return out;
 }
@@ -181,7 +181,7 @@ std::optional<RerunResult> measure_again(const sweep::World& world,
 
 std::optional<RerunResult> rerun(const sweep::World& world,
                                  const std::vector<sweep::WantedRate>& wanted, Effort effort,
-                                 const Judging& judging, Times times) {
+                                 const Judging& judging, WhenTimed times) {
   if (effort.budget_ns != nullptr) effort.rerun_ns = std::min(effort.rerun_ns, *effort.budget_ns);
   if (effort.rerun_ns <= 0 || count_ns(world) > kMostRerunNs) return std::nullopt;
   double work = 0;

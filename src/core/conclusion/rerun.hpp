@@ -36,13 +36,13 @@ struct RerunResult {
 };
 
 /// When a team gets crash experiments, if a target limits the time. A verdict needs only one miss.
-enum class Times : std::uint8_t { first, if_quiet, always };
+enum class WhenTimed : std::uint8_t { first, if_quiet, always };
 
 /// Estimates the `wanted` rates if the scenario has "down_to". Returns nothing if that is
 /// impossible, or if it takes more work than the effort allows.
 std::optional<RerunResult> rerun(const sweep::World& world,
                                  const std::vector<sweep::WantedRate>& wanted, Effort effort,
-                                 const Judging& judging = {}, Times times = Times::first);
+                                 const Judging& judging = {}, WhenTimed times = WhenTimed::first);
 
 /// Picks among the rows of one setting. An empty `state` means the state that a cluster acts on.
 template <typename Row, typename StateOf>

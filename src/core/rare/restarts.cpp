@@ -221,7 +221,9 @@ class RestartCount {
     const double needed = std::max(task_.down_to, mean.value_or(0));
     if (work_ > kWorkIfHopeless && work_ * total.unseen > kMostOfCount * needed) return is_open;
     // Most limits are round, and a little more work often decides them.
-    const auto straddles = [&](double days) { return lo < 30 / days && hi > 30 / days; };
+    const auto straddles = [&rate = total.rate.monthly](double days) {
+      return rate.lo < 30 / days && rate.hi > 30 / days;
+    };
     return is_open || !is_tight(total.rate.monthly, task_.down_to) ||
            (work_ < kWorkIfHopeless && goal.precision == Precision::tight &&
             std::ranges::any_of(std::array{1., 7., 30., 365.}, straddles));

@@ -210,7 +210,7 @@ void require_sense(const Starter& starter) {
 }
 
 std::string remark_on_starter(const Starter& starter) {
-  const std::string calm = remark_on_calm(calmer_for(starter));
+  std::string calm = remark_on_calm(calmer_for(starter));
   if (starter.ping || !starter.timeout || *starter.timeout > interval_of(starter)) return calm;
   return calm + (calm.empty() ? "" : " ") +
          "Your timeout ends before the next heartbeat comes. If it is the wait for the answer to a "

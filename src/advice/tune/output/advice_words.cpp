@@ -35,27 +35,6 @@ std::string count_text(double alarms) {
   return alarms >= kMany ? report::readable_count(std::round(alarms)) : rounded(alarms);
 }
 
-std::string name_of(const Candidate& candidate, const Candidate* other) {
-  std::vector<std::string> parts;
-  std::string detector;
-  for (const NamedValue& value : values_apart(candidate, other)) {
-    if (value.name.empty()) {
-      detector = value.full;
-    } else {
-      parts.push_back(text_of_value(value, value.full));
-    }
-  }
-  return detector + (detector.empty() || parts.empty() ? "" : " with ") + joined(parts, " and ");
-}
-
-std::vector<NamedValue> values_apart(const Candidate& candidate, const Candidate* other) {
-  std::vector<NamedValue> out = candidate.values;
-  if (other != nullptr)
-    std::erase_if(
-        out, [&](const NamedValue& one) { return std::ranges::count(other->values, one) > 0; });
-  return out.empty() ? candidate.values : out;
-}
-
 std::string order_of(const Advice& advice) {
   const Candidate& one = advice.choice();
   const Candidate* base = advice.base ? &advice.candidates[*advice.base] : nullptr;

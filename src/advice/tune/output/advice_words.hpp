@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "tune/advice.hpp"
+#include "tune/settings/candidate_name.hpp"
 
 namespace flatline::study {
 
@@ -51,12 +52,6 @@ class RateWords {
 
 /// False alarms in a record: "none", "0.4", "1,234".
 std::string count_text(double alarms);
-
-/// The values in which a candidate differs from another; all if it does not, or `other` is null.
-std::vector<NamedValue> values_apart(const Candidate& candidate, const Candidate* other);
-
-/// Those values in a sentence: "election-timeout 1000 (1 s)", "interval 1 s and timeout 5 s".
-std::string name_of(const Candidate& candidate, const Candidate* other = nullptr);
 
 /// A target of --survives in the JSON: "survives >= 10s", "survives >= vmotion".
 std::string target_text(const systems::Silence& silence);

@@ -7,12 +7,9 @@
 #include "scenario/target_period.hpp"
 #include "tune/advice.hpp"
 #include "tune/output/views.hpp"
+#include "tune/settings/candidate_name.hpp"
 
 namespace flatline::study {
-
-inline std::string text_of_value(const NamedValue& value, const std::string& text) {
-  return value.name.empty() ? text : value.name + " " + text;
-}
 
 inline bool is_always_suspecting(const Candidate& one) {
   return one.always_suspects && !one.detection_p99.mean && !one.detection_mean.mean;

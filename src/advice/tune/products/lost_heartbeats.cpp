@@ -12,6 +12,7 @@
 #include "base/text.hpp"
 #include "report/text/units.hpp"
 #include "study/dial.hpp"
+#include "tune/settings/candidate_name.hpp"
 #include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {

@@ -127,7 +127,7 @@ struct NextStep {
   };
   Kind kind = Kind::nearest_limit;
   std::vector<std::string> add;
-  double seconds = 0;  ///< About how long one core takes for it, if that is known.
+  double seconds = 0;        ///< About how long one core takes for it, if that is known.
   std::string setting = {};  ///< Of faster_values: the one that the sweep will choose.
 };
 
