@@ -81,7 +81,10 @@ Plan with_affordable_estimate(Plan plan, const std::string& down_to) {
   constexpr std::size_t kMostWorlds = 300;
   // The forecast tries only a few settings of each world. This is what each further row adds.
   constexpr double kOfRowNs = 2e6;
-  const double left_ns = kLongestOwnEstimateNs - kOfRowNs * static_cast<double>(plan.rows);
+  // Groups that differ multiply the forecast, and must not cost a question its answer.
+  constexpr double kWithGroups = 3;
+  const double left_ns = kLongestOwnEstimateNs * (plan.has_groups ? kWithGroups : 1) -
+                         kOfRowNs * static_cast<double>(plan.rows);
   if (plan.worlds.size() <= kMostWorlds && left_ns > 0) {
     Plan estimated = with_estimate(plan, down_to);
     if (price_of(estimated).estimate_ns <= left_ns) return estimated;
