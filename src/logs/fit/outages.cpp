@@ -8,14 +8,30 @@
 namespace flatline::fit {
 namespace {
 
+BurstParameters independent(double loss) {
+  return {1, 1, loss, loss};
+}
+
+// Bursts have exponential lengths, and so promise silences far longer than any that was seen. Where
+// a few long runs are all the evidence, or their lengths contradict that, this returns only the
+// loss between them. The runs are then outages.
+BurstParameters credible_loss(const LossFit& loss, Duration interval) {
+  constexpr double kFewestBursts = 10, kLongInIntervals = 3, kNearlyAll = 0.9, kUnlikely = 0.01;
+  if (!loss.choose_bursts) return independent(loss.probability.value);
+  const world::GilbertElliott& own = loss.bursts.value().law;
+  const double bursts = static_cast<double>(loss.sent) * interval.seconds() /
+                        (own.good_mean + own.bad_mean).seconds();
+  const bool are_long =
+      own.loss_bad >= kNearlyAll && own.bad_mean.seconds() >= kLongInIntervals * interval.seconds();
+  if (are_long && (bursts < kFewestBursts || loss.burst_p_value <= kUnlikely))
+    return independent(own.loss_good);
+  return {own.good_mean.seconds(), own.bad_mean.seconds(), own.loss_good, own.loss_bad};
+}
+
 // The fewest lost heartbeats in a row that make an outage. A single one never does.
 std::int64_t unlikely_run(const LossFit& loss, Duration interval) {
   constexpr double kExpected = 0.0513;  // At least one then comes in one of 20 records.
-  BurstParameters chain{1, 1, loss.probability.value, loss.probability.value};
-  if (loss.choose_bursts) {
-    const world::GilbertElliott& own = loss.bursts.value().law;
-    chain = {own.good_mean.seconds(), own.bad_mean.seconds(), own.loss_good, own.loss_bad};
-  }
+  const BurstParameters chain = credible_loss(loss, interval);
   const Matrix2 step =
       product(transition(chain, interval.seconds()), {{{chain.loss_good, 0}, {0, chain.loss_bad}}});
   // The first row has the expected runs of at least this length, by the state at their end.
