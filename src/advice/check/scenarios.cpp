@@ -58,11 +58,8 @@ Change change_in(const ScenarioFigure& before, const ScenarioFigure& now, bool i
 }
 
 std::string figure_text(const qos::Estimate& figure, const report::Limit& limit) {
-  const double unit = !limit.is_rate()                                   ? 1
-                      : limit.measure == report::Measure::alarms_of_node ? report::kOnceAMonth
-                                                                         : report::kOnceAWeek;
-  const report::Estimate value = report::figure_of(figure, unit);
-  return limit.is_rate() ? report::rate_phrase(limit.is_per_hour, value)
+  const report::Estimate value = report::figure_of(figure, unit_of(limit));
+  return limit.is_rate() ? report::rate_phrase(limit.period, value)
                          : report::format_detection_time(value, limit.most);
 }
 

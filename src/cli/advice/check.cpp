@@ -238,7 +238,7 @@ int check_command(const Command& command, const Arguments& arguments) {
 
 const Command commands::check{
     "check",
-    "judge configurations or a scenario: exit 0 held, 10 broken, 12 cannot tell",
+    "judge configurations or a scenario (exit 0: pass, 10: fail, 12: unknown)",
     "check FILE... [options]",
     "  flatline check sentinel.conf --within 40s --at-most 1/month\n"
     "  flatline check deploy/ --within 60s --survives vmotion\n"

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "base/printable.hpp"
+#include "base/shell.hpp"
 #include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
@@ -69,6 +70,20 @@ void print_path(const std::string& path) {
   print_as("table", printable(path) + "\n");
 }
 
+// The command with those of its options that change the answer. Empty if it has none.
+std::string question_asked(const std::string& folder, const po::variables_map& values) {
+  std::string options;
+  for (const std::string name : {"within", "at-most"}) {
+    for (const std::string& text : texts_of(values, name.c_str()))
+      options += " --" + name + " " + for_shell(text);
+  }
+  for (const std::string name : {"prefer", "headroom"}) {
+    if (values.contains(name))
+      options += " --" + name + " " + for_shell(option_or(values, name.c_str()));
+  }
+  return options.empty() ? "" : "flatline report " + path_for_shell(folder) + options;
+}
+
 int report_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_targets(options);
@@ -94,8 +109,9 @@ int report_command(const Command& command, const Arguments& arguments) {
   take_headroom(option_or(values, "headroom"), judging.headroom);
   if (view.prefer) judging.prefer = view.prefer;
   const std::optional<sweep::Plan> plan = plan_with_doubts(folder, quiet);
-  const report::Conclusion conclusion =
+  report::Conclusion conclusion =
       whole_conclusion(table_to_show(folder, plan, judging, view), judging, view);
+  conclusion.report_command = question_asked(folder, values);
   if (interrupted()) fail(kInterrupted, "interrupted; the same command makes the page");
   const report::WrittenPage written = write_page(folder, conclusion, view);
   tell_of(written.files, quiet);
@@ -106,7 +122,7 @@ int report_command(const Command& command, const Arguments& arguments) {
   if (!remark.empty() && !quiet) print_remark(remark);
   if (view.summary) {
     print_conclusion(conclusion, "", view);
-    print_path(page_line(written, view));
+    print_as("table", page_lines(written) + "\n");
     if (!wants_png) return kOk;
   } else {
     print_path(written.html);

@@ -71,12 +71,13 @@ int finish_with(const report::Conclusion& conclusion, const View& view);
 /// Writes the page of a results folder, with the view's story. Throws Failure.
 report::WrittenPage write_page(const std::string& folder, const report::Conclusion& conclusion,
                                const View& view);
-/// The line that tells the user where the page is.
-std::string page_line(const report::WrittenPage& page, const View& view);
 
 /// Writes the page of a results folder, unless it is too large or would replace a user's file.
 /// Returns a line that names the page, or says how to get it.
 std::string offer_page(const std::string& folder, const report::Conclusion& conclusion,
                        const View& view);
+
+/// Names the page, and the summary beside it.
+std::string page_lines(const report::WrittenPage& page);
 
 }  // namespace flatline::cli

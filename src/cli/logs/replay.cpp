@@ -99,8 +99,7 @@ int replay_and_print(study::Replay& replay, const po::variables_map& values) {
   if (!view.summary && judging.targets.empty()) return kOk;
   const report::Conclusion conclusion = study::conclude(
       lots, study::manifest_for(plan, {study::kReplay, ""}), plan.resolved, judging);
-  if (view.summary)
-    print_conclusion(conclusion, "Curves: add --out FOLDER", view);
+  if (view.summary) print_conclusion(conclusion, "Report: add --out FOLDER", view);
   return finish_with(conclusion, view);
 }
 

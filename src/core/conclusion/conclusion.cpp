@@ -10,6 +10,7 @@
 #include "base/printable.hpp"
 #include "base/text.hpp"
 #include "conclusion/conclusion_world.hpp"
+#include "conclusion/current_row.hpp"
 #include "conclusion/decision.hpp"
 #include "conclusion/faster_step.hpp"
 #include "conclusion/findings.hpp"
@@ -18,6 +19,7 @@
 #include "conclusion/lot_judge.hpp"
 #include "conclusion/next_step.hpp"
 #include "conclusion/node_groups.hpp"
+#include "conclusion/unlisted_value.hpp"
 #include "conclusion/whole_curves.hpp"
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
@@ -27,7 +29,6 @@
 #include "report/text/conclusion_json.hpp"
 #include "scenario/fault_facts.hpp"
 #include "scenario/lost_majority.hpp"
-#include "scenario/target_period.hpp"
 #include "study/add_ons.hpp"
 #include "study/answer.hpp"
 #include "study/dial.hpp"
@@ -116,8 +117,7 @@ report::Asked asked_by(const Judging& given) {
   report::Asked out;
   for (const scenario::Target& target : given.targets)
     out.limits.push_back({report::measure_named(target.measure), target.most, target.state,
-                          target.is_rate() ? limit_text(target) : "",
-                          target.is_rate() && scenario::period_of(target).is_hour});
+                          target.is_rate() ? limit_text(target) : "", rate_period_of(target)});
   out.judge = [judging](std::span<const report::Row> rows) {
     const TargetJudged worst = LotJudge(rows, *judging).worst({0, rows.size()});
     return report::Fit{worst.standing,
@@ -183,6 +183,8 @@ report::Conclusion whole_conclusion(const FolderTable& table, const Judging& giv
   tell(onlooker.on_step, work.choice / std::max(1.0, work.all()), "looking for headroom");
   report::Conclusion c = conclude(table, judging, &effort);
   if (!plan || is_stopped()) return c;
+  add_current(c, table, given, effort);
+  add_longest_wait(c, *plan, judging);
   tell(onlooker.on_choice, c);
   tell(onlooker.on_step, work.curves / std::max(1.0, work.curves + work.margins),
        "measuring the curves");

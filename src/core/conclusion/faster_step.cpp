@@ -74,10 +74,16 @@ void add_faster_step(report::Conclusion& c, const FolderTable& table, const Judg
   const auto is_in_time = [](const report::GridPoint& point) {
     return point.is_fast_enough || !point.time.has_mean();
   };
+  // A shorter interval also helps where scattered losses make the false alarms.
+  const auto suffers_from_loss = [&] {
+    const report::GridPoint& best = *c.choice.best;
+    return c.choice.ground == report::Ground::nearest && best.cause_share > 0.5 &&
+           c.grid.table.causes[best.cause] == name_of(qos::Cause::loss);
+  };
   // A product has names and units of its own, and `tune` knows which values it takes.
   if (!within || !c.choice.best || c.unlisted() || c.grid.facts.is_run || c.asked.survives ||
       !judging.can_estimate || table.input.source.earlier ||
-      std::ranges::any_of(c.grid.points, is_in_time))
+      (std::ranges::any_of(c.grid.points, is_in_time) && !suffers_from_loss()))
     return;
   const auto step = find_once(effort, &Findings::faster, [&]() -> std::optional<report::NextStep> {
     try {

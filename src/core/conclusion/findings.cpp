@@ -62,8 +62,8 @@ auto fields_of(report::NextStep& all) {
   return std::tie(kind, add, seconds, setting);
 }
 auto fields_of(Findings& all) {
-  auto& [headroom, worse_rates, groups, incident, margins, unlisted, faster] = all;
-  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted, faster);
+  auto& [headroom, worse_rates, groups, incident, margins, unlisted, faster, current] = all;
+  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted, faster, current);
 }
 template <typename First, typename Second>
 auto fields_of(std::pair<First, Second>& all) {
@@ -143,7 +143,7 @@ KeptFindings::KeptFindings(std::string folder, const sweep::Plan& plan, const Ju
 void KeptFindings::keep() {
   const UnlistedValues values = findings_.unlisted.value_or(UnlistedValues{});
   if (!findings_.headroom && !findings_.margins && !values.between && !values.safer &&
-      !findings_.faster)
+      !findings_.faster && !findings_.current_rows)
     return;
   if (input_digest_.empty()) input_digest_ = input_digest(folder_, plan_, judging_);
   std::stringstream text;

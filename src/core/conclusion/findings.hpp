@@ -23,6 +23,7 @@ struct Findings {
   std::optional<std::vector<report::Margin>> margins;
   std::optional<UnlistedValues> unlisted;
   std::optional<std::optional<report::NextStep>> faster;
+  std::optional<std::string> current_rows;  ///< As CSV, if the sweep does not list the setting.
 };
 
 /// Gives this part of the effort's findings. It calls `find` only if the part is not known yet.

@@ -19,6 +19,7 @@
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/current.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/text/rates.hpp"
 #include "sim/uncertainty/knowledge.hpp"
@@ -129,7 +130,7 @@ void choose_for_headroom(report::Conclusion& c, const sweep::Plan& plan, const J
   }
   // The answer also says whether today's setting may stay.
   contest.further_rules.emplace_back([&](const Contest::Numbers& some) {
-    const auto now = std::ranges::find_if(some, [&](auto s) { return is_today(c, *meeting[s]); });
+    const auto now = std::ranges::find_if(some, [&](auto s) { return is_current(c, *meeting[s]); });
     return now == some.end() ? contest.best_of(some) : Contest::Numbers{*now};
   });
   const HeadroomChoice found = find_once(effort, &Findings::headroom, [&] {

@@ -11,6 +11,7 @@
 #include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
+#include "report/text/column_units.hpp"
 #include "report/text/conclusion_json.hpp"
 #include "study/answer.hpp"
 #include "study/edits.hpp"
@@ -139,20 +140,20 @@ std::string choice_sentence(const std::string& side, const Conclusion& own,
 
 // `a` is judged by the targets of `b`.
 report::PageTable settings_table(const Conclusion& a, const Conclusion& b) {
-  const report::ColumnUnits units(b, *b.choice.best);
+  const auto times = report::FigureColumn::of_time(b, *b.choice.best);
+  const auto rates = report::FigureColumn::of_rate(b, *b.choice.best);
   report::PageTable table;
-  table.lead = {report::capitalised(time_heading(b.grid, " ")) + ", and " + units.rate_heading() +
-                ":"};
+  table.lead = {report::capitalised(time_heading(b.grid, " ")) + ", and " + rates.heading() + ":"};
   std::replace(table.lead.front().begin(), table.lead.front().end(), '\n', ' ');
   table.columns = {"",         "time A",   "time B",
                    "alarms A", "alarms B", b.asked.limits.empty() ? "" : "in B"};
   if (!b.asked.limits.empty())
-    table.rows.push_back({"B's limits", "", units.time_limit(), "", units.rate_limit(), ""});
+    table.rows.push_back({"B's limits", "", times.limit(), "", rates.limit(), ""});
   const auto add = [&](const std::optional<GridPoint>& old, const std::optional<GridPoint>& now) {
     if (now && now->cell == b.choice.best->cell) table.marked = {table.rows.size()};
     table.rows.push_back({now ? name_in_table(b, *now) : name_in_table(a, *old),
-                          old ? units.time(*old) : "-", now ? units.time(*now) : "-",
-                          old ? units.rate(*old) : "-", now ? units.rate(*now) : "-",
+                          old ? times.cell(*old) : "-", now ? times.cell(*now) : "-",
+                          old ? rates.cell(*old) : "-", now ? rates.cell(*now) : "-",
                           now && !b.asked.limits.empty() ? verdict_word(b, *now) : ""});
   };
   const Matcher in_a(b, a), in_b(a, b);

@@ -10,12 +10,11 @@
 #include "base/evenly.hpp"
 #include "base/holds.hpp"
 #include "base/plain_math.hpp"
-#include "base/text.hpp"
-#include "conclusion/decision.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "conclusion/rerun.hpp"
+#include "conclusion/unlisted_value.hpp"
 #include "conclusion/whole_curves.hpp"
 #include "detect/program.hpp"
 #include "rare/one_offs.hpp"
@@ -190,29 +189,6 @@ bool may_be_tripped(const sweep::World& world, const report::Grid& grid) {
          std::ranges::any_of(grid.trips, restarts);
 }
 
-std::string text_for(const sweep::ParameterColumn& column, double value) {
-  return column.is_time ? format_duration(Duration{std::llround(value * 1e9)})
-                        : format_number(value);
-}
-
-// The values of an axis, and this one. Of a long list only its neighbours stay.
-std::string list_with(const report::Grid& grid, const sweep::ParameterColumn& column,
-                      std::size_t dial, double value) {
-  constexpr std::size_t kLongest = 50;
-  std::vector<double> values{value};
-  for (const report::GridValue& one : grid.values[dial]) {
-    if (!std::isnan(one.number)) values.push_back(one.number);
-  }
-  std::ranges::sort(values);
-  std::string all, near;
-  const auto own = std::ranges::find(values, value);
-  for (auto one = values.begin(); one != values.end(); ++one) {
-    all += "," + text_for(column, *one);
-    if (std::abs(one - own) <= 1) near += "," + text_for(column, *one);
-  }
-  return (all.size() > kLongest ? near : all).substr(1);
-}
-
 class ValueSearch {
  public:
   ValueSearch(const report::Conclusion& c, const sweep::Plan& plan, const Judging& judging,
@@ -304,12 +280,6 @@ class ValueSearch {
 
  private:
   [[nodiscard]] bool limits_rate() const { return !std::isnan(rate_limit(c_.grid, c_.asked)); }
-
-  static double rounded_down(double value) {
-    double near = value;
-    while (report::in_digits(near, 2) > value) near *= 0.996;
-    return report::in_digits(near, 2);
-  }
 
   // Keeps the values in time that the preference would take instead of `rival` and of each other.
   void keep_finalists(std::vector<Prospect>& prospects, Preference prefer,
@@ -434,33 +404,18 @@ class ValueSearch {
 
   [[nodiscard]] Unlisted named(const report::DialLine& line, double value, double time_s,
                                report::Estimate rate, std::optional<double> headroom) const {
-    const GridPoint& point = line.points.front().at;
-    const auto cell = static_cast<std::size_t>(point.cell);
-    const sweep::ParameterColumn column = parameters_of(plan_)[line.dial.value()];
-    const std::string name = column.label + "." + column.name;
-    const std::string axis = column.axis != nullptr ? column.axis->axis.name : name;
-    const bool is_as_written = column.axis == nullptr || summary_of(plan_).entries.is_system;
-    const std::string key = (is_as_written ? axis : column.axis->name_in_cell()) + "=";
-    std::vector<std::string> set = set_arguments_of(plan_, cell, {}).value();
-    auto own =
-        std::ranges::find_if(set, [&](const std::string& one) { return one.starts_with(key); });
-    if (own == set.end()) own = set.emplace(set.begin());
-    *own = key + text_for(column, value);
+    Unlisted out = unlisted_at(c_.grid, plan_, line, value);
+    out.time_s = time_s;
     // The rerun has proved the limit, which the curve alone may leave open.
     const double most = quiet_limit(c_.grid, c_.asked);
-    rate = rate.mean < rate.hi && !(rate.mean > most)
-               ? report::Estimate{rate.mean, rate.lo, std::fmin(rate.hi, most)}
-               : report::Estimate{.hi = std::fmin(rate.hi, most)};
+    out.rate = rate.mean < rate.hi && !(rate.mean > most)
+                   ? report::Estimate{rate.mean, rate.lo, std::fmin(rate.hi, most)}
+                   : report::Estimate{.hi = std::fmin(rate.hi, most)};
     report::Headroom promise{headroom.value_or(1), "", headroom};
-    describe_stresses({world_of_cell(plan_, cell)}, judging_, promise);
-    return {setting_name_at(c_.grid, line, value),
-            c_.grid.detectors[point.detector].label,
-            set,
-            axis + "=" + list_with(c_.grid, column, *line.dial, value),
-            point.cell,
-            time_s,
-            rate,
-            promise.promised()};
+    describe_stresses({world_of_cell(plan_, static_cast<std::size_t>(out.beside))}, judging_,
+                      promise);
+    out.headroom = promise.promised();
+    return out;
   }
 
   const report::Conclusion& c_;

@@ -34,8 +34,7 @@ TargetPeriod period_of(const Target& target) {
       continue;
     const double factor = units * unit.days / column_days;
     const std::string name = unit.name, many = format_number(units);
-    const bool is_hour = name == "hour";
-    if (units == 1) return {target.count, factor, (is_hour ? "an " : "a ") + name, name, is_hour};
+    if (units == 1) return {target.count, factor, (name == "hour" ? "an " : "a ") + name, name};
     if (unit.symbol != nullptr)
       return {target.count, factor, std::string("in ").append(many).append(" ").append(name) + "s",
               many + unit.symbol};

@@ -12,7 +12,6 @@ struct TargetPeriod {
   double factor = 1;  ///< Turns a figure in the unit of Target::most into a count in this period.
   std::string text;   ///< "a day", "in 1000 hours"
   std::string typed;  ///< "day", "1000h"
-  bool is_hour = false;
 };
 
 /// A target that nobody typed has the period of its column. REQUIRES: target.is_rate().

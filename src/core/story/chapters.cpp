@@ -168,7 +168,7 @@ class ChapterWriter {
     const scenario::Scenario& scenario = retelling_.scenario_of(retelling_.settings[s]);
     return state == State::suspected ? "suspected"
            : state == State::dead    ? "called dead"
-           : state < State::replaced ? "given up"
+           : state < State::replaced ? "marked dead"
                                      : format_action(scenario, state);
   }
 

@@ -93,7 +93,7 @@ struct WatchWords {
   Pieces operator()(const protocol::GossipSettings& gossip) const {
     Pieces out = members("gossip");
     if (gossip.fail_after)
-      append(out, {" and give up a member after ", exactly(*gossip.fail_after), " without news"});
+      append(out, {" and mark a member dead after ", exactly(*gossip.fail_after), " without news"});
     return out;
   }
   Pieces operator()(const protocol::SwimSettings& swim) const {

@@ -61,7 +61,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
   report::Facts out;
   out.is_planned = true;
   // The setting of a fitted scenario is only an example.
-  const bool has_current = plan.base.has_current.value_or(!plan.base.evidence);
+  out.has_current = all.is_swept && plan.base.has_current.value_or(!plan.base.evidence);
   bool sweeps_transport = false;
   for (const sweep::ParameterColumn& column : columns) {
     const sweep::PlacedAxis* axis = column.axis;
@@ -70,7 +70,7 @@ report::Facts facts_of(const sweep::Plan& plan) {
                             axis != nullptr && !axis->is_setting},
                            key,
                            column.is_count});
-    if (has_current && written && axis != nullptr && axis->is_setting)
+    if (out.has_current && written && axis != nullptr && axis->is_setting)
       out.columns.back().today = value_at_place(written.value(), axis->places.front());
     sweeps_transport = sweeps_transport || key == "transport";
   }
@@ -91,7 +91,10 @@ report::Facts facts_of(const sweep::Plan& plan) {
   if (std::ranges::any_of(all.samples, [](const auto& one) { return one.first < one.second; }))
     out.sample_nodes = plan.base.sample_nodes;
   out.fewest_nodes = static_cast<double>(*all.nodes.begin());
-  if (plan.base.evidence) out.rarest = plan.base.evidence->rarest_per_hour / 3600;
+  if (plan.base.evidence) {
+    out.rarest = plan.base.evidence->rarest_per_hour / 3600;
+    out.recorded_interval_s = plan.base.push.interval.seconds();
+  }
   if (plan.base.evidence && plan.base.evidence->longest_silence)
     out.longest_silence_s = plan.base.evidence->longest_silence->seconds();
   if (plan.base.down_to)

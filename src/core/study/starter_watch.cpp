@@ -68,7 +68,7 @@ constexpr std::array kWayForms{
     WayForm{"push", "Every node sends heartbeats to the monitor.",
             R"("from": "node", "to": "monitor", "interval": <period>)", "interval", kByDetectors, 3,
             10},
-    WayForm{"pull", "The monitor pings every node, and gives it up after five failures.",
+    WayForm{"pull", "The monitor pings every node, and marks it dead after five failures.",
             "\"from\": \"monitor\", \"to\": \"node\", \"interval\": <period>,\n"
             R"("timeout": <wait>, "fall": 5, "rise": 1)",
             "interval", kWaitOfPull, 3, 10},

@@ -70,4 +70,11 @@ std::string capital(std::string sentence) {
   return sentence;
 }
 
+report::RatePeriod rate_period_of(const scenario::Target& target) {
+  if (!target.is_rate()) return {};
+  const scenario::TargetPeriod period = scenario::period_of(target);
+  return {period.text,
+          (target.of_cluster() ? report::kOnceAWeek : report::kOnceAMonth) / period.factor};
+}
+
 }  // namespace flatline::study

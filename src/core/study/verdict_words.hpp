@@ -5,6 +5,7 @@
 
 #include "flatline/detect/registry.hpp"
 #include "flatline/scenario/target.hpp"
+#include "report/input/asked.hpp"
 
 namespace flatline::study {
 
@@ -30,5 +31,8 @@ std::string quantile_digits(const scenario::Target& target);
 
 /// With a capital letter at its beginning.
 std::string capital(std::string sentence);
+
+/// The period in which a target counts false alarms. Empty for a limit on a time.
+report::RatePeriod rate_period_of(const scenario::Target& target);
 
 }  // namespace flatline::study

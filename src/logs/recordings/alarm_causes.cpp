@@ -182,7 +182,7 @@ class CauseFinder {
         log_.is_of_lease
             ? "Only the holder can lose a lease, so look at both its node and the API server."
         : timeout_cannot_help_ ? "Look there first."
-                               : "Mend or replace that node first: its CPU, disk and network.";
+                               : "Fix or replace that node first: its CPU, disk and network.";
     sentences_.push_back(of_all(count, all_) + (blames_a_node_ ? " false alarms" : "") +
                          " are of " + node_text(log_, node) + ". " + advice);
   }
@@ -209,7 +209,7 @@ class CauseFinder {
                          " of the " + std::to_string(log_.nodes) +
                          (few > std::ssize(names) ? " nodes, above all " : " nodes: ") +
                          joined(names, " and ") +
-                         ". Mend or replace those nodes first: their CPU, disk and network.");
+                         ". Fix or replace those nodes first: their CPU, disk and network.");
     return true;
   }
 

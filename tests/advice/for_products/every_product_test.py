@@ -66,7 +66,7 @@ class EveryProduct(ProductTest):
                 today = self.explained(name)["parameters"][0]
                 told = self.answered(["tune", name, "--now", f"{today['name']}={today['value']}"], (0,))
                 self.assert_one_screen(told, BEGINNINGS["none"])
-                self.assertIn(", now", told)
+                self.assertIn(", current", told)
 
     @slow
     def test_tune_with_todays_setting(self):

@@ -268,7 +268,7 @@ class Advice(KnownTest):
     @slow
     def test_today_stands_beside_the_proposal(self):
         question = ["kubernetes", "--now", f"{GRACE}=20s", "--survives", "30s"]
-        self.assertRegex(self.read(*question), rf"(?s)^Set {GRACE} to .*\n  20 s, now .*\n> \d+ s")
+        self.assertRegex(self.read(*question), rf"(?s)^Set {GRACE} to .*\n  20 s, current .*\n> \d+ s")
         answer = self.tuned(*question)
         self.assertTrue(answer["now"]["survives_s"] < 30 <= answer["survives_s"], answer)
 

@@ -184,7 +184,7 @@ class Logs(GateTest):
         self.assertEqual(self.inspect(lines)[1], 6)
         text = flowing(self.succeed("inspect", "a.log").out)
         self.assertIn("look at both its node and the API server", text)
-        self.assertNotIn("Mend or replace", text)
+        self.assertNotIn("Fix or replace", text)
 
     def test_the_order_of_lines_tells_a_loss_from_a_stop(self):
         leads = "I0302 09:00:18.100000 1 leaderelection.go:260] successfully acquired lease op/a\n"

@@ -140,7 +140,7 @@ class TuneWithAlarms(ProgramTest):
         self.assertLess(len(screen.splitlines()), 24)
         of_one = [(7 if day % 5 else day % 9 + 1, 90_000 * day, 20, "false") for day in range(12)]
         self.write("one.json", events_of(of_one))
-        self.assertIn("are of node-7. Mend or replace that node first", self.tune("one.json")["sentences"][0])
+        self.assertIn("are of node-7. Fix or replace that node first", self.tune("one.json")["sentences"][0])
 
     @slow
     def test_other_products(self):

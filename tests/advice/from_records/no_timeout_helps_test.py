@@ -85,7 +85,7 @@ class Logs(Answers):
         self.assertAlmostEqual(age["longest_s"], 300, delta=12)
         said = self.said("inspect", "a.log")
         self.assertRegex(said[1], "^40 of 43 alarms came about")
-        self.assertNotIn("Mend or replace", " ".join(said))
+        self.assertNotIn("Fix or replace", " ".join(said))
 
     def test_clients_with_names_of_their_own_have_an_age(self):
         begins = [(100 * i * i, f"auto-{i}") for i in range(8)]

@@ -65,7 +65,7 @@ class ShortRecord(ProgramTest):
         told = " ".join(answer["sentences"])
         self.assertTrue(told.startswith("No setting meets all your targets. The nearest is timeout 5 min."), told)
         self.assertIn("The longest silence was 8 min, and this setting does not outlast it.", told)
-        self.assertIn("Allow more time, or mend the cause of the silences.", told)
+        self.assertIn("Allow more time, or fix the cause of the silences.", told)
         self.assertNotIn("To prove", told)
 
     @slow

@@ -84,7 +84,7 @@ class ExactSetting(ProgramTest):
         answer = self.tuned(scenario, targets=["--at-most", "5/day"])
         self.assertEqual(answer["verdict"], "missed")
         self.assertLess(answer["false_alarms_per_node_month"]["hi"], 150)
-        self.assertRegex(answer["sentences"][0], "^The setting misses the targets, because of the stall at 10")
+        self.assertRegex(answer["sentences"][0], "^The setting misses your limits, because of the stall at 10")
         self.assertRegex(answer["sentences"][1], "has false alarms during the stall at 10")
 
     @slow

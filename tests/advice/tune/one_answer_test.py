@@ -141,7 +141,8 @@ class OneAnswer(ProgramTest):
         self.succeed("init")
         for command in (["sweep", "scenario.json", "--why"], ["tune", "scenario.json"]):
             text = self.succeed(*command, "-q").out
-            self.assertRegex(text, r"(?s)^Send every 1 s, with a timeout of 9\.6 s\.\n.*It detects [^\n]* 9\.7 s")
+            self.assertRegex(text, r"(?s)^Recommended: a heartbeat every 1 s, with a timeout of 9\.6 s\.\n"
+                                   r".*It detects [^\n]* 9\.7 s")
             self.assertIn("about 1.4 times a year (1.2 to 1.8)", flowing(text))
             self.assertRegex(text, r" 7\.1 s .* 7 ")
         self.assertRegex(text, r" 15\.1 s .* 1 in 2\.4 years")  # The screen of sweep has no room for this row.
@@ -192,7 +193,7 @@ class OneAnswer(ProgramTest):
         text = flowing(self.succeed("sweep", "s.json", *MONTHLY, "--seed", "5", "--why").out)
         command = "tune s.json --seed 5 --at-most 1/month --axis fall=5,6,7,8,9,10"
         self.assertIn("The grid jumps from fall 4 to 10.", text)
-        self.assertIn("give up after 7 failures in a row.", flowing(self.succeed(*command.split()).out))
+        self.assertIn("mark a node dead after 7 failures in a row.", flowing(self.succeed(*command.split()).out))
 
     def test_the_figures_are_those_of_the_state_that_the_target_names(self):
         self.write("s.json", grid(nodes=THREE, link=BURSTS, faults=[], sweep={"timeout": ["3500ms"]}))
@@ -205,7 +206,7 @@ class OneAnswer(ProgramTest):
     def test_a_key_of_the_protocol_is_named_once(self):
         self.write("s.json", checks({"fall": [6]}))
         self.assertEqual(self.tuned(*MONTHLY)[1]["sentences"][0],
-                         "The setting meets the targets. Setting: wait 500 ms, fall 6, every 1 s.")
+                         "The setting meets your limits. Setting: wait 500 ms, fall 6, every 1 s.")
         self.assertEqual(self.tuned(*MONTHLY, "--survives", "1s")[1]["sentences"][0], "Set fall to 6.")
         self.write("s.json", checks({"timeout": ["6s"]}, interval="10s", fall=1))
         self.assertEqual(self.tuned(*MONTHLY, "--survives", "1s")[1]["sentences"][0],

@@ -106,7 +106,7 @@ class Tune(Asking):
 
     @slow
     def test_headroom_needs_met_targets(self):
-        self.says("it needs a setting that surely meets the targets",
+        self.says("it needs a setting that surely meets your limits",
                   "tune", self.scenario(), "--within", "2s", "--at-most", "1/year", "--headroom", "2")
 
     @slow
@@ -220,7 +220,7 @@ class Sweep(Asking):
                   "--set", "timeout=3.5s", "--at-most", "0.677/day")
 
     def test_a_limit_can_be_below_every_estimate(self):
-        self.says("is not proved to meet the targets", "sweep", self.scenario(down_to="0.001/year"),
+        self.says("is not proved to meet your limits", "sweep", self.scenario(down_to="0.001/year"),
                   "--set", "timeout=60s", "--at-most", "1e-200/year")
 
     def test_a_folder_says_that_it_is_incomplete(self):

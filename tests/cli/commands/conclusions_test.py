@@ -13,12 +13,12 @@ class Conclusions(ProgramTest):
         replay = ("replay", "beats.csv", "--detector", "fixed_timeout", "--axis", "timeout=1.5s,3s")
         code, lines = self.on_terminal(*replay)
         self.assertEqual(code, 0)
-        self.assertIn("Curves: add --out FOLDER", lines)
-        self.assertIn("Curves: kept/report.html", self.on_terminal(*replay, "--out", "kept")[1])
-        self.assertIn("Curves: kept/report.html", self.on_terminal("sweep", "kept/scenario.json", "--out", "kept")[1])
+        self.assertIn("Report: add --out FOLDER", lines)
+        self.assertIn("Report: kept/report.html", self.on_terminal(*replay, "--out", "kept")[1])
+        self.assertIn("Report: kept/report.html", self.on_terminal("sweep", "kept/scenario.json", "--out", "kept")[1])
         self.write("s.json", small(down_to="1/year", sweep={"timeout": ["2s", "3s", "5s"]}))
         self.succeed("sweep", "s.json", "--out", "r", "--shard", "1/1")
-        self.assertIn("Curves: r/report.html", self.on_terminal("merge", "r")[1])
+        self.assertIn("Report: r/report.html", self.on_terminal("merge", "r")[1])
 
     @slow
     def test_a_replayed_trace_is_judged_too(self):
@@ -29,7 +29,7 @@ class Conclusions(ProgramTest):
         for folder in ([], ["--out", "replayed"], ["--out", "replayed"]):
             done = self.succeed(*replay, *folder)
             self.assertEqual([row["targets"] for row in json.loads(done.out)], ["missed", "met"])
-            self.assertIn("1 of 2 settings meets the targets", done.err)
+            self.assertIn("1 of 2 settings meets your limits", done.err)
 
     def test_run_and_tune_judge_a_time_alike(self):
         # A crash comes up to 5 s after the last heartbeat: 99 % are noticed within 21 s less 50 ms.

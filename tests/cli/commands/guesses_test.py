@@ -219,7 +219,7 @@ class Commands(ProgramTest):
     @slow
     def test_now_without_a_count_compares_today_with_the_proposal(self):
         out = self.succeed("tune", "zookeeper", "--now", "sessionTimeout=10000").out
-        self.assertRegex(out, r"(?m)^  10000, now ")
+        self.assertRegex(out, r"(?m)^  10000, current ")
         self.assertRegex(out, r"(?m)^> \d+")
 
     def test_a_name_of_several_products_lists_them(self):

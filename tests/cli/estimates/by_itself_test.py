@@ -120,7 +120,7 @@ class ByItself(ProgramTest):
             self.assertEqual(self.sweep(*asked, scenario=scenario).code, 10)
             done = self.sweep(*asked, "--summary", scenario=scenario)
             self.assertEqual((done.code, self.conclusion(folder)["choice"]["targets"]), (10, "missed"))
-            self.assertRegex(done.err, r"No (listed )?setting meets the targets.*\nApart from the partition")
+            self.assertRegex(done.err, r"No (listed )?setting meets your limits.*\nApart from the partition")
             self.assert_python_reads(folder, done.out)
 
     @slow
@@ -152,8 +152,8 @@ class ByItself(ProgramTest):
         self.sweep("a", "--summary", scenario=scenario)
         done = self.sweep("a", "--summary", "--at-most", "18/month", scenario=scenario)
         self.assertIn("already contains", done.err)
-        self.assertEqual(done.out.splitlines()[0], "Use a timeout of 4.5 s.")
-        self.assertIn("Use a timeout of 4.5 s.", self.succeed("tune", "s.json", "--at-most", "18/month").out)
+        self.assertEqual(done.out.splitlines()[0], "Recommended: a timeout of 4.5 s.")
+        self.assertIn("Recommended: a timeout of 4.5 s.", self.succeed("tune", "s.json", "--at-most", "18/month").out)
 
     @slow
     def test_a_sweep_that_is_stopped_in_its_estimate_goes_on_to_the_same_table(self):

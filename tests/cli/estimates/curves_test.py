@@ -82,7 +82,7 @@ class Curves(ProgramTest):
         self.write("s.json", {**STEPS, "faults": [pause], "sweep": {"timeout": ["3s", "4.6s"]}})
         asked = ["sweep", "s.json", "--at-most", "1/day", "--out", "a", "--quiet"]
         lines = self.on_terminal(*asked)[1]
-        self.assertIn("It holds only until pauses", " ".join(lines))
+        self.assertIn("Little margin: pauses", " ".join(lines))
         self.assertEqual(lines, self.succeed(*asked, "--summary").out.splitlines())
 
     def test_a_report_adds_the_same_curves_to_a_pipe_and_figure_draws_them(self):

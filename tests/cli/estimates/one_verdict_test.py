@@ -110,7 +110,7 @@ class OneVerdict(ProgramTest):
                          [{key: value for key, value in row.items() if key not in VERDICTS} for row in rows])
 
         reported = self.succeed("report", pipe, "--summary", *BRIEF)
-        screens = {flowing(text.partition("\nCurves:")[0].partition("\nPage:")[0].replace(str(self.folder) + "/", "")
+        screens = {flowing(text.partition("\nReport:")[0].replace(str(self.folder) + "/", "")
                            .replace(folder, "FOLDER"))
                    for text, folder in ((shown.out, summary), (reported.out, pipe), (told, python))}
         self.assertEqual(len(screens), 1, screens)

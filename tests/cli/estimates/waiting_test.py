@@ -85,8 +85,8 @@ class Waiting(ProgramTest):
             percents = [int(one) for one in re.findall(r"\r\x1b\[K\S+ +(\d+) %", shown)]
             self.assertGreater(len(percents), 2)
             self.assertEqual(percents, sorted(percents))
-        self.assertEqual(shown.count("Send every"), 1)
-        self.assertLess(shown.index("Send every"), shown.index("trying worse faults"))
+        self.assertEqual(shown.count("Recommended:"), 1)
+        self.assertLess(shown.index("Recommended:"), shown.index("trying worse faults"))
 
 
 if __name__ == "__main__":

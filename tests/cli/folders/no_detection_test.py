@@ -31,7 +31,7 @@ class NoDetection(ProgramTest):
             return {path.name: path.read_bytes() for path in (self.folder / name).iterdir()
                     if path.name not in ("manifest.json", ".flatline-files")
                     and path.suffix not in (".svg", ".png", ".html")
-                    and path.name not in ("conclusion.json", "curves.csv")}
+                    and path.name not in ("conclusion.json", "curves.csv", "summary.md")}
 
         expected = files("whole")
         if not has_detection:

@@ -249,7 +249,7 @@ class Eleventh(ProgramTest):
     def test_raft_keeps_its_rule(self):
         for target, is_met in (("2.2s", True), ("2.2s of replaced", False)):
             said = self.flatline("report", "raft", "--summary", "--within", target).out
-            self.assertEqual("meets the targets" in said, is_met, said)
+            self.assertEqual("meets your limits" in said, is_met, said)
         self.assertEqual(self.flatline("run", "raft.json", "--within", "2.2s", "--out", "new").code, 10)
 
     def test_finished_shards_merge_and_their_fixed_defaults_are_named(self):

@@ -15,7 +15,7 @@ class ExactSetting(Deciding):
         for values in (["10.05s", "15.075s", "25.1s"], {"from": "7s", "to": "33s", "points": 3, "scale": "log"}):
             answer = self.decide(world(**LOSSY, sweep={"timeout": values}))
             simulated = answer.rows[answer.choice["cell"]]["fixed_timeout.timeout_s"]
-            self.assertEqual(answer.headline, f"Use a timeout of {simulated} s.")
+            self.assertEqual(answer.headline, f"Recommended: a timeout of {simulated} s.")
         for nines in ("0.99999", "0.999999999999"):
             answer = self.decide(world(**LOSSY, detectors=[{"ed": {"threshold": 0.9, "window": 50}}], sweep=None),
                                  "--axis", "threshold=0.8," + nines, targets=("--at-most", "2/day"))
@@ -97,7 +97,8 @@ class Facts(Deciding):
         for other in ({}, {"watch": [pull]}, {"link": {}, "links": [rule]},
                       {"sweep": {"/watch/pull/timeout": ["1s", "PT40S"]}}):
             answer = self.decide({**pings, **other})
-            self.assertEqual(answer.headline, "Ping every 5 s, and wait 40 s for the answer.")
+            self.assertEqual(answer.headline,
+                             "Recommended: ping every 5 s on one connection, and wait 40 s for the answer.")
             self.assertIn("is disconnected", answer.text)
 
     def test_a_group_is_counted_whatever_its_name(self):

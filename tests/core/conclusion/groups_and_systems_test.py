@@ -89,7 +89,7 @@ class Groups(Deciding):
 
     def test_run_has_the_verdict_of_the_sweep(self):
         found = self.decide(far_and_near(), "--no-margins", targets=("--at-most", "2/month"), command="run")
-        self.assertEqual((found.code, found.headline), (10, "The setting misses the targets."))
+        self.assertEqual((found.code, found.headline), (10, "The setting misses your limits."))
         self.assertIn("worst group, far", found.text)
 
     def test_a_count_judges_the_worst_group_too(self):
@@ -138,8 +138,9 @@ class Systems(Deciding):
             self.assertAlmostEqual(float(point[RATE]) / monthly(0.05, value), 1.25, delta=0.75)
         for point, row in zip([point for point in points if point["cell"]], read(folder / "cells.csv")):
             self.assertAlmostEqual(float(point[RATE + "_hi"]) / float(row[RATE + "_hi"]), 1)
-        drawn = re.findall(r'<title>timeout 4\.[1-8]\d* s\n.*\nfalse alarms: (\d+) a day', page)
-        self.assertAlmostEqual(statistics.median(map(int, drawn)), 8 * monthly(0.05, 4.5) / 30, delta=0.6)
+        drawn = re.findall(r'<title>timeout 4\.[1-8]\d* s\n.*\nfalse alarms: ([\d.]+) a (day|week|month)', page)
+        daily = [float(count) / {"day": 1, "week": 7, "month": 30}[period] for count, period in drawn]
+        self.assertAlmostEqual(statistics.median(daily), 8 * monthly(0.05, 4.5) / 30, delta=0.6)
         self.succeed("report", folder, "--no-margins")
         self.assertEqual(read(folder / "curves.csv"), points)
 

@@ -37,7 +37,7 @@ class Headroom(Deciding):
         self.assertEqual((asked.choice["set"], asked.choice["headroom"]), ([f"timeout={fastest}s"], 1.5))
         self.assertEqual((plain.choice["set"], plain.choice["headroom"]), (["timeout=14s"], None))
         self.assertEqual((asked.rows, asked.code), (plain.rows, plain.code))
-        self.assertIn(f"Use a timeout of {fastest} s", asked.verdict)
+        self.assertIn(f"Recommended: a timeout of {fastest} s", asked.verdict)
         self.assertIn("curve faint", (asked.folder / "latency_mistakes.svg").read_text())
         for folder, more in ((asked.folder, ()), (plain.folder, ("--headroom", "1.5"))):
             self.assertIn(asked.headline, self.succeed("report", folder, "--summary", "--no-margins", *more).out)
@@ -59,7 +59,7 @@ class Headroom(Deciding):
     def test_only_a_fragile_choice_is_said_to_hold_narrowly(self):
         for most, is_fragile in (("1/day", True), ("1/h", False)):
             found = self.decide(world(**GRID), targets=("--at-most", most))
-            self.assertEqual("It holds only until" in found.text, is_fragile, found.text)
+            self.assertEqual("Little margin" in found.text, is_fragile, found.text)
 
     @slow
     def test_the_worst_group_is_named_and_decides_the_choice(self):
@@ -92,7 +92,7 @@ class Headroom(Deciding):
         cut = {"a": "db", "b": "boss", "mean_time_between": "5d", "length": {"exponential": {"mean": "60s"}}}
         shared, own = (self.ask(world(**GRID, nodes={"db": 500, "boss": 1}, sample_nodes=10,
                                       faults=[{"partition": {**cut, "each": each}}])) for each in (False, True))
-        self.assertIn("all 500 nodes at once", shared.text)
+        self.assertIn("all 500 nodes dead at once", shared.text)
         # Half of the nodes lose two heartbeats in a cut of 7.5 s.
         self.assertAlmostEqual(shared.json["incidents"]["per_month"] / (6 * math.exp(-7.5 / 60)), 1, delta=0.1)
         self.assertIsNone(own.json["incidents"])
@@ -153,7 +153,7 @@ class Headroom(Deciding):
 
     def test_a_monitor_that_is_cut_off_by_itself_makes_incidents(self):
         cut = {"a": "boss", "b": "db", "each": True, "mean_time_between": "10d", "length": "1m"}
-        self.assertIn("all 8 nodes at once", self.ask(world(**GRID, faults=[{"partition": cut}])).text)
+        self.assertIn("all 8 nodes dead at once", self.ask(world(**GRID, faults=[{"partition": cut}])).text)
 
     @slow
     def test_headroom_under_conditions_and_with_a_one_off_fault(self):
@@ -192,11 +192,11 @@ class Headroom(Deciding):
         self.assertIn("add --at-most", found.text)
 
     def test_the_table_names_a_setting_of_today_that_the_grid_lacks(self):
-        self.assertRegex(self.ask(world(**GRID)).text, r"\n  timeout 15 s +not tried +now\n")
+        self.assertRegex(self.ask(world(**GRID)).text, r"\n  timeout 15 s .* current, met\n")
 
     def test_the_table_has_today_and_the_quietest(self):
         found = self.ask(world(**GRID, detectors=[timeout("60s")], faults=[PAUSES], headroom=1.5))
-        self.assertRegex(found.text, r"\n  timeout 22 s .*\n> timeout 27 s .* quietest\n  timeout 60 s .* now, missed")
+        self.assertRegex(found.text, r"\n  timeout 22 s .*\n> timeout 27 s .* recommended\n.* 60 s .* current, missed")
 
     @exhaustive
     def test_the_choices_of_init_hold_in_nine_of_ten_worlds(self):

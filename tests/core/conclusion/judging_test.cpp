@@ -150,14 +150,15 @@ TEST_CASE("of the settings that meet the targets the first to notice a crash is 
   const std::string rows = row(0, "suspected", 2, 50) + row(1, "suspected", 20, .1) +
                            row(2, "suspected", 10, .2) + row(3, "suspected", 25, .1);
   Judging judging = asking({kWithin, kMonthly});
-  CHECK(outcome(rows, judging).sentence.find("timeout of 2 s. That is the quietest") != std::string::npos);
+  CHECK(outcome(rows, judging).sentence.find("timeout of 2 s. It has the fewest") !=
+        std::string::npos);
   judging.prefer = Preference::fast;
   const Outcome found = outcome(rows, judging);
   CHECK(found.settings == 4);
   CHECK(found.meeting == 3);
   CHECK(found.sentence ==
-        "3 of 4 settings meet the targets. Use a with a timeout of 3 s. That is the fastest listed "
-        "setting that meets your targets.");
+        "3 of 4 settings meet your limits. Recommended: a with a timeout of 3 s. It is the fastest "
+        "of the 3 listed settings that meet your limits.");
 }
 
 TEST_CASE("where no setting meets the targets the nearest is named, and what to do") {
@@ -169,19 +170,19 @@ TEST_CASE("where no setting meets the targets the nearest is named, and what to 
   const Judging both = asking({kWithin, kMonthly});
   const std::string missed = row(0, "suspected", 2, 50) + row(1, "suspected", 33, .1);
   CHECK(sentence(missed, both) ==
-        "No setting meets the targets. The nearest is timeout 2 s. Asked: 99 % of crashes within "
+        "No setting meets your limits. The nearest is timeout 2 s. Asked: 99 % of crashes within "
         "30 s, and a false alarm at most once a month.");
   // None was seen, and less than one a month is known: half of that takes twice as long.
   const std::string undecided = row(0, "suspected", 2, 50) + row(1, "suspected", 3, 0);
   CHECK(sentence(undecided, asking({"false_alarms <= 0.5 per node-month"})) ==
-        "No setting is proved to meet the targets: the run is too short to choose. The "
+        "No setting is proved to meet your limits: the run is too short to choose. The "
         "nearest is timeout 2 s. The run cannot tell its rate of false alarms. "
         "Asked: a false alarm at most 0.5 times a month. "
         "Simulate 2 times as long to know (--set duration=20d).");
   Judging recorded = both;
   recorded.rarest_per_hour = 10 / 720.0;
-  CHECK(sentence(row(0, "suspected", 3, .1), recorded).find("The record is too short to promise the targets") !=
-        std::string::npos);
+  CHECK(sentence(row(0, "suspected", 3, .1), recorded)
+            .find("The record is too short to promise your limits") != std::string::npos);
   CHECK(sentence(row(0, "suspected", 3, .1), asking({std::string(kWithin) + " of dead"}))
             .find("needs detectors with dead_after") != std::string::npos);
 }

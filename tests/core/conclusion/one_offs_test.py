@@ -109,7 +109,7 @@ class OneOffs(Deciding):
     def test_if_the_fault_leaves_no_setting_the_answer_says_so_first(self):
         answer = self.decide(world(faults=[CUT]), targets=("--within", "40s", *TARGETS[2:]))
         self.assertEqual((answer.code, answer.headline),
-                         (10, "No setting meets the targets, because of the partition at 5 min."))
+                         (10, "No setting meets your limits, because of the partition at 5 min."))
         self.assertRegex(answer.text, r"Apart from the partition at 5 min, the best is timeout \d+ s")
         self.assertNotIn("exit code", answer.text)
 

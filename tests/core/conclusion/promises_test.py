@@ -35,7 +35,7 @@ class Ties(Promises):
         self.assertEqual((found.choice["set"], found.code), (["timeout=4s"], 0))
         self.assertEqual([row["targets"] for row in found.rows], ["missed", "met", "met"])
         self.assertAlmostEqual(found.rows[0]["false_alarms_per_node_month"] / 65, 1, delta=0.2)
-        self.assertRegex(found.text, r"a year .* > timeout 4 s 4\.1 s [34] 8 fastest")
+        self.assertRegex(found.text, r"a month .* > timeout 4 s 4\.1 s 0\.[34] 8 recommended")
 
     def test_the_table_the_answer_and_the_exit_code_agree_on_a_tie(self):
         found = self.ask(self.lossy("3s"))

@@ -101,7 +101,7 @@ class Steps(ProgramTest):
         quiet = self.sweep("r", *TARGETS)
         self.assertEqual(quiet.data["prefer"], "quiet")
         fast = self.succeed("report", "r", "--prefer", "fast", "--why").out
-        self.assertIn("That is the fastest listed setting", fast)
+        self.assertIn("It is the fastest of", fast)
         self.assertIn("It detects 99 % of crashes within", flowing(fast))
         self.assertNotIn("It detects", quiet.text)
         self.refuse(2, ["sweep", "s.json", "--prefer", "slow"], "fast", "quiet")

@@ -19,7 +19,7 @@ class Summary(ProgramTest):
             self.assertEqual(code, 0, lines)
             self.assertLessEqual(len(lines), 22, lines)
             self.assertLessEqual(max(map(len, lines)), 80, lines)
-            self.assertIn(f"Curves: {command}/report.html", lines)
+            self.assertIn(f"Report: {command}/report.html", lines)
             self.assertTrue((self.folder / command / "report.html").exists())
 
     def test_a_pipe_gets_every_row_and_no_page(self):
@@ -56,7 +56,7 @@ class Summary(ProgramTest):
         self.write("s.json", GRID)
         done = self.succeed("sweep", "s.json", *TARGETS, "--summary", "--format", "json", "--out", "r")
         self.assertEqual(len(json.loads(done.out)), 8)
-        self.assertIn("Curves: r/report.html", done.err)
+        self.assertIn("Report: r/report.html", done.err)
 
     def test_a_page_of_the_user_stays(self):
         self.write("s.json", GRID)

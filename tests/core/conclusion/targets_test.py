@@ -44,7 +44,7 @@ class Targets(ProgramTest):
         done = self.flatline("sweep", "s.json", "--out", "r", *SWEEP[:2], "--at-most", "2000/month")
         self.assertEqual(done.code, 10, done)
         self.assertIn("beyond the evidence", done.out)
-        self.assertIn("too short to prove your limit: that takes 80 min", flowing(done.err))
+        self.assertIn("To prove your limit, record for 80 min", flowing(done.err))
 
     def test_targets_of_the_scenario_decide_no_row(self):
         first = self.standings()
@@ -60,7 +60,7 @@ class Targets(ProgramTest):
 
     def test_a_sentence_names_the_setting_or_what_to_do(self):
         done = self.flatline("sweep", "s.json", "--out", "r", *SWEEP[:2], "--at-most", "1500/month")
-        self.assertIn("2 of 3 settings meet the targets. Use a timeout of 2.5 s", done.err)
+        self.assertIn("2 of 3 settings meet your limits. Recommended: a timeout of 2.5 s", done.err)
         self.assertTrue(done.out.startswith("targets"), done)
         done = self.flatline("run", "s.json", "--out", "one", "--within", "1s")
         self.assertEqual(done.code, 10)

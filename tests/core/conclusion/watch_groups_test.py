@@ -26,14 +26,14 @@ class OneSystem(Deciding):
     def test_the_choice_serves_every_group(self):
         for entries in ((WIRED, BATTERY), (BATTERY, WIRED), (WIRED, POLLED), (POLLED, WIRED)):
             answer = self.decide(site(*entries))
-            self.assertEqual((answer.code, answer.headline), (0, "Use a timeout of 75 s."))
+            self.assertEqual((answer.code, answer.headline), (0, "Recommended: a timeout of 75 s."))
             self.assertEqual(answer.choice["set"], ["timeout=75s"])
             self.assertIn("group wired: timeout 15 s", answer.text)
 
     def test_equal_entries_are_told_apart_by_their_nodes(self):
         lossy = [{"from": "battery", "to": "hub", "loss": 0.1}]
         answer = self.decide(site(WIRED, push("battery", "5s"), links=lossy, sweep={"timeout": ["12s", "60s"]}))
-        self.assertEqual(answer.headline, "Use a timeout of 60 s.")
+        self.assertEqual(answer.headline, "Recommended: a timeout of 60 s.")
         self.assertIn("group wired: timeout 12 s", answer.text)
 
     def test_a_run_fails_if_one_group_does(self):
@@ -61,7 +61,7 @@ class OneSystem(Deciding):
 
     def test_groups_go_with_other_conditions(self):
         answer = self.decide(site(WIRED, BATTERY, sweep={**TIMEOUTS, "loss": [0, 0.00001]}))
-        self.assertEqual(answer.headline, "Use a timeout of 75 s.")
+        self.assertEqual(answer.headline, "Recommended: a timeout of 75 s.")
         self.assertIn("group battery, loss 0 %", answer.text)
 
     def test_a_folder_that_names_no_condition_is_judged_alike(self):

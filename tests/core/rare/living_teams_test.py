@@ -112,7 +112,7 @@ class Estimates(TeamTest):
 
     def test_headroom_makes_the_crashes_of_a_store_worse(self):
         scenario = lease(crashes("store", "40d", "1m"), down_to="1/year")
-        self.assertIn("meets the targets", self.summary(scenario, "--at-most", "1/month"))
+        self.assertIn("meets your limits", self.summary(scenario, "--at-most", "1/month"))
         self.assertNotIn("still meets", self.summary(scenario, "--at-most", "1/month", "--headroom", "1.5"))
 
 

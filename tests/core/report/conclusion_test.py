@@ -71,19 +71,20 @@ class GivenTables(Concluding):
     def test_without_targets_it_takes_the_fastest_that_surely_errs_once_a_month_at_most(self):
         self.usual()
         text = self.why("r")
-        self.assertIn("Send every 250 ms, with a timeout of 5 s. That is the fastest listed setting that surely", text)
+        self.assertIn("Recommended: a heartbeat every 250 ms, with a timeout of 5 s. It is the fastest of the listed "
+                      "settings that surely", text)
         self.assertIn("It detects 99 % of crashes within 5 s. A healthy node is called dead about 6 times a year "
                       "(4 to 9).", text)
-        self.assertIn("a year > timeout 5 s, every 250 ms 5 s 6 40 fastest timeout 7 s, every 1 s 7 s 7 10 cheapest",
-                      text)
+        self.assertIn("a year > timeout 5 s, every 250 ms 5 s 6 40 recommended timeout 7 s, every 1 s 7 s 7 10 "
+                      "cheapest", text)
 
     def test_each_target_gives_its_own_setting(self):
         self.usual()
-        for targets, headline in ((("--at-most", "1/day"), "Send every 1 s, with a timeout of 4 s."),
-                                  (("--at-most", "1/week"), "Send every 250 ms, with a timeout of 4 s."),
-                                  (("--at-most", "2/year"), "Send every 250 ms, with a timeout of 9 s."),
-                                  (("--within", "6s"), "Send every 250 ms, with a timeout of 5 s.")):
-            self.assertIn(headline, self.summary("r", *targets))
+        for targets, headline in ((("--at-most", "1/day"), "a heartbeat every 1 s, with a timeout of 4 s."),
+                                  (("--at-most", "1/week"), "a heartbeat every 250 ms, with a timeout of 4 s."),
+                                  (("--at-most", "2/year"), "a heartbeat every 250 ms, with a timeout of 9 s."),
+                                  (("--within", "6s"), "a heartbeat every 250 ms, with a timeout of 5 s.")):
+            self.assertIn("Recommended: " + headline, self.summary("r", *targets))
 
     def test_the_page_alone_gives_the_setting_for_each_usual_limit(self):
         self.usual()
@@ -101,19 +102,19 @@ class GivenTables(Concluding):
     def test_an_interval_that_holds_the_limit_proves_nothing(self):
         self.usual()
         text = self.summary("r", "--within", "4s", "--at-most", "1/month")
-        self.assertIn("No setting is proved to meet the targets: the run is too short to choose. The nearest is "
+        self.assertIn("No setting is proved to meet your limits: the run is too short to choose. The nearest is "
                       "timeout 4 s, every 250 ms.", text)
 
     def test_the_next_best_is_named_even_if_it_does_not_meet_the_targets(self):
         self.usual()
-        self.assertIn("timeout 4 s, every 250 ms 4 s 11 40 undecided",
+        self.assertIn("timeout 4 s, every 250 ms 4 s 0.9 40 undecided",
                       self.summary("r", "--within", "6s", "--at-most", "1/month"))
 
     def test_where_all_miss_it_names_both_ends(self):
         self.usual()
         text = self.summary("r", "--within", "3s", "--at-most", "1/month")
-        self.assertIn("No setting meets the targets.", text)
-        self.assertRegex(text, "timeout 2 s, every 250 ms 2 s 490 .* timeout 5 s, every 250 ms 5 s 6 .* --within 5s")
+        self.assertIn("No setting meets your limits.", text)
+        self.assertRegex(text, "timeout 2 s, every 250 ms 2 s 40 .* timeout 5 s, every 250 ms 5 s 0.5 .* --within 5s")
 
     def test_no_false_alarm_in_a_short_run_is_no_advice(self):
         self.table((1, 0.9189, 0.9, (None, None, 12800)), (1, 1.837, 1.8, (None, None, 12800)))
@@ -124,9 +125,10 @@ class GivenTables(Concluding):
     def test_a_fixed_timeout_wins_against_a_slightly_faster_detector_only(self):
         quiet = (0.5, 0.4, 0.7)
         self.table((1, 5, 5, quiet), (1, "8", 4.7, quiet))
-        self.assertRegex(self.summary("r"), r"^Use a timeout of 5 s\. No listed .* is clearly faster\..* phi 8 4\.7 s")
+        self.assertRegex(self.summary("r"),
+                         r"^Recommended: a timeout of 5 s\. No listed .* is clearly faster\..* phi 8 4\.7 s")
         self.table((1, 5, 5, quiet), (1, "8", 4, quiet))
-        self.assertRegex(self.summary("r"), r"^Use phi_normal with threshold 8\..* timeout 5 s 5 s")
+        self.assertRegex(self.summary("r"), r"^Recommended: phi_normal with threshold 8\..* timeout 5 s 5 s")
 
     def contenders(self):
         return [(one["label"], one["cell"], one["set"][-1], one["targets"])
@@ -137,14 +139,14 @@ class GivenTables(Concluding):
         self.table(*[(1, t, t, noisy if t < 5 else quiet) for t in (2, 3, 5, 6, 7)],
                    (1, "2", 4, noisy), (1, "4", 8, quiet), (1, "8", 16, quiet))
         text = self.summary("r", "--within", "20s", "--at-most", "1/month")
-        self.assertIn("phi 4 8 s 6 10 met", text)
+        self.assertIn("phi 4 8 s 0.5 10 met", text)
         self.assertEqual(self.contenders(), [("fixed_timeout", 2, "fixed_timeout.timeout=5s", "met"),
                                              ("phi_normal", 6, "phi_normal.threshold=4", "met")])
         chart = (self.folder / "r/contenders.svg").read_text()
         self.assertEqual(chart.count('class="ring"'), 1)
         self.assertIn(">phi 4</text>", chart)
         text = self.summary("r", "--within", "6s", "--at-most", "1/month")
-        self.assertIn("phi 4 8 s 6 10 missed", text)
+        self.assertIn("phi 4 8 s 0.5 10 missed", text)
         self.assertEqual(self.contenders()[1][1::2], (6, "missed"))
 
     def test_a_rate_from_very_few_false_alarms_is_marked(self):
@@ -172,9 +174,9 @@ class GivenTables(Concluding):
         self.table((0.5, 5, 5, quiet), (1, 5.1, 5.1, quiet))
         for targets in ((), ("--at-most", "1/month"), ("--within", "9s")):
             self.assertRegex(self.summary("r", *targets), "timeout of 5.1 s. " +
-                             ("That is the quietest" if "9s" in targets else "No listed .* is clearly faster"))
+                             ("It has the fewest" if "9s" in targets else "No listed .* is clearly faster"))
         self.table((0.5, 5, 5, quiet), (1, 6, 6, quiet))
-        self.assertIn("That is the fastest", self.summary("r"))
+        self.assertIn("It is the fastest", self.summary("r"))
         self.table((0.5, 2.33, 2.33, (None, None, 900)), (1, 2.37, 2.37, (None, None, 900)))
         self.assertRegex(self.summary("r"), "^The run is too short to choose a setting. A fast setting without a "
                          "false alarm: timeout 2.37 s")
@@ -266,7 +268,7 @@ class Simulated(Concluding):
         self.write("s.json", grid("s", nodes={"worker": 1, "monitor": 1}, link={"delay": "20ms"}, faults=[
             {"stall": {"node": "worker", "at": f"{hour}h", "length": "9s"}} for hour in range(1, 21)]))
         self.assertEqual(self.flatline("run", "s.json", "--out", "r", "--at-most", "11/day").code, 10)
-        self.assertRegex(self.summary("r"), "^The setting misses the targets, because of the one-off faults")
+        self.assertRegex(self.summary("r"), "^The setting misses your limits, because of the one-off faults")
 
     def test_standing_and_bound_of_a_setting_that_outlasts_a_scripted_fault_are_those_without_it(self):
         calm = {"link": {"delay": "20ms"}, "duration": "6h", "sweep": {"timeout": ["9s", "12s"]}}
@@ -277,7 +279,7 @@ class Simulated(Concluding):
             for most in ("1/month", "10/day"):
                 without, text = (self.why(name, "--within", within, "--at-most", most) for name in "ab")
                 self.assertIn("outlasts the partition at 1 h", text)
-                for part in (r"^[^.]*", r"less than [^ ]* times a day", r"> timeout .*?(est|undecided|missed)"):
+                for part in (r"^[^.]*", r"less than [^ ]* times a \w+", r"> timeout .*?(recommended|undecided|missed)"):
                     self.assertEqual(re.search(part, without)[0], re.search(part, text)[0])
 
     def test_a_rate_over_unlike_nodes_comes_with_that_of_the_worst_group(self):

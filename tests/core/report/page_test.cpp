@@ -36,7 +36,8 @@ TEST_CASE("the page has its parts in order") {
   const std::string html = sample::report().at("report.html");
   std::size_t last = html.find("</style>");
   for (const std::string part :
-       {">sample<", "<h1>Send every 500\u00a0ms, and use 3x with a timeout of 5\u00a0s</h1>",
+       {">sample<",
+        "<h1>Recommended: a heartbeat every 500\u00a0ms, and 3x with a timeout of 5\u00a0s</h1>",
         "id=\"latency_mistakes\"", "id=\"heat_map\"", "to see", "a page", "id=\"limits\"",
         "id=\"timeline\"", "id=\"detection_time\"", "All rows", "How to reproduce this",
         "flatline sweep sample.json --seed 7", "  scenario.json", "The scenario, as run"}) {
@@ -52,7 +53,9 @@ TEST_CASE("hostile names stay text") {
   manifest.name = manifest.command = hostile;
   const auto files = sample::report(with_replaced(sample::cells_csv(), "3x", hostile), manifest,
                                     "{\"why\": \"" + hostile + "\"}");
-  for (const auto& [name, text] : files) CHECK_FALSE(holds(text, "<b>"));
+  // Markdown shows a block of code as it stands.
+  for (const auto& [name, text] : files)
+    CHECK_FALSE(holds(name == "summary.md" ? text.substr(0, text.find("```")) : text, "<b>"));
   const std::string& html = files.at("report.html");
   CHECK(count(html, "</script>") == 1);
   CHECK(count(html, "<script") == 1);

@@ -46,12 +46,13 @@ class Pings(Answering):
             for begins in ("on_grid", "after_reply"):
                 with self.subTest(transport=transport, next=begins):
                     text = self.answer(pulled(PINGS, transport, fall=1, rise=1, next=begins), *QUIET)
-                    self.assertRegex(text, r"^Ping every 10 s, and wait 40 s for the answer\. ")
+                    how = " on one connection" if transport == "tcp" else ""
+                    self.assertRegex(text, f"^Recommended: ping every 10 s{how}, and wait 40 s for the answer")
                     self.assertRegex(text, r"> wait 40 s, every 10 s (49\.9|5\d)")
                     labels = self.labels()
                     for once in ("Ping and wait", "every 10 s", "every 25 s"):
                         self.assertEqual(labels.count(once), 1, once)
-                    self.assertIn("40 s, every 10 s", labels)
+                    self.assertIn("recommended: 40 s, every 10 s", labels)
                     self.assertIn("pull.timeout_s", self.file("cells.csv"))
 
     def test_no_row_repeats_a_value(self):
@@ -60,7 +61,7 @@ class Pings(Answering):
 
     def test_a_value_without_an_axis_comes_from_the_scenario(self):
         text = self.answer(pulled({"timeout": PINGS["timeout"]}, fall=1, next="after_reply", retries=1), *QUIET)
-        self.assertRegex(text, r"^Ping every 25 s, and wait 20 s for the answer\.")
+        self.assertRegex(text, r"^Recommended: ping every 25 s, and wait 20 s for the answer\.")
         text = self.answer(pulled(PINGS, fall=1), "--set", "timeout=50s", command="run")
         self.assertIn("Setting: wait 50 s, every 25 s.", text)
 
@@ -79,7 +80,8 @@ class Pings(Answering):
 class Checks(Answering):
     def test_the_headline_has_all_three_values(self):
         text = self.answer(pulled({"interval": ["2s", "10s"], "timeout": ["2s", "4s"]}, fall=4), *QUIET)
-        self.assertRegex(text, r"^Check every 10 s, wait 2 s for the answer, and give up after 4 failures in a row\.")
+        self.assertRegex(text, r"^Recommended: check every 10 s, wait 2 s for the answer, and mark a node dead after 4 "
+                               r"failures in a row\.")
         self.assertIn("> wait 2 s, fall 4, every 10 s", text)
         self.assertEqual(self.labels().count("Health check"), 1)
 
@@ -88,7 +90,7 @@ class Checks(Answering):
         self.answer(pulled(axes, timeout="2s"), *QUIET)
         self.assertIn("False alarms of one node, by fall", self.labels())
         text = self.answer(pulled({**axes, "timeout": ["2s", "35s"]}), "--at-most", "10/day", "--within", "60s")
-        self.assertRegex(text, "^Check every 10 s, wait 2 s for the answer, and give up after 4 failures")
+        self.assertRegex(text, "^Recommended: check every 10 s, wait 2 s for the answer, and mark a node dead after 4 ")
         self.assertLessEqual({"Health check, fall 1", "Health check, fall 4"}, set(self.labels()))
 
 
@@ -96,21 +98,21 @@ class BesideDetectors(Answering):
     def test_a_counter_that_nobody_asked_for_does_not_win(self):
         scenario = pulled({"fixed_timeout.timeout": ["200s", "300s"]}, detectors=TIMEOUT)
         text = self.answer(scenario, *QUIET)
-        self.assertRegex(text, r"^Use a timeout of 200 s\.")
+        self.assertRegex(text, r"^Recommended: a timeout of 200 s\.")
         self.assertNotIn("pull", self.done.out)
         self.assertIn("take no part in the answer", self.file("report.html"))
         # The rows of the counter meet these targets.
         text = self.answer(scenario, *QUIET, "--within", "150s")
-        self.assertRegex(text, "^No setting meets the targets")
+        self.assertRegex(text, "^No setting meets your limits")
         self.assertEqual(self.done.code, 10)
 
     def test_a_counter_with_values_of_its_own_competes(self):
         text = self.answer(pulled({"interval": ["10s", "25s"]}, detectors=TIMEOUT, fall=1, timeout="35s"), *QUIET)
-        self.assertRegex(text, r"^Ping every 10 s, and wait 35 s for the answer\.")
+        self.assertRegex(text, r"^Recommended: ping every 10 s, and wait 35 s for the answer\.")
 
     def test_fall_does_not_multiply_the_settings_of_a_detector(self):
         text = self.answer(pulled({"interval": ["10s", "25s"], "fall": [6, 8, 9]}, detectors=TIMEOUT), *QUIET)
-        self.assertRegex(text, r"^Ping every 25 s, with a timeout of 60 s\..* 8 settings")
+        self.assertRegex(text, r"^Recommended: a ping every 25 s, with a timeout of 60 s\..* 8 settings")
 
     def test_a_detector_with_the_label_pull_keeps_its_settings(self):
         scenario = grid("s", duration="10m", sweep={"fall": [2, 5]},

@@ -87,7 +87,7 @@ class Story(ProgramTest):
         told = self.succeed("run", name, "--summary", "--out", "run").out
         self.assertTrue(told.startswith(story), told)
         judged = self.flatline("run", name, "--summary", "--out", "run", "--within", "5s").out
-        self.assertIn("1 of 2 settings meets the targets", judged[len(story):])
+        self.assertIn("1 of 2 settings meets your limits", judged[len(story):])
         for words in ("choice", "quietest", "Use ", "Next best", "\n> "):
             self.assertNotIn(words, told + judged)
         page = (self.folder / "run/report.html").read_text()

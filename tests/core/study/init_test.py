@@ -70,7 +70,7 @@ class Init(ProgramTest):
     def test_so_it_does_for_a_fleet_that_is_pinged_and_on_one_screen(self):
         self.succeed("init", "--ping", "--interval", "25s", "--timeout", "20s", "--nodes", "50000")
         text = self.succeed("sweep", "scenario.json", "--summary").out
-        self.assertRegex(text, r"(?s)^Ping every .*\n> [^\n]* quietest\n")
+        self.assertRegex(text, r"(?s)^Recommended: ping every .*\n> [^\n]* quietest\n")
         self.assertIn("200 of 50,000 nodes were simulated", " ".join(self.succeed("report", "--why").out.split()))
         self.assertLessEqual(len(text.splitlines()), 22)
 
@@ -130,7 +130,7 @@ class Init(ProgramTest):
 
     def test_a_timeout_that_is_too_short_is_taken_as_the_current_setting(self):
         self.assertIn("--ping", self.succeed("init", "--interval", "25s", "--timeout", "20s", "--nodes", "3").out)
-        self.assertRegex(self.succeed("sweep", "scenario.json", "--summary", "--no-margins").out, r"now, missed")
+        self.assertRegex(self.succeed("sweep", "scenario.json", "--summary", "--no-margins").out, "current, m")
 
     def test_nonsense_is_refused_with_its_cause(self):
         for options, cause in ((["--interval", "5"], "unit"), (["--interval", "0s"], "too short"),

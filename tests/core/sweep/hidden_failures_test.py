@@ -69,7 +69,7 @@ class HiddenFailures(ProgramTest):
             self.assertEqual((row["never_trusted_nodes"], row["targets"]), (4, "missed"))
         code, text = self.summary({**FAR, "sweep": {"timeout": ["250ms", "500ms"]}}, "--within", "10s", "--no-margins")
         self.assertEqual(code, 0)
-        self.assertRegex(text, "^Check every 2 s, wait 500 ms.* the nodes of far are never trusted")
+        self.assertRegex(text, "^Recommended: check every 2 s, wait 500 ms.* the nodes of far are never trusted")
 
     def test_a_sample_counts_the_nodes_that_it_stands_for(self):
         fleet = {**FAR, "nodes": {"near": 1000, "far": 300, "lb": 1}, "sample_nodes": 10}
@@ -134,13 +134,13 @@ class HiddenFailures(ProgramTest):
         world = {**LEASE, "faults": [cuts]}
         code, text = self.summary(world, "--axis", "give_up_after=14s,20s", "--within", "30s")
         self.assertEqual(code, 0)
-        self.assertRegex(text, "^Use lease with give_up_after 14 s.* the lease has two holders")
+        self.assertRegex(text, "^Recommended: lease with give_up_after 14 s.* the lease has two holders")
         code, text = self.summary(world, "--axis", "give_up_after=20s,30s", "--within", "30s")
-        self.assertRegex(text, "Use lease with .* two holders. Shorten give_up_after")
+        self.assertRegex(text, "Recommended: lease with .* two holders. Shorten give_up_after")
         # The only setting that meets the targets has the verdict that a run of it has.
         code, text = self.summary(world, "--set", "give_up_after=20s", "--axis", "ttl=15s,2m", "--within", "30s")
         self.assertEqual(code, 0)
-        self.assertRegex(text, "Use lease with ttl 15 s.* two holders. Shorten give_up_after")
+        self.assertRegex(text, "Recommended: lease with ttl 15 s.* two holders. Shorten give_up_after")
 
     def test_a_lease_that_a_late_answer_brings_back_can_be_lost_again(self):
         stall = {"stall": {"node": "store", "mean_time_between": "1h", "length": "8s"}}

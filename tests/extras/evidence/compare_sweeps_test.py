@@ -32,7 +32,7 @@ class TwoSweeps(ProgramTest):
 
     def test_tune_and_figure_follow_the_preference(self):
         headline = self.sweep(world(prefer="quiet", down_to="1/year"), "--out", "r").out.splitlines()[0]
-        self.assertEqual(headline, "Use a timeout of 35 s.")
+        self.assertEqual(headline, "Recommended: a timeout of 35 s.")
         self.assertIn(headline, self.succeed("tune", "s.json", *TARGETS).out)
         rings = []
         for prefer in "quiet", "fast":

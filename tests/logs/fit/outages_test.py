@@ -46,6 +46,21 @@ class Outages(ProgramTest):
             said = flowing(self.succeed("report", "r", "--summary", *targets).out)
             self.assertIn("It fails on the record's longest silence of 71 s.", said)
 
+    def test_long_outages_are_no_bursts_whose_lengths_go_on_for_ever(self):
+        for number, count in enumerate((1, 3, 20)):
+            outages = [(100 + 170 * n, 8) for n in range(count)]
+            numbers = self.fit(ping_log(4, 0.002, outages), f"f{number}")[1]
+            self.assertEqual(numbers["outages"]["seen"], count)
+            self.assertNotIn("gilbert_elliott", (self.folder / f"f{number}/scenario.json").read_text())
+
+    def test_tune_and_the_sweep_name_the_same_wait_and_approve_of_none(self):
+        self.fit(ping_log(7, 0.003, [(400, 3), (900, 6), (1800, 47), (3000, 14)]))
+        for within, wait in ("30s", ""), ("60s", "timeout 59 s"):
+            limits = "--within", within, "--at-most", "1/month"
+            for command in ("tune", "ping.log"), ("sweep", "f/scenario.json", "--summary"):
+                self.assertRegex(flowing(self.flatline(*command, *limits, "--out", command[0] + within).out),
+                                 rf"^No setting .*?The nearest is {wait}")
+
     def test_outages_on_a_clean_link_leave_no_loss(self):
         said, numbers = self.fit(ping_log(2, 0, [(500, 2), (2500, 6)]))
         self.assertEqual((numbers["outages"]["seen"], numbers["loss"]["lost"]), (2, 8))

@@ -270,7 +270,7 @@ class Alarms(FileTest):
     def test_neither_the_only_hour_nor_the_only_node_is_blamed(self):
         said = self.said(["time,node,state", *self.polls("{t},api,{state}", range(19))])
         self.assertNotIn("between 09:00", said)
-        self.assertNotIn("Mend or replace", said)
+        self.assertNotIn("Fix or replace", said)
 
     def test_time_between_changes_is_watched(self):
         for observers in 1, 3, 8:

@@ -224,7 +224,7 @@ class Choices(ProgramTest):
         self.assertLess(rows[2]["false_alarms_per_month"], 86 / 20)
         self.assertLess(rows[3]["false_alarms_per_month"], 0.1)
         # The 99 % time is exactly 44 s, and its simulated value is rounded up.
-        self.assertRegex(text, r"40 s, now +44(\.1)? s +30 s +20, counted")
+        self.assertRegex(text, r"40 s, current +44(\.1)? s +30 s +20, counted")
         self.assertRegex(text, r"5 min +5 min [2-4] s +4 min 50 s +(about |<)0\.0")
 
     @slow

@@ -274,7 +274,7 @@ class Systems(ProductTest):
                     "expected group.min.session.timeout.ms (6000) to group.max.session.timeout.ms (1800000)")
         done = self.flatline(*now, "session.timeout.ms=20s", "--within", "40s", "--quiet")
         self.assertEqual(done.code, 10, done)  # 2 in a month do not prove 5 a month.
-        self.assertRegex(done.out, r"(?m)^[> ] 20000, now ")
+        self.assertRegex(done.out, r"(?m)^[> ] 20000, current ")
 
     def members_of(self, *settings):
         return self.resolved("consul", *settings)["watch"]["memberlist"]

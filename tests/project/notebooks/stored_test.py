@@ -83,7 +83,7 @@ class Stored(unittest.TestCase):
     def test_each_fault_is_found(self):
         original = json.loads((Path(FOLDER) / "your-trace.ipynb").read_text(encoding="utf-8"))
         code = next(i for i, cell in enumerate(original["cells"]) if cell["source"][-1] == "plt.show()")
-        said = {"output_type": "stream", "name": "stdout", "text": ["Curves: /tmp/x/report.html"]}
+        said = {"output_type": "stream", "name": "stdout", "text": ["Report: /tmp/x/report.html"]}
         changes = {
             "no picture": lambda cell: cell["outputs"].clear(),
             "a path": lambda cell: cell["outputs"].append(said),

@@ -15,7 +15,7 @@ class Speed(PageTest):
         self.visit("")
         self.until("performance.getEntriesByName('first-contentful-paint').length")
         first_s = self.page.evaluate("performance.getEntriesByName('first-contentful-paint')[0].startTime") / 1000
-        self.assertIn("Send every", self.text("#result h1"))
+        self.assertIn("Recommended:", self.text("#result h1"))
         self.until("document.getElementById('save-scenario').href")
         self.visit()
         self.assertIn("node-monitor-grace-period", self.text("#result h1"))

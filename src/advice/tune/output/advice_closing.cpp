@@ -91,7 +91,7 @@ void AdviceWriter::close_on_recording() {
     say(out_.closing,
         fmt::format("In {}, the {}.", watched_text(), longest_text(advice_, *longest)), Need::much);
   if (is_refuted)
-    say(out_.closing, "Allow more time, or mend the cause of the silences.", Need::much);
+    say(out_.closing, "Allow more time, or fix the cause of the silences.", Need::much);
   if (advice_.kept_silence) {
     say(out_.closing,
         fmt::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",

@@ -94,7 +94,7 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
                           ? one->values[v].full
                           : name_for_label(one->values[v].name) + " " + one->values[v].brief);
     const std::string name = fmt::format("{}", fmt::join(parts, ", "));
-    const std::string whose = one->is_now               ? ", now"
+    const std::string whose = one->is_now               ? ", current"
                               : one->default_of.empty() ? ""
                                                         : ", " + one->default_of;
     out.stops.push_back(

@@ -15,6 +15,7 @@
 #include "study/verdict_words.hpp"
 #include "tune/output/advice_writer.hpp"
 #include "tune/output/reasons.hpp"
+#include "tune/output/shown_figures.hpp"
 #include "tune/products/pace.hpp"
 #include "tune/settings/setting_rules.hpp"
 
@@ -103,7 +104,8 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (!one.always_suspects || one.monthly.mean)
     say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
   if (is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one), Need::little);
-  say(out_.lead, report::worst_group_sentence(one.worst_group, one.average * report::kOnceAMonth));
+  say(out_.lead, report::worst_group_sentence(one.worst_group, one.average * report::kOnceAMonth,
+                                              asked_period(advice_)));
   if (advice_.standing == Standing::met)
     say(out_.lead, report::slow_group_sentence(advice_.groups));
   if (advice_.headroom)
@@ -180,7 +182,7 @@ std::string AdviceWriter::headline_for_broken(const Candidate& one, const std::s
                        caveat(one));
   if (advice_.weighs_losses) return fmt::format("As it is, {} loses the least time.", name);
   if (one.count && !is_missed) return fmt::format("As it is, {} is broken.{}", name, caveat(one));
-  return fmt::format("As it is, {} is broken, and no longer wait that was tried mends it.", name);
+  return fmt::format("As it is, {} is broken, and no longer wait that was tried fixes it.", name);
 }
 
 std::string AdviceWriter::headline(const Candidate& one) const {
@@ -248,8 +250,7 @@ std::string AdviceWriter::headline(const Candidate& one) const {
   if (advice_.basis == Basis::recording && advice_.standing != Standing::met &&
       is_above_limit(one.estimate))
     return fmt::format(
-        "The record is too short to name a setting that meets your limit. The nearest is {}, which "
-        "may not be enough.",
+        "No setting is likely to meet your limit. The nearest is {}, which may not be enough.",
         name);
   return order_of(advice_) + beyond + "." + range_warning(one) + caveat(one);
 }

@@ -23,7 +23,7 @@ using Candidates = std::vector<const Candidate*>;
 
 // Marks today's setting and the defaults in a table. A product lists its newest default first.
 std::string row_mark(const Advice& advice, const Candidate& one) {
-  if (one.is_now && (advice.is_today_told || one.default_of.empty())) return ", now";
+  if (one.is_now && (advice.is_today_told || one.default_of.empty())) return ", current";
   if (one.default_of.empty()) return "";
   const std::vector<systems::System::Default> all = one.system->dial_defaults();
   const auto own = std::ranges::find(all, one.default_of, &systems::System::Default::whose);
@@ -103,8 +103,7 @@ void add_simulated_columns(const Advice& advice, const Candidates& rows, report:
   const RateWords rates(advice);
   const bool as_sweep = has_rates_of_sweep(advice);
   const auto cell = [&](const qos::Estimate& monthly) {
-    return report::rate_figure(is_asked_per_hour(advice),
-                               for_report(monthly, sweep_factor(advice)));
+    return report::rate_figure(asked_period(advice), for_report(monthly, sweep_factor(advice)));
   };
   if (as_sweep) table.group = rates.alarms() + rates.scope();
   add_column(rows, "simulated", table, [&](const Candidate& one) -> std::string {

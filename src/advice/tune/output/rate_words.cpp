@@ -37,7 +37,7 @@ RateWords::RateWords(const Advice& advice)
   if (unit != nullptr) {
     const scenario::TargetPeriod period = scenario::period_of(*unit);
     period_ = period.text;
-    is_per_hour_ = period.is_hour;
+    asked_period_ = rate_period_of(*unit);
     times_ = period.factor / monthly_per(*unit, advice.nodes);
   }
   if (rate != nullptr) limit_ = rate->most * monthly_per(*rate, advice.nodes) * times_;
@@ -96,7 +96,7 @@ std::string RateWords::unit() const {
 std::string RateWords::phrase(const qos::Estimate& monthly) const {
   if (!monthly.mean && !monthly.hi) return "not known";
   if (sweep_factor_ > 0)
-    return report::rate_phrase(is_per_hour_, for_report(monthly, sweep_factor_)) + whose_;
+    return report::rate_phrase(asked_period_, for_report(monthly, sweep_factor_)) + whose_;
   if (is_assumed_ || !monthly.hi) return rough(monthly.mean.value_or(0)) + " " + unit();
   if (!(monthly.mean > 0) || *monthly.hi < rarest_)
     return fmt::format("at most {} {}", bound(*monthly.hi), unit());
@@ -109,11 +109,7 @@ std::string RateWords::limit() const {
 
 std::string limit_clause(const Advice& advice) {
   const std::string typed = RateWords(advice).limit();
-  if (typed.empty()) return "";
-  const scenario::Target* limit = first_rate_limit(advice);
-  const double per_second = limit->most * monthly_per(*limit, advice.nodes) * sweep_factor(advice);
-  const bool has_own_unit = has_rates_of_sweep(advice) && !is_asked_per_hour(advice);
-  return "; your limit is " + (has_own_unit ? report::limit_said(per_second) : typed);
+  return typed.empty() ? "" : "; your limit is " + typed;
 }
 
 }  // namespace flatline::study

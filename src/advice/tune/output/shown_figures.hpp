@@ -4,7 +4,7 @@
 #include <string>
 
 #include "report/text/rates.hpp"
-#include "scenario/target_period.hpp"
+#include "study/verdict_words.hpp"
 #include "tune/advice.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/candidate_name.hpp"
@@ -29,9 +29,9 @@ inline double sweep_factor(const Advice& advice) {
   return report::kOnceAMonth * (is_of_all ? static_cast<double>(advice.nodes) : 1);
 }
 
-inline bool is_asked_per_hour(const Advice& advice) {
+inline report::RatePeriod asked_period(const Advice& advice) {
   const scenario::Target* limit = first_rate_limit(advice);
-  return limit != nullptr && scenario::period_of(*limit).is_hour;
+  return limit != nullptr ? rate_period_of(*limit) : report::RatePeriod{};
 }
 
 }  // namespace flatline::study

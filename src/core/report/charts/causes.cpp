@@ -73,7 +73,7 @@ Svg draw_causes(const Grid& grid, const std::vector<CausesOf>& bars, const Chart
         setting_name(grid, bar.point) + (condition.empty() ? "" : ", with " + condition);
     y += 10;
     for (const std::string& line :
-         label_lines(name + ": " + rate_figure(grid.is_per_hour, bar.point.rate), width - 2 * kEdge))
+         label_lines(name + ": " + rate_figure(grid.period, bar.point.rate), width - 2 * kEdge))
       svg.text({kEdge, y += kLine}, line, "entry");
     y += 5;
     double x = kEdge;

@@ -32,8 +32,8 @@ std::string caption_of_episode(const Episode& episode, const Facts& facts, bool 
   std::string out = "A short simulation of its own, with this fault alone. ";
   if (episode.kind == Episode::Kind::crash) {
     out += facts.pull ? "The node stops answering, and " : "The node stops sending, and ";
-    out += has_bars ? "each bar begins when a setting gives it up."
-                    : "no setting gives it up within this time.";
+    out += has_bars ? "each bar begins when a setting marks it dead."
+                    : "no setting marks it dead within this time.";
   } else {
     out += "The node is healthy, but cut off for " + round_time(episode.length_s) +
            (episode.is_of_scenario ? ", as is usual in the scenario."

@@ -1,10 +1,11 @@
-// Chooses the ticks and labels for axes of detection times and of false-alarm rates.
+// Draws the axes of detection times and of false-alarm rates.
 #include <algorithm>
 
 #include "base/holds.hpp"
 #include "report/charts/curves.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/scene.hpp"
+#include "report/text/grid_words.hpp"
 #include "report/text/rates.hpp"
 
 namespace flatline::report {
@@ -27,7 +28,96 @@ std::string short_rate(double per_second) {
   return holds(once_a_unit, per_second) ? limit_said(per_second) : count_said({per_second});
 }
 
+constexpr double kAxisLine = 16;
+
+void add_rate_label(Scene& scene, const Frame& plot, const std::string& text, double y) {
+  // On a phone "once a" stands above "month".
+  std::vector<std::string> lines = label_lines(text, plot.left - 7);
+  double base = y + 4 - 7.5 * static_cast<double>(lines.size() - 1);
+  for (const std::string& line : lines) {
+    scene.labels.push_back({LabelRole::tick, {plot.left - 6, base}, line, Anchor::end});
+    base += 15;
+  }
+}
+
+void add_rate_axis(Scene& scene, const Curves& curves, const PanelFrames& frames,
+                   const Scale& upright) {
+  constexpr double kTwoLines = 31;
+  const Frame &plot = frames.plot, &strip = frames.strip;
+  const bool has_strip = strip.bottom > strip.top;
+  const double strip_middle = (strip.top + strip.bottom) / 2;
+  for (const Tick& tick : rate_ticks(upright, frames.is_narrow ? kTwoLines : 20)) {
+    const double y = upright.at(tick.value);
+    scene.shapes.push_back({ShapeRole::grid, {{plot.left, y}, {plot.right, y}}});
+    // A label of two lines must not reach the heading, the strip's label or the times.
+    const double half = 7.5 * static_cast<double>(label_lines(tick.label, plot.left - 7).size());
+    const double lowest = has_strip ? strip_middle - (frames.is_narrow ? 16 : 9) : plot.bottom + 3;
+    if (y - half > plot.top - 8 && y + half < lowest) add_rate_label(scene, plot, tick.label, y);
+  }
+  if (has_strip)
+    add_rate_label(scene, plot, curves.grid->is_estimated ? "rarer" : "none seen", strip_middle);
+}
+
+void add_time_axis(Scene& scene, const Curves& curves, const PanelFrames& frames,
+                   const Scale& across) {
+  const Frame &plot = frames.plot, &strip = frames.strip;
+  for (const Tick& tick : time_ticks(across)) {
+    const double x = across.at(tick.value);
+    scene.shapes.push_back({ShapeRole::grid, {{x, plot.top}, {x, strip.bottom}}});
+    const SceneLabel label{
+        LabelRole::tick, {x, strip.bottom + kAxisLine}, tick.label, Anchor::middle};
+    if (box_of(label).right <= scene.width) scene.labels.push_back(label);
+  }
+  scene.shapes.push_back(
+      {ShapeRole::axis,
+       {{plot.left, plot.top}, {plot.left, plot.bottom}, {plot.right, plot.bottom}}});
+  scene.height = strip.bottom + 2 * kAxisLine + 3;
+  scene.labels.push_back({LabelRole::tick,
+                          {(plot.left + plot.right) / 2, scene.height},
+                          capitalised(time_heading(*curves.grid, " ")) +
+                              (curves.names_states ? ", state " + curves.grid->time_state : ""),
+                          Anchor::middle});
+  scene.height += 6;
+}
+
 }  // namespace
+
+std::vector<std::string> strip_note(const Curves& curves, const Frame& plot) {
+  const std::string bound = times_said(Estimate{kAbsent, kAbsent, curves.strip_bound});
+  const bool is_weak =
+      curves.is_strip_in_doubt() || (!curves.grid->is_estimated && !(curves.most > 0));
+  return label_lines((is_weak ? "proves only: " : "") + bound +
+                         (curves.is_strip_in_doubt() ? ", not the target" : ""),
+                     plot.right - plot.left - 10);
+}
+
+Frame add_axes(Scene& scene, const Curves& curves, const PanelFrames& frames) {
+  const Frame &plot = frames.plot, &strip = frames.strip;
+  const Scale across{true, curves.time_lo, curves.time_hi, plot.left, plot.right};
+  const Scale upright{true, curves.rate_lo, curves.rate_hi, plot.bottom, plot.top};
+  const bool has_strip = strip.bottom > strip.top;
+  if (has_strip) {
+    scene.shapes.push_back(
+        {curves.is_strip_in_doubt() ? ShapeRole::doubt : ShapeRole::strip, corners_of(strip)});
+    double y = strip.top - 2;
+    for (const std::string& line :
+         frames.uses_strip ? strip_note(curves, plot) : std::vector<std::string>())
+      scene.labels.push_back({LabelRole::tick, {strip.left + 5, y += kAxisLine}, line});
+  }
+  Frame wanted{};
+  if (!curves.wanted.empty()) {
+    wanted = {plot.left, curves.most > 0 ? upright.at(curves.most) : plot.top,
+              curves.within > 0 ? across.at(curves.within) : plot.right, plot.bottom};
+    scene.shapes.push_back({ShapeRole::wanted, corners_of(wanted)});
+    // The shading extends into the strip only if the strip's bound meets the limit on the rate.
+    if (has_strip && !curves.is_strip_in_doubt())
+      scene.shapes.push_back(
+          {ShapeRole::wanted, corners_of({wanted.left, strip.top, wanted.right, strip.bottom})});
+  }
+  add_rate_axis(scene, curves, frames, upright);
+  add_time_axis(scene, curves, frames, across);
+  return wanted;
+}
 
 std::vector<Tick> time_ticks(const Scale& seconds) {
   std::vector<double> values = round_times();

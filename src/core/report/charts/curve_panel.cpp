@@ -39,13 +39,13 @@ class PanelPainter {
     add_heading();
     if (panel_.detector || panel_.has_fronts) add_legend();
     lay_out(scene_.height + 8);
-    add_axes();
+    wanted_ = add_axes(scene_, curves_, {plot_, strip_, is_narrow(), uses_strip()});
     for (const ShownLine& line : panel_.lines) add_points(line);
     if (curves_.has_bands) curves_.reach > 0 ? add_backed_band() : add_intervals();
     add_reach();
     for (const ShownLine& line : panel_.lines) add_curve(line);
     add_marks();
-    label_choice();
+    label_answer();
     if (!has_legend && !name_points()) return std::nullopt;
     label_bests();
     label_values();
@@ -77,11 +77,17 @@ class PanelPainter {
     });
   }
 
+  [[nodiscard]] bool uses_strip() const {
+    return std::ranges::any_of(panel_.lines,
+                               [&](const ShownLine& line) { return is_in_strip(line); });
+  }
+
   void add_heading() {
     double y = 0;
     for (const std::string& line : label_lines(panel_.title, width_ - 2, LabelRole::title))
       scene_.labels.push_back({LabelRole::title, {1, (y += kTitleLine) - 3}, line});
     std::string name = capitalised(alarm_word(grid_)) + "s of " + rate_unit(grid_);
+    if (curves_.names_states) name += ", state " + grid_.state;
     if (grid_.is_estimated) name += only_counted(grid_) > 0 ? " (some estimated)" : " (estimated)";
     if (panel_.detector) name += ", by " + grid_.table.parameters[dial_of(grid_, panel_)].name;
     for (const std::string& line : label_lines(name, width_ - 2))
@@ -89,99 +95,32 @@ class PanelPainter {
     scene_.height = y + 4;
   }
 
-  // States the bound that holds for the strip's settings. Without this note, their place below the
-  // axis would suggest that they are the best.
-  [[nodiscard]] std::vector<std::string> strip_note() const {
-    const std::string bound = times_said(Estimate{kAbsent, kAbsent, curves_.strip_bound});
-    const bool is_weak =
-        curves_.is_strip_in_doubt() || (!grid_.is_estimated && !(curves_.most > 0));
-    return label_lines((is_weak ? "proves only: " : "") + bound +
-                           (curves_.is_strip_in_doubt() ? ", not the target" : ""),
-                       plot_.right - plot_.left - 10);
-  }
-
   void lay_out(double top) {
     const double left = is_narrow() ? 62 : 104;
     plot_ = {left, top, width_ - 2, top + std::clamp(0.76 * width_, 280.0, 390.0)};
     // The strips of all panels have the same height, so that their axes line up.
     std::ptrdiff_t rows = 0;
-    for (const ShownPanel& panel : curves_.panels)
-      rows =
-          std::max(rows, std::count_if(panel.lines.begin(), panel.lines.end(),
-                                       [&](const ShownLine& line) { return is_in_strip(line); }));
+    for (const ShownPanel& panel : curves_.panels) {
+      const GridPoint* const current = curves_.current_in(panel);
+      const bool has_guest =
+          current != nullptr && !current->always_suspects && curves_.is_below(*current);
+      rows = std::max(rows, (has_guest ? 1 : 0) +
+                                std::ranges::count_if(panel.lines, [&](const ShownLine& line) {
+                                  return is_in_strip(line);
+                                }));
+    }
     constexpr double kBelowPlot = 70, kLowestPlot = 220;  // the strip's note, and the times
     const double room = curves_.most_height - kBelowPlot - kStripRow * static_cast<double>(rows);
     plot_.bottom = std::clamp(room, top + kLowestPlot, plot_.bottom);
     strip_ = {left, plot_.bottom, plot_.right, plot_.bottom};
     if (rows > 0) {
       strip_.top += kAboveStrip;
-      first_row_ = strip_.top + kTextLine * static_cast<double>(strip_note().size()) + 4;
+      first_row_ =
+          strip_.top + kTextLine * static_cast<double>(strip_note(curves_, plot_).size()) + 4;
       strip_.bottom = first_row_ + kStripRow * static_cast<double>(rows) + 4;
     }
     placer_ = LabelPlacer({plot_.left + 1, plot_.top - 4, plot_.right, strip_.bottom});
     if (rows > 0) placer_.add_box({plot_.left, plot_.bottom + 2, plot_.right, first_row_ - 3});
-  }
-
-  void add_rate_label(const std::string& text, double y) {
-    // On a phone "once a" stands above "month".
-    std::vector<std::string> lines = label_lines(text, plot_.left - 7);
-    double base = y + 4 - 7.5 * static_cast<double>(lines.size() - 1);
-    for (const std::string& line : lines) {
-      scene_.labels.push_back({LabelRole::tick, {plot_.left - 6, base}, line, Anchor::end});
-      base += 15;
-    }
-  }
-
-  void add_wanted() {
-    if (curves_.wanted.empty()) return;
-    wanted_ = {plot_.left, curves_.most > 0 ? upright().at(curves_.most) : plot_.top,
-               curves_.within > 0 ? paths_.across().at(curves_.within) : plot_.right, plot_.bottom};
-    scene_.shapes.push_back({ShapeRole::wanted, corners_of(wanted_)});
-    // The shading extends into the strip only if the strip's bound meets the limit on the rate.
-    if (strip_.bottom > strip_.top && !curves_.is_strip_in_doubt())
-      scene_.shapes.push_back({ShapeRole::wanted, corners_of({wanted_.left, strip_.top,
-                                                              wanted_.right, strip_.bottom})});
-  }
-
-  void add_axes() {
-    const bool has_strip = strip_.bottom > strip_.top;
-    if (has_strip) {
-      scene_.shapes.push_back(
-          {curves_.is_strip_in_doubt() ? ShapeRole::doubt : ShapeRole::strip, corners_of(strip_)});
-      const bool is_used = std::any_of(panel_.lines.begin(), panel_.lines.end(),
-                                       [&](const ShownLine& line) { return is_in_strip(line); });
-      double y = strip_.top - 2;
-      for (const std::string& line : is_used ? strip_note() : std::vector<std::string>())
-        scene_.labels.push_back({LabelRole::tick, {strip_.left + 5, y += kTextLine}, line});
-    }
-    add_wanted();
-    const double strip_middle = (strip_.top + strip_.bottom) / 2;
-    constexpr double kTwoLines = 31;
-    for (const Tick& tick : rate_ticks(upright(), is_narrow() ? kTwoLines : 20)) {
-      const double y = upright().at(tick.value);
-      scene_.shapes.push_back({ShapeRole::grid, {{plot_.left, y}, {plot_.right, y}}});
-      // A label of two lines must not reach the heading, the strip's label or the times.
-      const double half = 7.5 * static_cast<double>(label_lines(tick.label, plot_.left - 7).size());
-      const double lowest = has_strip ? strip_middle - (is_narrow() ? 16 : 9) : plot_.bottom + 3;
-      if (y - half > plot_.top - 8 && y + half < lowest) add_rate_label(tick.label, y);
-    }
-    if (has_strip) add_rate_label(grid_.is_estimated ? "rarer" : "none seen", strip_middle);
-    for (const Tick& tick : time_ticks(paths_.across())) {
-      const double x = paths_.across().at(tick.value);
-      scene_.shapes.push_back({ShapeRole::grid, {{x, plot_.top}, {x, strip_.bottom}}});
-      const SceneLabel label{
-          LabelRole::tick, {x, strip_.bottom + kTextLine}, tick.label, Anchor::middle};
-      if (box_of(label).right <= width_) scene_.labels.push_back(label);
-    }
-    scene_.shapes.push_back(
-        {ShapeRole::axis,
-         {{plot_.left, plot_.top}, {plot_.left, plot_.bottom}, {plot_.right, plot_.bottom}}});
-    scene_.height = strip_.bottom + 2 * kTextLine + 3;
-    scene_.labels.push_back({LabelRole::tick,
-                             {(plot_.left + plot_.right) / 2, scene_.height},
-                             capitalised(time_heading(grid_, " ")),
-                             Anchor::middle});
-    scene_.height += 6;
   }
 
   // On a dense line, only points that are some way apart get a mark and a label.
@@ -369,38 +308,51 @@ class PanelPainter {
             {role, {}, std::move(text), {}, one.line->series}};
   }
 
-  // A line leads from the point up to its label, which takes the highest free place.
-  void label_survivor(const Placed& one) {
-    SceneLabel label{
-        LabelRole::tick,
-        {},
-        (panel_.detector ? dial_label(grid_, *one.point) + " " : "") + "survives one-off faults",
-        Anchor::end};
-    const double width = box_of(label).right - box_of(label).left;
-    label.at = {std::max(one.at.x + 8, plot_.left + width + 4), plot_.top + 2 * kTextLine};
-    for (; label.at.y + kTextLine < one.at.y; label.at.y += kTextLine) {
-      if (!placer_.is_free(box_of(label)) || placer_.lines_through(box_of(label)) > 0) continue;
-      placer_.add_box(box_of(label));
-      scene_.labels.push_back(label);
-      scene_.shapes.push_back({ShapeRole::leader,
-                               {{one.at.x, one.at.y - kMarkRadius}, {one.at.x, label.at.y + 5}},
-                               one.line->series});
-      return;
+  // The setting may belong to another panel, or to none. One that suspects all the time stands at
+  // the upper edge.
+  [[nodiscard]] std::optional<Pixel> place_of_current() const {
+    const GridPoint* const current = curves_.current_in(panel_);
+    if (current == nullptr) return std::nullopt;
+    for (const Placed& one : points_) {
+      if (one.point->cell == current->cell) return one.at;
     }
+    const double x = paths_.across().at(std::max(current->time.mean, curves_.time_lo));
+    const double y = current->always_suspects     ? plot_.top
+                     : curves_.is_below(*current) ? strip_.bottom - kStripRow / 2
+                                                  : upright().at(current->rate.mean);
+    return Pixel{std::clamp(x, plot_.left + kDiamondRadius, plot_.right - kDiamondRadius),
+                 std::max(y, plot_.top + kDiamondRadius)};
   }
 
-  void label_choice() {
+  void label_answer() {
+    const GridPoint* const current = curves_.current_in(panel_);
+    const bool stays =
+        current != nullptr && panel_.choice != nullptr && current->cell == panel_.choice->cell;
+    const std::optional<Pixel> diamond = stays ? std::nullopt : place_of_current();
+    if (diamond) placer_.add_mark(*diamond, kDiamondRadius + 1, true);
     for (const Placed& one : points_) {
-      if (one.point == panel_.survivor) label_survivor(one);
+      const std::string value = dial_label(grid_, *one.point);
+      if (one.point == panel_.survivor)
+        label_survivor(scene_, placer_, plot_,
+                       label_of(one, LabelRole::tick,
+                                (panel_.detector ? value + " " : "") + "survives one-off faults"));
       if (has_ring(one)) scene_.shapes.push_back({ShapeRole::ring, {one.at}});
       if (one.point != panel_.choice || !(panel_.detector || panel_.has_fronts)) continue;
-      const std::string value = dial_label(grid_, *one.point);
       const std::string whole = panel_.has_fronts        ? setting_name(grid_, *one.point)
                                 : one.line->name.empty() ? value
                                                          : value + ", " + one.line->name;
-      if (!add_tag(scene_, placer_, label_of(one, LabelRole::choice, whole)) && !value.empty())
-        add_tag(scene_, placer_, label_of(one, LabelRole::choice, value));
+      label_choice(scene_, placer_, label_of(one, LabelRole::choice, whole),
+                   (stays ? "current, " : "") + curves_.choice_word, value);
     }
+    if (!diamond) return;
+    const std::string& name = curves_.current->name;
+    scene_.shapes.push_back({ShapeRole::current, {*diamond}, 0, point_tip(grid_, *current, name)});
+    label_current(
+        scene_, placer_,
+        {*diamond,
+         kDiamondRadius + 1,
+         false,
+         {LabelRole::current, {}, name + (current->always_suspects ? " (off the chart)" : "")}});
   }
 
   void label_bests() {

@@ -9,6 +9,7 @@
 #include "base/evenly.hpp"
 #include "base/text.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
@@ -136,7 +137,7 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
 double slowest_of_interest(const Curves& curves) {
   double slowest = curves.within;
   for (const ShownPanel& panel : curves.panels) {
-    for (const GridPoint* point : {panel.choice, panel.survivor}) {
+    for (const GridPoint* point : {panel.choice, panel.survivor, curves.current_in(panel)}) {
       if (point != nullptr && curves.is_drawn(*point))
         slowest = std::fmax(slowest, point->time.mean);
     }
@@ -193,7 +194,12 @@ void set_ranges(Curves& curves) {
     if (!point->rate.has_mean()) bound = std::fmax(bound, point->rate.hi);
   }
   if (curves.drawn == 0) return;
-  for (const GridPoint* point : points_of_curves(curves)) {
+  std::vector<const GridPoint*> others = points_of_curves(curves);
+  for (const ShownPanel& panel : curves.panels) {
+    const GridPoint* const current = curves.current_in(panel);
+    if (current != nullptr && curves.is_drawn(*current)) others.push_back(current);
+  }
+  for (const GridPoint* point : others) {
     time_lo = std::fmin(time_lo, point->time.mean);
     rate_lo = std::fmin(rate_lo, point->rate.mean);
     rate_hi = std::fmax(rate_hi, point->rate.mean);
@@ -256,6 +262,16 @@ std::vector<const GridPoint*> shown_points(const Curves& curves) {
   return out;
 }
 
+const GridPoint* Curves::current_in(const ShownPanel& panel) const {
+  if (!current) return nullptr;
+  const GridPoint* point = &current->worst;
+  for (const GridPoint& own : current->points) {
+    if (own.condition == panel.condition && !panel.has_fronts) point = &own;
+  }
+  const bool has_rate = point->rate.has_mean() || point->rate.hi > 0;
+  return point->always_suspects || (has_rate && std::isfinite(point->time.mean)) ? point : nullptr;
+}
+
 bool Curves::is_drawn(const GridPoint& point) const {
   return point.time.mean > 0 && std::isfinite(point.time.mean) &&
          (point.rate.has_mean() || point.rate.hi > 0) &&
@@ -263,15 +279,24 @@ bool Curves::is_drawn(const GridPoint& point) const {
          !(point.time.mean * kInsideEdge > time_hi);
 }
 
-Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t most_conditions,
-                 std::size_t most_panels) {
+Curves curves_of(const Grid& grid, const Conclusion& conclusion, bool is_for_print) {
+  const std::size_t most_conditions = is_for_print ? 24 : 12, most_panels = is_for_print ? 24 : 18;
   Curves out;
+  out.is_for_print = is_for_print;
   out.grid = &grid;
   const Ground ground = conclusion.choice.ground;
-  if (&grid == &conclusion.grid && !conclusion.asked.limits.empty()) {
-    out.within = time_limit(grid, conclusion.asked);
-    out.most = rate_limit(grid, conclusion.asked);
-    out.wanted = "what you asked for";
+  const std::vector<Limit>& limits = conclusion.asked.limits;
+  out.names_states = std::ranges::any_of(
+      limits, [&](const Limit& one) { return one.state != limits.front().state; });
+  out.within = time_limit(grid, conclusion.asked);
+  out.most = rate_limit(grid, conclusion.asked);
+  if (!is_for_print) out.current = current_figures(conclusion, grid);
+  if (!grid.facts.is_run && conclusion.choice.settings > 1 && !is_for_print)
+    out.choice_word =
+        recommends(conclusion) && !names_unlisted(conclusion) ? "recommended" : "nearest";
+  if (out.within > 0 || out.most > 0) {
+    out.wanted =
+        out.names_states && !has_two_states(grid) ? "limits of " + grid.state : "your limits";
     out.is_asked = true;
   } else if (&grid == &conclusion.grid && grid.points.size() > 1 &&
              !conclusion.input.source.replayed && ground == Ground::surely_quiet) {
@@ -293,6 +318,9 @@ Curves with_only(const Curves& whole, ShownPanel panel) {
   out.most = whole.most;
   out.wanted = whole.wanted;
   out.is_asked = whole.is_asked;
+  out.current = whole.current;
+  out.choice_word = whole.choice_word;
+  out.names_states = whole.names_states;
   out.with_worse_line = out.panels.front().has_fronts ? nullptr : whole.with_worse_line;
   set_ranges(out);
   return out;
@@ -312,11 +340,11 @@ ShownPanel with_fewer_points(ShownPanel panel) {
   return panel;
 }
 
-std::string point_tip(const Grid& grid, const GridPoint& point) {
+std::string point_tip(const Grid& grid, const GridPoint& point, const std::string& name) {
   const bool is_seen = point.rate.has_mean() || point.is_estimated;
-  return setting_name(grid, point) + "\n" + time_words(grid, time_cell(point)) + "\na " +
-         alarm_word(grid) + " " + rate_phrase(grid.is_per_hour, point.rate) +
-         (is_seen ? "" : " (none seen)") +
+  return (name.empty() ? setting_name(grid, point) : name) + "\n" +
+         time_words(grid, time_cell(point)) + "\na " + alarm_word(grid) + " " +
+         rate_phrase(grid.period, point.rate) + (is_seen ? "" : " (none seen)") +
          (is_seen && point.counted_because != 0 ? ", only counted" : "");
 }
 
@@ -352,11 +380,23 @@ std::string curves_caption(const Curves& curves) {
   const Grid& grid = *curves.grid;
   std::string out = "Each mark is a setting, and lower and further left is better.";
   if (!points_of_curves(curves).empty()) out += " Thick lines are measured between the marks too.";
-  const bool has_fronts = std::ranges::any_of(curves.panels, &ShownPanel::has_fronts);
-  if (!has_fronts && std::ranges::any_of(curves.panels, &ShownPanel::choice))
-    out += grid.facts.is_run ? " The ring marks the setting that the answer describes."
-                             : " The ring marks the choice.";
-  if (curves.is_asked) out += " The shaded corner holds the targets.";
+  const auto has_ring = [&](const ShownPanel& panel) {
+    return panel.choice != nullptr && curves.is_drawn(*panel.choice);
+  };
+  if (std::ranges::any_of(curves.panels, has_ring) && curves.palette != Palette::others)
+    out += curves.choice_word.empty() ? " The ring marks the setting that the answer describes."
+                                      : " The ring marks the " + curves.choice_word + " setting.";
+  const auto has_diamond = [&](const ShownPanel& panel) {
+    const GridPoint* const current = curves.current_in(panel);
+    return current != nullptr && (panel.choice == nullptr || panel.choice->cell != current->cell);
+  };
+  if (std::ranges::any_of(curves.panels, has_diamond))
+    out += " The diamond is the current setting.";
+  if (curves.is_asked)
+    out += curves.names_states && !has_two_states(grid)
+               ? " The shaded corner holds the limits of the state " + grid.state +
+                     " alone, so a setting in it may miss those of another state."
+               : " The shaded corner holds your limits.";
   if (curves.reach > 0) {
     out +=
         " A line is solid as far as the record backs it, and dashed where only the fitted model "
@@ -393,10 +433,10 @@ std::string curves_caption(const Curves& curves) {
     out += times_said(Estimate{kAbsent, kAbsent, curves.strip_bound}) + ".";
   }
   if (grid.state != "suspected" && !state_in_words(grid.state).empty())
-    out += " A node counts as called dead when " +
-           (grid.state == "majority" ? "more than half of its monitors give it up"
-            : grid.state == "first"  ? "any of its monitors gives it up"
-            : grid.state == "all"    ? "all of its monitors give it up"
+    out += " A node counts as dead when " +
+           (grid.state == "majority" ? "more than half of its monitors mark it dead"
+            : grid.state == "first"  ? "any of its monitors marks it dead"
+            : grid.state == "all"    ? "all of its monitors mark it dead"
                                      : state_in_words(grid.state)) +
            ".";
   if (has_two_states(grid))

@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "report/choice/conclusion.hpp"
+#include "report/choice/current.hpp"
+#include "report/drawing/label_placer.hpp"
 #include "report/drawing/scale.hpp"
 #include "report/drawing/scene.hpp"
 
@@ -46,6 +48,9 @@ struct Curves {
   std::string wanted;                           ///< The label of the corner.
   bool is_asked = false;                        ///< The corner shows the user's targets.
   const Conclusion* with_worse_line = nullptr;  ///< Set if it has a line for a worse world.
+  std::optional<CurrentFigures> current;        ///< Every panel marks it.
+  std::string choice_word;                      ///< Begins its label: "recommended". May be empty.
+  bool names_states = false;                    ///< The limits judge several states.
   bool has_bands = true;
   bool has_probes = false;  ///< Pointing at a line tells its figures.
   Palette palette = Palette::lines;
@@ -66,6 +71,8 @@ struct Curves {
 
   /// Whether the settings in the strip may exceed the limit on the rate.
   [[nodiscard]] bool is_strip_in_doubt() const { return strip_bound > most * (1 + 1e-4); }
+  /// The current setting under the panel's condition. Null if it has no place on the chart.
+  [[nodiscard]] const GridPoint* current_in(const ShownPanel& panel) const;
   [[nodiscard]] bool is_drawn(const GridPoint& point) const;
   /// Whether the point lies in the strip: the band below the axis for rates too low to plot.
   [[nodiscard]] bool is_below(const GridPoint& point) const {
@@ -74,9 +81,9 @@ struct Curves {
 };
 
 /// The curves of `grid`, with the choice and the targets of `conclusion`. `grid` is the
-/// conclusion's own grid, or the grid of another state of the same table.
-Curves curves_of(const Grid& grid, const Conclusion& conclusion, std::size_t most_conditions = 12,
-                 std::size_t most_panels = 18);
+/// conclusion's own grid, or the grid of another state of the same table. Print marks no current
+/// setting.
+Curves curves_of(const Grid& grid, const Conclusion& conclusion, bool is_for_print = false);
 
 /// `whole` with this panel in place of its own, and with axes that fit the panel.
 Curves with_only(const Curves& whole, ShownPanel panel);
@@ -86,7 +93,7 @@ std::vector<const GridPoint*> shown_points(const Curves& curves);
 ShownPanel with_fewer_points(ShownPanel panel);
 
 /// What the page says of the point under the pointer.
-std::string point_tip(const Grid& grid, const GridPoint& point);
+std::string point_tip(const Grid& grid, const GridPoint& point, const std::string& name = {});
 std::string point_tip(const Grid& grid, const DialPoint& point);
 
 /// The value of the point's dial: "5 s". Empty if its detector has none.
@@ -104,8 +111,26 @@ std::string curves_caption(const Curves& curves);
 /// faint twin for a worse world; it may be null.
 void add_curve_legend(Scene& scene, const ShownPanel& panel, const ShownLine* with_worse);
 
+/// Labels the mark of a setting that outlasts one-off faults, above it and within the plot.
+void label_survivor(Scene& scene, LabelPlacer& placer, const Frame& plot, PointLabel mark);
+/// Both take the longest form of their label that finds room.
+void label_choice(Scene& scene, LabelPlacer& placer, PointLabel mark, const std::string& word,
+                  const std::string& value);
+void label_current(Scene& scene, LabelPlacer& placer, PointLabel mark);
+
 /// One scene for each panel, `width` pixels wide. REQUIRES: curves.drawn > 0.
 std::vector<Scene> panel_scenes(const Curves& curves, double width);
+
+/// Where a panel has its plot, and the strip below it.
+struct PanelFrames {
+  Frame plot, strip;
+  bool is_narrow = false, uses_strip = false;
+};
+/// Draws the axes, the strip and the shaded corner, and returns that corner.
+Frame add_axes(Scene& scene, const Curves& curves, const PanelFrames& frames);
+/// States the bound that holds for the strip's settings. Without this note, their place below the
+/// axis would suggest that they are the best.
+std::vector<std::string> strip_note(const Curves& curves, const Frame& plot);
 
 /// "500 ms", "1 s", "2 min". Their labels do not touch.
 std::vector<Tick> time_ticks(const Scale& seconds);

@@ -135,7 +135,7 @@ FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
   FrontChart out{
       "contenders.svg", "The best of each " + kind,
       "Each line shows the fewest false alarms that one " + kind +
-          " reaches at each detection time. The ring marks the choice." +
+          " reaches at each detection time." +
           (c.by_condition.empty() ? ""
                                   : " Each setting has its worst figures under all conditions."),
       fronts_in_one_panel(whole, std::move(lines), choice, contenders.size())};

@@ -107,7 +107,7 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
           marked_rate_cell(grid, *point) + (marks_trips && point->tripped != 0 ? kTrippedSign : ""),
           time_cell(conclusion, *point),
           has_targets && is_met(*point) ? "met" : heat_of(*point, steps), point == panel.choice,
-          "a " + alarm_word(grid) + " " + rate_phrase(grid.is_per_hour, point->rate)};
+          "a " + alarm_word(grid) + " " + rate_phrase(grid.period, point->rate)};
     }
   }
   return table;
@@ -176,7 +176,7 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   out.caption = "Each cell has the " + alarm_word(grid) + "s of " + rate_unit(grid) +
                 ", and below them the detection time (" + percentile_name(grid) +
                 "). Darker cells have more " + alarm_word(grid) + "s, on a log scale.";
-  if (has_targets) out.caption += " Green cells surely meet the targets.";
+  if (has_targets) out.caption += " Green cells surely meet your limits.";
   if (conclusion.choice.best) out.caption += " The frame marks the choice.";
   if (!conclusion.input.source.replayed)
     out.caption += " msg/s: the messages that all nodes together send in a second.";
@@ -221,7 +221,7 @@ GridTables limit_tables(const Curves& curves, const Conclusion& c) {
              point == fastest ? "best"
              : point == sure  ? "heat0"
                               : "unsure",
-             false, "a " + alarm_word(grid) + " " + rate_phrase(grid.is_per_hour, point->rate)});
+             false, "a " + alarm_word(grid) + " " + rate_phrase(grid.period, point->rate)});
       }
     }
   }

@@ -68,7 +68,7 @@ Chart margins_chart(const Conclusion& conclusion) {
           setting_name(conclusion.grid, *conclusion.choice.best) +
           (conclusion.asked.limits.empty()
                ? " surely makes at most one false alarm per node per month."
-               : " surely meets the targets.") +
+               : " surely meets your limits.") +
           " Several that are worse at once leave less room.",
       {}};
   const auto is_unknown = [](const Margin& margin) { return margin.end == Margin::End::unknown; };

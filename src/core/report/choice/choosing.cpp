@@ -180,7 +180,14 @@ const GridPoint* beyond_record(const Grid& grid, const Asked& asked, const Candi
   if (!std::ranges::all_of(asked.limits, &Limit::is_rate)) {
     const Candidates in_time = filtered(all, [](const GridPoint& p) { return p.is_fast_enough; });
     const auto speed = [](const GridPoint& p) { return 1 / p.time.mean; };
-    return in_time.empty() ? nullptr : fastest_of(grid, near_least(in_time, kSameTime, speed));
+    if (in_time.empty()) return nullptr;
+    // The record says nothing about other intervals, so its own stays unless it is noisier.
+    const Candidates longest = quietest_among(grid, near_least(in_time, kNearlyAsFast, speed));
+    const Candidates recorded = filtered(longest, [&](const GridPoint& p) {
+      return grid.interval &&
+             grid.value_of(p, *grid.interval).number == grid.facts.recorded_interval_s;
+    });
+    return fastest_of(grid, near_least(recorded.empty() ? longest : recorded, kSameTime, speed));
   }
   const Candidates patient = most_patient(grid, all);
   if (patient.empty() || std::isnan(grid.facts.longest_silence_s)) return nullptr;
@@ -188,10 +195,11 @@ const GridPoint* beyond_record(const Grid& grid, const Asked& asked, const Candi
               near_least(patient, 1, [&](const GridPoint& p) { return wait_of(grid, p); }));
 }
 
-double lowest_limit(const Asked& asked, Measure measure) {
+double lowest_limit(const Grid& grid, const Asked& asked, bool is_rate) {
   double most = kAbsent;
   for (const Limit& limit : asked.limits) {
-    if (limit.measure == measure) most = std::fmin(most, limit.most);
+    if (limit.is_rate() == is_rate && is_shown_limit(grid, limit))
+      most = std::fmin(most, limit.most * unit_of(limit));
   }
   return most;
 }
@@ -232,14 +240,17 @@ Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& a
 }
 
 const GridPoint* pick(const Grid& grid, Preference prefer, const Candidates& candidates) {
-  const GridPoint* const best = fastest_of(grid, finalists_of(grid, prefer, candidates));
+  const Candidates finalists = finalists_of(grid, prefer, candidates);
+  const GridPoint* const best = fastest_of(grid, finalists);
   const auto is_simple = [&](const GridPoint& p) { return is_fixed_timeout(grid, p); };
   const Candidates fixed = filtered(candidates, is_simple);
   if (fixed.empty() || is_simple(*best)) return best;
   // A fixed timeout wins if it is nearly as fast, because the grid's step size alone can cause so
-  // small a difference.
+  // small a difference. Where false alarms decide, a tie in those is enough.
   const GridPoint* const simple = fastest_of(grid, finalists_of(grid, prefer, fixed));
-  const bool wins = simple->time.mean <= kNearlyAsFast * best->time.mean &&
+  const bool ties =
+      prefer == Preference::quiet && holds(finalists, simple) && simple->time.has_hi();
+  const bool wins = (ties || simple->time.mean <= kNearlyAsFast * best->time.mean) &&
                     !is_cheaper(*best, *simple) &&
                     !(prefer == Preference::quiet && is_quieter(*best, *simple));
   return wins ? simple : best;
@@ -274,13 +285,19 @@ bool seems_to_keep(const GridPoint& point, double most) {
   return measured_rate(point) <= most * kRoundingOfLimit;
 }
 
+bool is_shown_limit(const Grid& grid, const Limit& limit) {
+  if (!limit.is_rate())
+    return limit.measure == grid.time_measure && limit.state == grid.state_of_time_limit;
+  return (limit.measure == Measure::alarms_of_cluster) == grid.is_of_cluster &&
+         limit.state == grid.state_of_rate_limit;
+}
+
 double time_limit(const Grid& grid, const Asked& asked) {
-  return lowest_limit(asked, grid.time_measure);
+  return lowest_limit(grid, asked, false);
 }
 
 double rate_limit(const Grid& grid, const Asked& asked) {
-  return grid.is_of_cluster ? lowest_limit(asked, Measure::alarms_of_cluster) * kOnceAWeek
-                            : lowest_limit(asked, Measure::alarms_of_node) * kOnceAMonth;
+  return lowest_limit(grid, asked, true);
 }
 
 double quiet_limit(const Grid& grid, const Asked& asked) {
@@ -293,8 +310,12 @@ bool fails_on_record(const Grid& grid, const GridPoint& point) {
 }
 
 bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice) {
+  const bool limits_only_time = choice.ground == Ground::met &&
+                                std::ranges::none_of(asked.limits, &Limit::is_rate) &&
+                                preference_of(asked) == Preference::quiet;
   return grid.facts.rarest > 0 && choice.settings > 1 && !grid.facts.is_run &&
-         (choice.ground == Ground::unproven || (asked.limits.empty() && !is_proved(choice)));
+         (choice.ground == Ground::unproven || limits_only_time ||
+          (asked.limits.empty() && !is_proved(choice)));
 }
 
 Candidates proved_among(const Asked& asked, const Candidates& all) {
@@ -323,8 +344,8 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
                        : *fastest;
   out.is_simpler = best.cell != fastest->cell;
   if (is_beyond_record(grid, asked, out)) {
-    const Candidates& among = asked.limits.empty() ? usable : filtered(usable, [](const auto& p) {
-      return p.verdict.standing != Standing::missed;
+    const Candidates& among = asked.limits.empty() ? usable : filtered(usable, [&](const auto& p) {
+      return p.verdict.standing <= (out.meeting > 0 ? Standing::met : Standing::beyond_evidence);
     });
     if (const GridPoint* patient = beyond_record(grid, asked, among)) best = *patient;
   }

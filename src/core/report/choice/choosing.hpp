@@ -78,13 +78,16 @@ bool seems_to_keep(const GridPoint& point, double most);
 double time_limit(const Grid& grid, const Asked& asked);
 double rate_limit(const Grid& grid, const Asked& asked);
 
+/// Whether the grid's time or rate is what this limit judges.
+bool is_shown_limit(const Grid& grid, const Limit& limit);
+
 /// rate_limit(), or once a month without targets.
 double quiet_limit(const Grid& grid, const Asked& asked);
 
 /// Whether a setting waits no longer than the longest silence of the record behind its scenario.
 bool fails_on_record(const Grid& grid, const GridPoint& point);
 
-/// Whether the record behind a sweep's scenario can prove no setting. The choice then goes by the
+/// Whether the record behind a sweep's scenario can prove no rate. The choice then goes by the
 /// length of its wait, whatever the preference is.
 bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice);
 

@@ -36,6 +36,11 @@ GridPoint worse_of(const GridPoint& a, const GridPoint& b) {
     out.*rate = (std::fmax((b.*rate).mean, 0) > std::fmax((a.*rate).mean, 0) ? b : a).*rate;
     (out.*rate).hi = higher_end((a.*rate).hi, (b.*rate).hi);
   }
+  for (std::size_t l = 0; l < out.by_limit.size(); ++l) {
+    const Estimate &one = a.by_limit[l], &other = b.by_limit[l];
+    out.by_limit[l] = std::fmax(other.mean, 0) > std::fmax(one.mean, 0) ? other : one;
+    out.by_limit[l].hi = higher_end(one.hi, other.hi);
+  }
   out.no_leader_share = std::fmax(a.no_leader_share, b.no_leader_share);
   out.bytes = std::fmax(a.bytes, b.bytes);
   out.busiest = std::fmax(a.busiest, b.busiest);

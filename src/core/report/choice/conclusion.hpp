@@ -115,6 +115,14 @@ struct Unlisted {
   std::optional<double> headroom;  ///< As Headroom::promised().
 };
 
+/// The current setting, where no axis lists it. Its points have no cell, and no place in the grid.
+struct UnlistedCurrent {
+  std::string name;
+  std::optional<std::vector<std::string>> set;  ///< As Choice::set.
+  std::optional<GridPoint> worst = {};  ///< Under all conditions. Empty if it was not measured.
+  std::vector<GridPoint> points = {};   ///< One for each condition.
+};
+
 /// Options that change the outcome of the same command.
 struct NextStep {
   enum class Kind : std::uint8_t {
@@ -151,6 +159,9 @@ struct Conclusion {
   /// It meets the targets, or has the headroom, where no listed setting does. If only the time has
   /// a limit, it is much quieter.
   std::optional<Unlisted> safer = {};
+  std::optional<UnlistedCurrent> current = {};
+  /// The command that has asked the folder another question than its sweep did. May be empty.
+  std::string report_command = {};
   std::optional<NextStep> next = {};
   /// Another --out for that step, if the command has one. A folder holds one plan.
   std::string next_out = {};

@@ -106,19 +106,4 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& c) {
   return gap;
 }
 
-bool is_today(const Conclusion& c, const GridPoint& point) {
-  constexpr double kRounding = 1e-9;
-  const std::vector<ColumnFacts>& columns = c.grid.facts.columns;
-  bool has_axis = false;
-  for (std::size_t p = 0; p < columns.size(); ++p) {
-    const std::optional<GridValue>& today = columns[p].today;
-    const GridValue& own = c.grid.value_of(point, p);
-    has_axis = has_axis || today;
-    if (today && !own.text.empty() && own.text != today->text &&
-        !(std::fabs(own.number - today->number) <= kRounding * std::fabs(own.number)))
-      return false;
-  }
-  return has_axis && point.detector == 0 && !c.asked.survives;
-}
-
 }  // namespace flatline::report

@@ -23,7 +23,4 @@ std::optional<GridGap> gap_beside_choice(const Conclusion& conclusion);
 /// A setting with at most so many neighbours below and above it on its line, by the dial.
 std::vector<GridPoint> line_around(const Grid& grid, const GridPoint& point, int below, int above);
 
-/// Whether the scenario has this setting for its first detector, apart from the axes.
-bool is_today(const Conclusion& c, const GridPoint& point);
-
 }  // namespace flatline::report

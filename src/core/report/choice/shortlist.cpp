@@ -6,7 +6,7 @@
 #include "base/holds.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
-#include "report/choice/grid_gap.hpp"
+#include "report/choice/current.hpp"
 #include "report/text/rates.hpp"
 
 namespace flatline::report {
@@ -35,10 +35,17 @@ void add_unlisted(const Conclusion& c, const std::deque<GridPoint>& settings, Sh
   GridPoint at = worst == settings.end() ? beside : *worst;
   at.time = {value->time_s};
   at.rate = at.node_rate = value->rate;
-  at.verdict = {};
+  if (!is_beyond_record(c.grid, c.asked, c.choice)) at.verdict = {};
   at.always_suspects = at.never_trusts = false;
-  at.is_estimated = c.grid.is_estimated;
-  rows.push_back({at, {Role::unlisted}});
+  // Its bound must not read as "none seen" where its neighbour had false alarms.
+  at.is_estimated = c.grid.is_estimated || beside.rate.has_mean();
+  // It was measured only in the state of the curves.
+  for (std::size_t l = 0; l < at.by_limit.size(); ++l) {
+    const Limit& limit = c.asked.limits[l];
+    at.by_limit[l] =
+        is_shown_limit(c.grid, limit) ? (limit.is_rate() ? at.rate : at.time) : Estimate{};
+  }
+  rows.push_back({at, {Role::unlisted}, value->setting});
 }
 
 // The setting that would be the choice if its open verdict turned out well.
@@ -65,7 +72,7 @@ const char* name_of(Role role) {
 
 void add_row(const Grid& grid, const GridPoint& point, std::vector<Role> roles, Shortlist& rows) {
   const auto known = std::ranges::find_if(rows, [&](const ShortRow& row) {
-    return !row.has(Role::unlisted) && is_same_setting(grid, row.at, point);
+    return row.is_listed() && is_same_setting(grid, row.at, point);
   });
   if (known == rows.end()) return rows.push_back({point, std::move(roles)});
   known->roles.insert(known->roles.end(), roles.begin(), roles.end());
@@ -78,14 +85,18 @@ Shortlist shortlist_of(const Conclusion& c) {
   const Candidates all = candidates_in(settings);
   Shortlist rows{{*c.choice.best}};
   add_picks(c, all, rows);
-  const auto now = std::ranges::find_if(settings, [&](auto& one) { return is_today(c, one); });
+  const auto now = std::ranges::find_if(settings, [&](auto& one) { return is_current(c, one); });
   if (now != settings.end()) add_row(c.grid, *now, {Role::now}, rows);
+  if (c.current && c.current->worst)
+    rows.push_back({*c.current->worst, {Role::now}, c.current->name});
   add_unlisted(c, settings, rows);
   const auto add = [&](const std::optional<GridPoint>& point, std::size_t most) {
     if (point && rows.size() < most) add_row(c.grid, *point, {}, rows);
   };
   for (const Contender& one : contenders_of(c)) {
-    const auto is_own = [&](const ShortRow& row) { return row.at.detector == one.best.detector; };
+    const auto is_own = [&](const ShortRow& row) {
+      return row.at.detector == one.best.detector && (row.is_listed() || row.has(Role::unlisted));
+    };
     if (std::ranges::none_of(rows, is_own)) add(one.best, kMostInShortlist);
   }
   for (const auto& rival : {c.choice.in_time, c.choice.quiet_enough, undecided_rival(c, all)})
@@ -119,6 +130,14 @@ Standing standing_in(const Conclusion& c, const GridPoint& setting) {
   const bool fails = c.asked.limits.empty() ? setting.rate.lo > kOnceAMonth
                                             : setting.verdict.standing == Standing::missed;
   return fails || !is_usable(setting) ? Standing::missed : Standing::undecided;
+}
+
+bool recommends(const Conclusion& c) {
+  return is_proved(c.choice) && c.choice.settings > 1 && !c.grid.facts.is_run;
+}
+
+bool names_unlisted(const Conclusion& c) {
+  return c.unlisted() && (!is_proved(c.choice) || is_beyond_record(c.grid, c.asked, c.choice));
 }
 
 Preference rule_of(const Conclusion& c) {

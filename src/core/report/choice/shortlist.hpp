@@ -14,12 +14,14 @@ inline constexpr std::size_t kMostInShortlist = 6;
 enum class Role : std::uint8_t { fastest, quietest, cheapest, now, unlisted, before };
 
 struct ShortRow {
-  /// With its worst figures under all conditions. For a value that is not listed, a neighbour on
-  /// its line has taken its figures.
+  /// With its worst figures under all conditions. A setting that is not listed has the place of
+  /// one that is.
   GridPoint at;
   std::vector<Role> roles = {};
+  std::string unlisted_name = {};  ///< Empty if the grid lists it.
 
   [[nodiscard]] bool has(Role role) const;
+  [[nodiscard]] bool is_listed() const { return unlisted_name.empty(); }
 };
 using Shortlist = std::vector<ShortRow>;
 
@@ -40,6 +42,12 @@ const ShortRow* much_quieter(const Shortlist& rows);
 
 /// How a setting stands to the targets, or without any to one false alarm a month.
 Standing standing_in(const Conclusion& conclusion, const GridPoint& setting);
+
+/// Whether the answer recommends a setting. Otherwise it only names the nearest.
+bool recommends(const Conclusion& conclusion);
+
+/// Whether the answer names a value that is not listed, in place of the choice.
+bool names_unlisted(const Conclusion& conclusion);
 
 /// The rule that has chosen.
 Preference rule_of(const Conclusion& conclusion);

@@ -85,12 +85,18 @@ void draw_shape(Svg& svg, const SceneShape& shape) {
       return svg.marker(shape.points.front(), shape.series, "hollow", shape.tip, kMarkSize);
     case ShapeRole::ring:
       return svg.circle(shape.points.front(), kRingRadius, "ring");
+    case ShapeRole::current: {
+      const auto [x, y] = shape.points.front();
+      constexpr double kFar = kDiamondRadius;
+      svg.area({{x - kFar, y}, {x, y - kFar}, {x + kFar, y}, {x, y + kFar}}, "current");
+      return svg.circle({x, y}, 2, "spot", shape.tip);
+    }
   }
 }
 
 std::string css_of_label(const SceneLabel& label) {
-  constexpr std::array<std::string_view, 6> kClasses{"tick",         "head",          "value",
-                                                     "value strong", "chosen inside", "wish"};
+  constexpr std::array<std::string_view, 7> kClasses{
+      "tick", "head", "value", "value strong", "chosen inside", "wish", "value strong"};
   const std::string css(kClasses[static_cast<std::size_t>(label.role)]);
   const bool is_coloured = label.role == LabelRole::value || label.role == LabelRole::line_name;
   return is_coloured ? css + " s" + std::to_string(label.series % kSeriesCount) : css;
@@ -127,7 +133,8 @@ double letter_size(LabelRole role) {
 }
 
 bool is_bold(LabelRole role) {
-  return role == LabelRole::title || role == LabelRole::choice || role == LabelRole::line_name;
+  return role == LabelRole::title || role == LabelRole::choice || role == LabelRole::line_name ||
+         role == LabelRole::current;
 }
 
 double label_width(std::string_view text, LabelRole role) {

@@ -30,12 +30,13 @@ enum class ShapeRole : std::uint8_t {
   speck,     ///< A small point on a dense line.
   probe,     ///< An unseen point of a curve, which has a tip. Only for pages.
   hollow,    ///< A point without a measured rate.
-  ring       ///< A circle around the choice.
+  ring,      ///< A circle around the choice.
+  current    ///< A diamond at the current setting. Only for pages.
 };
 
 /// The sizes of marks, relative to the marks of other charts.
 inline constexpr double kMarkSize = 0.8, kSpeckSize = 0.4;
-inline constexpr double kRingRadius = 8.5;
+inline constexpr double kRingRadius = 8.5, kDiamondRadius = 10;
 
 struct SceneShape {
   ShapeRole role = ShapeRole::grid;
@@ -44,7 +45,7 @@ struct SceneShape {
   std::string tip = {};
 };
 
-enum class LabelRole : std::uint8_t { tick, title, value, line_name, choice, wanted };
+enum class LabelRole : std::uint8_t { tick, title, value, line_name, choice, wanted, current };
 
 struct SceneLabel {
   LabelRole role = LabelRole::tick;

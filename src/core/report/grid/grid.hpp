@@ -63,6 +63,9 @@ struct GridPoint {
   bool never_trusts = false;  ///< See Row::never_trusts().
   /// Its timers let two nodes hold a lease. That rules it out if another setting is usable.
   bool has_two_holders = false, is_ruled_out = false;
+  /// What each of Asked::limits judges, in seconds or per second. Empty if `time` and `rate` tell
+  /// all.
+  std::vector<Estimate> by_limit = {};
 };
 
 /// The roles of one detector's parameters, as indices in Rows::parameters.
@@ -107,7 +110,10 @@ struct Grid {
   std::string time_state = {};           ///< The state that the detection times refer to.
   /// Each Row::counted_because once. The first is empty.
   std::vector<std::string> reasons_to_count = {};
-  bool is_per_hour = false;  ///< Sentences and tables give rates per hour, as they were asked.
+  std::string usual_state = {};  ///< What a limit without a state judges.
+  RatePeriod period = {};        ///< Of the limit on the rate. Sentences and tables use it.
+  /// Limit::state of the limits that `time` and `rate` belong to.
+  std::string state_of_time_limit = {}, state_of_rate_limit = {};
 
   [[nodiscard]] std::uint32_t id_of(const GridPoint& point, std::size_t parameter) const {
     return value_ids[point.index * values.size() + parameter];
@@ -134,7 +140,7 @@ Facts facts_for(const GridInput& input, std::vector<Parameter>& parameters);
 /// Fails if manifest.json or scenario.json cannot be read.
 Result<GridInput> grid_input(const std::string& folder);
 
-/// Reads the table in one pass and keeps about 340 bytes for each setting. If `state` is given, the
+/// Reads the table in one pass and keeps about 360 bytes for each setting. If `state` is given, the
 /// points refer to that state, not to the states of the limits. Fails as read_rows() does.
 Result<Grid> read_grid(const GridInput& input, const Asked& asked, const std::string& state = {});
 

@@ -46,6 +46,11 @@ std::string format_condition(const Grid& grid, const Row& row, const std::string
   return joined(parts, ", ");
 }
 
+// A rate of 0 has no mean: no false alarm was seen.
+Estimate per_second(const Estimate& rate, double unit) {
+  return {rate.mean > 0 ? rate.mean * unit : kAbsent, rate.lo * unit, rate.hi * unit};
+}
+
 // The strictest limit on false alarms, or null.
 const Limit* strictest_rate(const Asked& asked, double nodes) {
   const auto of_node = [&](const Limit& limit) {
@@ -62,11 +67,12 @@ const Limit* strictest_rate(const Asked& asked, double nodes) {
   return out;
 }
 
-// The limit whose detection time the grid shows: that on p99, or else on the highest percentile.
-const Limit* leading_time(const Asked& asked) {
-  const auto rank = [](const Limit& limit) {
-    return std::tuple(limit.measure == Measure::detection_p99, limit.measure, -limit.most,
-                      limit.state);
+// The limit whose detection time the grid shows. One in the state of the rate comes first, and then
+// that on p99, or else on the highest percentile.
+const Limit* leading_time(const Asked& asked, const std::string& state) {
+  const auto rank = [&](const Limit& limit) {
+    return std::tuple(limit.state == state, limit.measure == Measure::detection_p99, limit.measure,
+                      -limit.most, limit.state);
   };
   const Limit* out = nullptr;
   for (const Limit& limit : asked.limits) {
@@ -97,19 +103,21 @@ class GridReader {
   GridReader(const GridInput& input, const Asked& asked, const OneOffAlarms& one_offs,
              const std::string& state)
       : input_(input), asked_(asked), one_offs_(one_offs) {
-    if (const Limit* limit = leading_time(asked)) {
-      time_state_ = limit->state;
-      grid_.time_measure = limit->measure;
-    }
     if (const Limit* limit = strictest_rate(asked, input.source.nodes)) {
       rate_state_ = limit->state;
       grid_.is_of_cluster = limit->measure == Measure::alarms_of_cluster;
-      grid_.is_per_hour = limit->is_per_hour;
+      grid_.period = limit->period;
+    }
+    if (const Limit* limit = leading_time(asked, rate_state_)) {
+      time_state_ = limit->state;
+      grid_.time_measure = limit->measure;
     }
     const auto on_rate = std::ranges::count_if(asked.limits, &Limit::is_rate);
     if (on_rate == 0) rate_state_ = time_state_;
     if (on_rate == std::ssize(asked.limits)) time_state_ = rate_state_;
     if (!state.empty()) time_state_ = rate_state_ = state;
+    grid_.state_of_time_limit = time_state_;
+    grid_.state_of_rate_limit = rate_state_;
     number_in(trips_, {});
     number_in(reasons_, {});
     number_in(groups_, {});
@@ -143,7 +151,8 @@ class GridReader {
     Result<Rows> table = read_rows(samples_, input_.source.conditions);
     if (!table) return table.problems();
     grid_.table = std::move(table).value();
-    const std::string usual = grid_.table.rows.empty() ? "" : usual_state(grid_.table);
+    const std::string& usual = grid_.usual_state =
+        grid_.table.rows.empty() ? "" : usual_state(grid_.table);
     grid_.table.rows.clear();
     for (std::size_t p = 0; p < value_numbers_.size(); ++p) {
       std::vector<GridValue>& values = grid_.values.emplace_back(value_numbers_[p].size());
@@ -208,7 +217,10 @@ class GridReader {
     if (!asked_.limits.empty()) point.verdict = asked_.judge(rows);
     for (const Limit& limit : asked_.limits) {
       const auto at = judged_row(rows, limit.state);
-      hold_against(limit, at ? rows[*at].judged(limit.measure) : Estimate{}, point);
+      const Estimate figure = at ? rows[*at].judged(limit.measure) : Estimate{};
+      hold_against(limit, figure, point);
+      if (!asked_.has_further_limits()) continue;
+      point.by_limit.push_back(limit.is_rate() ? per_second(figure, unit_of(limit)) : figure);
     }
     const Row& row = rows[rate_at.value_or(0)];
     point.never_trusts = row.never_trusts() || (time_at && rows[*time_at].never_trusts());
@@ -238,9 +250,6 @@ class GridReader {
   void add_rate(const Row& row, GridPoint& point) {
     const Estimate& hourly = row.of(Measure::mistake_rate);
     const Estimate& weekly = row.of(Measure::alarms_of_cluster);
-    const auto per_second = [](const Estimate& rate, double unit) {
-      return Estimate{rate.mean > 0 ? rate.mean * unit : kAbsent, rate.lo * unit, rate.hi * unit};
-    };
     point.cluster_rate = per_second(weekly, kOnceAWeek);
     point.node_rate =
         row.worst ? per_second(*row.worst, kOnceAMonth) : per_second(hourly, kOnceAnHour);

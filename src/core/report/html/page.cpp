@@ -13,6 +13,7 @@
 #include "report/html/page_parts.hpp"
 #include "report/story/story_page.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/review_note.hpp"
 
 namespace flatline::report {
 namespace {
@@ -154,6 +155,7 @@ std::string curves_html(Curves curves, const Chart& chart, double width) {
 struct CurveSections {
   std::string main;  // one panel that fits on the first screen
   std::string others;
+  std::string main_file;  // the one panel that goes with a note
 };
 
 // Where rates fall steeply, a front has only a point or two above the strip.
@@ -191,11 +193,18 @@ CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
           curves.panels.front().lines.size() > 1 &&
           conclusion.by_condition.empty() && !compares_protocols(conclusion.grid))))
       add_first_panel();
+    if (out.main_file.empty()) out.main_file = fronts.file;
     files.push_back(curves_chart(fronts.curves, fronts.file, fronts.heading));
     files.back().caption.insert(0, fronts.lead + " ");
     add(fronts.curves, files.back());
   }
   if (!all.svg) return out;
+  if (out.main_file.empty() && curves.panels.size() <= 2) out.main_file = all.file;
+  if (out.main_file.empty()) {
+    out.main_file = "choice.svg";
+    files.push_back(
+        curves_chart(with_only(curves, curves.panels.front()), out.main_file, all.heading));
+  }
   if (curves.panels.size() == 1) {
     add(curves, all);
     return out;
@@ -228,7 +237,8 @@ std::string short_table_html(PageTable table, const Grid& grid) {
   return table_html(table, "short");
 }
 
-std::string source_html(const Source& source) {
+std::string source_html(const Conclusion& conclusion) {
+  const Source& source = conclusion.input.source;
   PageTable facts;
   facts.lead = {std::string("The same flatline version, ") +
                 (source.replayed
@@ -238,7 +248,8 @@ std::string source_html(const Source& source) {
   facts.columns = {"", ""};
   for (const auto& [name, value] : source.facts) facts.rows.push_back({name, value});
   std::string out = table_html(facts, "facts");
-  if (!source.command.empty()) out += code_html({"", "", source.command + "\n", false}, "command");
+  if (const std::string commands = commands_of(conclusion); !commands.empty())
+    out += code_html({"", "", commands, false}, "command");
   std::string sums;
   if (!source.scenario_sha256.empty()) sums += source.scenario_sha256 + "  scenario.json\n";
   if (!source.digest.empty()) sums += source.digest + "  cells.csv\n";
@@ -378,7 +389,8 @@ ReportPage page_of(const Report& report) {
                                   leads_with_story ? std::exchange(story, "") : "", sections.main);
   body += short_table_html(short_table(conclusion, settings.tables.empty() ? kListedSettings : 0),
                            conclusion.grid);
-  body += sections.others;
+  page.main_chart = sections.main_file;
+  body += shown(report.judged_states) + sections.others;
   const std::string margins =
       conclusion.doubts.margins.empty() ? "" : shown(in_palette(Palette::others, {margins_chart(conclusion)}));
   const std::string heading = "Every setting, and what its messages cost";
@@ -395,8 +407,8 @@ ReportPage page_of(const Report& report) {
   beats += shown(aside);
   if (report.reaction) beats += shown(in_palette(Palette::others, {draw_line_chart(*report.reaction)}));
   const std::string further = shown(further_charts(report));
-  body += question_html(source) + section_opening("details", "Details") + files_html(grid, source.rows_file) +
-          folded("What this rests on", caveats_html(words)) +
+  body += question_html(source) + section_opening("details", "Details") +
+          files_html(grid, source.rows_file) + folded("What this rests on", caveats_html(words)) +
           folded("Margins", margins) +
           folded("Other targets", tables_html(grid, limit_tables(curves, conclusion), "limits",
                                               "Which setting for your target")) +
@@ -404,7 +416,7 @@ ReportPage page_of(const Report& report) {
           folded("Single heartbeats", beats) + folded("More charts", further) +
           folded("Notes on the figures", notes_html(frame, page.charts)) +
           folded("All rows", table_html(table_of(report), "rows")) +
-          folded("How to reproduce this", source_html(source)) +
+          folded("How to reproduce this", source_html(conclusion)) +
           folded(source.replayed ? "The settings, as a scenario" : "The scenario, as run",
                  "<pre tabindex=\"0\"><code>" + escaped(source.scenario) + "</code></pre>\n") +
           "</section>\n";

@@ -31,6 +31,7 @@ struct Report {
   Timeline timeline = {};
   std::optional<LineChart> reaction = {};
   std::vector<Chart> later_states = {};
+  std::vector<Chart> judged_states = {};  ///< The curves of the further states with limits.
   std::optional<ShownAlarm> alarm = {};
   Story story = {};
 };
@@ -38,6 +39,7 @@ struct Report {
 struct ReportPage {
   std::string html;
   std::vector<Chart> charts;  ///< Those that also get a file.
+  std::string main_chart = {};  ///< The file of the one that tells most. Empty without curves.
 };
 ReportPage page_of(const Report& report);
 

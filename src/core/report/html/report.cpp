@@ -6,11 +6,13 @@
 #include <set>
 
 #include "base/evenly.hpp"
+#include "base/holds.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "report/html/page.hpp"
 #include "report/html/page_files.hpp"
 #include "report/text/conclusion_json.hpp"
+#include "report/text/review_note.hpp"
 #include "results/store.hpp"
 
 namespace flatline::report {
@@ -86,6 +88,26 @@ Result<std::monostate> read_later_states(Report& report) {
   return std::monostate{};
 }
 
+// Each further state with limits gets a chart with its own times, rates and limits.
+Result<std::monostate> read_judged_states(Report& report) {
+  const Conclusion& conclusion = report.conclusion;
+  if (!conclusion.asked.has_further_limits()) return std::monostate{};
+  std::set<std::string> states;
+  for (const Limit& limit : conclusion.asked.limits) states.insert(limit.state);
+  states.erase(conclusion.grid.state_of_rate_limit);
+  for (const std::string& state : states) {
+    Asked own = conclusion.asked;
+    std::erase_if(own.limits, [&](const Limit& limit) { return limit.state != state; });
+    const Result<Grid> grid = read_grid(conclusion.input, own);
+    if (!grid) return grid.problems();
+    const std::string& name = grid.value().state;
+    if (name == conclusion.grid.state || !holds(grid.value().table.states, name)) continue;
+    report.judged_states.push_back(curves_chart(curves_of(grid.value(), conclusion),
+                                                "limits_of_" + name + ".svg", "The state " + name));
+  }
+  return std::monostate{};
+}
+
 Result<std::monostate> read_details(const std::string& folder, Report& report) {
   const Source& source = report.conclusion.input.source;
   CurveReader curves(report.rows, rows_with_curves(report.rows, report.featured));
@@ -140,9 +162,12 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
   if (const auto done = read_whole_rows(report); !done) return done.problems();
   if (const auto done = read_details(folder, report); !done) return done.problems();
   if (const auto done = read_later_states(report); !done) return done.problems();
+  if (const auto done = read_judged_states(report); !done) return done.problems();
   const ReportPage page = page_of(report);
   std::vector<results::OwnFile> files = files_of_page(page.html, page.charts);
   files.insert(files.begin(), {kConclusionFile, conclusion_json(conclusion), true});
+  files.insert(files.begin(),
+               {kSummaryFile, review_note(conclusion, story.simulated, page.main_chart), true});
   if (const DialLines& lines = conclusion.lines; !lines.empty())
     files.insert(files.begin(), {kCurvesFile, curves_csv(conclusion.grid, lines), true});
   return write_page_files(folder, files);

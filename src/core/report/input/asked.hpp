@@ -2,6 +2,7 @@
 // The targets that a user sets, in the terms of the report. The caller supplies the functions that
 // judge them.
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -13,6 +14,7 @@
 
 #include "flatline/base/preference.hpp"
 #include "report/input/rows.hpp"
+#include "report/text/rates.hpp"
 
 namespace flatline::report {
 
@@ -27,6 +29,12 @@ enum class Standing : std::uint8_t {
 /// "met", "beyond_evidence".
 std::string_view name_of(Standing standing);
 
+/// The period in which the user counts false alarms.
+struct RatePeriod {
+  std::string name;  ///< "a day", "in 1000 hours". Empty: each rate takes the one that suits it.
+  double once = 0;   ///< The rate of one event in it, per second.
+};
+
 /// An upper limit on a measure.
 struct Limit {
   Measure measure = Measure::detection_p99;
@@ -34,12 +42,18 @@ struct Limit {
   std::string state;  ///< Empty: the state that results::judged_state() picks.
   /// A rate in the unit that was typed: "once in 1000 hours in the cluster". May be empty.
   std::string said = {};
-  bool is_per_hour = false;  ///< The rate was asked for one hour.
+  RatePeriod period = {};
 
   [[nodiscard]] bool is_rate() const {
     return measure == Measure::alarms_of_node || measure == Measure::alarms_of_cluster;
   }
 };
+
+/// One of what a limit counts, in seconds or per second.
+inline double unit_of(const Limit& limit) {
+  if (!limit.is_rate()) return 1;
+  return limit.measure == Measure::alarms_of_cluster ? kOnceAWeek : kOnceAMonth;
+}
 
 /// A setting's standing against the limit that it misses most, or meets most narrowly.
 struct Fit {
@@ -77,6 +91,12 @@ struct Asked {
   std::optional<std::int64_t> preferred = {};
   /// Nothing: quiet if the time has a limit, and otherwise fast.
   std::optional<Preference> prefer = {};
+
+  /// Whether there is more than one limit on a time, or more than one on a rate.
+  [[nodiscard]] bool has_further_limits() const {
+    const auto on_rates = std::ranges::count_if(limits, &Limit::is_rate);
+    return on_rates > 1 || std::ssize(limits) - on_rates > 1;
+  }
 };
 
 }  // namespace flatline::report

@@ -62,7 +62,8 @@ struct Facts {
   double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
   double down_to = kAbsent;       ///< Per second.
   double rarest = kAbsent;        ///< Per second and node: the rarest rate that a record backs.
-  double longest_silence_s = kAbsent;  ///< Of that record.
+  double longest_silence_s = kAbsent, recorded_interval_s = kAbsent;  ///< Of that record.
+  bool has_current = false;            ///< The scenario without its axes is what the user runs.
   std::set<std::int64_t> two_holders;  ///< The cells whose timers let two nodes hold a lease.
   results::WatchEntries entries;       ///< Empty without a plan.
 

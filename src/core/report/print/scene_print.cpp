@@ -12,7 +12,6 @@ namespace {
 
 constexpr double kPointsOfPixel = 2.0 / 3;  // letters of 8 pt
 constexpr double kPrintGap = 24;
-constexpr std::size_t kMostPrintedPanels = 24;
 
 // Skips black, the first print style, so that the colours match the page.
 std::string colour_of_series(int series) {
@@ -133,9 +132,8 @@ std::string printed_tikz(const Scene& scene) {
 
 std::vector<PrintedCurves> print_curves(const Grid& grid, const Conclusion& conclusion,
                                         std::optional<bool> is_wide, bool has_bands) {
-  Curves curves = curves_of(grid, conclusion, kMostPrintedPanels, kMostPrintedPanels);
+  Curves curves = curves_of(grid, conclusion, true);
   curves.has_bands = has_bands;
-  curves.is_for_print = true;
   if (curves.drawn == 0) return {};
   const bool has_two_columns = is_wide.value_or(curves.panels.size() > 1);
   const std::size_t across = has_two_columns && curves.panels.size() > 1 ? 2 : 1;

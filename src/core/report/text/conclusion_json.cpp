@@ -71,6 +71,12 @@ OrderedJson row_json(const Conclusion& c, const ShortRow& row) {
                 {"set", value->set},
                 {"headroom", value->headroom.value_or(kAbsent)}});
   }
+  if (c.current && !row.is_listed() && row.has(Role::now)) {
+    const std::optional<std::vector<std::string>>& set = c.current->set;
+    out.update({{"cell", nullptr},
+                {"setting", c.current->name},
+                {"set", set ? OrderedJson(*set) : OrderedJson()}});
+  }
   // The library writes NaN as null.
   const auto rounded = [](double value) {
     return std::isfinite(value) ? in_digits(value, 4) : kAbsent;

@@ -67,12 +67,10 @@ void add_idle_counter(const Conclusion& c, ConclusionWords& out) {
 // Targets may judge the time in one state and the rate in another. No system acts on both.
 void add_two_states(const Conclusion& c, ConclusionWords& out) {
   const auto& best = c.choice.best;
-  if (!best || !best->has_two_states || !std::isfinite(best->time_in_rate_state)) return;
+  if (!best || !best->has_two_states || c.asked.has_further_limits() ||
+      !std::isfinite(best->time_in_rate_state))
+    return;
   const std::string& state = c.grid.state;
-  const auto is_its_own = [&](const Limit& one) { return !one.is_rate() && one.state == state; };
-  if (std::ranges::any_of(c.asked.limits, is_its_own))
-    return out.cautions.add("In the state " + state + ", the detection time is " +
-                            time_rounded_up(best->time_in_rate_state) + ".");
   const bool misses = best->time_in_rate_state > time_limit(c.grid, c.asked);
   out.cautions.add("The targets judge different states. In the state " + state +
                    ", the detection time is " + time_rounded_up(best->time_in_rate_state) +
@@ -177,21 +175,24 @@ void add_nodes(const Conclusion& c, const GridPoint& best, ConclusionWords& out)
   // Without a rate, the choice names no group, but other rows may.
   const GridPoint& worst =
       best.group != 0 ? best : *std::ranges::max_element(grid.points, {}, &GridPoint::group);
+  constexpr double kNotablyWorse = 1.3;
+  const bool differs = !(best.rate.mean < kNotablyWorse * best.average);
   if (!grid.is_of_cluster)
-    out.cautions.add(worst_group_sentence(grid.groups[worst.group], best.average));
+    (differs ? out.cautions : out.details)
+        .add(worst_group_sentence(grid.groups[worst.group], best.average, grid.period));
   if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.groups));
   if (c.input.source.understates)
     out.cautions.add(
         "These rates of an earlier flatline may be too low for the worst nodes, or for a heartbeat "
         "on its deadline. For today's, sweep again with a new --out.");
-  out.cautions.add(incident_sentence(c.incident));
-  if (is_fleet(c)) return out.cautions.add(fleet_sentence(c, best));
+  out.add_minor(incident_sentence(c.incident));
+  if (is_fleet(c)) return out.add_minor(fleet_sentence(c, best));
   if (!best.cluster_rate.has_mean() || !(best.watched > kSeveral) || grid.is_of_cluster) return;
   const bool is_asked =
       std::ranges::count(c.asked.limits, Measure::alarms_of_cluster, &Limit::measure) > 0;
-  (is_asked || best.watched > kMany ? out.cautions : out.details)
-      .add("In the whole cluster, this setting makes a " + alarm_word(grid) + " " +
-           rate_phrase(grid.is_per_hour, best.cluster_rate) + ".");
+  const std::string whole = "In the whole cluster, this setting makes a " + alarm_word(grid) + " " +
+                            rate_phrase(grid.period, best.cluster_rate) + ".";
+  is_asked || best.watched > kMany ? out.add_minor(whole) : out.details.add(whole);
 }
 
 // A central monitor bears all the load, which the total of all nodes does not show.
@@ -245,7 +246,7 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
                        plain_number(in_digits(100 * best->no_leader_share, 2)) + " % of the run.");
     out.cautions.add(outlasting_sentences(c));
     add_nodes(c, *best, out);
-    if (compares_protocols(grid)) out.cautions.add(busiest_sentence(c));
+    if (compares_protocols(grid)) out.add_minor(busiest_sentence(c));
     // Without a choice, the answer itself names the nodes that are never trusted.
     out.cautions.add(never_trusted_sentence(c));
     if (best->cause_share > 0 && c.has_empty_window &&

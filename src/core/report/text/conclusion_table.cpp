@@ -8,10 +8,10 @@
 #include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
-#include "report/choice/grid_gap.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/text/column_units.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/rough_rates.hpp"
 #include "report/text/table_fitting.hpp"
@@ -36,27 +36,6 @@ std::string shortened_name(const Conclusion& c, const GridPoint& point, std::str
     shorten(" (" + kind + "): threshold", ": " + (has_other_phi ? kind : "phi"));
   if (kind == "raft") shorten("election_timeout ", "timeout ");
   return name;
-}
-
-// The name of today's setting if the grid lacks it, and all its values are plain numbers.
-std::string name_of_untried(const Conclusion& c) {
-  const Grid& grid = c.grid;
-  const auto is_it = [&](const GridPoint& point) { return is_today(c, point); };
-  if (c.asked.survives || std::any_of(grid.points.begin(), grid.points.end(), is_it)) return "";
-  const std::vector<ColumnFacts>& columns = grid.facts.columns;
-  std::vector<std::string> parts;
-  for (std::size_t p = 0; p < columns.size(); ++p) {
-    std::optional<GridValue> today = columns[p].today;
-    const auto is_set = [&](const GridPoint& point) {
-      return point.detector == 0 && grid.id_of(point, p) != 0;
-    };
-    if (!today || std::none_of(grid.points.begin(), grid.points.end(), is_set)) continue;
-    if (std::isnan(today->number)) return "";
-    today->said = columns[p].parameter.is_time ? exact_time(today->number) : today->text;
-    parts.insert(p == grid.interval ? parts.end() : parts.begin(),
-                 knob_name(grid, p, *today, false));
-  }
-  return joined(parts, ", ");
 }
 
 // Whether a detector and its protocol's own verdict have equal figures, and the other one is shown.
@@ -129,34 +108,69 @@ Shortlist rows_to_show(const Conclusion& c, std::size_t few,
 }
 
 // The roles of a row, and its verdict unless a role implies that.
-std::string tags_of(const Conclusion& c, const ShortRow& row) {
-  std::string out;
-  bool is_implied = false;
+std::string tags_of(const Conclusion& c, const ShortRow& row, bool is_answer) {
+  const bool is_recommended = is_answer && recommends(c);
+  std::vector<std::string> tags(is_recommended ? 1 : 0, "recommended");
+  bool is_implied = is_recommended;
   for (const Role role : row.roles) {
-    out.append(out.empty() ? "" : ", ")
-        .append(role == Role::unlisted ? "not listed" : name_of(role));
-    is_implied = is_implied || (role != Role::now && role != Role::before);
+    if (role < Role::now && is_recommended) continue;  // The answer has said by which rule.
+    tags.emplace_back(role == Role::unlisted ? "not listed"
+                      : role == Role::now    ? "current"
+                                             : name_of(role));
+    is_implied = is_implied || role < Role::now ||
+                 (role == Role::unlisted && row.at.verdict.standing == Standing::met);
   }
-  if (is_implied || (c.asked.limits.empty() && !row.at.is_ruled_out)) return out;
-  return out + (out.empty() ? "" : ", ") + verdict_word(c, row.at);
+  if (!is_implied && (!c.asked.limits.empty() || row.at.is_ruled_out))
+    tags.push_back(verdict_word(c, row.at));
+  return joined(tags, ", ");
+}
+
+// The time and the rate, or else one column for each limit.
+std::vector<FigureColumn> figure_columns(const Conclusion& c) {
+  const GridPoint& setting = c.choice.best ? *c.choice.best : c.grid.points.front();
+  if (!c.asked.has_further_limits() || !shows_all_limits(c))
+    return {FigureColumn::of_time(c, setting), FigureColumn::of_rate(c, setting)};
+  std::vector<FigureColumn> out;
+  const auto on_rates = std::ranges::count_if(c.asked.limits, &Limit::is_rate);
+  if (on_rates == std::ssize(c.asked.limits)) out.push_back(FigureColumn::of_time(c, setting));
+  for (std::size_t l = 0; l < c.asked.limits.size(); ++l)
+    out.push_back(FigureColumn::of_limit(c, setting, l));
+  if (on_rates == 0) out.push_back(FigureColumn::of_rate(c, setting));
+  return out;
+}
+
+// Whether another row that meets the limits reads as better than one with a role.
+bool shows_tie(const Conclusion& c, const Shortlist& rows) {
+  const FigureColumn times = FigureColumn::of_time(c, *c.choice.best),
+                     rates = FigureColumn::of_rate(c, *c.choice.best);
+  const ShortRow *const fastest = row_with(rows, Role::fastest), *const quietest =
+                                                                     row_with(rows, Role::quietest);
+  return std::ranges::any_of(rows, [&](const ShortRow& row) {
+    const GridPoint& at = row.at;
+    if (!row.is_listed() || proved_among(c.asked, {&at}).empty() || c.lacks_headroom(at.cell))
+      return false;
+    return (fastest != nullptr && is_sooner(at, fastest->at) &&
+            times.cell(at) != times.cell(fastest->at)) ||
+           (quietest != nullptr && measured_rate(at) < measured_rate(quietest->at) &&
+            rates.cell(at) != rates.cell(quietest->at) &&
+            !(measured_rate(quietest->at) <= c.grid.down_to));
+  });
 }
 
 class TableWriter {
  public:
-  explicit TableWriter(const Conclusion& c)
-      : c_(c), units_(c, c.choice.best ? *c.choice.best : c.grid.points.front()) {
-    const Grid& grid = c.grid;
-    table_.columns = {"",
-                      has_two_states(grid)
-                          ? "detection (" + percentile_name(grid) + ")\nof " + grid.time_state
-                          : time_heading(grid, "\n"),
-                      units_.rate_heading()};
+  explicit TableWriter(const Conclusion& c) : c_(c), figures_(figure_columns(c)) {
+    std::vector<std::string> limits{"your limits"};
+    table_.columns = {""};
+    for (const FigureColumn& column : figures_) {
+      table_.columns.push_back(column.heading());
+      limits.push_back(column.limit());
+    }
     if (c.asked.survives) table_.columns.emplace_back("survives\npauses of");
     if (!c.input.source.replayed) table_.columns.emplace_back(kMessagesHeading);
-    if (compares_protocols(grid)) table_.columns.emplace_back(kBytesHeading);
+    if (compares_protocols(c.grid)) table_.columns.emplace_back(kBytesHeading);
     table_.columns.emplace_back();
-    if (!c.asked.limits.empty())
-      add_cells({"your limits", units_.time_limit(), units_.rate_limit()}, "");
+    if (!c.asked.limits.empty()) add_cells(std::move(limits), "");
   }
 
   void add_cells(std::vector<std::string> cells, std::string tags) {
@@ -167,7 +181,8 @@ class TableWriter {
 
   void add(const std::string& name, const ShortRow& row, bool is_marked) {
     const GridPoint& point = row.at;
-    std::vector<std::string> cells{name, units_.time(point), units_.rate(point)};
+    std::vector<std::string> cells{name};
+    for (const FigureColumn& column : figures_) cells.push_back(column.cell(point));
     if (is_rough(point)) table_.note = rough_rate_note(c_.grid);
     if (c_.asked.survives) cells.push_back(c_.asked.survives(point.cell));
     if (!c_.input.source.replayed) cells.push_back(messages_cell(point));
@@ -175,7 +190,7 @@ class TableWriter {
       cells.push_back(std::isfinite(point.bytes) ? plain_number(in_digits(point.bytes / 1000, 2))
                                                  : "unknown");
     if (is_marked) table_.marked = {table_.rows.size()};
-    add_cells(std::move(cells), tags_of(c_, row));
+    add_cells(std::move(cells), tags_of(c_, row, is_marked));
   }
 
   // The best setting of a single condition has no headroom, so it is no rival of a choice with
@@ -210,7 +225,7 @@ class TableWriter {
 
  private:
   const Conclusion& c_;
-  ColumnUnits units_;
+  std::vector<FigureColumn> figures_;
   PageTable table_;
 };
 
@@ -238,19 +253,35 @@ PageTable on_single_lines(const PageTable& table, std::size_t width) {
     }
     return total <= width;
   };
+  const auto drop = [&](std::ptrdiff_t column) {
+    out.columns.erase(out.columns.begin() + column);
+    for (auto& row : out.rows) row.erase(row.begin() + column);
+  };
   if (fits(width)) return out;
+  // Messages that are the same for all settings help nobody to choose.
+  if (const auto at = std::ranges::find(out.columns, kMessagesHeading) - out.columns.begin();
+      at < std::ssize(out.columns) && std::ranges::all_of(out.rows, [&](const auto& row) {
+        return row.begin()[at].empty() || row.begin()[at] == out.rows.back().begin()[at];
+      })) {
+    drop(at);
+    if (fits(width)) return out;
+  }
+  const PageTable plain = out;
   const bool may_wrap_tags = fits(kLeastForTags);
   std::replace(out.columns.begin(), out.columns.end(), kMessagesHeading, kBriefHeading);
-  if (may_wrap_tags) return fits(width) ? out : table;
+  if (may_wrap_tags) return fits(width) ? out : plain;
   // "needless elections" may take two lines.
   if (std::string& rate = out.columns[2]; !fits(kLeastForTags) && rate.find(' ') < rate.find('\n'))
     rate[rate.find(' ')] = '\n';
   if (const auto at = std::ranges::find(out.columns, kBytesHeading) - out.columns.begin();
-      !fits(kLeastForTags) && at < std::ssize(out.columns)) {
-    out.columns.erase(out.columns.begin() + at);
-    for (auto& row : out.rows) row.erase(row.begin() + at);
-  }
+      !fits(kLeastForTags) && at < std::ssize(out.columns))
+    drop(at);
   return out;
+}
+
+bool shows_all_limits(const Conclusion& c) {
+  constexpr std::size_t kMostColumns = 4;
+  return has_table(c) && c.asked.limits.size() <= kMostColumns;
 }
 
 bool has_table(const Conclusion& c) {
@@ -265,23 +296,24 @@ PageTable short_table(const Conclusion& c, std::size_t few, const std::optional<
       c.choice.settings == 1 && std::ranges::all_of(c.by_condition, [](const ConditionChoice& one) {
         return one.choice.settings == 1;
       });
-  // The mark follows the answer, which may name a value that is not listed.
-  const bool names_value = !is_proved(c.choice) && c.unlisted();
   TableWriter table(c);
-  for (const ShortRow& row : rows_to_show(c, is_run ? std::max(few, kMostOfRun) : few, earlier)) {
+  const Shortlist rows = rows_to_show(c, is_run ? std::max(few, kMostOfRun) : few, earlier);
+  for (const ShortRow& row : rows) {
     if (is_one_setting) break;
-    const bool is_listed = !row.has(Role::unlisted);
+    // The mark follows the answer, which may name a value that is not listed.
+    const bool is_answer = names_unlisted(c)
+                               ? row.has(Role::unlisted)
+                               : row.is_listed() && row.at.index == c.choice.best->index;
     table.add(
-        is_listed ? name_in_table(c, row.at) : shortened_name(c, row.at, c.unlisted()->setting),
-        row,
-        !is_run && (names_value ? !is_listed : is_listed && row.at.index == c.choice.best->index));
+        row.is_listed() ? name_in_table(c, row.at) : shortened_name(c, row.at, row.unlisted_name),
+        row, !is_run && is_answer);
   }
-  if (!c.by_condition.empty()) {
-    table.add_conditions(is_one_setting);
-  } else if (const std::string untried = name_of_untried(c); !untried.empty()) {
-    table.add_cells({untried, "not tried"}, "now");
-  }
-  return table.take();
+  if (c.current && !c.current->worst) table.add_cells({c.current->name, "unknown"}, "current");
+  if (!c.by_condition.empty()) table.add_conditions(is_one_setting);
+  PageTable out = table.take();
+  if (out.note.empty() && !rows.empty() && shows_tie(c, rows))
+    out.note = "Figures this close count as equal.";
+  return out;
 }
 
 }  // namespace flatline::report

@@ -11,6 +11,7 @@
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
+#include "report/text/comparison_words.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/doubt_words.hpp"
 #include "report/text/fleet_words.hpp"
@@ -31,21 +32,19 @@ class ConclusionWriter {
     if (choice_.best && !never_fails_over()) {
       add_headline(*choice_.best);
       add_answer(*choice_.best, has_rows);
+      out_.cautions.add(has_rows ? "" : comparison_sentence(c_));
       add_room(c_, rows_, out_);
       out_.step = step_sentence(c_);
     } else {
       explain_lack_of_choice();
     }
-    // The table has room for one time and one rate, and names no state.
-    const bool shows_limits =
-        has_table(c_) && !has_rows && c_.asked.limits.size() <= 2 &&
-        std::ranges::count_if(c_.asked.limits, &Limit::is_rate) <= 1 &&
-        std::ranges::count_if(c_.asked.limits, std::not_fn(&Limit::is_rate)) <= 1;
+    const bool shows_limits = shows_all_limits(c_) && !has_rows;
     if (!c_.asked.limits.empty())
       (shows_limits || (has_rows && is_proved(choice_)) ? out_.details : out_.answer)
           .add(asked_words());
     add_notes(c_, out_);
     out_.facts = facts_of(c_);
+    if (!has_rows) fit_screen(c_, out_);
     return std::move(out_);
   }
 
@@ -75,14 +74,14 @@ class ConclusionWriter {
     out_.headline = headline(best);
     const std::string too_short = " " + basis() + " is too short to choose";
     if (is_beyond_record(grid_, c_.asked, choice_)) {
-      out_.headline = recommendation(best);
+      out_.headline = headline_beyond_record(best);
     } else if (const auto& value = c_.unlisted(); value && !is_proved(choice_)) {
       out_.headline =
           std::string("No listed setting ") +
           (choice_.ground == Ground::nearest || choice_.ground == Ground::tripped
                ? "meets"
                : "is proved to meet") +
-          (c_.asked.limits.empty() ? " the limit of " + one_a_month() : " the targets") + ", but " +
+          (c_.asked.limits.empty() ? " the limit of " + one_a_month() : " your limits") + ", but " +
           value->setting + " does";
     } else if (is_too_short(c_)) {
       out_.headline = c_.asked.limits.empty() ? "The" + too_short + " a setting"
@@ -95,6 +94,16 @@ class ConclusionWriter {
       out_.headline = "No failover happens after some crashes. " + out_.headline;
   }
 
+  // Only a limit on the time can be met, so nothing else may read as approval.
+  [[nodiscard]] std::string headline_beyond_record(const GridPoint& best) const {
+    if (is_proved(choice_))
+      return c_.unlisted() ? "Recommended: " + c_.unlisted()->setting : recommendation(best);
+    if (c_.asked.limits.empty()) return "The record is too short to choose a setting";
+    return outlasts_record(c_) || (best.seems_quiet && !fails_on_record(grid_, best))
+               ? "No setting is proved to meet your limits: the record is too short"
+               : "No setting is likely to meet your limits";
+  }
+
   [[nodiscard]] std::string name(const GridPoint& point) const {
     return name_in_sentence(grid_, point);
   }
@@ -103,9 +112,14 @@ class ConclusionWriter {
   // A run shows its settings side by side, and recommends none.
   [[nodiscard]] bool lists_settings() const { return grid_.facts.is_run && !is_single(); }
 
-  // "Send every 250 ms, with a timeout of 5 s"
+  // "Recommended: a heartbeat every 250 ms, with a timeout of 5 s"
   [[nodiscard]] std::string recommendation(const GridPoint& point) const {
-    if (pulling_of(grid_, point) != nullptr) return ping_recommendation(grid_, point);
+    return "Recommended: " + (pulling_of(grid_, point) != nullptr
+                                  ? ping_recommendation(grid_, point)
+                                  : described(point));
+  }
+
+  [[nodiscard]] std::string described(const GridPoint& point) const {
     const GridDetector& detector = grid_.detectors[point.detector];
     std::string every;
     std::vector<std::string> knobs;
@@ -115,7 +129,8 @@ class ConclusionWriter {
       if (value.said.empty()) continue;
       const std::string& knob = grid_.table.parameters[p].name;
       if (p == grid_.interval) {
-        every = (grid_.facts.pull ? "Ping every " : "Send every ") + exact_value(grid_, p, value);
+        every = (grid_.facts.pull ? "a ping every " : "a heartbeat every ") +
+                exact_value(grid_, p, value);
       } else {
         if (knobs.empty()) is_timeout_first = knob == "timeout";
         knobs.push_back(knob == "timeout" || knob == "wait"
@@ -125,8 +140,8 @@ class ConclusionWriter {
     }
     const std::string with = joined(knobs, " and ");
     if (detector.name == "fixed_timeout" && is_timeout_first)
-      return every.empty() ? "Use " + with : every + ", with " + with;
-    return (every.empty() ? "Use " : every + ", and use ") + detector_said(detector) +
+      return every.empty() ? with : every + ", with " + with;
+    return (every.empty() ? "" : every + ", and ") + detector_said(detector) +
            (with.empty() ? "" : " with " + with);
   }
 
@@ -134,18 +149,18 @@ class ConclusionWriter {
     const std::string always = under(grid_, "every");
     switch (choice_.ground) {
       case Ground::met:
-        return is_single() ? "The setting meets the targets" + always : recommendation(best);
+        return is_single() ? "The setting meets your limits" + always : recommendation(best);
       case Ground::open:
         return (is_single() ? "The setting is not proved" : "No setting is proved") +
-               std::string(" to meet the targets") + always;
+               std::string(" to meet your limits") + always;
       case Ground::unproven:
-        return "The record is too short to promise the targets";
+        return "The record is too short to promise your limits";
       case Ground::tripped:
         return (is_single() ? "The setting misses" : "No setting meets") +
-               std::string(" the targets, because of ") + format_trips(grid_, best);
+               std::string(" your limits, because of ") + format_trips(grid_, best);
       case Ground::nearest:
-        return is_single() ? "The setting misses the targets" + under(grid_, "some")
-                           : "No setting meets the targets" + always;
+        return is_single() ? "The setting misses your limits" + under(grid_, "some")
+                           : "No setting meets your limits" + always;
       default:
         break;
     }
@@ -195,7 +210,7 @@ class ConclusionWriter {
     const std::string claim =
         in_state(point, grid_.state) +
         (grid_.is_of_cluster && is_fleet(c_) ? format_fleet_rate(grid_, point)
-                                             : who + rate_phrase(grid_.is_per_hour, rate)) +
+                                             : who + rate_phrase(grid_.period, rate)) +
         ".";
     if (point.rate.has_mean() || point.is_estimated) return capitalised(claim);
     return (point.tripped == 0 ? "No" : "Apart from " + format_trips(grid_, point) + ", no") + " " +
@@ -211,7 +226,11 @@ class ConclusionWriter {
     if (ground == Ground::tripped)
       return "Apart from " + format_trips(grid_, best) + ", the best is " + name(best) + ".";
     if (lists_settings()) return "The rest is about " + name(best) + ".";
-    if (is_beyond_record(grid_, c_.asked, choice_)) return "";
+    if (is_beyond_record(grid_, c_.asked, choice_)) {
+      if (is_proved(choice_)) return "";
+      return "The nearest is " + (c_.unlisted() ? c_.unlisted()->setting : name(best)) +
+             ", which may not be enough.";
+    }
     if (c_.unlisted() && !is_proved(choice_))
       return "The nearest listed one is " + name(best) + ".";
     if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest)
@@ -255,7 +274,7 @@ class ConclusionWriter {
     (c_.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
         .add(lost_heartbeats_sentence(c_.lost_in_a_row));
     if (!is_single() && !lists_settings() && best.time.has_mean()) answer.add(rule(best));
-    if (fails_on_record(grid_, best) && !lists_settings())
+    if (fails_on_record(grid_, best) && !lists_settings() && !outlasts_record(c_))
       answer.add("It fails on " + longest_silence(grid_) + ".");
     if (is_proved(choice_) && !is_single()) answer.add(may_stay(best));
     if (c_.asked.limits.empty() && !is_single() && !lists_settings())
@@ -286,7 +305,7 @@ class ConclusionWriter {
   [[nodiscard]] std::string may_stay(const GridPoint& best) const {
     const ShortRow* const now = row_with(rows_, Role::now);
     if (best.has_two_holders) return "";
-    if (now == &rows_.front()) return "It is your current setting, which may stay.";
+    if (now == &rows_.front()) return "It is your current setting, so keep it.";
     if (now == nullptr || proved_among(c_.asked, {&now->at}).empty() ||
         fails_on_record(grid_, now->at) || (best.outlasts && !now->at.outlasts))
       return "";
@@ -303,8 +322,7 @@ class ConclusionWriter {
 
   [[nodiscard]] std::string rule(const GridPoint& best) const {
     if (is_beyond_record(grid_, c_.asked, choice_)) return rule_beyond_record(c_);
-    if (choice_.ground == Ground::too_noisy)
-      return "Try longer timeouts. flatline explain causes shows what to cure.";
+    if (choice_.ground == Ground::too_noisy) return "Try longer timeouts, or fix the faults.";
     if (c_.unlisted() && !is_proved(choice_)) return "";
     if (choice_.ground == Ground::seems_quiet)
       return "The " + basis() + (is_too_short(c_) ? " cannot" : " is too short to") +
@@ -313,20 +331,30 @@ class ConclusionWriter {
     if (!is_proved(choice_)) return "";
     const std::optional<Headroom>& headroom = c_.headroom;
     const std::string meets =
-        (c_.asked.limits.empty() ? "surely makes at most " + one_a_month() : "meets your targets") +
+        (c_.asked.limits.empty() ? "surely makes at most " + one_a_month() : "meets your limits") +
         under(grid_, "every");
     if (choice_.meeting == 1) return "That is the only listed setting that surely " + meets + ".";
     if (headroom && headroom->is_short())
       return "No listed setting that " + meets + " has more headroom.";
-    const std::string which = "listed setting that " + meets +
-                              (c_.asked.preferred && c_.headroom ? " with headroom" : "");
+    const bool has_headroom = c_.asked.preferred && headroom;
+    const std::string which =
+        "listed setting that " + meets + (has_headroom ? " with headroom" : "");
     if (is_quietest_unknown(c_) && !best.is_estimated)
       return "That is the fastest " + which + " and had no " + alarm_word(grid_) + ".";
     if (rule_of(c_) == Preference::fast && !c_.asked.preferred &&
         (choice_.faster || choice_.is_simpler))
       return "No " + which + " is clearly faster.";
-    return "That is the " + std::string(name_of(static_cast<Role>(rule_of(c_)))) + " " + which +
-           ".";
+    const Preference prefer = rule_of(c_);
+    const std::string is_best = prefer == Preference::fast ? "It is the fastest"
+                                : prefer == Preference::cheap
+                                    ? "It sends the fewest messages"
+                                    : "It has the fewest " + alarm_word(grid_) + "s";
+    if (c_.asked.limits.empty())
+      return is_best + " of the listed settings that surely make at most " + one_a_month() +
+             under(grid_, "every") + (has_headroom ? " with headroom." : ".");
+    return is_best + " of the " + (has_headroom ? "" : std::to_string(choice_.meeting) + " ") +
+           "listed settings that meet your limits" + under(grid_, "every") +
+           (has_headroom ? " with headroom." : ".");
   }
 
   void explain_lack_of_choice() {
@@ -350,11 +378,11 @@ class ConclusionWriter {
     } else if (const Limit* limit = limit_without_state(grid_, c_.asked)) {
       const std::string& state = limit->state;
       out_.headline = "No setting has the state " + state + ", which a target judges";
-      const char* const cure = state == "dead" ? "detectors with dead_after"
-                               : state == "first" || state == "majority" || state == "all"
-                                   ? "several monitors"
-                                   : "another way to watch";
-      out_.answer.add("That state needs " + std::string(cure) + ". These results have only " +
+      const char* const needed = state == "dead" ? "detectors with dead_after"
+                                 : state == "first" || state == "majority" || state == "all"
+                                     ? "several monitors"
+                                     : "another way to watch";
+      out_.answer.add("That state needs " + std::string(needed) + ". These results have only " +
                       joined(grid_.table.states, " and ") + ".");
     } else {
       out_.headline = is_single() ? "The setting suspects healthy nodes too often"
@@ -395,7 +423,7 @@ std::string verdict_sentences(const Conclusion& conclusion) {
   Sentences all;
   if (choice.ground == Ground::met && choice.settings > 1 && !conclusion.grid.facts.is_run)
     all.add(std::to_string(choice.meeting) + " of " + plural(choice.settings, "setting") +
-            (choice.meeting == 1 ? " meets" : " meet") + " the targets.");
+            (choice.meeting == 1 ? " meets" : " meet") + " your limits.");
   all.add(words.headline + ".");
   for (const Sentences* place : {&words.answer, &words.room, &words.cautions})
     all.add(place->text());

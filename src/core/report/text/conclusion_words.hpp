@@ -27,10 +27,17 @@ struct ConclusionWords {
   Sentences room;        ///< How much worse the faults may be.
   Sentences cautions;    ///< They change what the figures mean.
   std::string step;      ///< Ends with the options of Conclusion::next, if there are any.
+  /// Those of the cautions that give way if the screen is full, from the last to the first.
+  std::vector<std::string> minor;
   // Only the page and --why have the rest.
   Sentences figures;  ///< Of the choice, with their intervals, if the table has them too.
   Sentences details;
   std::vector<std::string> facts;  ///< "52 settings", "21 nodes"
+
+  void add_minor(const std::string& sentence) {
+    cautions.add(sentence);
+    if (!sentence.empty()) minor.push_back(sentence);
+  }
 };
 
 ConclusionWords words_of(const Conclusion& conclusion);
@@ -54,6 +61,8 @@ std::string earlier_sentences(const Conclusion& conclusion, const Earlier& earli
 
 /// A single setting has sentences instead of a table.
 bool has_table(const Conclusion& conclusion);
+/// Whether that table has a column for each limit.
+bool shows_all_limits(const Conclusion& conclusion);
 
 /// The limits, the shortlist, and the best setting under each condition. It lists all settings if
 /// there are at most `few`.
@@ -70,7 +79,9 @@ PageTable on_single_lines(const PageTable& table, std::size_t width);
 /// cautions and a next step.
 std::string screen_text(const Conclusion& conclusion, std::size_t width,
                         const std::optional<Earlier>& earlier);
-/// The first lines of that, as far as the curves and the margins cannot change them.
+/// Moves minor cautions to the details until the screen has at most 150 words.
+void fit_screen(const Conclusion& conclusion, ConclusionWords& words);
+/// The first lines of screen_text(), as far as the curves and the margins cannot change them.
 std::string screen_lead(const Conclusion& conclusion, std::size_t width,
                         const std::optional<Earlier>& earlier);
 /// What --why adds.

@@ -38,15 +38,27 @@ std::string with_verb(const Margin& margin) {
          format_worse(margin);
 }
 
+// "pauses that are over 5 % longer"
+std::string format_slightly_worse(const Margin& margin) {
+  const bool is_level = margin.aspect == Margin::Aspect::level;
+  return margin.trouble + (is_level ? " that is " : " that are ") +
+         (margin.factor > 1 ? "over " + plain_number(std::round(100 * (margin.factor - 1))) + " %"
+                            : "slightly") +
+         (is_level                                ? " higher"
+          : margin.aspect == Margin::Aspect::rate ? " more frequent"
+                                                  : " longer");
+}
+
 // Names the tightest margins, at most so many.
 std::string format_margins(const Conclusion& c, std::size_t most) {
-  std::vector<std::string> found;
+  std::vector<std::string> found, tight;
   double widest = 1, sure = HUGE_VAL;  // All margins that were not found are at least as wide.
   for (const Margin& margin : c.doubts.margins) {
     if (margin.end != Margin::End::found) {
       sure = std::min(sure, margin.factor);
     } else if (found.size() < most) {
       found.push_back(with_verb(margin));
+      tight.push_back(format_slightly_worse(margin));
       widest = margin.factor;
     }
   }
@@ -64,9 +76,10 @@ std::string format_margins(const Conclusion& c, std::size_t most) {
   if (found.empty()) widest = first.factor;
   // A tight margin is a warning by itself. A wide one must not pass for that of all faults.
   const bool is_tight = !found.empty() && widest < kUsualHeadroom;
-  return holds +
-         (found.empty() ? "at least until " + with_verb(first)
-                        : (is_tight ? "only until " : "until ") + joined(found, ", or ")) +
+  return (is_tight ? "Little margin: " + joined(tight, ", or ") + " can break " +
+                         (c.asked.limits.empty() ? "that limit" : "your limit")
+          : found.empty() ? holds + "at least until " + with_verb(first)
+                          : holds + "until " + joined(found, ", or ")) +
          (sure < widest && (!is_tight || most > 1)
               ? ". Another fault may leave less room" + (most > 1 ? unknown : ".")
               : ".");
@@ -86,7 +99,21 @@ std::string format_gap(const Grid& grid, const GridGap& gap) {
          ". A " + further + " one may be better";
 }
 
+// Without a time limit, only the tail of the record can tell how long a wait should be.
+bool needs_tune(const Conclusion& c) {
+  return !c.doubts.tune_command.empty() && is_beyond_record(c.grid, c.asked, c.choice) &&
+         std::ranges::all_of(c.asked.limits, &Limit::is_rate);
+}
+
 }  // namespace
+
+bool outlasts_record(const Conclusion& c) {
+  const std::optional<Unlisted>& value = c.unlisted();
+  if (!value || !is_beyond_record(c.grid, c.asked, c.choice)) return false;
+  const GridPoint& best = *c.choice.best;
+  const double own = c.grid.value_of(best, c.grid.detectors[best.detector].dial.value()).number;
+  return own + value->time_s - best.time.mean > c.grid.facts.longest_silence_s;
+}
 
 std::string times_as(const Margin& margin) {
   return (margin.factor == 2 ? "twice" : format_number(margin.factor) + " times") +
@@ -122,8 +149,8 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
                                 : std::ranges::any_of(rows, [&](const ShortRow& row) {
                                     return !row.has(Role::unlisted) && is_less(row.at);
                                   });
-    (shows_less ? words.cautions : words.details)
-        .add("Rates below " + limit_said(c.grid.down_to) + " count as equally quiet.");
+    const std::string equal = "Rates below " + limit_said(c.grid.down_to) + " count as equal.";
+    shows_less ? words.add_minor(equal) : words.details.add(equal);
   }
   if (const std::optional<Unlisted>& value = c.unlisted()) {
     words.details.add("To list " + value->setting + ", sweep with --axis " +
@@ -136,8 +163,8 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
   const GridPoint& best = *c.choice.best;
   if (is_beyond_record(c.grid, c.asked, c.choice) || best.is_assumed ||
       (c.grid.facts.rarest > 0 && !best.rate.has_mean()))
-    words.cautions.add("Its rate rests on the fitted model alone, which may lack longer silences.");
-  if (!c.doubts.tune_command.empty())
+    words.add_minor("Its rate rests on the fitted model alone, which may lack longer silences.");
+  if (!c.doubts.tune_command.empty() && !needs_tune(c))
     words.details.add("To ask the recording alone, without your changes to the scenario: " +
                       c.doubts.tune_command);
 }
@@ -150,29 +177,39 @@ std::string rule_beyond_record(const Conclusion& c) {
   const GridPoint& best = *c.choice.best;
   std::string out;
   if (!std::ranges::all_of(c.asked.limits, &Limit::is_rate)) {
-    if (best.is_fast_enough) out = "That is the longest listed wait that is in time. ";
+    if (best.is_fast_enough)
+      out = std::string("That is the longest ") + (c.unlisted() ? "" : "listed ") +
+            "wait within your time limit.";
   } else if (fails_on_record(c.grid, best)) {
-    out = "That is the longest listed wait. ";
+    out = "That is the longest listed wait.";
   } else if (c.grid.facts.longest_silence_s > 0) {
-    out = "That is the shortest listed wait that outlasts " + longest_silence(c.grid) + ". ";
+    out = "That is the shortest listed wait that outlasts " + longest_silence(c.grid) + ".";
   }
+  if (is_proved(c.choice)) return out;
   // A record without an event rules out ln 40 events in its length.
   const double most = quiet_limit(c.grid, c.asked) / (c.grid.is_of_cluster ? best.watched : 1);
   const double needed_s = plain_log(40) / most, days = needed_s / hours(24).seconds();
-  return out + "The record is too short to prove " +
+  return out + (out.empty() ? "" : " ") + "To prove " +
          (c.asked.limits.empty() ? "one " + alarm_word(c.grid) + " a month" : "your limit") +
-         ": that takes " +
+         ", record for " +
          (days >= 2 ? plain_number(in_digits(days, 2)) + " days." : exact_time(needed_s, 2) + ".");
 }
 
 std::string step_sentence(const Conclusion& c) {
   constexpr double kLongSeconds = 10;
   const std::optional<NextStep>& step = c.next;
+  if (needs_tune(c))
+    return "To estimate the margin for longer silences, ask the recording: " +
+           c.doubts.tune_command;
   if (const Fit& fit = c.choice.best->verdict; !step) {
     // No longer run narrows an estimate, or the times of a team.
     const bool needs_more = c.choice.ground == Ground::open && c.asked.to_decide &&
                             !(c.choice.best->is_estimated && c.asked.limits[fit.limit].is_rate()) &&
                             !c.grid.facts.has_roles;
+    if (const GridPoint& best = *c.choice.best;
+        c.choice.ground == Ground::nearest && !best.seems_quiet && best.cause_share > 0)
+      return "Allow more time, or fix the main cause: " +
+             cause_in_words(c.grid.table.causes[best.cause]) + ".";
     return needs_more ? capitalised(c.asked.to_decide(fit.limit, fit.measured)) + "."
            : c.choice.best->time.has_mean() ? ""
                                             : c.asked.no_crashes;
@@ -191,7 +228,7 @@ std::string step_sentence(const Conclusion& c) {
     case NextStep::Kind::headroom_value:
       return "With " + c.safer.value().setting + " you get that headroom: " + again + options;
     case NextStep::Kind::faster_values:
-      return "With " + step->setting + ", you meet the targets: " + again + options;
+      return "With " + step->setting + ", you meet your limits: " + again + options;
     case NextStep::Kind::estimate:
       return "To estimate rare " + alarm_word(c.grid) + "s" + cost + ", " + again + options;
     case NextStep::Kind::longer_run:

@@ -23,4 +23,7 @@ std::string step_sentence(const Conclusion& conclusion);
 /// "1.2 times as long", "twice as frequent"
 std::string times_as(const Margin& margin);
 
+/// Whether the answer names an unlisted wait that outlasts the longest silence of a record.
+bool outlasts_record(const Conclusion& conclusion);
+
 }  // namespace flatline::report

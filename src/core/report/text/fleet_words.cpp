@@ -12,10 +12,10 @@ namespace {
 
 constexpr int kFleetDigits = 2;
 
-// Events a day. `round` cuts them to two digits.
+// Events in a period. `round` cuts them to two digits.
 template <typename Round>
-std::string daily_count(double per_second, Round round) {
-  const double count = per_second / kOnceADay;
+std::string fleet_count(const RatePeriod& period, double per_second, Round round) {
+  const double count = per_second / period.once;
   if (!(count > 0)) return "0";
   const double step = std::pow(10, std::floor(std::log10(count)) + 1 - kFleetDigits);
   return plain_number(round(count / step) * step);
@@ -34,14 +34,17 @@ bool is_fleet(const Conclusion& c) {
 
 std::string format_fleet_rate(const Grid& grid, const GridPoint& point) {
   const Estimate& rate = point.cluster_rate;
-  const std::string most = daily_count(rate.hi, [](double steps) { return std::ceil(steps); });
+  const RatePeriod period = grid.period.name.empty() ? period_for(kOnceADay) : grid.period;
+  const std::string most =
+      fleet_count(period, rate.hi, [](double steps) { return std::ceil(steps); });
   const auto so_many = [&](const std::string& count) {
-    return count + " " + alarm_word(grid) + (count == "1" ? " a day" : "s a day");
+    return count + " " + alarm_word(grid) + (count == "1" ? " " : "s ") + period.name;
   };
   if (!rate.has_mean()) return "the whole fleet has fewer than " + so_many(most);
-  const std::string least = daily_count(rate.lo, [](double steps) { return std::floor(steps); });
+  const std::string least =
+      fleet_count(period, rate.lo, [](double steps) { return std::floor(steps); });
   return "the whole fleet has about " +
-         so_many(daily_count(rate.mean, [](double steps) { return std::round(steps); })) +
+         so_many(fleet_count(period, rate.mean, [](double steps) { return std::round(steps); })) +
          (!std::isfinite(rate.hi) ? " (too few to give an interval)"
           : least == "0"          ? " (at most " + most + ")"
                                   : " (" + least + " to " + most + ")");

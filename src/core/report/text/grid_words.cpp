@@ -44,8 +44,7 @@ std::string limit_words(const Grid& grid, const Limit& limit) {
   }
   if (!limit.said.empty()) return "a " + alarm_word(grid) + " at most " + limit.said + state;
   const bool of_cluster = limit.measure == Measure::alarms_of_cluster;
-  return "a " + alarm_word(grid) + " at most " +
-         limit_said(limit.most * (of_cluster ? kOnceAWeek : kOnceAMonth)) +
+  return "a " + alarm_word(grid) + " at most " + limit_said(limit.most * unit_of(limit)) +
          (of_cluster ? " in the cluster" : "") + state;
 }
 
@@ -92,7 +91,7 @@ std::string rate_cell(const Grid& grid, const GridPoint& point) {
   if (point.never_trusts) return std::isnan(point.no_leader_share) ? "never trusted" : "no leader";
   if (point.always_suspects) return point.time.mean > 0 ? "too often" : "all the time";
   if (!point.rate.has_mean() && point.rate.has_hi() && !point.is_estimated) return "none seen";
-  return rate_figure(grid.is_per_hour, point.rate);
+  return rate_figure(grid.period, point.rate);
 }
 
 std::string messages_cell(const GridPoint& point) {
@@ -131,7 +130,11 @@ std::string time_cell(const Conclusion& conclusion, const GridPoint& point) {
 }
 
 std::string percentile_name(const Grid& grid) {
-  return std::string(time_part(grid.time_measure).column);
+  return percentile_name(grid.time_measure);
+}
+
+std::string percentile_name(Measure measure) {
+  return std::string(time_part(measure).column);
 }
 
 }  // namespace flatline::report

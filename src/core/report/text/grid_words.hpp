@@ -18,30 +18,14 @@ std::string rate_unit(const Grid& grid);
 std::string time_cell(const GridPoint& point);
 /// For a table: "6 a year", "none seen", "all the time".
 std::string rate_cell(const Grid& grid, const GridPoint& point);
-/// As times_said() and count_said(), but per hour if the limit was asked so.
-std::string rate_phrase(bool is_per_hour, const Estimate& per_second);
-std::string rate_figure(bool is_per_hour, const Estimate& per_second);
-/// Gives each column of a table one unit, in which a setting and the limits read easily.
-class ColumnUnits {
- public:
-  ColumnUnits(const Conclusion& conclusion, const GridPoint& setting);
-
-  /// "false alarms\\nof one node\\na year"
-  [[nodiscard]] std::string rate_heading() const;
-  /// "2.4 s" and "8,400". A bound has its "<", and a rough rate its "~".
-  [[nodiscard]] std::string time(const GridPoint& point) const;
-  [[nodiscard]] std::string rate(const GridPoint& point) const;
-  /// Empty if there is no such limit.
-  [[nodiscard]] std::string time_limit() const;
-  [[nodiscard]] std::string rate_limit() const;
-
- private:
-  const Grid& grid_;
-  double most_s_, most_per_second_;
-  TimeUnit of_time_;
-  std::string_view period_;
-  double once_ = 0;  // in that period, per second
-};
+/// As times_said() and count_said(), but in the period of the user's limit if there is one.
+std::string rate_phrase(const RatePeriod& period, const Estimate& per_second);
+std::string rate_figure(const RatePeriod& period, const Estimate& per_second);
+/// A rate without its period: "8,400", "< 0.3". A bound is rounded up, but never beyond a limit
+/// that it meets. REQUIRES: the period has a name, and the rate a mean or a bound.
+std::string rate_count(const RatePeriod& period, const Estimate& per_second, double limit);
+/// The shortest period that holds about one event or more.
+RatePeriod period_for(double per_second);
 /// A round rate for --down-to that is at most this one per second, or else the lowest that it
 /// takes.
 std::string format_depth(double most);
@@ -66,6 +50,7 @@ double seconds_rounded_up(double seconds);
 std::string time_cell(const Conclusion& conclusion, const GridPoint& point);
 /// "p99", "mean"
 std::string percentile_name(const Grid& grid);
+std::string percentile_name(Measure measure);
 /// setting_name() for use within a sentence.
 std::string name_in_sentence(const Grid& grid, const GridPoint& point);
 /// Makes the first letter a capital.

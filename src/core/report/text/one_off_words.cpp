@@ -53,8 +53,8 @@ std::string survivor_sentences(const Conclusion& c) {
       name_in_sentence(c.grid, survivor);
   if (survivor.time.has_mean()) out += " (" + time_cell(c, survivor) + ")";
   if (!c.asked.limits.empty())
-    out += survivor.verdict.standing == Standing::met      ? ", which meets the targets"
-           : survivor.verdict.standing == Standing::missed ? ", which misses the targets"
+    out += survivor.verdict.standing == Standing::met      ? ", which meets your limits"
+           : survivor.verdict.standing == Standing::missed ? ", which misses your limits"
                                                            : ", which may miss the targets";
   return out + ".";
 }

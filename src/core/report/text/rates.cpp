@@ -8,8 +8,7 @@
 #include <string_view>
 
 #include "base/text.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/text/rough_rates.hpp"
+#include "report/text/grid_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -71,12 +70,14 @@ std::string format_rate(double per_second, Rounding rounding, bool is_sentence) 
   return (is_sentence ? so_many_times(count) : count) + " " + std::string(unit.name);
 }
 
-// Two digits, so that a rate just below a limit such as 0.01 does not look equal to it.
-std::string hourly(double per_second, Rounding rounding) {
-  const double count = per_second / kOnceAnHour;
-  const double place = std::floor(std::log10(count)) - 1;
+// Short periods get two digits, so that a rate just below a limit such as 0.01 an hour does not
+// look equal to it.
+std::string count_in(const RatePeriod& period, double per_second, Rounding rounding) {
+  const double count = per_second / period.once;
+  const bool is_fine = period.once > kOnceADay * 2;
+  const double place = std::floor(std::log10(count)) - (is_fine ? 1 : 0);
   const double rounded = in_steps(count, std::pow(10, place), rounding);
-  if (place > -4) return plain_number(rounded);
+  if (place > -4) return is_fine ? plain_number(rounded) : rough_count(count, rounding);
   // People read 0.000012 more easily than 1.2e-5.
   const std::string digits = plain_number(std::round(rounded / std::pow(10, place)));
   return "0." + std::string(static_cast<std::size_t>(-place) - digits.size(), '0') +
@@ -144,23 +145,36 @@ std::string count_said(const Estimate& rate) {
   return "< " + format_rate(rate.hi, Rounding::up, false);
 }
 
-std::string rate_phrase(bool is_per_hour, const Estimate& rate) {
+std::string rate_phrase(const RatePeriod& period, const Estimate& rate) {
   const bool has_bound = rate.hi > 0 && std::isfinite(rate.hi);
-  if (!is_per_hour || !(has_bound || rate.mean > 0)) return times_said(rate);
-  const std::string most = has_bound ? hourly(rate.hi, Rounding::up) : "";
-  if (!(rate.mean > 0)) return "less than " + so_many_times(most) + " an hour";
-  const std::string about = "about " + so_many_times(hourly(rate.mean, Rounding::nearest));
-  if (!has_bound) return about + " an hour";
-  return about + " an hour (" +
-         (rate.lo > 0 ? hourly(rate.lo, Rounding::down) + " to " : "at most ") + most + ")";
+  if (period.name.empty() || !(has_bound || rate.mean > 0)) return times_said(rate);
+  const std::string most = has_bound ? count_in(period, rate.hi, Rounding::up) : "";
+  if (!(rate.mean > 0)) return "less than " + so_many_times(most) + " " + period.name;
+  const std::string about =
+      "about " + so_many_times(count_in(period, rate.mean, Rounding::nearest)) + " " + period.name;
+  if (!has_bound) return about + " (too few to give an interval)";
+  constexpr double kWide = 10;
+  if (!(rate.lo * kWide > rate.mean)) return about + " (at most " + most + ")";
+  const std::string least = count_in(period, rate.lo, Rounding::down);
+  return least == most ? about : about + " (" + least + " to " + most + ")";
 }
 
-std::string rate_figure(bool is_per_hour, const Estimate& rate) {
-  if (!is_per_hour || !(rate.mean > 0 || (rate.hi > 0 && std::isfinite(rate.hi))))
+std::string rate_figure(const RatePeriod& period, const Estimate& rate) {
+  if (period.name.empty() || !(rate.mean > 0 || (rate.hi > 0 && std::isfinite(rate.hi))))
     return count_said(rate);
-  return (rate.mean > 0 ? hourly(rate.mean, Rounding::nearest)
-                        : "< " + hourly(rate.hi, Rounding::up)) +
-         " an hour";
+  return rate_count(period, rate, kAbsent) + " " + period.name;
+}
+
+std::string rate_count(const RatePeriod& period, const Estimate& rate, double limit) {
+  if (rate.mean > 0) return count_in(period, rate.mean, Rounding::nearest);
+  const std::string most = count_in(period, rate.hi, Rounding::up);
+  const bool is_at_limit = rate.hi <= limit && most == count_in(period, limit, Rounding::up);
+  return "< " + (is_at_limit ? plain_number(in_digits(limit / period.once, 3)) : most);
+}
+
+RatePeriod period_for(double per_second) {
+  const RateUnit unit = unit_of_rate(per_second);
+  return {std::string(unit.name), unit.once};
 }
 
 std::string long_time(double seconds) {
@@ -224,66 +238,6 @@ std::string format_depth(double most) {
     if (yearly * kOnceAYear <= kSame * most) return format_number(yearly) + "/year";
   }
   return "0.001/year";
-}
-
-ColumnUnits::ColumnUnits(const Conclusion& c, const GridPoint& setting)
-    : grid_(c.grid),
-      most_s_(report::time_limit(c.grid, c.asked)),
-      most_per_second_(report::rate_limit(c.grid, c.asked)),
-      of_time_{"s", 1} {
-  constexpr double kManySeconds = 600, kFewMilliseconds = 0.1;
-  const double own_s = std::isfinite(setting.time.mean) ? setting.time.mean : most_s_;
-  if (own_s >= kManySeconds || own_s < (most_s_ >= 1 ? kFewMilliseconds : 1))
-    of_time_ = time_unit(own_s);
-  const bool is_bound = !setting.rate.has_mean() && setting.is_estimated;
-  const double least = std::fmin(is_bound ? setting.rate.hi : setting.rate.mean, most_per_second_);
-  const RateUnit unit = unit_of_rate(c.grid.is_per_hour  ? kOnceAnHour
-                                     : std::isnan(least) ? kOnceAMonth
-                                                         : least);
-  period_ = unit.name;
-  once_ = unit.once;
-}
-
-std::string ColumnUnits::rate_heading() const {
-  return alarm_word(grid_) + "s\nof " + (has_two_states(grid_) ? grid_.state : rate_unit(grid_)) +
-         "\n" + std::string(period_);
-}
-
-std::string ColumnUnits::time(const GridPoint& point) const {
-  if (!std::isfinite(point.time.mean)) return time_cell(point);
-  const double seconds = seconds_rounded_up(point.time.mean);
-  const double shown =
-      point.time.mean <= most_s_ * kRoundingOfLimit ? std::min(seconds, most_s_) : seconds;
-  return plain_number(shown / of_time_.seconds) + " " + std::string(of_time_.name);
-}
-
-std::string ColumnUnits::rate(const GridPoint& point) const {
-  const bool has_bound = point.is_estimated && point.rate.hi > 0 && std::isfinite(point.rate.hi);
-  if (point.always_suspects || !(point.rate.mean > 0 || has_bound)) return rate_cell(grid_, point);
-  const auto count = [&](double per_second, Rounding rounding) {
-    return grid_.is_per_hour ? hourly(per_second, rounding)
-                             : rough_count(per_second / once_, rounding);
-  };
-  // A bound is rounded up, but never beyond a limit that it meets.
-  if (!(point.rate.mean > 0) && point.rate.hi <= most_per_second_ &&
-      count(point.rate.hi, Rounding::up) == count(most_per_second_, Rounding::up))
-    return "< " + rate_limit();
-  return point.rate.mean > 0
-             ? (is_rough(point) ? "~" : "") + count(point.rate.mean, Rounding::nearest)
-             : "< " + count(point.rate.hi, Rounding::up);
-}
-
-std::string ColumnUnits::time_limit() const {
-  if (std::isnan(most_s_)) return "";
-  return plain_number(most_s_ / of_time_.seconds) + " " + std::string(of_time_.name);
-}
-
-std::string ColumnUnits::rate_limit() const {
-  constexpr double kThreeDigits = 100;
-  if (std::isnan(most_per_second_)) return "";
-  if (grid_.is_per_hour) return hourly(most_per_second_, Rounding::nearest);
-  const double count = most_per_second_ / once_;
-  return plain_number(in_digits(count, count < kThreeDigits ? 2 : 3));
 }
 
 }  // namespace flatline::report

@@ -6,6 +6,7 @@
 
 #include "base/text.hpp"
 #include "base/words.hpp"
+#include "report/text/grid_words.hpp"
 #include "report/text/rates.hpp"
 
 namespace flatline::report {
@@ -44,7 +45,7 @@ std::string headroom_sentence(const Headroom& headroom, bool has_others) {
       (headroom.has_rate_limit ? "" : " No target limits false alarms there: add --at-most.");
   if (!headroom.factor)
     return std::string("It has no headroom: ") + (has_others ? "no setting is" : "it is not") +
-           " shown to meet the targets " + (scope.empty() ? "in each group" : scope) + ".";
+           " shown to meet your limits " + (scope.empty() ? "in each group" : scope) + ".";
   const std::string unknown = headroom.unchanged.empty() || headroom.asked == 1
                                   ? ""
                                   : unknown_headroom_sentence(format_unchanged(headroom.unchanged));
@@ -52,11 +53,11 @@ std::string headroom_sentence(const Headroom& headroom, bool has_others) {
     return (unknown.empty() ? "No worse faults were tried: the scenario has no recurring fault or "
                               "burst of loss."
                             : unknown) +
-           (scope.empty() ? "" : " It meets the targets " + scope + ".");
+           (scope.empty() ? "" : " It meets your limits " + scope + ".");
   const std::string holds =
       *headroom.factor > 1
-          ? "meets the targets if " + format_worse_faults(headroom, *headroom.factor)
-          : "meets the targets with the faults as given";
+          ? "meets your limits if " + format_worse_faults(headroom, *headroom.factor)
+          : "meets your limits with the faults as given";
   if (!unknown.empty()) return unknown + " It " + holds + tail;
   if (*headroom.factor >= headroom.asked)
     return (headroom.asked > 1 ? "It still " : "It ") + holds + tail;
@@ -64,11 +65,12 @@ std::string headroom_sentence(const Headroom& headroom, bool has_others) {
          holds + tail;
 }
 
-std::string worst_group_sentence(const std::string& group, double average) {
+std::string worst_group_sentence(const std::string& group, double average,
+                                 const RatePeriod& period) {
   constexpr double kFewest = kOnceAYear / 100;
   if (group.empty()) return "";
   return "The rate is that of the worst group, " + group + "." +
-         (average > kFewest ? " For an average node it is " + times_said(average) + "." : "");
+         (average > kFewest ? " An average node has " + rate_figure(period, {average}) + "." : "");
 }
 
 std::string slow_group_sentence(const std::vector<GroupRate>& groups) {
@@ -87,11 +89,11 @@ std::string incident_sentence(const std::optional<Incident>& found) {
          (days >= kFewestDays && days <= kMostDays
               ? "every " + plain_number(std::round(days)) + " days"
               : times_said(incident.per_second)) +
-         ", " + incident.faults + " make it give up " +
+         ", " + incident.faults + " mark " +
          (incident.has_all_nodes
               ? "all " + plain_number(std::round(incident.nodes))
-              : "some " + plain_number(in_digits(std::round(incident.nodes), 2))) +
-         " nodes at once.";
+              : "about " + plain_number(in_digits(std::round(incident.nodes), 2))) +
+         " nodes dead at once.";
 }
 
 std::string lost_heartbeats_sentence(std::optional<std::int64_t> lost_in_a_row) {

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "report/choice/conclusion.hpp"
+#include "report/input/asked.hpp"
 
 namespace flatline::report {
 
@@ -13,7 +14,8 @@ namespace flatline::report {
 std::string headroom_sentence(const Headroom& headroom, bool has_others);
 std::string unknown_headroom_sentence(const std::string& reason);
 /// Says that a rate per node is that of this group, and gives the `average` of all nodes a second.
-std::string worst_group_sentence(const std::string& group, double average);
+std::string worst_group_sentence(const std::string& group, double average,
+                                 const RatePeriod& period);
 /// Names a group whose own crashes take longer than the time limit.
 std::string slow_group_sentence(const std::vector<GroupRate>& groups);
 std::string incident_sentence(const std::optional<Incident>& found);

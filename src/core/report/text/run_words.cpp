@@ -25,13 +25,13 @@ std::optional<std::string> run_headline(const Conclusion& c) {
   }
   if (c.choice.ground != Ground::met) return std::nullopt;
   if (c.choice.meeting == points.size())
-    return (points.size() == 2 ? "Both settings" : "All " + all) + " meet the targets";
+    return (points.size() == 2 ? "Both settings" : "All " + all) + " meet your limits";
   std::vector<std::string> names;
   for (const GridPoint& point : points) {
     if (is_met(point)) names.push_back(name_in_sentence(c.grid, point));
   }
   return std::to_string(c.choice.meeting) + " of " + all +
-         (c.choice.meeting == 1 ? " meets" : " meet") + " the targets" +
+         (c.choice.meeting == 1 ? " meets" : " meet") + " your limits" +
          (names.size() == c.choice.meeting && names.size() <= kMostNamed
               ? ": " + joined(names, " and ")
               : "");

@@ -39,7 +39,7 @@ struct TableForm {
   std::vector<Column> columns;
   ColumnWidths widths;
   std::size_t gap = kColumnGap;
-  bool has_names = false;            // The other cells stand beside the last line of a row's name.
+  bool has_names = false;            // The other cells end beside the last line of a row's name.
   std::vector<std::string> below{};  // a sentence below each row; may be empty
 };
 
@@ -131,7 +131,10 @@ std::string side_by_side(const TableForm& form, const TableFrame& frame) {
       const auto lines = width_of(cell) <= form.widths[i] ? std::vector{cell}
                          : form.has_names                 ? name_lines(cell, form.widths[i])
                                                           : layout::lines_of(cell, form.widths[i]);
-      if (form.has_names && i > 0) folded[i].values.resize(folded[0].values.size() - 1);
+      if (form.has_names && i > 0) {
+        const std::size_t of_name = folded[0].values.size() - folded[i].values.size();
+        folded[i].values.resize(folded[0].values.size() - std::min(of_name, lines.size()));
+      }
       folded[i].values.insert(folded[i].values.end(), lines.begin(), lines.end());
       end = std::max(end, folded[i].values.size());
     }

@@ -1,0 +1,82 @@
+#include "report/text/review_note.hpp"
+
+#include <algorithm>
+
+#include "base/printable.hpp"
+#include "base/words.hpp"
+#include "report/charts/curves.hpp"
+#include "report/choice/choosing.hpp"
+#include "report/choice/current.hpp"
+#include "report/choice/shortlist.hpp"
+#include "report/grid/grid_counter.hpp"
+#include "report/text/conclusion_words.hpp"
+#include "report/text/markdown_text.hpp"
+
+namespace flatline::report {
+namespace {
+
+std::string note_paragraph(const std::string& text) {
+  return text.empty() ? "" : "\n" + markdown_paragraph(text) + "\n";
+}
+
+// The table has no intervals, so this gives that of the setting which is to be replaced.
+std::string current_sentence(const Conclusion& c) {
+  const std::optional<CurrentFigures> current = current_figures(c, c.grid);
+  if (!current || !has_table(c) || (c.choice.best && c.choice.best->cell == current->worst.cell))
+    return "";
+  const GridPoint& own = current->worst;
+  std::string out = "Current: " + current->name + ".";
+  if (own.always_suspects) return out + " It suspects healthy nodes too often.";
+  out += " It " + time_words(c.grid, time_cell(c, own)) + ", and makes a " + alarm_word(c.grid) +
+         " " + rate_phrase(c.grid.period, own.rate) + ".";
+  if (c.asked.limits.empty()) return out;
+  const Standing standing = standing_in(c, own);
+  return out + (standing == Standing::met      ? " That meets your limits."
+                : standing == Standing::missed ? " That misses your limits."
+                                               : " That is not proved to meet your limits.");
+}
+
+std::string note_table(const Conclusion& c) {
+  ChartPage page;
+  PageTable& table = page.tables.emplace_back(short_table(c, 0));
+  if (table.rows.empty()) return "";
+  table.is_early = true;
+  for (std::string& column : table.columns) std::replace(column.begin(), column.end(), '\n', ' ');
+  if (table.columns.front().empty()) table.columns.front() = "setting";
+  return "\n" + markdown(page);
+}
+
+}  // namespace
+
+std::string commands_of(const Conclusion& c) {
+  std::string out;
+  for (const std::string* command : {&c.input.source.command, &c.report_command}) {
+    if (!command->empty()) out += printable(*command) + "\n";
+  }
+  return out;
+}
+
+std::string review_note(const Conclusion& c, const std::vector<std::string>& simulated,
+                        const std::string& chart) {
+  const ConclusionWords words = words_of(c);
+  const std::string& name = c.input.source.name;
+  std::string out = "# Failure detection" + (name.empty() ? "" : ": " + markdown_words(name)) +
+                    "\n\n**" + markdown_words(words.headline) + ".**\n";
+  Sentences answer = words.answer;
+  answer.add(words.room.text());
+  if (!names_unlisted(c)) answer.add(words.figures.text());
+  out += note_paragraph(answer.text()) + note_paragraph(current_sentence(c)) + note_table(c) +
+         note_paragraph(words.cautions.text()) + note_paragraph(words.step);
+  if (!chart.empty()) out += "\n![" + curves_heading(c.grid) + "](" + chart + ")\n";
+  out += "\n## Assumptions\n";
+  for (const std::string& line : simulated) out += note_paragraph(line);
+  out += note_paragraph(
+      std::string(simulated.empty() ? "" : "The figures are only as true as these assumptions. ") +
+      "They rest on " + joined(words.facts, ", ") + ". Ranges in brackets are 95 % intervals.");
+  if (const std::string commands = commands_of(c); !commands.empty())
+    out += "\n## To repeat this\n\n" + markdown_code(commands);
+  return out + "\n[report.html](" + kPageFile +
+         ") has all settings, and [scenario.json](scenario.json) the whole scenario.\n";
+}
+
+}  // namespace flatline::report
