@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
+#include <set>
 #include <tuple>
 
 #include "base/shell.hpp"
@@ -101,6 +102,12 @@ std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest)
   std::string out = fmt::format("with {}{}, {}", setting,
                                 !is_placed ? "" : (is_of_groups ? " in " : " and ") + one.condition,
                                 clause_on(one.now, *weakest));
+  std::set<std::size_t> told{weakest->target};
+  for (const ScenarioFigure& other : one.now.figures) {
+    if (other.standing == Standing::missed && std::isfinite(other.excess) && other.trips == 0 &&
+        !one.before && told.insert(other.target).second)
+      out += " Also, " + clause_on(one.now, other);
+  }
   if (!one.is_excused && at.promise < promise_of(weakest->standing))
     out += " The change may have made that worse.";
   const ScenarioFigure* const old = one.before ? earlier_figure(*one.before, *weakest) : nullptr;

@@ -45,13 +45,14 @@ int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, 
   const study::Effort brief{view.jobs, &interrupted(), {}, false, false};
   // The exit code needs no further simulation, unless an older table understates its rates.
   const bool needs_choice = !view.quiet || table.input.source.understates;
-  const report::Conclusion conclusion =
+  report::Conclusion conclusion =
       view.summary ? whole_conclusion(table, judging, view)
                    : study::conclude(table, judging, needs_choice ? &brief : nullptr);
   if (interrupted())
     fail(kInterrupted, "interrupted; the results are saved in " + folder.path() +
                            ", the same command shows them");
   if (!view.summary) return finish_with(conclusion, view);
+  if (!view.command.empty()) conclusion.input.source.command = view.command;
   const std::string page = offer_page(folder.path(), conclusion, view);
   const std::string compare =
       view.last_sweep.empty() ? "" : "\nBefore and now: " + comparison(view, folder);

@@ -196,7 +196,9 @@ void print_notes(const RunRequest& request, const LoadedScenario& loaded) {
 int show_finished(const RunRequest& request, const results::ResultsFolder& folder,
                   const sweep::Plan& plan) {
   require_same_rows(folder.path(), plan, request.simulation, request.view.quiet);
-  return show_stored(folder, plan, request.view);
+  View view = request.view;
+  if (!is_piped(request.scenario)) view.command = request.command_line;
+  return show_stored(folder, plan, view);
 }
 
 // Shows what --out already holds of the same question, however long that was simulated. Refuses a

@@ -24,6 +24,7 @@
 #include "rare/scripted.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/contenders.hpp"
+#include "report/choice/current.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid.hpp"
 #include "report/text/conclusion_json.hpp"
@@ -189,7 +190,12 @@ report::Conclusion whole_conclusion(const FolderTable& table, const Judging& giv
   tell(onlooker.on_step, work.curves / std::max(1.0, work.curves + work.margins),
        "measuring the curves");
   add_curves(c, table, judging, effort);
-  add_faster_step(c, table, judging, effort);
+  if (only_current_holds(c)) {
+    c.safer = c.between = std::nullopt;
+    c.next.reset();
+  } else {
+    add_faster_step(c, table, judging, effort);
+  }
   tell(onlooker.on_step, 1, "trying worse faults");
   add_doubts(c, *plan, judging, effort, [&] { tell(onlooker.on_screen, c); });
   tell(onlooker.on_screen, c);

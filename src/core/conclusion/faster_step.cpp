@@ -12,7 +12,7 @@
 #include "study/add_ons.hpp"
 #include "study/failure.hpp"
 #include "study/question_plan.hpp"
-#include "study/starter_parts.hpp"
+#include "study/starter_grid.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/work_size.hpp"
 
@@ -28,8 +28,11 @@ std::string axis_of(const std::string& name, Times times) {
 }
 
 // Intervals of which several fit into the limit, and waits that end before it.
-std::vector<std::string> faster_axes(const scenario::Document& document, Duration within) {
+std::vector<std::string> faster_axes(const scenario::Document& document, Duration within,
+                                     const std::vector<scenario::Target>& targets) {
   std::vector<std::string> axes;
+  if (const std::optional<TimeAxis> wait = other_wait(document, targets))
+    axes.push_back(axis_of(wait->name, wait->values));
   if (document.places("interval"))
     axes.push_back(axis_of("interval", {round_near(within / 12), round_near(within / 5)}));
   if (document.places("timeout"))
@@ -43,7 +46,7 @@ std::optional<report::NextStep> faster_step(const FolderTable& table, const Judg
   constexpr double kMostWorkNs = 3e10;
   const std::string path = table.folder + "/scenario.json";
   Overrides overrides;
-  overrides.axes = faster_axes(add_on::load(path, {}).document, within);
+  overrides.axes = faster_axes(add_on::load(path, {}).document, within, judging.targets);
   if (overrides.axes.empty()) return std::nullopt;
   LoadedScenario loaded = add_on::load(path, overrides);
   loaded.scenario.targets = judging.targets;
@@ -71,8 +74,10 @@ std::optional<report::NextStep> faster_step(const FolderTable& table, const Judg
 void add_faster_step(report::Conclusion& c, const FolderTable& table, const Judging& judging,
                      const Effort& effort) {
   const std::optional<Duration> within = time_limit_of(judging.targets);
-  const auto is_in_time = [](const report::GridPoint& point) {
-    return point.is_fast_enough || !point.time.has_mean();
+  const auto is_in_time = [&](const report::GridPoint& point) {
+    const bool is_too_slow = point.verdict.standing == report::Standing::missed &&
+                             !c.asked.limits[point.verdict.limit].is_rate();
+    return (point.is_fast_enough && !is_too_slow) || !point.time.has_mean();
   };
   // A shorter interval also helps where scattered losses make the false alarms.
   const auto suffers_from_loss = [&] {

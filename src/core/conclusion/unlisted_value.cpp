@@ -87,7 +87,7 @@ void add_longest_wait(report::Conclusion& c, const sweep::Plan& plan, const Judg
   if (value <= own) return;
   c.safer = unlisted_at(grid, plan, {detector.dial, "", {{best}}}, value);
   c.safer->time_s = best.time.mean + value - own;
-  c.safer->rate = {.hi = best.rate.hi};
+  c.safer->rate = best.rate;  // It may be lower.
   add_next_step(c, &plan, judging);
 }
 

@@ -49,6 +49,13 @@ std::string format_length(const random::Distribution& length) {
   return "about " + report::round_time(median.seconds());
 }
 
+// The 99th percentile, because the tail causes the false alarms.
+std::string format_tail(const random::Distribution& length) {
+  const random::Sampler sampler = random::compile(length).value();
+  const Duration low{sampler(UINT64_MAX / 100)}, high{sampler(UINT64_MAX / 100 * 99)};
+  return report::round_time(std::max(low, high).seconds());
+}
+
 // Who watches whom. There is one call for each protocol.
 struct WatchWords {
   const scenario::Scenario& scenario;
@@ -190,20 +197,31 @@ world::LinkRule first_link(const scenario::Scenario& scenario) {
   return link;
 }
 
-// Names the delays of a few entries of "links".
+Pieces loss_pieces(const world::Loss& loss) {
+  if (!loss.bursts) return {"", format_percent(loss.probability)};
+  const auto& bursts = *loss.bursts;
+  Pieces out;
+  if (bursts.loss_good > 0) out = {"", format_percent(bursts.loss_good), ", but "};
+  append(out, {"", format_percent(bursts.loss_bad), " in bursts of ",
+               bursts.laws ? format_length(bursts.laws->bad) : exactly(bursts.bad_mean), " (with ",
+               bursts.laws ? format_length(bursts.laws->good) : exactly(bursts.good_mean),
+               " between them)"});
+  return out;
+}
+
+// Names the delays and losses of a few entries of "links".
 Pieces other_links(const scenario::Scenario& scenario, const world::LinkRule& first) {
   constexpr std::size_t kMostEntries = 4;
   const auto who = [&](const std::vector<NodeId>& nodes) {
     return nodes.empty() ? "any node" : format_nodes(scenario, nodes);
   };
   const auto loss = [](const world::LinkRule& link) {
-    return link.loss.value_or(world::Loss{}).probability;
+    return loss_pieces(link.loss.value_or(world::Loss{}));
   };
   Pieces out;
   for (const world::LinkRule& rule : scenario.world.links) {
     if (scenario.world.links.size() > kMostEntries || !rule.delay || rule.transport || rule.queue ||
-        (rule.loss ? rule.loss->bursts.has_value()
-                   : loss(first) != loss(scenario.world.default_link)))
+        (!rule.loss && loss(first) != loss(scenario.world.default_link)))
       return {"; other links may differ"};
     const double mean_s = random::compile(*rule.delay).value().mean_seconds();
     append(out, rule.both_ways
@@ -211,8 +229,10 @@ Pieces other_links(const scenario::Scenario& scenario, const world::LinkRule& fi
                              ", a round trip takes about ", report::round_time(2 * mean_s)}
                     : Pieces{". From ", who(rule.from), " to ", who(rule.to), ", a message takes ",
                              format_length(*rule.delay)});
-    if (rule.loss && loss(rule) != loss(first))
-      append(out, {", and the link loses ", format_percent(loss(rule))});
+    if (rule.loss && loss(rule) != loss(first)) {
+      append(out, {", and the link loses "});
+      append(out, loss(rule));
+    }
   }
   if (loss(first) != loss(scenario.world.default_link)) append(out, {"; other links may differ"});
   return out;
@@ -221,20 +241,12 @@ Pieces other_links(const scenario::Scenario& scenario, const world::LinkRule& fi
 Pieces link_pieces(const scenario::Scenario& scenario) {
   const world::Model& model = scenario.world;
   const world::LinkRule link = first_link(scenario);
-  const world::Loss loss = link.loss.value_or(world::Loss{});
   Pieces out{model.links.empty()
                  ? "Links use "
                  : "The links differ. Those from " + format_nodes(scenario, link.from) + " to " +
                        format_nodes(scenario, link.to) + " use ",
-             link.transport == world::Transport::tcp ? "TCP" : "UDP", ", lose ",
-             format_percent(loss.bursts ? loss.bursts->loss_good : loss.probability)};
-  if (const auto& bursts = loss.bursts) {
-    append(out,
-           {" (", format_percent(bursts->loss_bad), " in bursts of ",
-            bursts->laws ? format_length(bursts->laws->bad) : exactly(bursts->bad_mean), ", with ",
-            bursts->laws ? format_length(bursts->laws->good) : exactly(bursts->good_mean),
-            " between them)"});
-  }
+             link.transport == world::Transport::tcp ? "TCP" : "UDP", ", lose "};
+  append(out, loss_pieces(link.loss.value_or(world::Loss{})));
   const auto delay = link.delay.value_or(random::Distribution::constant(world::kDefaultDelay));
   append(out, {" and take ", model.zones ? "as long as their zones need" : format_length(delay)});
   if (link.queue && link.queue->bytes_per_second > 0) append(out, {", behind a queue"});
@@ -362,6 +374,8 @@ Pieces fault_pieces(const scenario::Scenario& scenario) {
                                    ? format_length(*fault.length)
                                    : format_down_time(scenario.world.faults, fault);
     if (!length.empty()) append(out, {", for ", length});
+    if (fault.length != nullptr && fault.length->family == random::Family::lognormal)
+      append(out, {" (1 in 100 is over ", format_tail(*fault.length), ")"});
     append(out, size_pieces(scenario.world.faults, fault));
   }
   if (faults.size() > kMostFaults)

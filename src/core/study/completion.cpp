@@ -121,13 +121,32 @@ class Axes {
   std::vector<std::string> taken_;
 };
 
-// The first value of a time in the file, such as "timeout".
-std::optional<Duration> time_at(const Document& document, const char* name) {
-  const auto places = document.places(name);
-  const scenario::Node* const node =
-      places ? scenario::node_at(document.root(), places.value().front()) : nullptr;
-  const auto time = parse_duration(node != nullptr ? node->text : "");
-  return time ? std::optional(time.value()) : std::nullopt;
+void add_other_wait(Axes& axes, const std::vector<scenario::Target>& targets) {
+  std::optional<TimeAxis> wait = other_wait(axes.document(), targets);
+  if (!wait) return;
+  if (const std::optional<Duration> own = time_at(axes.document(), wait->name))
+    wait->values.push_back(*own);
+  std::ranges::sort(wait->values);
+  wait->values.erase(std::unique(wait->values.begin(), wait->values.end()), wait->values.end());
+  axes.add(wait->name, json_list(wait->values));
+}
+
+// The wait of phi_exponential grows in step with its threshold, and that of the others more slowly.
+void add_thresholds(Axes& axes, const Scenario& own, const PushGrid& grid) {
+  const auto places = axes.document().places("threshold");
+  for (const scenario::DetectorEntry& one : own.detectors) {
+    const std::string_view kind = one.info->name;
+    const std::string name =
+        places && places.value().size() == 1 ? "threshold" : one.label + ".threshold";
+    if (kind == "phi_exponential") {
+      axes.add(name, "[" + thresholds_beside(grid.timeouts, grid.intervals.front()) + "]");
+    } else if (kind == "phi_normal") {
+      axes.add(name, "[4, 8, 16, 50, 200, 1000]");
+    } else if (kind.starts_with("phi_") || kind == "akka" || kind == "cassandra" ||
+               kind == "hazelcast" || kind == "chitchat") {
+      axes.add(name, "[4, 6, 8, 10, 12, 16]");
+    }
+  }
 }
 
 // What the length of the run depends on.
@@ -143,24 +162,28 @@ Workload add_axes(Axes& axes, const Scenario& own, std::optional<Duration> limit
   if (const auto* const pull = std::get_if<protocol::PullSettings>(&own.watch)) {
     const PingGrid grid = ping_grid(pull->interval, pull->asks.timeout, is_tcp, limit);
     axes.add("interval", json_list(grid.intervals));
-    if (!is_tcp && pull->fall == 1) axes.add("fall", "[1, 3, 5]");
+    if (!is_tcp) axes.add("fall", "[1, 3, 5]");
     axes.add("timeout", json_list(grid.waits));
     return {grid.intervals, grid.waits.back(), grid.pings};
   }
   const PushGrid grid =
       push_grid(interval, time_at(axes.document(), "timeout").value_or(interval * kUsualMisses),
                 is_tcp, limit);
-  const bool has_intervals = axes.add("interval", json_list(grid.intervals));
+  // Each group that is watched in its own way keeps its interval.
+  const bool has_intervals =
+      !axes.document().watches_in_several_ways() && axes.add("interval", json_list(grid.intervals));
   const bool has_timeouts = axes.add("timeout", json_list(grid.timeouts));
-  const auto has_name = [&](const char* name) {
-    return std::ranges::any_of(own.detectors, [&](auto& one) { return one.info->name == name; });
-  };
-  // The thresholds of other detectors have other scales.
-  const auto thresholds = axes.document().places("threshold");
-  if (has_name("phi_exponential") && thresholds && thresholds.value().size() == 1)
-    axes.add("threshold", "[" + thresholds_beside(grid.timeouts, grid.intervals.front()) + "]");
+  add_thresholds(axes, own, grid);
   if (has_intervals && has_timeouts) axes.restrict_to(grid.where);
   return {grid.intervals, grid.timeouts.back()};
+}
+
+// Whether no protocol has a timeout of its own.
+bool has_only_detectors(const Document& document) {
+  const auto places = document.places("timeout");
+  return places && std::ranges::all_of(places.value(), [](const std::string& place) {
+           return place.starts_with("/detectors/");
+         });
 }
 
 // Twice the time until the last fault with a set time begins, so that its effects are in the run.
@@ -208,10 +231,14 @@ Document completed(Document document, const std::string& folder,
   const Scenario& own = outline.value();
   constexpr double kMessagesOfTeam = 1e6;
   Workload load{{own.push.interval}, own.push.interval * 10, own.team ? kMessagesOfTeam : 4e6};
-  if (overrides.grid_targets && !own.team && !document.watches_in_several_ways()) {
+  if (overrides.grid_targets) {
     Axes axes(document, overrides);
-    const std::optional<Duration> given = time_limit_of(*overrides.grid_targets);
-    load = add_axes(axes, own, given ? given : time_limit_of(own.targets));
+    const std::vector<scenario::Target>& targets =
+        time_limit_of(*overrides.grid_targets) ? *overrides.grid_targets : own.targets;
+    const bool is_one_way = !document.watches_in_several_ways();
+    if (!own.team && (is_one_way || has_only_detectors(document)))
+      load = add_axes(axes, own, time_limit_of(targets));
+    if (is_one_way) add_other_wait(axes, targets);
     document = axes.document();
   }
   if (has_key(document, "duration")) return document;

@@ -53,9 +53,8 @@ report::GridValue value_at_place(const scenario::Node& root, const std::string& 
 }
 
 report::Facts facts_of(const sweep::Plan& plan) {
-  const Result<scenario::Node> written = scenario::parse_node(
-      sweep::summary_of(plan).moves_defaults ? scenario::resolved_json(plan.base) : plan.resolved,
-      "");
+  const Result<scenario::Node> written =
+      scenario::parse_node(scenario::resolved_json(plan.base), "");
   const sweep::PlanSummary& all = sweep::summary_of(plan);
   const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(plan);
   report::Facts out;
@@ -70,8 +69,11 @@ report::Facts facts_of(const sweep::Plan& plan) {
                             axis != nullptr && !axis->is_setting},
                            key,
                            column.is_count});
-    if (out.has_current && written && axis != nullptr && axis->is_setting)
-      out.columns.back().today = value_at_place(written.value(), axis->places.front());
+    if (out.has_current && written && axis != nullptr && axis->is_setting) {
+      const std::vector<std::string>& places = axis->places_in(0);
+      out.columns.back().today =
+          value_at_place(written.value(), (places.empty() ? axis->places : places).front());
+    }
     sweeps_transport = sweeps_transport || key == "transport";
   }
   out.is_run = !all.is_swept;

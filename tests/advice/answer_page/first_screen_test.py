@@ -25,7 +25,7 @@ class Record(ProgramTest):
                 bottom = page.evaluate(f"document.querySelector('.verdict {query}').getBoundingClientRect().bottom")
                 self.assertLess(bottom, PHONE[1], query)
             record = page.evaluate("document.querySelector('.verdict').textContent")
-            for words in ("What was asked", "40\xa0s, now", "The proposal:", "What it rests on", "--within 30s"):
+            for words in ("What was asked", "40\xa0s, current", "The proposal:", "What it rests on", "--within 30s"):
                 self.assertIn(words, record)
             self.assertNotIn("95 %", page.evaluate("document.querySelector('main').textContent"))
             for name, (width, height) in SHEETS.items():

@@ -51,6 +51,37 @@ class Current(Answer):
         done = self.sweep(cluster(detectors=[{"fixed_timeout": {"timeout": "9s"}}], sweep={"timeout": ["2s", "3s"]}),
                           *LIMITS)
         self.assertEqual((done.code, done.current["targets"]), (10, "met"))
+        self.assertRegex(done.text, "^Keep your current setting: timeout 9 s meets your limits.* > timeout 9 s")
+        self.assertNotIn("again with", done.text)
+
+    def test_neither_a_single_value_nor_a_where_hides_it(self):
+        single = {"timeout": ["6s"]}
+        partly = {"timeout": ["3s", "11s"], "loss": [0, 0.1], "where": "timeout > 5s or loss < 0.01"}
+        for out, axes in ("single", single), ("partly", partly):
+            self.assertRegex(self.sweep(cluster(sweep=axes), *LIMITS, out=out).text, r"timeout 3 s .* current, missed")
+
+    def test_the_note_of_a_reused_folder_has_the_command_of_its_own_answer(self):
+        self.sweep(cluster(), *LIMITS)
+        self.sweep(cluster(), "--within", "7s", "--at-most", "1/week")
+        self.assertIn("--within 7s", self.read("summary.md"))
+        self.assertNotIn("--within 12s", self.read("summary.md"))
+
+    def test_a_chosen_grid_varies_each_wait_that_there_is(self):
+        two = ["detection_time p99 <= 3s of suspected", "detection_time p99 <= 15s of dead",
+               "false_alarms <= 1 per node-month of dead"]
+        push = {"from": "worker", "to": "monitor", "interval": "1s"}
+        cases = {"dead_after": {"detectors": [{**TIMEOUT, "dead_after": "30s"}], "targets": two},
+                 "threshold": {"detectors": [{"phi_normal": {"threshold": 8, "min_deviation": "300ms", "window": 50}}]},
+                 "timeout": {"nodes": {"worker": 1, "far": 1, "monitor": 1},
+                             "watch": [{"push": push}, {"push": {**push, "from": "far", "interval": "2s"}}]},
+                 "suspicion": {"nodes": {"worker": 3}, "watch": {"swim": {"members": "worker"}}}}
+        for key, changes in cases.items():
+            bare = {"nodes": {"worker": 1, "monitor": 1}, "watch": {"push": push}, "faults": [PAUSES],
+                    "link": {"round_trip": "20ms", "loss": 0.001}, **changes}
+            limits = () if "targets" in bare else ("--within", "12s", "--at-most", "1/day")
+            done = self.flatline("sweep", self.write("s.json", bare), "--out", key, *limits)
+            self.assertEqual(done.code, 0, done)
+            self.assertGreater(len(json.loads(self.read("scenario.json", key))["sweep"][key]), 2, key)
 
     def test_it_has_its_worst_condition_and_an_interval_that_no_axis_varies(self):
         done = self.sweep(cluster(sweep={"interval": ["500ms"], "timeout": ["6s", "11s"], "loss": [0, 0.2]}), *LIMITS)

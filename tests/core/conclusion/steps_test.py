@@ -64,7 +64,8 @@ class Steps(ProgramTest):
             then = self.sweep(f"{name}-{len(steps)}", *options)
             self.assertNotEqual(then.outcome, last.outcome, then.screen)
             last = then
-        self.assertIn(last.choice.get("targets"), ("met", None), last.screen)
+        if not last.screen.startswith("Keep your current setting"):
+            self.assertIn(last.choice.get("targets"), ("met", None), last.screen)
         return steps
 
     def test_a_grid_that_is_too_slow_gets_shorter_intervals_and_another_folder(self):
@@ -108,7 +109,8 @@ class Steps(ProgramTest):
         self.refuse(2, ["sweep", "s.json", "--why", "--all"], "--why and --all contradict")
 
     def test_a_grid_that_is_too_short_gets_a_longer_wait(self):
-        steps = self.follow("r", world(sweep={"timeout": ["8s", "10s"]}, down_to="1/year"), list(TARGETS))
+        short = world(sweep={"timeout": ["8s", "10s"]}, down_to="1/year", current="none")
+        steps = self.follow("r", short, list(TARGETS))
         self.assertEqual(steps, [["--axis", "timeout=8s,10s,20s"]])
 
     def test_targets_that_no_value_meets_get_the_nearest_limit(self):

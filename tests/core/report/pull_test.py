@@ -103,7 +103,7 @@ class BesideDetectors(Answering):
         self.assertIn("take no part in the answer", self.file("report.html"))
         # The rows of the counter meet these targets.
         text = self.answer(scenario, *QUIET, "--within", "150s")
-        self.assertRegex(text, "^No setting meets your limits")
+        self.assertRegex(text, "^Keep your current setting: timeout 60 s .* The nearest is timeout 200 s")
         self.assertEqual(self.done.code, 10)
 
     def test_a_counter_with_values_of_its_own_competes(self):

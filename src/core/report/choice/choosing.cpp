@@ -91,6 +91,20 @@ Eligible eligible_with_targets(const Candidates& all) {
   return {ground, near_least(best, kSameTime, [](const GridPoint& p) { return p.verdict.excess; })};
 }
 
+// With limits on the false alarms of several states, the one that is nearest to its limit counts.
+Candidates with_most_room(const Asked& asked, const Candidates& all) {
+  if (std::ranges::count_if(asked.limits, &Limit::is_rate) < 2) return all;
+  return near_least(all, kSameRate, [&](const GridPoint& point) {
+    double used = 0;
+    for (std::size_t l = 0; l < point.by_limit.size(); ++l) {
+      const Limit& limit = asked.limits[l];
+      if (limit.is_rate())
+        used = std::fmax(used, point.by_limit[l].mean / (limit.most * unit_of(limit)));
+    }
+    return used;
+  });
+}
+
 Eligible eligible_of(const Grid& grid, const Asked& asked, const Candidates& all) {
   return asked.limits.empty() ? eligible_without_targets(grid, all) : eligible_with_targets(all);
 }
@@ -315,6 +329,7 @@ bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice
                                 preference_of(asked) == Preference::quiet;
   return grid.facts.rarest > 0 && choice.settings > 1 && !grid.facts.is_run &&
          (choice.ground == Ground::unproven || limits_only_time ||
+          (choice.ground == Ground::nearest && time_limit(grid, asked) > 0) ||
           (asked.limits.empty() && !is_proved(choice)));
 }
 
@@ -335,8 +350,10 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
   if (usable.empty() || limit_without_state(grid, asked) != nullptr) return out;
   const auto is_blind = [](const GridPoint* point) { return std::isinf(point->time.mean); };
   if (out.meeting == 0 && !std::ranges::all_of(usable, is_blind)) std::erase_if(usable, is_blind);
-  const Eligible eligible = eligible_of(grid, asked, usable);
+  Eligible eligible = eligible_of(grid, asked, usable);
   out.ground = eligible.ground;
+  if (out.ground == Ground::met && preference_of(asked) == Preference::quiet && !asked.preferred)
+    eligible.settings = with_most_room(asked, eligible.settings);
   const Candidates finalists = finalists_of(grid, preference_of(asked), eligible.settings);
   const GridPoint* const fastest = fastest_of(grid, finalists);
   GridPoint best = is_proved(out) || out.ground == Ground::tripped
@@ -344,8 +361,9 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all) {
                        : *fastest;
   out.is_simpler = best.cell != fastest->cell;
   if (is_beyond_record(grid, asked, out)) {
-    const Candidates& among = asked.limits.empty() ? usable : filtered(usable, [&](const auto& p) {
-      return p.verdict.standing <= (out.meeting > 0 ? Standing::met : Standing::beyond_evidence);
+    const Candidates among = filtered(usable, [&](const GridPoint& p) {
+      return asked.limits.empty() || out.ground == Ground::nearest ||
+             p.verdict.standing <= (out.meeting > 0 ? Standing::met : Standing::beyond_evidence);
     });
     if (const GridPoint* patient = beyond_record(grid, asked, among)) best = *patient;
   }

@@ -6,6 +6,7 @@
 #include "base/holds.hpp"
 #include "base/text.hpp"
 #include "report/adapter/stored_facts.hpp"
+#include "report/choice/choosing.hpp"
 
 namespace flatline::report {
 namespace {
@@ -61,11 +62,17 @@ bool is_current(const Conclusion& c, const GridPoint& point) {
 
 std::optional<UnlistedCurrent> unlisted_current(const Conclusion& c) {
   const auto is_it = [&](const GridPoint& point) { return is_current(c, point); };
-  if (!has_current(c) || c.grid.points.empty() || std::ranges::any_of(c.grid.points, is_it))
+  // A `where` may keep it from some conditions, and it is then no setting of the grid.
+  if (!has_current(c) || c.grid.points.empty() || std::ranges::any_of(settings_of(c.grid), is_it))
     return std::nullopt;
   const Grid grid = grid_of_current(c.grid, c.grid.points.front());
   return UnlistedCurrent{setting_name(grid, grid.points.front()),
                          set_in_columns(grid, grid.points.front())};
+}
+
+bool only_current_holds(const Conclusion& c) {
+  return !is_proved(c.choice) && !c.asked.limits.empty() && c.current && c.current->worst &&
+         is_met(*c.current->worst);
 }
 
 std::optional<CurrentFigures> current_figures(const Conclusion& c, const Grid& grid) {

@@ -28,4 +28,7 @@ struct CurrentFigures {
 /// another state of the same table.
 std::optional<CurrentFigures> current_figures(const Conclusion& conclusion, const Grid& grid);
 
+/// Whether the current setting meets the limits, although no listed one is proved to.
+bool only_current_holds(const Conclusion& conclusion);
+
 }  // namespace flatline::report

@@ -36,9 +36,11 @@ void add_unlisted(const Conclusion& c, const std::deque<GridPoint>& settings, Sh
   at.time = {value->time_s};
   at.rate = at.node_rate = value->rate;
   if (!is_beyond_record(c.grid, c.asked, c.choice)) at.verdict = {};
+  // It waits longer than its neighbour, so it need not miss where that does.
+  at.verdict.standing = std::min(at.verdict.standing, Standing::beyond_evidence);
   at.always_suspects = at.never_trusts = false;
   // Its bound must not read as "none seen" where its neighbour had false alarms.
-  at.is_estimated = c.grid.is_estimated || beside.rate.has_mean();
+  at.is_estimated = c.grid.is_estimated || (beside.rate.has_mean() && !at.rate.has_mean());
   // It was measured only in the state of the curves.
   for (std::size_t l = 0; l < at.by_limit.size(); ++l) {
     const Limit& limit = c.asked.limits[l];

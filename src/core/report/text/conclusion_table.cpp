@@ -8,6 +8,7 @@
 #include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
+#include "report/choice/current.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
@@ -285,23 +286,25 @@ bool shows_all_limits(const Conclusion& c) {
 }
 
 bool has_table(const Conclusion& c) {
-  return !c.by_condition.empty() || (c.choice.best && c.choice.settings > 1);
+  return !c.by_condition.empty() ||
+         (c.choice.best && (c.choice.settings > 1 || (c.current && c.current->worst)));
 }
 
 PageTable short_table(const Conclusion& c, std::size_t few, const std::optional<Earlier>& earlier) {
   constexpr std::size_t kMostOfRun = 12;
   if (!has_table(c)) return {};
   const bool is_run = c.grid.facts.is_run;
-  const bool is_one_setting =
-      c.choice.settings == 1 && std::ranges::all_of(c.by_condition, [](const ConditionChoice& one) {
-        return one.choice.settings == 1;
-      });
+  const bool is_one_setting = c.choice.settings == 1 && !c.current &&
+                              std::ranges::all_of(c.by_condition, [](const ConditionChoice& one) {
+                                return one.choice.settings == 1;
+                              });
   TableWriter table(c);
   const Shortlist rows = rows_to_show(c, is_run ? std::max(few, kMostOfRun) : few, earlier);
   for (const ShortRow& row : rows) {
     if (is_one_setting) break;
     // The mark follows the answer, which may name a value that is not listed.
-    const bool is_answer = names_unlisted(c)
+    const bool is_answer = only_current_holds(c) ? row.has(Role::now)
+                           : names_unlisted(c)
                                ? row.has(Role::unlisted)
                                : row.is_listed() && row.at.index == c.choice.best->index;
     table.add(

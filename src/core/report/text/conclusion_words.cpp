@@ -8,6 +8,7 @@
 
 #include "base/words.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/current.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/grid/grid_roles.hpp"
@@ -73,7 +74,9 @@ class ConclusionWriter {
   void add_headline(const GridPoint& best) {
     out_.headline = headline(best);
     const std::string too_short = " " + basis() + " is too short to choose";
-    if (is_beyond_record(grid_, c_.asked, choice_)) {
+    if (only_current_holds(c_)) {
+      out_.headline = "Keep your current setting: " + c_.current->name + " meets your limits";
+    } else if (is_beyond_record(grid_, c_.asked, choice_)) {
       out_.headline = headline_beyond_record(best);
     } else if (const auto& value = c_.unlisted(); value && !is_proved(choice_)) {
       out_.headline =
@@ -99,7 +102,12 @@ class ConclusionWriter {
     if (is_proved(choice_))
       return c_.unlisted() ? "Recommended: " + c_.unlisted()->setting : recommendation(best);
     if (c_.asked.limits.empty()) return "The record is too short to choose a setting";
-    return outlasts_record(c_) || (best.seems_quiet && !fails_on_record(grid_, best))
+    // A limit that the record can tell allows some false alarms within its length.
+    const bool may_fail = quiet_limit(grid_, c_.asked) >= grid_.facts.rarest;
+    return (outlasts_record(c_) && choice_.ground != Ground::nearest) ||
+                   (best.seems_quiet && best.is_fast_enough && may_fail) ||
+                   (best.seems_quiet && choice_.ground != Ground::nearest &&
+                    !fails_on_record(grid_, best))
                ? "No setting is proved to meet your limits: the record is too short"
                : "No setting is likely to meet your limits";
   }
@@ -222,6 +230,8 @@ class ConclusionWriter {
   // Names the setting that the figures describe. Empty if the headline has named that setting.
   [[nodiscard]] std::string introduction(const GridPoint& best) const {
     const Ground ground = choice_.ground;
+    if (only_current_holds(c_))
+      return "No listed setting is proved to. The nearest is " + name(best) + ".";
     if (is_single()) return "Setting: " + name(best) + ".";
     if (ground == Ground::tripped)
       return "Apart from " + format_trips(grid_, best) + ", the best is " + name(best) + ".";
@@ -345,6 +355,16 @@ class ConclusionWriter {
         (choice_.faster || choice_.is_simpler))
       return "No " + which + " is clearly faster.";
     const Preference prefer = rule_of(c_);
+    if (prefer == Preference::quiet && !has_headroom && !c_.asked.limits.empty()) {
+      const std::string none = "None of the " + std::to_string(choice_.meeting) +
+                               " listed settings within your limits is clearly quieter";
+      if (std::ranges::count_if(c_.asked.limits, &Limit::is_rate) > 1)
+        return none + " where a limit is nearest.";
+      const auto has_fewer = [&](const GridPoint& one) {
+        return is_met(one) && measured_rate(one) < measured_rate(best);
+      };
+      if (std::ranges::any_of(settings_of(grid_), has_fewer)) return none + ".";
+    }
     const std::string is_best = prefer == Preference::fast ? "It is the fastest"
                                 : prefer == Preference::cheap
                                     ? "It sends the fewest messages"

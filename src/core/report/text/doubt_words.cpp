@@ -8,6 +8,7 @@
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "report/choice/choosing.hpp"
+#include "report/choice/current.hpp"
 #include "report/choice/grid_gap.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "report/grid/grid_counter.hpp"
@@ -105,6 +106,19 @@ bool needs_tune(const Conclusion& c) {
          std::ranges::all_of(c.asked.limits, &Limit::is_rate);
 }
 
+// What may help if even the nearest setting is too noisy.
+std::string way_out(const Conclusion& c) {
+  constexpr double kNearLimit = 0.75;
+  const GridPoint& best = *c.choice.best;
+  if (c.asked.has_further_limits() || c.choice.settings == 1) return "";
+  if (!(best.time.mean > kNearLimit * time_limit(c.grid, c.asked))) return "Try longer waits.";
+  if (!(best.cause_share > 0) ||
+      c.grid.table.causes[best.cause] == name_of(qos::Cause::combination))
+    return "Allow more time, or accept more " + alarm_word(c.grid) + "s.";
+  return "Allow more time, or fix the main cause: " +
+         cause_in_words(c.grid.table.causes[best.cause]) + ".";
+}
+
 }  // namespace
 
 bool outlasts_record(const Conclusion& c) {
@@ -185,7 +199,7 @@ std::string rule_beyond_record(const Conclusion& c) {
   } else if (c.grid.facts.longest_silence_s > 0) {
     out = "That is the shortest listed wait that outlasts " + longest_silence(c.grid) + ".";
   }
-  if (is_proved(c.choice)) return out;
+  if (is_proved(c.choice) || c.choice.ground == Ground::nearest) return out;
   // A record without an event rules out ln 40 events in its length.
   const double most = quiet_limit(c.grid, c.asked) / (c.grid.is_of_cluster ? best.watched : 1);
   const double needed_s = plain_log(40) / most, days = needed_s / hours(24).seconds();
@@ -206,10 +220,8 @@ std::string step_sentence(const Conclusion& c) {
     const bool needs_more = c.choice.ground == Ground::open && c.asked.to_decide &&
                             !(c.choice.best->is_estimated && c.asked.limits[fit.limit].is_rate()) &&
                             !c.grid.facts.has_roles;
-    if (const GridPoint& best = *c.choice.best;
-        c.choice.ground == Ground::nearest && !best.seems_quiet && best.cause_share > 0)
-      return "Allow more time, or fix the main cause: " +
-             cause_in_words(c.grid.table.causes[best.cause]) + ".";
+    if (only_current_holds(c)) return "";
+    if (c.choice.ground == Ground::nearest && !c.choice.best->seems_quiet) return way_out(c);
     return needs_more ? capitalised(c.asked.to_decide(fit.limit, fit.measured)) + "."
            : c.choice.best->time.has_mean() ? ""
                                             : c.asked.no_crashes;
@@ -236,7 +248,7 @@ std::string step_sentence(const Conclusion& c) {
     case NextStep::Kind::nearest_limit:
       break;
   }
-  return "The nearest limit that a setting surely meets is" + options;
+  return "The nearest limit that a listed setting surely meets is" + options;
 }
 
 }  // namespace flatline::report
