@@ -1,5 +1,6 @@
 // The page of tune: a question in a few fields, and the program's own page as its answer.
 
+import { keepDraft, startingHash } from "./draft.js";
 import { byId, copyOnClick, offer, onDrop, setList, setText, showReport } from "./elements.js";
 import { load, run } from "./program.js";
 import {
@@ -138,6 +139,7 @@ async function ask() {
   running.abort();
   running = new AbortController();
   history.replaceState(null, "", addressOf(question()));
+  keepDraft("ask", location.hash);
   try {
     const words = describe();
     const missing = [...files.keys()].filter(name => !files.get(name));
@@ -155,6 +157,7 @@ async function ask() {
 
 function askSoon() {
   running.abort();
+  keepDraft("ask", addressOf(question()));
   tell("working", "");
   clearTimeout(timer);
   timer = setTimeout(ask, TYPING_MS);
@@ -163,8 +166,11 @@ function askSoon() {
 /** @param {File[]} dropped */
 function take(dropped) {
   if (dropped.length === 0) return;
-  // A visitor who has changed nothing has not said that the file is from the product of the example.
-  if (typed.size === 0) fill({ ...question(), product: "", nodes: "" });
+  // A visitor who has kept the product and size of the example has not said that they are the file's.
+  if (!typed.has(product)) {
+    product.value = "";
+    if (!typed.has(fields.nodes)) fields.nodes.value = "";
+  }
   // The files of a link may come one by one. Any other file begins a new question.
   if (!dropped.every(file => files.get(file.name) === null)) files = new Map();
   for (const file of dropped) {
@@ -183,10 +189,15 @@ function fill(asked) {
   files = new Map(asked.files.map(name => [name, files.get(name) || null]));
 }
 
-function followAddress() {
-  const asked = questionIn(location.hash) || FIRST_QUESTION;
+/**
+ * @param {string} hash
+ * @param {boolean} isLink Its values were chosen, also those that the example has too.
+ */
+function follow(hash, isLink) {
+  const asked = questionIn(hash) || FIRST_QUESTION;
   fill(asked);
-  for (const field of [product, ...Object.values(fields)]) typed.add(field);
+  if (isLink || asked.product !== FIRST_QUESTION.product) typed.add(product);
+  if (isLink || asked.nodes !== FIRST_QUESTION.nodes) typed.add(fields.nodes);
   const unknown = product.value !== asked.product ? `product "${asked.product}"`
     : fields.machines.value !== asked.machines ? `machines "${asked.machines}"` : "";
   if (!unknown) {
@@ -221,17 +232,20 @@ function listen() {
     ask();
   });
   byId("ask", HTMLFormElement).addEventListener("submit", event => event.preventDefault());
-  addEventListener("hashchange", followAddress);
+  addEventListener("hashchange", () => follow(location.hash, true));
   onDrop(take);
   copyOnClick("copy-command", () => command.textContent || "");
   copyOnClick("copy-link", () => new URL(addressOf(question()), location.href).href);
 }
 
 listen();
-const linked = questionIn(location.hash);
+// On a slow line, a user may have typed before this script came.
+const typedEarly = addressOf(question());
+const start = typedEarly === addressOf(FIRST_QUESTION) ? startingHash("ask") : typedEarly;
+const linked = questionIn(start);
 if (linked && addressOf(linked) !== addressOf(FIRST_QUESTION)) {
   result.replaceChildren();
-  followAddress();
+  follow(start, start === location.hash);
 } else {
   fill(FIRST_QUESTION);
   describe();

@@ -11,8 +11,8 @@ import { SCENARIO, SWEEP, SWEEP_IN_PAGE, TABLE, initArguments } from "./scenario
 
 const [built, site] = process.argv.slice(2);
 const here = path.dirname(url.fileURLToPath(import.meta.url));
-const AS_THEY_ARE = ["ask.js", "board.js", "curves.js", "editor.js", "elements.js", "icon.svg", "lecture.js",
-  "lesson.js", "playground.css", "program.js", "question.js", "scenario.js", "worker.js"];
+const AS_THEY_ARE = ["ask.js", "board.js", "curves.js", "draft.js", "editor.js", "elements.js", "icon.svg",
+  "lecture.js", "lesson.js", "playground.css", "program.js", "question.js", "scenario.js", "worker.js"];
 
 const read = (/** @type {string[]} */ ...parts) => fs.readFileSync(path.join(...parts), "utf8");
 const write = (/** @type {string} */ name, /** @type {string} */ text) => fs.writeFileSync(path.join(site, name), text);

@@ -1,16 +1,20 @@
 // The first page: a scenario to edit, and the program's own page with its conclusion and curves.
 
+import { keepDraft, startingHash } from "./draft.js";
 import { Editor } from "./editor.js";
 import { byId, copyOnClick, offer, onDrop, setList, setText, showReport } from "./elements.js";
 import { load, run } from "./program.js";
-import { PAGE, contentOf, questionIn } from "./question.js";
-import { SCENARIO, SWEEP_IN_PAGE, TABLE, hashOf, initArguments, linesIn, scenarioIn } from "./scenario.js";
+import { PAGE, commandOf, contentOf, optionsIn, questionIn } from "./question.js";
+import { SCENARIO, SWEEP, SWEEP_IN_PAGE, TABLE, hashOf, initArguments, linesIn, scenarioIn } from "./scenario.js";
 
 const TYPING_MS = 600;
 const MOST_KB = 200;
 
 const area = byId("curves-scenario", HTMLTextAreaElement);
 const editor = new Editor(area, byId("curves-lines", HTMLElement));
+const options = byId("curves-options", HTMLInputElement);
+const stop = byId("curves-stop", HTMLButtonElement);
+const steps = byId("curves-steps", HTMLElement);
 const status = byId("curves-status", HTMLElement);
 const progress = byId("curves-progress", HTMLProgressElement);
 const problem = byId("curves-problem", HTMLElement);
@@ -29,7 +33,7 @@ let timer = 0;
 
 /**
  * Until there is a new answer, the old curves stay, but pale.
- * @param {"working" | "answered" | "failed"} state
+ * @param {"working" | "answered" | "failed" | "stopped"} state
  * @param {string} text
  */
 function tell(state, text) {
@@ -37,8 +41,11 @@ function tell(state, text) {
   result.setAttribute("aria-busy", String(state === "working"));
   progress.hidden = state !== "working";
   progress.removeAttribute("value");
+  stop.hidden = state !== "working" && state !== "stopped";
+  setText(stop, state === "stopped" ? "Run again" : "Stop");
+  setText(steps, "");
   const stale = result.hasChildNodes() ? "The pale curves belong to an earlier scenario." : "";
-  setText(status, state === "failed" ? stale : text);
+  setText(status, state === "failed" ? stale : state === "stopped" ? `${text} ${stale}` : text);
   showProblem(state === "failed" ? text : "");
   saving.hidden = state !== "answered";
   setList(remarks, []);
@@ -71,7 +78,8 @@ function supersede() {
 async function sweep() {
   const signal = supersede();
   offer(byId("save-scenario", HTMLAnchorElement), editor.text);
-  if (editor.text === first.text) {
+  setText(byId("curves-command", HTMLElement), commandOf(SWEEP));
+  if (isExample()) {
     [savePage.href, saveData.href] = [first.page, first.data];
     showCurves(first.content);
     return;
@@ -81,8 +89,12 @@ async function sweep() {
   const stepTexts = [];
   const files = [{ path: SCENARIO, content: new Blob([editor.text]) }];
   try {
-    const done = await run({ arguments: SWEEP_IN_PAGE, files, wanted: [PAGE, TABLE] }, signal, ({ step, share }) => {
+    const more = optionsIn(options.value);
+    setText(byId("curves-command", HTMLElement), commandOf([...SWEEP, ...more]));
+    const request = { arguments: [...SWEEP_IN_PAGE, ...more], files, wanted: [PAGE, TABLE] };
+    const done = await run(request, signal, ({ step, share }) => {
       if (step) stepTexts.push(step);
+      setText(steps, stepTexts.join(" "));
       if (share === undefined) return;
       progress.value = share;
       if (share === 1) setText(status, "Drawing");
@@ -98,18 +110,27 @@ async function sweep() {
   }
 }
 
+const isExample = () => editor.text === first.text && !options.value.trim();
+const hash = () => isExample() ? "" : hashOf(editor.text, options.value.trim());
+
 function address() {
   const url = new URL(location.href);
-  url.hash = editor.text === first.text ? "" : hashOf(editor.text);
+  url.hash = hash();
   return url.href;
+}
+
+function remember() {
+  history.replaceState(null, "", address());
+  keepDraft("curves", hash());
 }
 
 function sweepSoon() {
   supersede();
+  keepDraft("curves", hash());
   tell("working", "Simulating");
   offer(byId("save-scenario", HTMLAnchorElement), editor.text);
   timer = setTimeout(() => {
-    history.replaceState(null, "", address());
+    remember();
     sweep();
   }, TYPING_MS);
 }
@@ -122,6 +143,7 @@ function replace(text) {
   history.replaceState(null, "", address());
   editor.text = text;
   history.pushState(null, "", address());
+  remember();
   sweep();
 }
 
@@ -150,18 +172,34 @@ async function scenarioOf(files) {
     `${MOST_KB} kB. Logs and recordings go to the page "Your setting".`);
 }
 
-function followAddress() {
+/** @param {string} followed What stands behind the #. */
+function follow(followed) {
   // Links with a question for tune name this folder, and no page in it.
-  if (questionIn(location.hash)) {
-    location.replace(`ask.html${location.hash}`);
+  if (questionIn(followed)) {
+    location.replace(`ask.html${followed}`);
     return;
   }
-  editor.text = scenarioIn(location.hash) ?? first.text;
-  if (editor.text !== first.text) result.replaceChildren();
+  const asked = scenarioIn(followed);
+  editor.text = asked.text ?? first.text;
+  options.value = asked.options;
+  remember();
+  if (!isExample()) result.replaceChildren();
   else load().catch(() => {}); // The first edit says what went wrong.
   sweep();
 }
 
+options.addEventListener("input", sweepSoon);
+// Enter would submit the form, and so write a new scenario.
+options.addEventListener("keydown", event => event.key === "Enter" && event.preventDefault());
+stop.addEventListener("click", () => {
+  if (result.dataset.state === "stopped") {
+    sweep();
+  } else {
+    supersede();
+    remember();
+    tell("stopped", "Stopped.");
+  }
+});
 area.addEventListener("input", sweepSoon);
 byId("curves-form", HTMLFormElement).addEventListener("submit", event => {
   event.preventDefault();
@@ -174,5 +212,6 @@ chooser.addEventListener("change", () => {
 });
 onDrop(files => startFrom(() => scenarioOf(files)));
 copyOnClick("copy-link", address);
-addEventListener("hashchange", followAddress);
-followAddress();
+addEventListener("hashchange", () => follow(location.hash));
+// On a slow line, a user may have typed before this script came.
+follow(isExample() ? startingHash("curves") : hash());

@@ -57,7 +57,7 @@ function show() {
   const { isStopped, isCut } = lessons.stateAfter(past());
   const isOver = now >= lessons.LENGTH_S;
   setText(stop, isStopped ? "Start the node" : "Stop the node");
-  setText(cut, isCut ? "Mend the link" : "Cut the link");
+  setText(cut, isCut ? "Restore the link" : "Cut the link");
   setText(play, isOver ? "Begin again" : isPlaying ? "Hold" : "Play");
   for (const button of [stop, pause, cut, lose])
     button.setAttribute("aria-disabled", String(isOver || (isStopped && button === pause)));

@@ -33,7 +33,7 @@ const KEYS = /** @type {const} */ ([
 ]);
 
 // A link must not lead to a command that loads or overwrites a file. The others make no sense in a page.
-const TERMINAL_ONLY = /^(--(out|html|rules|plugin|shard|jobs|format|quiet|help|color|preview)(=|$)|-[jqh]|--$)/;
+const TERMINAL_ONLY = /^(--(out|html|rules|plugin|program|shard|jobs|format|quiet|help|color|preview)(=|$)|-[jqh]|--$)/;
 
 /**
  * The question stands behind the #, which a browser does not send to the server.
@@ -72,6 +72,17 @@ function wordsOf(text) {
 }
 
 /**
+ * Throws an Error for the user if a page cannot take these options.
+ * @param {string} text As typed.
+ */
+export function optionsIn(text) {
+  const words = wordsOf(text);
+  const refused = words.find(word => TERMINAL_ONLY.test(word));
+  if (refused) throw new Error(`More options: ${refused} works only in a terminal.`);
+  return words;
+}
+
+/**
  * A file's name must not look like an option.
  * @param {string} name
  */
@@ -85,9 +96,7 @@ export function pathOf(name) {
  */
 export function argumentsOf({ product, nodes, interval, misses, machines, within, survives, atMost, options, files }) {
   if (!product && files.length === 0) throw new Error("Choose a product, or drop a file.");
-  const more = wordsOf(options);
-  const refused = more.find(word => TERMINAL_ONLY.test(word));
-  if (refused) throw new Error(`More options: ${refused} works only in a terminal.`);
+  const more = optionsIn(options);
   const words = ["tune", ...files.map(pathOf)];
   if (product) words.push(...(files.length > 0 ? ["--system", product] : [product]));
   const settings = product === OWN_SERVICE ? { interval, misses, nodes, machines } : { nodes, machines };
@@ -110,9 +119,11 @@ export function commandOf(words) {
 }
 
 /**
- * The answer within a page of the program. The program has escaped all text in it.
+ * The answer within a page of the program. The program has escaped all text in it. Each run here starts with an empty
+ * folder, so a next step needs no other one.
  * @param {string} page
  */
 export function contentOf(page) {
-  return page.slice(page.indexOf("<main>") + "<main>".length, page.lastIndexOf("<footer>"));
+  return page.slice(page.indexOf("<main>") + "<main>".length, page.lastIndexOf("<footer>"))
+    .replaceAll(` <span class="whole">--out</span> ${OUT}-next`, "");
 }

@@ -18,17 +18,19 @@ export function initArguments(values = {}) {
 /**
  * The scenario stands behind the #, which a browser does not send to the server.
  * @param {string} text
+ * @param {string} options Of sweep, as typed.
  */
-export function hashOf(text) {
-  return `#${new URLSearchParams({ scenario: text })}`;
+export function hashOf(text, options) {
+  return `#${new URLSearchParams({ scenario: text, ...(options ? { options } : {}) })}`;
 }
 
 /**
  * @param {string} hash
- * @returns {string | null} Null if the address holds none.
+ * @returns {{text: string | null, options: string}} The text is null if the address holds none.
  */
 export function scenarioIn(hash) {
-  return new URLSearchParams(hash.slice(1)).get("scenario");
+  const parts = new URLSearchParams(hash.slice(1));
+  return { text: parts.get("scenario"), options: parts.get("options") || "" };
 }
 
 /**

@@ -1,9 +1,12 @@
-"""A headless Chromium, driven by its own protocol: enough of it to open a page, use it and look at it."""
+"""Headless Chromium and Firefox, each driven by its own protocol: enough to open a page, use it and look at it."""
 
 import base64
+import itertools
 import json
 import os
+import pathlib
 import shutil
+import signal
 import socket
 import struct
 import subprocess
@@ -13,12 +16,18 @@ import urllib.request
 
 PATIENCE_S = 60  # for a slow machine; nothing is measured by it
 NAMES = ("chromium", "chromium-browser", "google-chrome")
+KEY_CODES = {"Tab": 9, "Enter": 13, "End": 35, "Home": 36, "ArrowLeft": 37, "ArrowUp": 38, "ArrowRight": 39,
+             "ArrowDown": 40}
 OFFLINE = ("--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic",
            "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
 
 
 def installed():
     return next(filter(None, map(shutil.which, NAMES)), None)
+
+
+def firefox_installed():
+    return shutil.which("firefox-esr") or shutil.which("firefox")
 
 
 class Socket:
@@ -121,6 +130,29 @@ class Browser:
         assert "exceptionDetails" not in answer, answer
         return answer["result"].get("value")
 
+    def press(self, key):
+        for kind in "keyDown", "keyUp":
+            self.call("Input.dispatchKeyEvent", type=kind, key=key, code=key, windowsVirtualKeyCode=KEY_CODES[key],
+                      text="\r" if key == "Enter" and kind == "keyDown" else "")
+
+    def tap(self, query):
+        """Touches the middle of an element, and lifts the finger."""
+        x, y = self.evaluate(f"""(one => {{
+            one.scrollIntoView({{block: 'center'}});
+            const box = one.getBoundingClientRect();
+            return [box.x + box.width / 2, box.y + box.height / 2];
+        }})(document.querySelector({query!r}))""")
+        self.frame()
+        self.call("Emulation.setTouchEmulationEnabled", enabled=True)
+        self.call("Input.dispatchTouchEvent", type="touchStart", touchPoints=[{"x": x, "y": y}])
+        self.call("Input.dispatchTouchEvent", type="touchEnd", touchPoints=[])
+        self.frame()
+
+    def frame(self):
+        """Waits until the page has been drawn again."""
+        self.call("Runtime.evaluate", awaitPromise=True,
+                  expression="new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
+
     def complaints(self):
         """What the page did wrong: errors of its script, and what its content policy forbade."""
         return [event["params"] for event in self.events
@@ -134,3 +166,58 @@ class Browser:
         data = self.call("Page.captureScreenshot", captureBeyondViewport=True)["data"]
         with open(path, "wb") as file:
             file.write(base64.b64decode(data))
+
+
+class Firefox:
+    """`with Firefox() as page: page.open(path)`. It speaks Marionette: JSON after its length and a colon."""
+
+    TAB, LEFT = "\ue004", "\ue012"
+    PREFERENCES = {"marionette.port": 0, "network.dns.disabled": True, "network.proxy.type": 0}
+
+    def __init__(self):
+        self.folder = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
+        profile = pathlib.Path(self.folder.name)
+        (profile / "user.js").write_text("".join(f'user_pref("{name}", {json.dumps(value)});\n'
+                                                 for name, value in self.PREFERENCES.items()))
+        self.process = subprocess.Popen(
+            [firefox_installed(), "--headless", "--marionette", "--no-remote", "--profile", profile],
+            env={**os.environ, "HOME": self.folder.name}, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
+            start_new_session=True)
+        port, end = profile / "MarionetteActivePort", time.monotonic() + PATIENCE_S
+        while not (port.exists() and port.read_text()) and time.monotonic() < end:
+            time.sleep(0.05)
+        self.stream = socket.create_connection(("127.0.0.1", int(port.read_text())), PATIENCE_S)
+        self.file = self.stream.makefile("rb")
+        self.receive()
+        self.call("NewSession")
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.file.close()
+        self.stream.close()
+        os.killpg(self.process.pid, signal.SIGKILL)
+        self.process.wait()
+        self.folder.cleanup()
+
+    def receive(self):
+        length = b"".join(itertools.takewhile(bytes.isdigit, iter(lambda: self.file.read(1), b"")))
+        return json.loads(self.file.read(int(length)))
+
+    def call(self, command, **parameters):
+        message = json.dumps([0, 1, "WebDriver:" + command, parameters]).encode()
+        self.stream.sendall(b"%d:%s" % (len(message), message))
+        _, _, error, result = self.receive()
+        assert error is None, error
+        return result
+
+    def open(self, path):
+        self.call("Navigate", url="file://" + os.path.realpath(path))
+
+    def evaluate(self, script):
+        return self.call("ExecuteScript", script="return " + script, args=[])["value"]
+
+    def press(self, key):
+        strokes = [{"type": kind, "value": key} for kind in ("keyDown", "keyUp")]
+        self.call("PerformActions", actions=[{"type": "key", "id": "keys", "actions": strokes}])

@@ -40,6 +40,15 @@ double value_along(double from, double to, double part) {
   return from > 0 ? from * plain_exp(part * plain_log(to / from)) : from + part * (to - from);
 }
 
+// The number with the fewest digits between two others, as near to `value` as such a number is.
+double roundest(double value, double least, double most) {
+  for (int digits = 1; digits < kPointDigits; ++digits) {
+    if (const double round = report::in_digits(value, digits); round >= least && round <= most)
+      return round;
+  }
+  return report::in_digits(value, kPointDigits);
+}
+
 // The logarithm of the larger over the smaller, or 0 if that is unknown.
 double log_distance(double a, double b) {
   return a > 0 && b > 0 && std::isfinite(a + b) ? std::fabs(plain_log(a / b)) : 0;
@@ -52,10 +61,17 @@ std::vector<double> further_values(const report::Grid& grid, const DialLine& lin
                    kMost = 32;
   std::vector<DialPoint> known = line.points;
   std::vector<double> out;
+  // Readers look for 7 s, and not for 7.071 s.
+  const auto add = [&](double from, double to, double step, double parts) {
+    out.push_back(
+        roundest(value_along(from, to, step / parts),
+                 value_along(from, to, (step - (step == 1 ? 0.9 : 0.5)) / parts),
+                 value_along(from, to, (step + (step + 1 == parts ? 0.9 : 0.5)) / parts)));
+  };
   if (known.size() == 1) {
     const double own = known.front().value;
     for (double step = 0; step <= kMost && own > 0; ++step)
-      out.push_back(value_along(own / kAround, own * kAround, step / kMost));
+      add(own / kAround, own * kAround, step, kMost);
   }
   const auto is_beyond = [&](const DialPoint& one) { return !(own_rate(grid, one).mean > reach); };
   const auto height_of = [&](const DialPoint& one) {
@@ -69,10 +85,8 @@ std::vector<double> further_values(const report::Grid& grid, const DialLine& lin
     const double even = std::max({log_distance(a.mean_s, b.mean_s) / kOfTime, fall / kOfRate,
                                   kFewest / static_cast<double>(known.size() - 1)});
     const double parts = std::ceil(is_first ? std::min(even, kMost) : std::min(fall / kSteep, 5.0));
-    for (double step = 1; step < parts; ++step)
-      out.push_back(value_along(a.value, b.value, step / parts));
+    for (double step = 1; step < parts; ++step) add(a.value, b.value, step, parts);
   }
-  for (double& value : out) value = report::in_digits(value, kPointDigits);
   out.erase(std::unique(out.begin(), out.end()), out.end());
   std::erase_if(
       out, [&](double value) { return std::ranges::count(known, value, &DialPoint::value) > 0; });

@@ -1,4 +1,7 @@
-// The types that embedded/page.js names.
+// The types that the scripts in embedded/ name.
+
+/** A point of a chart of curves: the number of its line, and its number on that line. */
+type Place = { line: number; stop: number };
 
 /** A unit of time, its length in seconds, and the least count that is written in this unit. */
 type Unit = [name: string, seconds: number, least: number];

@@ -196,12 +196,50 @@ class TreeBuilder {
     problems_.push_back(std::move(problem));
   }
 
+  /// By line, from 1: the column of its first character that is no blank. The file's first brace
+  /// counts as a blank, because a key may follow it.
+  [[nodiscard]] std::vector<std::size_t> indents() const {
+    std::vector<std::size_t> all{0};
+    for (std::string_view rest(cursor_.begin,
+                               static_cast<std::size_t>(cursor_.end - cursor_.begin));
+         !rest.empty();) {
+      const std::string_view line = rest.substr(0, rest.find('\n'));
+      all.push_back(line.find_first_not_of(std::ssize(all) == root_.line ? " \t{" : " \t"));
+      rest.remove_prefix(std::min(rest.size(), line.size() + 1));
+    }
+    return all;
+  }
+
+  /// A value that is not closed takes in all that follows it, so it is the last of its parent. It
+  /// has a member on a later line that is indented no more than its own line.
+  static const Member* left_open(const Node& node, const std::vector<std::size_t>& indents) {
+    if (node.members.empty()) return nullptr;
+    const Member& last = node.members.back();
+    if (const Member* const inner = left_open(last.value, indents)) return inner;
+    const auto indent_of = [&](const Member& one) {
+      return indents[std::min(static_cast<std::size_t>(one.value.line), indents.size() - 1)];
+    };
+    const auto is_outside = [&](const Member& part) {
+      return part.value.line > last.value.line && indent_of(part) <= indent_of(last);
+    };
+    return indent_of(last) > 0 && std::ranges::any_of(last.value.members, is_outside) ? &last
+                                                                                      : nullptr;
+  }
+
   void add_ended() {
     if (frames_.empty() && !started_) {
       const bool blank = std::all_of(cursor_.begin, cursor_.end,
                                      [](unsigned char c) { return std::isspace(c) != 0; });
       add(cursor_.line, blank ? "the file is empty" : "the file holds no value",
           "a JSON object in braces");
+      return;
+    }
+    if (const Member* const open = left_open(root_, indents())) {
+      const bool is_object = open->value.kind == Kind::object;
+      add(open->value.line,
+          "the file ends too early; to judge by the indentation, the " +
+              std::string(is_object ? "object" : "list") + " that starts here is not closed",
+          is_object ? "a \"}\" after its last key" : "a \"]\" after its last entry");
       return;
     }
     std::string open = "a value";

@@ -9,6 +9,7 @@
 #include "story/chapters.hpp"
 #include "story/gauge.hpp"
 #include "story/leaders.hpp"
+#include "story/suspicions.hpp"
 #include "story/words.hpp"
 
 namespace flatline::story {
@@ -163,6 +164,7 @@ class LaneChooser {
     add_bars(profile, static_cast<double>(retelling_.monitors_of(setting.world, node).size()),
              lane);
     lane.actions = window_.times(profile.actions);
+    lane.tips = tips_of(retelling_, profile, window_.begin, window_.end);
     for (const std::uint32_t number : retelling_.faults(setting.world).tracks_of(node)) {
       const world::FaultTrack& track = retelling_.faults(setting.world).tracks()[number];
       const char* what = facts_of_kind(track.kind).key;
@@ -202,8 +204,8 @@ class LaneChooser {
 };
 
 constexpr const char* kBarsCaption =
-    "The height of a bar is the share of the nodes that watch this one and suspect it. Faults are "
-    "shaded.";
+    "The height of a bar is the share of the nodes that watch this one and suspect it; point at it "
+    "to see who they are. Faults are shaded.";
 
 std::string actions_in(const scenario::Scenario& scenario) {
   return format_action(scenario, has_leaders(scenario) ? State::replaced : State::acted);
@@ -421,6 +423,7 @@ std::string way_of(const Retelling& retelling, const IncidentCloseUp& close_up) 
 void add_charts(const Retelling& retelling, const std::vector<Incident>& notable,
                 report::Story& story) {
   story.run = run_chart(retelling, notable, story.settings);
+  story.suspicions = suspicion_table(retelling, story.settings);
   std::map<FaultKind, int> counts;
   for (const IncidentCloseUp& close_up : retelling.close_ups) {
     const Incident& incident = close_up.incident;

@@ -51,9 +51,7 @@ class EventWriter {
     }
     for (std::size_t i = 0; i < order_.size(); ++i) order_[i] = &retelling.events[i];
     std::sort(order_.begin(), order_.end(), [](const StorySuspicion* a, const StorySuspicion* b) {
-      const sim::Suspicion &one = a->suspicion, &other = b->suspicion;
-      return std::tie(one.start, a->setting, one.node, a->state, one.by, one.end) <
-             std::tie(other.start, b->setting, other.node, b->state, other.by, other.end);
+      return is_listed_before(*a, *b);
     });
   }
 

@@ -80,6 +80,25 @@ std::vector<Profile::Stretch> stretches_of(std::vector<std::pair<SimInstant, int
   return stretches;
 }
 
+std::size_t part_at(Duration time, Duration length) {
+  return std::min(kParts - 1, static_cast<std::size_t>(time.seconds() / length.seconds() * kParts));
+}
+
+// The times count from the beginning of a lane of this length.
+void add_to_parts(const StorySuspicion& one, Duration from, Duration to, Duration length,
+                  std::size_t most, Profile& profile) {
+  if (from >= to) return;
+  for (std::size_t p = part_at(from, length); p <= part_at(to - nanoseconds(1), length); ++p) {
+    Profile::Part& part = profile.parts[p];
+    ++part.count;
+    const auto place =
+        std::upper_bound(part.first.begin(), part.first.end(), one, is_listed_before);
+    if (place == part.first.end() && part.first.size() == most) continue;
+    part.first.insert(place, one);
+    if (part.first.size() > most) part.first.pop_back();
+  }
+}
+
 }  // namespace
 
 // A team's ledger knows nothing of gray failures.
@@ -195,6 +214,25 @@ void Retelling::add_to_close_ups(std::size_t world, const StorySuspicion& one) {
   }
 }
 
+bool is_listed_before(const StorySuspicion& a, const StorySuspicion& b) {
+  const sim::Suspicion &one = a.suspicion, &other = b.suspicion;
+  return std::tie(one.start, a.setting, one.node, a.state, one.by, one.end) <
+         std::tie(other.start, b.setting, other.node, b.state, other.by, other.end);
+}
+
+void Retelling::add_to_list(const StorySuspicion& one) {
+  ++suspicion_count;
+  const std::size_t part = part_at(std::max(one.suspicion.start, from) - from, to - from);
+  std::vector<StorySuspicion>& earliest =
+      listed[{part, one.setting, one.suspicion.merit == sim::Merit::right,
+              one.fault != SimInstant::never()}];
+  earliest.push_back(one);
+  if (earliest.size() < 2 * kMostListed) return;
+  std::nth_element(earliest.begin(), earliest.begin() + kMostListed, earliest.end(),
+                   is_listed_before);
+  earliest.resize(kMostListed);
+}
+
 void Retelling::add(std::size_t world, std::vector<StorySuspicion> suspicions) {
   const sim::Suspicion* suspected = nullptr;
   for (StorySuspicion& one : suspicions) {
@@ -204,7 +242,9 @@ void Retelling::add(std::size_t world, std::vector<StorySuspicion> suspicions) {
     if (is_event) add_detections(one);
     if (is_event && suspicion.merit == sim::Merit::mistaken) add_alarm(one, suspected);
     add_to_close_ups(world, one);
-    if (!is_event || suspicion.merit == sim::Merit::uncounted || !has_all_events) continue;
+    if (!is_event || suspicion.merit == sim::Merit::uncounted) continue;
+    if (request.wants_charts) add_to_list(one);
+    if (!has_all_events) continue;
     has_all_events = events.size() < request.most_events;
     if (has_all_events) {
       events.push_back(one);
@@ -216,6 +256,8 @@ void Retelling::add(std::size_t world, std::vector<StorySuspicion> suspicions) {
 
 Profile Retelling::profile_of(std::span<const StorySuspicion> suspicions, SimInstant begin,
                               SimInstant end) const {
+  // Each node of a large cluster has a profile, although few get a lane.
+  const std::size_t most_in_part = scenario().world.cluster.size() > 1000 ? 1 : 6;
   Profile profile;
   std::array<std::vector<std::pair<SimInstant, int>>, 4> changes;
   const auto add_bar = [&](std::size_t bar, SimInstant first, SimInstant last) {
@@ -244,6 +286,8 @@ Profile Retelling::profile_of(std::span<const StorySuspicion> suspicions, SimIns
     const auto level = static_cast<std::size_t>(one.state);
     add_bar(level, suspicion.start, std::min(last, right_from));
     add_bar(2 + level, right_from, last);
+    add_to_parts(one, std::max(suspicion.start, begin) - begin, std::min(last, end) - begin,
+                 end - begin, most_in_part, profile);
   }
   for (std::size_t bar = 0; bar < changes.size(); ++bar)
     profile.bars[bar] = stretches_of(std::move(changes[bar]), begin, end);

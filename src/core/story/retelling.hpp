@@ -12,6 +12,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "sim/chronicle.hpp"
@@ -56,6 +57,21 @@ using Outcomes = std::map<std::pair<std::size_t, State>, Outcome>;
 /// A chart divides its time into so many columns.
 inline constexpr std::size_t kColumns = 420;
 
+struct StorySuspicion {
+  sim::Suspicion suspicion;
+  std::uint32_t setting = 0;
+  State state = State::suspected;
+  SimInstant fault = SimInstant::never();  ///< When the fault behind it began, if there is one.
+};
+
+/// The order in which suspicions are listed: by time, and then so that no two are equal.
+bool is_listed_before(const StorySuspicion& a, const StorySuspicion& b);
+
+/// A reader points at one of so many parts of a lane.
+inline constexpr std::size_t kParts = 42;
+/// The page lists so many suspicions.
+inline constexpr std::size_t kMostListed = 400;
+
 /// What the chart shows of one node under one setting.
 struct Profile {
   /// In these columns, at most so many monitors suspected the node at once.
@@ -66,6 +82,12 @@ struct Profile {
   /// Wrongly suspected, wrongly dead, rightly suspected, rightly dead.
   std::array<std::vector<Stretch>, 4> bars;
   std::vector<SimInstant> actions;  ///< When the system acted on the node.
+  /// The suspicions that last into one part of the lane.
+  struct Part {
+    std::size_t count = 0;
+    std::vector<StorySuspicion> first = {};
+  };
+  std::map<std::size_t, Part> parts;
 };
 
 /// One detector setting, which is a column in the table that `flatline timeline` prints.
@@ -77,13 +99,6 @@ struct Setting {
   std::vector<sim::LeaderCount> leader_counts = {};
   std::vector<sim::Following> followings = {};
   std::vector<Profile> profiles = {};  ///< By NodeId; empty without charts.
-};
-
-struct StorySuspicion {
-  sim::Suspicion suspicion;
-  std::uint32_t setting = 0;
-  State state = State::suspected;
-  SimInstant fault = SimInstant::never();  ///< When the fault behind it began, if there is one.
 };
 
 struct IncidentCloseUp {
@@ -113,6 +128,11 @@ class Retelling {
   std::vector<IncidentCloseUp> close_ups;
   std::vector<StorySuspicion> events;  ///< In no order.
   bool has_all_events = true;
+  /// For the page: the count of the events' suspicions, and in no order some of each kind, which
+  /// include its first kMostListed. A kind is a part of the run, a setting, and whether the
+  /// suspicion is right, or follows a fault.
+  std::size_t suspicion_count = 0;
+  std::map<std::tuple<std::size_t, std::size_t, bool, bool>, std::vector<StorySuspicion>> listed;
 
   [[nodiscard]] const scenario::Scenario& scenario() const { return worlds.front().scenario; }
   [[nodiscard]] const scenario::Scenario& scenario_of(const Setting& setting) const {
@@ -153,6 +173,7 @@ class Retelling {
   void add_profiles(std::span<const StorySuspicion> suspicions);
   void add(std::size_t world, std::vector<StorySuspicion> suspicions);
   void add_to_close_ups(std::size_t world, const StorySuspicion& one);
+  void add_to_list(const StorySuspicion& one);
   void add_detections(StorySuspicion& one);
   void add_alarm(StorySuspicion& one, const sim::Suspicion* suspected);
   [[nodiscard]] std::optional<Incident> culprit_of(const StorySuspicion& one, SimInstant at) const;

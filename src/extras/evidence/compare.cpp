@@ -57,11 +57,17 @@ Comparison with_estimates(Comparison comparison) {
 // Two lines for each contrast: A, and below it B with how it compares.
 void add_lines(report::PageTable& table, const SettingPair& pair, const Contrast& contrast) {
   const auto [set_a, set_b] = differing(*pair.a, *pair.b);
+  // The bound of a run without alarms allows for faults that strike all nodes at once. Beside a
+  // count, whose interval does not, it would make the quieter side look worse.
+  const bool has_count = contrast.a->false_alarms + contrast.b->false_alarms > 0;
   const auto line = [&](const std::string& side, const std::string& set, const SideRow& row) {
+    const std::string rate = has_estimate(contrast) ? in_short(row.estimate.value_or(row.recurring))
+                             : has_count && row.false_alarms == 0 && row.monthly.hi
+                                 ? "none seen"
+                                 : in_short(row.monthly);
     return std::vector<std::string>{side + (set.empty() ? "" : ": " + set), row.state,
                                     time_said(row.detection_mean), time_said(row.detection_p99),
-                                    in_short(has_estimate(contrast) ? row.estimate.value_or(row.recurring)
-                                                                    : row.monthly)};
+                                    rate};
   };
   std::vector<std::string> a = line("A", set_a, *contrast.a);
   std::vector<std::string> b = line("B", set_b, *contrast.b);

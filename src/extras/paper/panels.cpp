@@ -87,13 +87,21 @@ std::optional<PaperPoints> by_detector(const PaperPoints& all) {
     for (const PaperDetector& detector : all.detectors)
       out.conditions.push_back(detector.name + (condition.empty() ? "" : ", " + condition));
   }
+  std::set<std::string> rests;
+  for (const PaperSeries& one : series) {
+    const std::string dial = dial_among(one.points);
+    for (const PaperPoint* point : one.points) rests.insert(point->setting(dial));
+  }
   std::map<std::string, std::size_t> lines;
   for (const PaperSeries& one : series) {
     const std::string dial = dial_among(one.points);
     for (const PaperPoint* point : one.points) {
-      const std::string rest = point->setting(dial);
+      std::string rest = point->setting(dial);
+      // A detector with only a window shares the marks of the others' windows.
+      if (rest.empty() && rests.contains(point->setting())) rest = point->setting();
+      if (rest.empty()) rest = one.names.name;
       const auto [line, is_new] = lines.try_emplace(rest, lines.size());
-      if (rest.empty() || lines.size() > kFewLines) return std::nullopt;
+      if (lines.size() > Figure::kMostSeries) return std::nullopt;
       if (is_new) out.detectors.push_back({rest, rest});
       PaperPoint& moved = out.points.emplace_back(*point);
       moved.condition = point->condition * all.detectors.size() + point->detector;

@@ -260,6 +260,9 @@ class PointReader {
       point.detector = detector_of(folder, row);
       for (std::size_t p = 0; p < rows.parameters.size(); ++p) {
         const report::Parameter& parameter = rows.parameters[p];
+        if (parameter.varies && !row.parameters[p].empty())
+          point.columns.emplace_back(parameter.name + (parameter.is_time ? "_s" : ""),
+                                     row.parameters[p]);
         if (parameter.varies && !parameter.is_condition && !row.parameters[p].empty())
           point.knobs.emplace_back(parameter.name,
                                    report::short_parameter_value(parameter, row.parameters[p]));

@@ -28,6 +28,8 @@ struct PaperPoint {
   std::size_t condition = 0, detector = 0;  ///< In the lists of PaperPoints.
   /// The parameters that vary, with their values: "timeout", "3 s".
   std::vector<std::pair<std::string, std::string>> knobs;
+  /// The same and the conditions, as the table has them: "timeout_s", "3".
+  std::vector<std::pair<std::string, std::string>> columns;
   report::Estimate from_crash;
   double from_heartbeat = report::kAbsent;  ///< See sim/replay/last_heartbeat.hpp.
   double mistakes = 0;

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <map>
 #include <tuple>
 
 #include "base/evenly.hpp"
+#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "report/print/figure.hpp"
 
@@ -102,6 +104,13 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
   const bool has_groups = !all.remark_on_groups().empty();
   if (const std::string name = "worst_group_mistake_rate_per_s"; has_groups)
     out.columns.insert(out.columns.end(), {name, name + "_lo", name + "_hi"});
+  std::map<std::string, std::size_t> places;
+  for (const PaperPoint& point : all.points) {
+    for (const auto& [name, value] : point.columns) {
+      if (places.try_emplace(name, out.columns.size()).second)
+        out.columns.push_back(holds(out.columns, name) ? "parameter_" + name : name);
+    }
+  }
   for (const PaperPoint& point : all.points) {
     const report::Estimate average = point.average.value_or(point.rate);
     const WithOneOffs counted =
@@ -127,6 +136,11 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
                 cell_or_none(formula.inaccuracy), cell_or_none(formula.failed_probe_rate)});
     if (has_one_offs) add({average, point.inaccuracy});
     if (has_groups) add({point.rate});
+    row.resize(out.columns.size());
+    for (const auto& [name, value] : point.columns) {
+      const Result<double> number = parse_number(value);
+      row[places.at(name)] = number ? results::Cell(number.value()) : results::Cell(value);
+    }
     out.rows.push_back(std::move(row));
   }
   return out;

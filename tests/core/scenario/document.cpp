@@ -45,6 +45,8 @@ TEST_CASE("a file that is no JSON is refused with line and reason") {
       {"// nothing\n", 2, "", "no value"},
       {"{\n\"a\": 1", 2, "/a", "ends inside the object that starts on line 1"},
       {"{\n\"a\": [1,\n 2", 3, "/a/1", "ends inside the list that starts on line 2"},
+      {"{\n \"a\": {\"b\": 1,\n \"c\": 2\n}\n", 2, "/a",
+       "the object that starts here is not closed"},
       {"{\"a\": tru", 1, "/a", "ends inside"},
       {"{\"a\": \"x", 1, "/a", "ends inside"},
       {"{\"a\": /* x", 1, "/a", "ends inside"},

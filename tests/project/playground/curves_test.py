@@ -93,6 +93,31 @@ class Desk(CurvesTest):
         self.assertEqual(self.page.evaluate("document.querySelectorAll('.wrong').length"), 0)
         self.assertFalse(self.is_seen("#curves-problem"))
 
+    def test_an_edit_outlives_a_reload_at_once_and_a_visit_to_another_page(self):
+        self.visit("")
+        self.set("curves-scenario", GRID)
+        self.page.call("Page.reload")
+        self.until(f"document.readyState == 'complete' && {SCENARIO}.value == {json.dumps(GRID)}")
+        for name in "ask.html", "":
+            self.page.visit(self.address + name)
+        self.assertEqual(self.scenario(), GRID)
+
+    def test_options_set_the_limits_and_travel_with_the_link(self):
+        self.visit("", scenario=GRID, options="--within 1s")
+        self.assertEqual(self.settled(), "answered")
+        self.assertRegex(self.text("#result h1"), "^No setting")
+        self.assertNotIn("-next", self.text("#result"))
+        self.set("curves-options", "--within 6s --at-most 1/minute")
+        self.assertEqual(self.settled(), "answered")
+        self.assertRegex(self.text("#result h1"), "^Recommended")
+        self.assertEqual(self.text("#curves-command"), "flatline sweep scenario.json --within 6s --at-most 1/minute")
+
+    def test_long_work_shows_its_forecast_and_can_be_stopped(self):
+        self.visit("", scenario=self.succeed("init", "-", "--watch", "swim", "--nodes", "300").out)
+        self.until("document.getElementById('curves-steps').textContent.includes('takes about')")
+        self.page.evaluate("document.getElementById('curves-stop').click()")
+        self.assertEqual((self.settled(), self.text("#curves-stop")), ("stopped", "Run again"))
+
     def test_a_link_holds_the_scenario_and_the_server_learns_nothing(self):
         self.visit("")
         text = "// 50 % + ü & #1\n" + GRID.replace('"small"', '"</textarea><img src=x>"')
@@ -151,8 +176,9 @@ class Phone(CurvesTest):
     def test_scenario_and_conclusion_share_the_first_screen(self):
         self.visit("")
         self.assertLessEqual(self.page.evaluate("document.documentElement.scrollWidth"), self.size[0])
-        bottom = self.page.evaluate("document.getElementById('curves-status').getBoundingClientRect().bottom")
-        self.assertLess(bottom, self.size[1])
+        for query in "#result h1", "#result .phone svg":
+            top = self.page.evaluate(f"document.querySelector('{query}').getBoundingClientRect().top")
+            self.assertLess(top, self.size[1], query)
 
     def test_the_numbers_follow_lines_that_wrap(self):
         self.visit("")

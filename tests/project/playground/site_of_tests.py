@@ -20,7 +20,6 @@ import program
 SITE = Path(os.environ.get("FLATLINE_SITE", "build/playground"))
 PATIENCE_S = 600  # No time is judged by it.
 STATE = "document.querySelector('[data-state]').dataset.state"
-KEYS = {"Tab": 9, "Enter": 13, "ArrowDown": 40, "ArrowRight": 39}
 
 
 def main():
@@ -95,9 +94,7 @@ class PageTest(program.ProgramTest):
             field.dispatchEvent(new Event(field.tagName === "SELECT" ? "change" : "input")); }}""")
 
     def press(self, key):
-        for kind in ("keyDown", "keyUp"):
-            self.page.call("Input.dispatchKeyEvent", type=kind, key=key, code=key, windowsVirtualKeyCode=KEYS[key],
-                           text="\r" if key == "Enter" and kind == "keyDown" else "")
+        self.page.press(key)
 
     def drop(self, *names):
         self.page.evaluate("window.hasDropped = false; addEventListener('drop', () => { hasDropped = true; })")

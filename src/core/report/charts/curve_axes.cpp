@@ -1,5 +1,6 @@
 // Draws the axes of detection times and of false-alarm rates.
 #include <algorithm>
+#include <cmath>
 
 #include "base/holds.hpp"
 #include "report/charts/curves.hpp"
@@ -82,26 +83,30 @@ void add_time_axis(Scene& scene, const Curves& curves, const PanelFrames& frames
 
 }  // namespace
 
-std::vector<std::string> strip_note(const Curves& curves, const Frame& plot) {
-  const std::string bound = times_said(Estimate{kAbsent, kAbsent, curves.strip_bound});
-  const bool is_weak =
-      curves.is_strip_in_doubt() || (!curves.grid->is_estimated && !(curves.most > 0));
-  return label_lines((is_weak ? "proves only: " : "") + bound +
-                         (curves.is_strip_in_doubt() ? ", not the target" : ""),
-                     plot.right - plot.left - 10);
+std::vector<std::string> strip_note(const Curves& curves, const ShownPanel& panel,
+                                    const Frame& plot) {
+  if (std::isnan(panel.greatest_bound)) return {};
+  const std::string bound = times_said(Estimate{kAbsent, kAbsent, panel.greatest_bound});
+  const bool is_counted = !curves.grid->is_estimated && !(curves.most > 0);
+  return label_lines(
+      curves.is_in_doubt(panel.least_bound)      ? "proves only: " + bound + ", not the target"
+      : curves.is_in_doubt(panel.greatest_bound) ? "not all of these prove the target"
+                                                 : (is_counted ? "proves only: " : "") + bound,
+      plot.right - plot.left - 10);
 }
 
-Frame add_axes(Scene& scene, const Curves& curves, const PanelFrames& frames) {
+Frame add_axes(Scene& scene, const Curves& curves, const ShownPanel& panel,
+               const PanelFrames& frames) {
   const Frame &plot = frames.plot, &strip = frames.strip;
   const Scale across{true, curves.time_lo, curves.time_hi, plot.left, plot.right};
   const Scale upright{true, curves.rate_lo, curves.rate_hi, plot.bottom, plot.top};
   const bool has_strip = strip.bottom > strip.top;
   if (has_strip) {
     scene.shapes.push_back(
-        {curves.is_strip_in_doubt() ? ShapeRole::doubt : ShapeRole::strip, corners_of(strip)});
+        {curves.is_in_doubt(panel.least_bound) ? ShapeRole::doubt : ShapeRole::strip,
+         corners_of(strip)});
     double y = strip.top - 2;
-    for (const std::string& line :
-         frames.uses_strip ? strip_note(curves, plot) : std::vector<std::string>())
+    for (const std::string& line : strip_note(curves, panel, plot))
       scene.labels.push_back({LabelRole::tick, {strip.left + 5, y += kAxisLine}, line});
   }
   Frame wanted{};
@@ -110,7 +115,7 @@ Frame add_axes(Scene& scene, const Curves& curves, const PanelFrames& frames) {
               curves.within > 0 ? across.at(curves.within) : plot.right, plot.bottom};
     scene.shapes.push_back({ShapeRole::wanted, corners_of(wanted)});
     // The shading extends into the strip only if the strip's bound meets the limit on the rate.
-    if (has_strip && !curves.is_strip_in_doubt())
+    if (has_strip && !curves.is_in_doubt(panel.greatest_bound))
       scene.shapes.push_back(
           {ShapeRole::wanted, corners_of({wanted.left, strip.top, wanted.right, strip.bottom})});
   }

@@ -8,7 +8,12 @@ void add_curve_legend(Scene& scene, const ShownPanel& panel, const ShownLine* wi
   constexpr double kSample = 16, kBetweenNames = 14, kLegendRow = 17;
   LegendFlow flow({2, scene.height + kLegendRow}, scene.width, kBetweenNames, kLegendRow);
   const auto add_name = [&](LabelRole role, Pixel at, const std::string& name, int series) {
-    scene.labels.push_back({role, {at.x + kSample, at.y - 4}, name, Anchor::start, series});
+    scene.labels.push_back({role,
+                            {at.x + kSample, at.y - 4},
+                            name,
+                            Anchor::start,
+                            series,
+                            role == LabelRole::line_name});
     scene.height = at.y;
   };
   for (const ShownLine& line : panel.lines) {
@@ -16,7 +21,9 @@ void add_curve_legend(Scene& scene, const ShownPanel& panel, const ShownLine* wi
     for (std::size_t l = 0; l < lines.size(); ++l) {
       const Pixel at = flow.place(kSample + label_width(lines[l], LabelRole::line_name));
       if (lines.size() > 1) flow.end_row();
-      if (l == 0) scene.shapes.push_back({ShapeRole::mark, {{at.x + 5, at.y - 8}}, line.series});
+      if (l == 0)
+        scene.shapes.push_back(
+            {ShapeRole::mark, {{at.x + 5, at.y - 8}}, line.series, "", {}, true});
       add_name(LabelRole::line_name, at, lines[l], line.series);
     }
   }

@@ -39,7 +39,7 @@ class PanelPainter {
     add_heading();
     if (panel_.detector || panel_.has_fronts) add_legend();
     lay_out(scene_.height + 8);
-    wanted_ = add_axes(scene_, curves_, {plot_, strip_, is_narrow(), uses_strip()});
+    wanted_ = add_axes(scene_, curves_, panel_, {plot_, strip_, is_narrow()});
     for (const ShownLine& line : panel_.lines) add_points(line);
     if (curves_.has_bands) curves_.reach > 0 ? add_backed_band() : add_intervals();
     add_reach();
@@ -77,11 +77,6 @@ class PanelPainter {
     });
   }
 
-  [[nodiscard]] bool uses_strip() const {
-    return std::ranges::any_of(panel_.lines,
-                               [&](const ShownLine& line) { return is_in_strip(line); });
-  }
-
   void add_heading() {
     double y = 0;
     for (const std::string& line : label_lines(panel_.title, width_ - 2, LabelRole::title))
@@ -100,7 +95,9 @@ class PanelPainter {
     plot_ = {left, top, width_ - 2, top + std::clamp(0.76 * width_, 280.0, 390.0)};
     // The strips of all panels have the same height, so that their axes line up.
     std::ptrdiff_t rows = 0;
+    std::size_t note_lines = 0;
     for (const ShownPanel& panel : curves_.panels) {
+      note_lines = std::max(note_lines, strip_note(curves_, panel, plot_).size());
       const GridPoint* const current = curves_.current_in(panel);
       const bool has_guest =
           current != nullptr && !current->always_suspects && curves_.is_below(*current);
@@ -115,8 +112,7 @@ class PanelPainter {
     strip_ = {left, plot_.bottom, plot_.right, plot_.bottom};
     if (rows > 0) {
       strip_.top += kAboveStrip;
-      first_row_ =
-          strip_.top + kTextLine * static_cast<double>(strip_note(curves_, plot_).size()) + 4;
+      first_row_ = strip_.top + kTextLine * static_cast<double>(note_lines) + 4;
       strip_.bottom = first_row_ + kStripRow * static_cast<double>(rows) + 4;
     }
     placer_ = LabelPlacer({plot_.left + 1, plot_.top - 4, plot_.right, strip_.bottom});
@@ -136,6 +132,7 @@ class PanelPainter {
       if (!own.empty()) length += std::fabs(at.x - own.back().at.x);
       own.push_back({point, &line, at, true});
     }
+    if (curves_.has_stops) add_stops(line, own);
     constexpr std::size_t kManyPoints = 14;
     const bool is_dense =
         own.size() > kManyPoints &&
@@ -233,17 +230,25 @@ class PanelPainter {
     }
   }
 
-  void add_probes(const ShownLine& line) {
-    constexpr double kApart = 9;
-    Pixel last{};
+  // The listed points and those that were measured between them, from left to right.
+  void add_stops(const ShownLine& line, const std::vector<Placed>& listed) {
+    std::vector<std::pair<Pixel, std::string>> all;
+    all.reserve(listed.size() + line.curve.size());
+    for (const Placed& one : listed) all.emplace_back(one.at, point_tip(grid_, *one.point));
     for (const DialPoint& point : line.curve) {
-      if (!curves_.is_drawn(point.at) || curves_.is_below(point.at)) continue;
-      const Pixel at{paths_.across().at(point.at.time.mean), upright().at(point.at.rate.mean)};
-      if (distance_between(at, last) < kApart) continue;
-      last = at;
-      if (!point.is_listed)
-        scene_.shapes.push_back({ShapeRole::probe, {at}, 0, point_tip(grid_, point)});
+      if (point.is_listed || !curves_.is_drawn(point.at) || curves_.is_below(point.at)) continue;
+      all.emplace_back(
+          Pixel{paths_.across().at(point.at.time.mean), upright().at(point.at.rate.mean)},
+          point_tip(grid_, point.at, unlisted_name(grid_, point)));
     }
+    if (all.empty()) return;
+    std::ranges::stable_sort(all, {}, [](const auto& one) { return one.first.x; });
+    SceneShape stops{ShapeRole::stops, {}, line.series, line.name};
+    for (auto& [at, reading] : all) {
+      stops.points.push_back(at);
+      stops.readings.push_back(std::move(reading));
+    }
+    scene_.shapes.push_back(std::move(stops));
   }
 
   void add_curve(const ShownLine& line) {
@@ -254,7 +259,6 @@ class PanelPainter {
     lead_into_strip(line, scene_.shapes.size() > before
                               ? std::optional(scene_.shapes.back().points.back())
                               : std::nullopt);
-    if (curves_.has_probes) add_probes(line);
     add_path(worse_points(line), ShapeRole::faint, line.series);
   }
 
@@ -346,7 +350,15 @@ class PanelPainter {
     }
     if (!diamond) return;
     const std::string& name = curves_.current->name;
-    scene_.shapes.push_back({ShapeRole::current, {*diamond}, 0, point_tip(grid_, *current, name)});
+    const std::string tip = point_tip(grid_, *current, name);
+    scene_.shapes.push_back({ShapeRole::current, {*diamond}, 0, tip});
+    const bool is_worst = panel_.has_fronts && grid_.conditions.size() > 1;
+    if (curves_.has_stops)
+      scene_.shapes.push_back({ShapeRole::stops,
+                               {*diamond},
+                               -1,
+                               is_worst ? "current, at its worst" : "current",
+                               {tip}});
     label_current(
         scene_, placer_,
         {*diamond,

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "base/evenly.hpp"
-#include "base/text.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/dial_lines.hpp"
@@ -15,7 +15,6 @@
 #include "report/grid/grid_roles.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/rates.hpp"
-#include "report/text/robustness_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -46,11 +45,12 @@ const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
 }
 
 ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
-                       const GridPoint* chosen, const GridPoint* survivor) {
+                       const GridPoint* chosen, const GridPoint* survivor, const Shortlist& rows) {
   ShownPanel out{panel.title, condition, panel.detector, {}, 0, nullptr};
   if (grid.conditions.size() > 1 && has_panels_by_condition(grid))
     out.title += (out.title.empty() ? "With " : ", with ") + grid.conditions[condition];
-  std::optional<std::size_t> chosen_line, survivor_line;
+  std::optional<std::size_t> chosen_line;
+  std::set<std::size_t> named_lines;
   for (std::size_t l = 0; l < panel.lines.size() && chosen != nullptr; ++l) {
     const GridPoint& first = *panel.lines[l].points.front();
     for (const GridPoint* point : panel.lines[l].points) {
@@ -59,8 +59,14 @@ ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
       }
       if (survivor != nullptr && is_same_setting(grid, *point, *survivor)) {
         out.survivor = point;
-        survivor_line = l;
+        named_lines.insert(l);
       }
+      const auto is_it = [&](const ShortRow& row) {
+        return row.is_listed() && is_same_setting(grid, *point, row.at);
+      };
+      if (std::ranges::none_of(rows, is_it)) continue;
+      out.named.push_back(point);
+      named_lines.insert(l);
     }
     // The panels of other detectors also keep the line with the choice's heartbeat interval.
     const auto parameter = grid.detectors[first.detector].line;
@@ -69,9 +75,10 @@ ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
   }
   const std::size_t most =
       panel.detector && panel.lines.size() > kMostLines + 1 ? kMostLines : panel.lines.size();
-  std::vector<std::size_t> kept = evenly_with(panel.lines.size(), most, chosen_line);
-  if (survivor_line && !std::binary_search(kept.begin(), kept.end(), *survivor_line))
-    kept.insert(std::lower_bound(kept.begin(), kept.end(), *survivor_line), *survivor_line);
+  std::set<std::size_t> kept = named_lines;
+  for (const std::size_t l : evenly_with(panel.lines.size(), most, chosen_line)) {
+    if (!panel.detector || std::ssize(kept) < kSeriesCount) kept.insert(l);
+  }
   for (const std::size_t l : kept)
     out.lines.push_back({std::move(panel.lines[l]), static_cast<int>(out.lines.size())});
   out.hidden_lines = panel.lines.size() - out.lines.size();
@@ -99,12 +106,14 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
                 const Conclusion& conclusion) {
   const Grid& grid = *curves.grid;
   const std::optional<GridPoint>& survivor = conclusion.choice.survivor;
+  const Shortlist rows = &grid == &conclusion.grid ? shortlist_of(conclusion) : Shortlist{};
   const std::size_t each = std::max<std::size_t>(1, most / conditions.size());
   for (const std::size_t condition : conditions) {
     std::vector<ShownPanel> all;
     for (GridPanel& panel : panels_of(grid, condition))
       all.push_back(shown_panel(grid, std::move(panel), condition, choice_in(conclusion, condition),
-                                survivor && &grid == &conclusion.grid ? &*survivor : nullptr));
+                                survivor && &grid == &conclusion.grid ? &*survivor : nullptr,
+                                rows));
     std::stable_partition(all.begin(), all.end(),
                           [](const ShownPanel& panel) { return panel.choice != nullptr; });
     const std::vector<std::size_t> kept =
@@ -174,6 +183,18 @@ std::vector<const GridPoint*> points_of_curves(const Curves& curves) {
   return out;
 }
 
+void set_bounds(const Curves& curves, ShownPanel& panel) {
+  panel.least_bound = panel.greatest_bound = kAbsent;
+  for (const ShownLine& line : panel.lines) {
+    for (const GridPoint* point : line.points) {
+      if (!curves.is_drawn(*point) || !curves.is_below(*point)) continue;
+      const double bound = std::fmax(point->rate.hi, curves.grid->down_to);
+      panel.least_bound = std::fmin(panel.least_bound, bound);
+      panel.greatest_bound = std::fmax(panel.greatest_bound, bound);
+    }
+  }
+}
+
 void set_ranges(Curves& curves) {
   const Grid& grid = *curves.grid;
   if (!grid.points.empty())
@@ -218,37 +239,8 @@ void set_ranges(Curves& curves) {
     if (point->time.mean * kInsideEdge > curves.time_hi && std::isfinite(point->time.mean) &&
         curves.is_below(*point))
       ++curves.slow;
-    if (curves.is_drawn(*point) && curves.is_below(*point))
-      curves.strip_bound =
-          std::fmax(std::fmax(curves.strip_bound, point->rate.hi), curves.grid->down_to);
   }
-}
-
-/// The caption's last sentence, which counts what the chart leaves out. It is empty if nothing is.
-std::string what_is_not_drawn(const Curves& curves) {
-  const Grid& grid = *curves.grid;
-  std::size_t hidden_lines = 0;
-  std::vector<bool> has_condition(grid.conditions.size(),
-                                  std::ranges::any_of(curves.panels, &ShownPanel::has_fronts) ||
-                                      !has_panels_by_condition(grid));
-  for (const ShownPanel& panel : curves.panels) {
-    hidden_lines += panel.hidden_lines;
-    has_condition[panel.condition] = true;
-  }
-  std::string left_out;
-  const auto add = [&](std::size_t count, const char* thing, const std::string& which) {
-    if (count > 0)
-      left_out += (left_out.empty() ? " Not drawn: " : "; ") + plural(count, thing) + which;
-  };
-  add(static_cast<std::size_t>(std::count(has_condition.begin(), has_condition.end(), false)),
-      "further condition", "");
-  add(curves.hidden_panels, "further panel", "");
-  add(hidden_lines, "further line", "");
-  add(curves.slow, "slower setting", " of the strip");
-  add(curves.always_suspecting, "setting",
-      " with a " + alarm_word(grid) + " at more than one heartbeat in ten, or most of the time");
-  add(curves.untimed, "setting", " without a detection time or a rate");
-  return left_out + (left_out.empty() ? "" : ".");
+  for (ShownPanel& panel : curves.panels) set_bounds(curves, panel);
 }
 
 }  // namespace
@@ -341,109 +333,8 @@ ShownPanel with_fewer_points(ShownPanel panel) {
   return panel;
 }
 
-std::string point_tip(const Grid& grid, const GridPoint& point, const std::string& name) {
-  const bool is_seen = point.rate.has_mean() || point.is_estimated;
-  return (name.empty() ? setting_name(grid, point) : name) + "\n" +
-         time_words(grid, time_cell(point)) + "\na " + alarm_word(grid) + " " +
-         rate_phrase(grid.period, point.rate) + (is_seen ? "" : " (none seen)") +
-         (is_seen && point.counted_because != 0 ? ", only counted" : "");
-}
-
-std::string point_tip(const Grid& grid, const DialPoint& point) {
-  const GridDetector& detector = grid.detectors[point.at.detector];
-  const Parameter& dial = grid.table.parameters[detector.dial.value_or(detector.named.front())];
-  const std::optional<std::size_t> other = detector.line;
-  return dial.name + " " + parameter_value(dial, format_number(point.value, 3)) +
-         (other ? ", " + knob_name(grid, *other, grid.value_of(point.at, *other)) : "") + "\n" +
-         percentile_name(grid) + ": " + time_cell(point.at) + "\n" + alarm_word(grid) +
-         "s: " + rate_cell(grid, point.at);
-}
-
-std::string dial_label(const Grid& grid, const GridPoint& point) {
-  const GridDetector& detector = grid.detectors[point.detector];
-  if (!detector.dial) return "";
-  const bool is_threshold = grid.table.parameters[*detector.dial].name == "threshold";
-  return (is_threshold && detector.kind.starts_with("phi_") ? "\u03c6 " : "") +
-         grid.value_of(point, *detector.dial).said;
-}
-
 std::size_t dial_of(const Grid& grid, const ShownPanel& panel) {
   return grid.detectors[panel.detector.value_or(0)].dial.value_or(0);
-}
-
-std::string curves_heading(const Grid& grid) {
-  return capitalised(alarm_word(grid)) + "s against " +
-         (consequence_in(grid, grid.time_state).result != nullptr ? "failover" : "detection") +
-         " time";
-}
-
-std::string curves_caption(const Curves& curves) {
-  const Grid& grid = *curves.grid;
-  std::string out = "Each mark is a setting, and lower and further left is better.";
-  if (!points_of_curves(curves).empty()) out += " Thick lines are measured between the marks too.";
-  const auto has_ring = [&](const ShownPanel& panel) {
-    return panel.choice != nullptr && curves.is_drawn(*panel.choice);
-  };
-  if (std::ranges::any_of(curves.panels, has_ring) && curves.palette != Palette::others)
-    out += curves.choice_word.empty() ? " The ring marks the setting that the answer describes."
-                                      : " The ring marks the " + curves.choice_word + " setting.";
-  const auto has_diamond = [&](const ShownPanel& panel) {
-    const GridPoint* const current = curves.current_in(panel);
-    return current != nullptr && (panel.choice == nullptr || panel.choice->cell != current->cell);
-  };
-  if (std::ranges::any_of(curves.panels, has_diamond))
-    out += " The diamond is the current setting.";
-  if (curves.is_asked)
-    out += curves.names_states && !has_two_states(grid)
-               ? " The shaded corner holds the limits of the state " + grid.state +
-                     " alone, so a setting in it may miss those of another state."
-               : " The shaded corner holds your limits.";
-  if (curves.reach > 0) {
-    out +=
-        " A line is solid as far as the record backs it, and dashed where only the fitted model "
-        "does.";
-  } else if (has_lines(grid)) {
-    out += " A thin line only joins marks, and no measurement backs a dashed one.";
-  }
-  if (curves.has_bands)
-    out += curves.reach > 0 ? " The band is a 95 % interval."
-                            : " Bands and upright bars are 95 % intervals.";
-  if (grid.is_estimated) {
-    const std::size_t counted = only_counted(grid);
-    out += " Rates are estimated, " +
-           (counted == 0 ? "not counted."
-                         : "but only counted for " + plural(counted, "setting") + ".");
-  }
-  if (curves.with_worse_line != nullptr) {
-    const Headroom& headroom = *curves.with_worse_line->headroom;
-    out += std::string(" The faint line has the rates of the ") +
-           (grid.facts.is_run ? "ring" : "choice") + "'s line if " +
-           format_worse_faults(headroom, headroom.asked) +
-           (headroom.has_groups && !grid.is_of_cluster ? ", in the hardest group" : "") +
-           (headroom.has_round_trips ? ", at the hardest round trip that was tried." : ".");
-  }
-  if (std::ranges::any_of(curves.panels, &ShownPanel::survivor))
-    out +=
-        " The rates leave out one-off faults. An upright line marks the fastest setting that "
-        "outlasted them.";
-  if (curves.strip_bound > 0) {
-    out += grid.is_estimated
-               ? " Settings in the strip below the axis make a " + alarm_word(grid) + " "
-               : " Settings in the strip below the axis made no " + alarm_word(grid) +
-                     ", which shows only that they make one ";
-    out += times_said(Estimate{kAbsent, kAbsent, curves.strip_bound}) + ".";
-  }
-  if (grid.state != "suspected" && !state_in_words(grid.state).empty())
-    out += " A node counts as dead when " +
-           (grid.state == "majority" ? "more than half of its monitors mark it dead"
-            : grid.state == "first"  ? "any of its monitors marks it dead"
-            : grid.state == "all"    ? "all of its monitors mark it dead"
-                                     : state_in_words(grid.state)) +
-           ".";
-  if (has_two_states(grid))
-    out += " The times are those of the state " + grid.time_state + ", and the rates those of " +
-           grid.state + ".";
-  return out + what_is_not_drawn(curves);
 }
 
 }  // namespace flatline::report

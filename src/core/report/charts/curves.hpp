@@ -36,6 +36,9 @@ struct ShownPanel {
   const GridPoint* choice = nullptr;
   const GridPoint* survivor = nullptr;  ///< See Choice::survivor.
   bool has_fronts = false;  ///< Each line joins the settings that no other of its own beats.
+  std::vector<const GridPoint*> named = {};  ///< The points that the answer's table names.
+  /// The least and the greatest upper bound among the rates in its strip. NaN: it has none there.
+  double least_bound = kAbsent, greatest_bound = kAbsent;
 };
 
 /// REQUIRES: the grid outlives this.
@@ -52,7 +55,7 @@ struct Curves {
   std::string choice_word;                      ///< Begins its label: "recommended". May be empty.
   bool names_states = false;                    ///< The limits judge several states.
   bool has_bands = true;
-  bool has_probes = false;  ///< Pointing at a line tells its figures.
+  bool has_stops = false;  ///< A reader can step through the points of each line.
   Palette palette = Palette::lines;
   double most_height = HUGE_VAL;  ///< Of a panel, in pixels. A panel with many lines may need more.
   /// Owns the points that combine the worst figures of all conditions. May be null.
@@ -67,10 +70,9 @@ struct Curves {
   std::size_t drawn = 0, always_suspecting = 0, untimed = 0, slow = 0;
   double reach =
       kAbsent;  ///< The rarest rate that a record backs. NaN: the scenario is not fitted.
-  double strip_bound = kAbsent;  ///< The rates in the strip are below this. NaN: there is no strip.
 
-  /// Whether the settings in the strip may exceed the limit on the rate.
-  [[nodiscard]] bool is_strip_in_doubt() const { return strip_bound > most * (1 + 1e-4); }
+  /// Whether a rate with this upper bound may exceed the limit.
+  [[nodiscard]] bool is_in_doubt(double bound) const { return bound > most * (1 + 1e-4); }
   /// The current setting under the panel's condition. Null if it has no place on the chart.
   [[nodiscard]] const GridPoint* current_in(const ShownPanel& panel) const;
   [[nodiscard]] bool is_drawn(const GridPoint& point) const;
@@ -94,7 +96,9 @@ ShownPanel with_fewer_points(ShownPanel panel);
 
 /// What the page says of the point under the pointer.
 std::string point_tip(const Grid& grid, const GridPoint& point, const std::string& name = {});
-std::string point_tip(const Grid& grid, const DialPoint& point);
+
+/// Names a point that was measured between the listed ones: "timeout 7 s, every 1 s".
+std::string unlisted_name(const Grid& grid, const DialPoint& point);
 
 /// The value of the point's dial: "5 s". Empty if its detector has none.
 std::string dial_label(const Grid& grid, const GridPoint& point);
@@ -124,13 +128,15 @@ std::vector<Scene> panel_scenes(const Curves& curves, double width);
 /// Where a panel has its plot, and the strip below it.
 struct PanelFrames {
   Frame plot, strip;
-  bool is_narrow = false, uses_strip = false;
+  bool is_narrow = false;
 };
 /// Draws the axes, the strip and the shaded corner, and returns that corner.
-Frame add_axes(Scene& scene, const Curves& curves, const PanelFrames& frames);
+Frame add_axes(Scene& scene, const Curves& curves, const ShownPanel& panel,
+               const PanelFrames& frames);
 /// States the bound that holds for the strip's settings. Without this note, their place below the
 /// axis would suggest that they are the best.
-std::vector<std::string> strip_note(const Curves& curves, const Frame& plot);
+std::vector<std::string> strip_note(const Curves& curves, const ShownPanel& panel,
+                                    const Frame& plot);
 
 /// "500 ms", "1 s", "2 min". Their labels do not touch.
 std::vector<Tick> time_ticks(const Scale& seconds);

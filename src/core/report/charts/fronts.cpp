@@ -159,7 +159,7 @@ FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
           (c.asked.preferred ? "The choice" : "The best setting") + under(c.grid, "each"),
           "Each line shows the fewest false alarms at each detection time" + under(c.grid, "one") +
               ". A ring marks " + (c.asked.preferred ? "the choice" : "the best setting") +
-              " there. The dark label is the choice for all " + condition_word(c.grid) +
+              " there. The filled label is the choice for all " + condition_word(c.grid) +
               "s, under its worst one.",
           fronts_in_one_panel(whole, std::move(lines), choice, c.grid.conditions.size())};
 }

@@ -1,12 +1,12 @@
-// Builds two tables for each panel: a heat map of its settings, and the fastest setting by limit.
+// Builds a heat map of the settings of each panel.
 #include "report/charts/grid_tables.hpp"
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 #include <map>
 
 #include "base/evenly.hpp"
+#include "base/holds.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/conclusion.hpp"
 #include "report/grid/grid_counter.hpp"
@@ -95,9 +95,10 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
   is_thinned = is_thinned || kept.size() < by_value.size();
   std::size_t number = 0;
   for (const auto& [value, points] : by_value) {
-    const bool has_choice =
-        panel.choice != nullptr && std::count(points.begin(), points.end(), panel.choice) > 0;
-    if (!std::binary_search(kept.begin(), kept.end(), number++) && !has_choice) continue;
+    const bool is_named = std::ranges::any_of(points, [&](const GridPoint* point) {
+      return point != nullptr && (point == panel.choice || holds(panel.named, point));
+    });
+    if (!std::binary_search(kept.begin(), kept.end(), number++) && !is_named) continue;
     std::vector<GridCell>& row = table.rows.emplace_back(1 + points.size());
     for (std::size_t l = 0; l < points.size(); ++l) {
       const GridPoint* point = points[l];
@@ -111,49 +112,6 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
     }
   }
   return table;
-}
-
-// Whether the printed time also covers the upper end of its confidence interval.
-bool is_time_bound(const GridPoint& point) {
-  return std::isfinite(point.time.hi) && time_rounded_up(point.time.hi) == time_cell(point);
-}
-
-// What `--at-most` with this limit would pick from some lines; null if none of their settings keeps
-// the limit. A setting that lacks the headroom for the user's own limit lacks it for a lower one.
-const GridPoint* fastest_keeping(const Conclusion& c, std::span<const ShownLine> lines, double most,
-                                 bool surely = true) {
-  const bool needs_headroom = most <= kRoundingOfLimit * quiet_limit(c.grid, c.asked);
-  Candidates all;
-  for (const ShownLine& line : lines) {
-    for (const GridPoint* point : line.points) {
-      if ((surely ? surely_keeps(*point, most) : seems_to_keep(*point, most)) &&
-          is_usable(*point) && std::isfinite(point->time.mean) &&
-          !(needs_headroom && c.lacks_headroom(point->cell)))
-        all.push_back(point);
-    }
-  }
-  return all.empty() ? nullptr : pick(c.grid, Preference::fast, all);
-}
-
-// The usual limits, down to the first that no setting surely meets, and the user's own limit.
-std::vector<double> limits_to_show(const Curves& curves, const Conclusion& c) {
-  std::vector<double> limits{kOnceAnHour, kOnceADay, kOnceAWeek, kOnceAMonth, kOnceAYear};
-  const auto is_asked = [&](double most) {
-    return curves.is_asked && std::fabs(most / curves.most - 1) < 1e-3;
-  };
-  if (curves.is_asked && curves.most > 0 && std::ranges::none_of(limits, is_asked))
-    limits.push_back(curves.most);
-  std::sort(limits.rbegin(), limits.rend());
-  const auto is_kept = [&](double most) {
-    return std::ranges::any_of(curves.panels, [&](const ShownPanel& panel) {
-      return panel.detector && fastest_keeping(c, panel.lines, most) != nullptr;
-    });
-  };
-  if (is_kept(kOnceAWeek) && !is_asked(kOnceAnHour)) std::erase(limits, kOnceAnHour);
-  const auto open = std::find_if_not(limits.begin(), limits.end(), is_kept);
-  if (open != limits.end())
-    limits.erase(std::remove_if(open + 1, limits.end(), std::not_fn(is_asked)), limits.end());
-  return limits;
 }
 
 }  // namespace
@@ -175,7 +133,7 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   }
   out.caption = "Each cell has the " + alarm_word(grid) + "s of " + rate_unit(grid) +
                 ", and below them the detection time (" + percentile_name(grid) +
-                "). Darker cells have more " + alarm_word(grid) + "s, on a log scale.";
+                "). Redder cells have more " + alarm_word(grid) + "s, on a log scale.";
   if (has_targets) out.caption += " Green cells surely meet your limits.";
   if (conclusion.choice.best) out.caption += " The frame marks the choice.";
   if (!conclusion.input.source.replayed)
@@ -185,70 +143,6 @@ GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
                    "s during a one-off fault or a restart.";
   if (std::ranges::any_of(grid.points, is_rough)) out.caption += " " + rough_rate_note(grid);
   if (is_thinned) out.caption += " Some values are not shown; cells.csv has all.";
-  return out;
-}
-
-GridTables limit_tables(const Curves& curves, const Conclusion& c) {
-  const Grid& grid = *curves.grid;
-  const std::vector<double> limits = limits_to_show(curves, c);
-  GridTables out;
-  bool has_doubt = false, has_none = false, has_best = false;
-  for (const ShownPanel& panel : curves.panels) {
-    if (!panel.detector) continue;
-    const std::size_t dial = dial_of(grid, panel);
-    GridTable& table = out.tables.emplace_back(
-        table_with_heading(panel, "at most", grid.table.parameters[dial].name));
-    table.title += ": which " + grid.table.parameters[dial].name;
-    for (const double most : limits) {
-      // Headroom was tried for the shortlist alone, so no other setting may be called the best.
-      const GridPoint* fastest =
-          c.asked.preferred ? nullptr : fastest_keeping(c, panel.lines, most);
-      has_best = has_best || fastest != nullptr;
-      std::vector<GridCell>& row = table.rows.emplace_back(1, GridCell{limit_said(most), ""});
-      for (const ShownLine& line : panel.lines) {
-        const GridPoint* const sure = fastest_keeping(c, {&line, 1}, most);
-        const GridPoint* point =
-            sure != nullptr ? sure : fastest_keeping(c, {&line, 1}, most, false);
-        has_none = has_none || point == nullptr;
-        has_doubt = has_doubt || point != sure;
-        if (point == nullptr) {
-          row.push_back({"none", "", "empty"});
-          continue;
-        }
-        row.push_back(
-            {exact_value(grid, dial, grid.value_of(*point, dial)) + (point == sure ? "" : "?"),
-             (is_time_bound(*point) ? "\u2264 " : "\u2248 ") + time_cell(*point),
-             point == fastest ? "best"
-             : point == sure  ? "heat0"
-                              : "unsure",
-             false, "a " + alarm_word(grid) + " " + rate_phrase(grid.period, point->rate)});
-      }
-    }
-  }
-  // A table that is nearly all "none" says less than the curves.
-  std::erase_if(out.tables, [](const GridTable& table) {
-    std::ptrdiff_t all = 0, none = 0;
-    for (const std::vector<GridCell>& row : std::span(table.rows).subspan(1)) {
-      all += std::ssize(row) - 1;
-      none += std::ranges::count(row, "none", &GridCell::text);
-    }
-    return 4 * none > 3 * all;
-  });
-  if (out.tables.empty()) return {};
-  out.caption =
-      "Pick the row of the " + alarm_word(grid) + "s that you accept for " + rate_unit(grid) +
-      ". Each cell has the fastest setting that surely keeps that limit, and its detection time (" +
-      percentile_name(grid) +
-      "). A time with \u2264 is an upper bound, and one with \u2248 may be longer.";
-  if (has_best) out.caption += " Blue is the fastest of its row.";
-  if (c.asked.preferred)
-    out.caption += " Headroom is not proved here: ask with --at-most for that.";
-  if (has_doubt)
-    out.caption +=
-        " A question mark means that the measured rate keeps the limit, but the true rate may not.";
-  if (has_none) out.caption += " none: no value that was tried kept the limit.";
-  if (std::ranges::any_of(curves.panels, [](const ShownPanel& p) { return p.hidden_lines > 0; }))
-    out.caption += " Only the lines of the curves are compared here.";
   return out;
 }
 

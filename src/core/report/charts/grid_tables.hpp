@@ -11,7 +11,7 @@ namespace flatline::report {
 
 struct GridCell {
   std::string text, below;
-  std::string css = {};  ///< Its colour: "heat0" to "heat7", "met" or "best".
+  std::string css = {};  ///< Its colour: "heat0" to "heat7", or "met".
   bool is_choice = false;
   std::string tip = {};
 };
@@ -31,10 +31,6 @@ struct GridTables {
 /// One table for each panel, with the false alarms and the detection time at each value of the
 /// dial.
 GridTables setting_tables(const Curves& curves, const Conclusion& conclusion);
-
-/// One table for each panel, with the fastest value of the dial for each usual limit on false
-/// alarms.
-GridTables limit_tables(const Curves& curves, const Conclusion& conclusion);
 
 std::string grid_table_html(const GridTable& table);
 

@@ -10,7 +10,6 @@ namespace flatline::report {
 namespace {
 
 constexpr double kLeft = 24;
-constexpr double kRight = kHalfWidth - 24;
 constexpr double kSwatchLine = 22;
 constexpr double kStep = 44;      // From one bar to the next: its name, the bar, some air.
 constexpr double kNameLine = 17;  // From the top of a step to the foot of the name.
@@ -18,7 +17,7 @@ constexpr double kBarTop = 23;
 constexpr double kBarHeight = 14;
 constexpr double kBelow = 50;
 constexpr double kSwatch = 12;
-constexpr std::size_t kLineCharacters = 56;  // of a bar's name and note together
+constexpr double kLetterWidth = 7.3;
 constexpr int kShareTicks = 5;
 
 double length_of(const Bar& bar) {
@@ -26,11 +25,11 @@ double length_of(const Bar& bar) {
 }
 
 // Gives back the height used; without a drawing it only measures.
-double draw_names(Svg* svg, Pixel at, const std::vector<std::string>& names) {
+double draw_names(Svg* svg, Pixel at, double right, const std::vector<std::string>& names) {
   Pixel next = at;
   for (std::size_t i = 0; i < names.size(); ++i) {
     const double needed = kSwatch + 7 + text_width(names[i]);
-    if (next.x > at.x && next.x + needed > kRight) next = {at.x, next.y + kSwatchLine};
+    if (next.x > at.x && next.x + needed > right) next = {at.x, next.y + kSwatchLine};
     if (svg != nullptr) {
       svg->rect({next.x, next.y - kSwatch / 2}, kSwatch, kSwatch, bar_css(i));
       svg->text({next.x + kSwatch + 7, next.y + 4}, names[i], "label");
@@ -52,9 +51,11 @@ void draw_lines(Svg& svg, const Scale& scale, double top) {
 }
 
 void draw_bar(Svg& svg, const BarChart& chart, const Bar& bar, double top, const Scale& scale) {
-  const std::size_t room = kLineCharacters - std::min(bar.note.size(), kLineCharacters / 2);
+  const double right = scale.at(scale.hi());
+  const auto letters = static_cast<std::size_t>((right - kLeft) / kLetterWidth);
+  const std::size_t room = letters - std::min(bar.note.size(), letters / 2);
   svg.text({kLeft, top + kNameLine}, shortened(bar.name, room), "label");
-  svg.text({kRight, top + kNameLine}, bar.note, "tick", Anchor::end);
+  svg.text({right, top + kNameLine}, bar.note, "tick", Anchor::end);
   double from = 0;
   for (std::size_t i = 0; i < bar.parts.size(); ++i) {
     if (!(bar.parts[i] > 0)) continue;
@@ -69,14 +70,37 @@ void draw_bar(Svg& svg, const BarChart& chart, const Bar& bar, double top, const
 }
 
 void draw_ticks(Svg& svg, const BarChart& chart, const Scale& scale, double bottom) {
+  const double right = scale.at(scale.hi());
   for (const double value : linear_ticks(0, scale.hi(), kShareTicks)) {
     const double x = scale.at(value);
     svg.text({x, bottom + 18}, tick_label(value, TickText::percent), "tick",
-             value == 0        ? Anchor::start
-             : x > kRight - 16 ? Anchor::end
-                               : Anchor::middle);
+             value == 0       ? Anchor::start
+             : x > right - 16 ? Anchor::end
+                              : Anchor::middle);
   }
-  svg.text({(kLeft + kRight) / 2, bottom + 40}, chart.axis, "name", Anchor::middle);
+  svg.text({(kLeft + right) / 2, bottom + 40}, chart.axis, "name", Anchor::middle);
+}
+
+Svg draw_bars(const BarChart& chart, double width) {
+  const double right = width - kLeft;
+  double longest = 1;
+  for (const Bar& bar : chart.bars) {
+    FLATLINE_CHECK(bar.parts.size() == chart.series.size(), "a bar has a part for each series");
+    longest = std::max(longest, length_of(bar));
+  }
+  const double top = 14 + draw_names(nullptr, {kLeft, 14}, right, chart.series);
+  const double bottom = top + kStep * static_cast<double>(chart.bars.size());
+  Svg svg(width, bottom + kBelow, chart.heading, chart.caption);
+  draw_names(&svg, {kLeft, 14}, right, chart.series);
+  const Scale scale(false, 0, longest, kLeft, right);
+  draw_ticks(svg, chart, scale, bottom);
+  double at = top;
+  for (const Bar& bar : chart.bars) {
+    draw_lines(svg, scale, at);
+    draw_bar(svg, chart, bar, at, scale);
+    at += kStep;
+  }
+  return svg;
 }
 
 }  // namespace
@@ -92,24 +116,8 @@ Chart draw_bar_chart(const BarChart& chart) {
     out.caption += " There is no bar to draw.";
     return out;
   }
-  double longest = 1;
-  for (const Bar& bar : chart.bars) {
-    FLATLINE_CHECK(bar.parts.size() == chart.series.size(), "a bar has a part for each series");
-    longest = std::max(longest, length_of(bar));
-  }
-  const double top = 14 + draw_names(nullptr, {kLeft, 14}, chart.series);
-  const double bottom = top + kStep * static_cast<double>(chart.bars.size());
-  Svg svg(kHalfWidth, bottom + kBelow, chart.heading, out.caption);
-  draw_names(&svg, {kLeft, 14}, chart.series);
-  const Scale scale(false, 0, longest, kLeft, kRight);
-  draw_ticks(svg, chart, scale, bottom);
-  double at = top;
-  for (const Bar& bar : chart.bars) {
-    draw_lines(svg, scale, at);
-    draw_bar(svg, chart, bar, at, scale);
-    at += kStep;
-  }
-  out.svg = std::move(svg);
+  out.svg = draw_bars(chart, kHalfWidth);
+  out.phone = draw_bars(chart, kPhoneWidth);
   return out;
 }
 

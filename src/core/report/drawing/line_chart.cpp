@@ -313,16 +313,16 @@ void draw_zero(Svg& svg, const Plot& plot, const PlotAxes& axes, const Frame& f)
   svg.line({f.left, axes.y.at(0)}, {f.right, axes.y.at(0)}, "axis");
 }
 
-Svg draw(const Plot& plot, const std::string& caption) {
+Svg draw(const Plot& plot, const std::string& caption, double width) {
   const LineChart& chart = plot.chart;
   const std::vector<LegendEntry> entries = legend_of(plot);
   constexpr double kLegendLeft = 24;
-  const double legend_width = kHalfWidth - kLegendLeft - 12;
+  const double legend_width = width - kLegendLeft - 12;
   const double top = kAboveLegend + draw_entries(nullptr, {0, 0}, legend_width, entries);
   const double height = std::max(kLeastHeight, top + kLeastFrame + kBelowFrame);
-  Svg svg(kHalfWidth, height, chart.heading, caption);
+  Svg svg(width, height, chart.heading, caption);
   draw_entries(&svg, {kLegendLeft, kAboveLegend}, legend_width, entries);
-  Frame frame{78, top, kHalfWidth - 24, height - kBelowFrame};
+  Frame frame{78, top, width - 24, height - kBelowFrame};
   // Long ticks, such as 0.99997, must not reach the name of the axis.
   constexpr double kNameAndGaps = 32;
   for (const Tick& tick : axis_ticks(chart.y, axes_of(plot, frame).y))
@@ -351,7 +351,9 @@ Svg draw(const Plot& plot, const std::string& caption) {
 Chart draw_line_chart(const LineChart& chart) {
   const Plot plot = plot_of(chart);
   Chart out{chart.file, chart.heading, caption_of(plot), {}};
-  if (!plot.drawn.empty()) out.svg = draw(plot, out.caption);
+  if (plot.drawn.empty()) return out;
+  out.svg = draw(plot, out.caption, kHalfWidth);
+  out.phone = draw(plot, out.caption, kPhoneWidth);
   return out;
 }
 

@@ -57,8 +57,8 @@ void draw_shape(Svg& svg, const SceneShape& shape) {
       return svg.polyline(shape.points, series + " curve thin");
     case ShapeRole::unbacked:
       return svg.polyline(shape.points, series + " thin bound");
-    case ShapeRole::probe:
-      return svg.circle(shape.points.front(), 1, "probe", shape.tip);
+    case ShapeRole::stops:
+      return svg.polyline(shape.points, shape.series < 0 ? "stops" : series + " stops");
     case ShapeRole::leader:
       return svg.polyline(shape.points, series + " leader");
     case ShapeRole::pointer:
@@ -100,6 +100,16 @@ std::string css_of_label(const SceneLabel& label) {
   const std::string css(kClasses[static_cast<std::size_t>(label.role)]);
   const bool is_coloured = label.role == LabelRole::value || label.role == LabelRole::line_name;
   return is_coloured ? css + " s" + std::to_string(label.series % kSeriesCount) : css;
+}
+
+template <typename Wanted>
+void draw_part(Svg& svg, const Scene& scene, const Wanted& is_wanted) {
+  for (const SceneShape& shape : scene.shapes) {
+    if (is_wanted(shape)) draw_shape(svg, shape);
+  }
+  for (const SceneLabel& label : scene.labels) {
+    if (is_wanted(label)) svg.text(label.at, label.text, css_of_label(label), label.anchor);
+  }
 }
 
 }  // namespace
@@ -167,9 +177,16 @@ std::vector<std::string> label_lines(std::string_view text, double width, LabelR
 
 Svg svg_of(const Scene& scene, const std::string& title, const std::string& description) {
   Svg svg(scene.width, scene.height, title, description);
-  for (const SceneShape& shape : scene.shapes) draw_shape(svg, shape);
-  for (const SceneLabel& label : scene.labels)
-    svg.text(label.at, label.text, css_of_label(label), label.anchor);
+  draw_part(svg, scene, [](const auto& one) { return !one.is_key; });
+  for (int series = 0; series < kSeriesCount; ++series) {
+    const auto is_own = [&](const auto& one) {
+      return one.is_key && one.series % kSeriesCount == series;
+    };
+    if (std::ranges::none_of(scene.labels, is_own)) continue;
+    svg.begin_key(series);
+    draw_part(svg, scene, is_own);
+    svg.end_group();
+  }
   return svg;
 }
 

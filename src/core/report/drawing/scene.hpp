@@ -28,7 +28,7 @@ enum class ShapeRole : std::uint8_t {
   tag,       ///< An area: the background of the choice's label.
   mark,      ///< A point.
   speck,     ///< A small point on a dense line.
-  probe,     ///< An unseen point of a curve, which has a tip. Only for pages.
+  stops,     ///< Unseen points of a line, at which a reader can stop. Only for pages.
   hollow,    ///< A point without a measured rate.
   ring,      ///< A circle around the choice.
   current    ///< A diamond at the current setting. Only for pages.
@@ -43,6 +43,8 @@ struct SceneShape {
   std::vector<Pixel> points;
   int series = 0;
   std::string tip = {};
+  std::vector<std::string> readings = {};  ///< Only for stops: the figures of each point.
+  bool is_key = false;                     ///< It is part of the legend.
 };
 
 enum class LabelRole : std::uint8_t { tick, title, value, line_name, choice, wanted, current };
@@ -53,6 +55,7 @@ struct SceneLabel {
   std::string text;
   Anchor anchor = Anchor::start;
   int series = 0;
+  bool is_key = false;
 };
 
 struct Scene {

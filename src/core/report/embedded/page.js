@@ -1,4 +1,4 @@
-/** The script of every page: values under the pointer, series that hide, tables that sort, and the slider. */
+/** The script of every page: tips under the pointer, series that hide, tables that sort, and the slider. */
 /** A page shows the same content without the script. */
 /** Pages leave out the lines that begin like this one. Keep each JSDoc comment on one line of its own. */
 (function () {
@@ -48,7 +48,7 @@ function pixel(axis, value) {
 /** @param {Chart} svg @param {PointerEvent} event */
 function nearestTip(svg, event) {
   var least = 40, text = '';
-  all('.dot > title, .hollow > title, .speck > title, .probe > title', svg).forEach(function(title) {
+  all('.dot > title, .hollow > title, .speck > title', svg).forEach(function(title) {
     var box = (title.parentElement || title).getBoundingClientRect();
     var distance =
         Math.hypot(box.x + box.width / 2 - event.clientX, box.y + box.height / 2 - event.clientY);
@@ -68,7 +68,9 @@ all("svg.chart").forEach(function (svg) {
       var at = new DOMPoint(event.clientX, event.clientY).matrixTransform(svg.getScreenCTM().inverse());
       text = under(mark.dataset.x, at.x) + "  \u00b7  " + under(mark.dataset.y, at.y);
     }
-    text = text || nearestTip(svg, event);
+    // Curves have their figures beneath them too, where no finger hides them.
+    if (svg.dataset.tip === undefined) text = text || nearestTip(svg, event);
+    else text = event.pointerType === "touch" ? "" : svg.dataset.tip;
     tip.textContent = text;
     tip.hidden = !text;
     tip.style.left = Math.max(4, Math.min(event.clientX + 14, innerWidth - tip.offsetWidth - 6)) + "px";
@@ -76,8 +78,34 @@ all("svg.chart").forEach(function (svg) {
   }
   svg.addEventListener("pointermove", show);
   svg.addEventListener("pointerdown", show);
-  svg.addEventListener("pointerleave", function () { tip.hidden = true; });
+  // A finger leaves when it is lifted, and only then can its tip be read.
+  svg.addEventListener("pointerleave", function (event) { if (event.pointerType !== "touch") tip.hidden = true; });
 });
+addEventListener("scroll", function () { tip.hidden = true; }, true);
+addEventListener("pointerdown", function () { tip.hidden = true; }, true);
+
+// Paper has no clicks, so all that is folded is printed, apart from the captions of the first sheet.
+addEventListener("beforeprint", function () {
+  all("details:not([open])").forEach(function (one) {
+    if (one.closest(".sheet figcaption, .verdict, .off-record")) return;
+    one.setAttribute("open", "");
+    one.classList.add("unfolded");
+  });
+});
+addEventListener("afterprint", function () {
+  all(".unfolded").forEach(function (one) {
+    one.removeAttribute("open");
+    one.classList.remove("unfolded");
+  });
+});
+
+// A table that is wider than the screen says so.
+var sizes = new ResizeObserver(function (entries) {
+  entries.forEach(function (entry) {
+    entry.target.classList.toggle("clipped", entry.target.scrollWidth > entry.target.clientWidth + 1);
+  });
+});
+all(".wide").forEach(function (box) { sizes.observe(box); });
 
 // A click on a name in a legend hides its series, or shows it again.
 all(".key").forEach(function (key) {
@@ -88,7 +116,9 @@ all(".key").forEach(function (key) {
     all("." + key.dataset.series, key.closest("svg")).forEach(function (mark) {
       if (!mark.closest(".key")) mark.style.display = hide ? "none" : "";
     });
+    key.dispatchEvent(new Event("toggled", { bubbles: true }));
   }
+  (key.closest("svg") || key).setAttribute("role", "group");
   key.setAttribute("role", "button");
   key.setAttribute("tabindex", "0");
   key.setAttribute("aria-pressed", "true");
@@ -104,7 +134,8 @@ all(".key").forEach(function (key) {
 /** @param {string} text @returns {any} A number, a text, or null for an empty cell. */
 function size(text) {
   if (/^(none|never a)/.test(text)) return 0;
-  if (/^never/.test(text)) return Infinity;
+  if (/^(never|until)/.test(text)) return Infinity;
+  if (/^-?(\d+d )?\d+:\d\d/.test(text)) return text;
   /** @type {any} */
   var found = /^[<>~]? ?(-?[\d,.]+(?:e-?\d+)?)\s?([a-z]*)/.exec(text);
   if (!found) return text === "-" || text === "" ? null : text;
@@ -112,9 +143,12 @@ function size(text) {
   return parseFloat(found[1].replace(/,/g, "")) * (unit ? unit[1] : 1);
 }
 all(".wide table").forEach(function (table) {
-  var heads = all("thead tr:last-child th", table), body = table.tBodies[0];
-  if (body.rows.length < 3 || table.closest(".verdict")) return;
+  var heads = all("thead tr:last-child th", table), body = table.tBodies[table.tBodies.length - 1];
+  // A row without a name belongs to the one above it, and would lose its meaning elsewhere.
+  var hasGroups = all("tr", body).some(function (row) { return !row.cells[0].textContent; });
+  if (body.rows.length < 3 || hasGroups || table.closest(".verdict, .story")) return;
   heads.forEach(function (head, column) {
+    if (!head.textContent) return;
     var button = document.createElement("button");
     button.type = "button";
     button.title = "Sort by this column";
@@ -148,12 +182,19 @@ var spread = byId("stops").dataset.spread;
 // A rate that rests on assumptions has one digit.
 /** @param {number} rate */
 function assumed(rate) { return rate < 0.001 ? "< 0.001" : number(+rate.toPrecision(1)); }
+// Two digits, rounded up as in the answer's sentences.
+/** @param {number} most */
+function bound(most) {
+  var near = most;
+  while (+near.toPrecision(2) < most) near *= 1.004;
+  return number(+near.toPrecision(2));
+}
 /** @param {number} mean @param {number} lo @param {number} hi */
 function figures(mean, lo, hi) {
   if (spread === "assumed") return [assumed(mean), "assumed"];
   if (spread === "machines")
     return [assumed(mean), "assumed; on calm machines " + assumed(lo) + ", on rough ones " + assumed(hi)];
-  if (!mean) return ["none seen", hi ? "at most " + number(hi) : ""];
+  if (!mean) return ["none seen", hi ? "at most " + bound(hi) : ""];
   return [number(mean), hi ? number(lo) + " to " + number(hi) : ""];
 }
 /** @param {string} id @param {Stop} stop @param {number} factor */
@@ -175,7 +216,12 @@ function move() {
   byId("within-more").textContent = "in 99 % of cases; " + (stop[9] || time(stop[2])) + " on average";
   alarms("alarms", stop, 1);
   if (byId("survives")) byId("survives").textContent = stop[7] || "unknown";
-  if (nodes) alarms("cluster", stop, Math.max(0, +nodes.value));
+  if (nodes && nodes.value && nodes.validity.valid) {
+    alarms("cluster", stop, +nodes.value);
+  } else if (nodes) {
+    byId("cluster").textContent = "unknown";
+    byId("cluster-more").textContent = "Enter a whole number of nodes, from 1 on.";
+  }
   all(".slider svg.chart").forEach(function (svg) {
     var plane = svg.querySelector(".plane"), here = svg.querySelector(".here"),
       rate = spread ? Math.max(stop[4], 0.001) : stop[4] || stop[6];

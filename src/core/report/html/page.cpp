@@ -1,9 +1,11 @@
 #include "report/html/page.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
+#include "base/words.hpp"
 #include "report/charts/fronts.hpp"
 #include "report/charts/grid_tables.hpp"
 #include "report/choice/contenders.hpp"
@@ -133,9 +135,22 @@ std::vector<Chart> in_palette(Palette palette, std::vector<Chart> charts) {
   return charts;
 }
 
+// For explorer.js: a list for each line, with its name and then the figures of each of its stops.
+std::string readings_html(const Scene& scene) {
+  std::vector<std::string> lines;
+  for (const SceneShape& shape : scene.shapes) {
+    if (shape.role != ShapeRole::stops) continue;
+    std::string& line = lines.emplace_back("[" + script_text(shape.tip));
+    for (const std::string& reading : shape.readings) line += "," + script_text(reading);
+    line += "]";
+  }
+  return R"(<script type="application/json" class="readings">[)" + joined(lines, ",\n") +
+         "]</script>";
+}
+
 std::string curves_html(Curves curves, const Chart& chart, double width) {
   if (!chart.svg) return "";
-  curves.has_probes = true;
+  curves.has_stops = true;
   std::vector<Tile> tiles;
   const std::vector<Scene> desk = panel_scenes(curves, width);
   const std::vector<Scene> phone = panel_scenes(curves, kPhoneWidth);
@@ -143,8 +158,10 @@ std::string curves_html(Curves curves, const Chart& chart, double width) {
     const ShownPanel& panel = curves.panels[i];
     const std::string& title = panel.title.empty() ? chart.heading : panel.title;
     const std::string description = "The tables below have the same figures.";
-    tiles.push_back({panel.condition, desk_and_phone(curves_svg(curves, desk[i], title, description),
-                                                     curves_svg(curves, phone[i], title, description))});
+    tiles.push_back(
+        {panel.condition, desk_and_phone(curves_svg(curves, desk[i], title, description),
+                                         curves_svg(curves, phone[i], title, description)) +
+                              readings_html(desk[i])});
   }
   const std::string id = id_of(chart.file);
   return section_opening(id, chart.heading, "first") + "<figure id=\"" + id + "\">\n" +
@@ -185,6 +202,7 @@ CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
     add(first, curves_chart(first, "first_panel.svg", all.heading));
     rest.panels.erase(rest.panels.begin());
     all.heading = "The other curves";
+    all.caption = curves_caption(rest);
   };
   for (const FrontChart& fronts : front_charts_of(conclusion, curves)) {
     if (out.main.empty() && all.svg &&
@@ -237,6 +255,15 @@ std::string short_table_html(PageTable table, const Grid& grid) {
   return table_html(table, "short");
 }
 
+// In print, the opening and its table become the note of summary.md, on a sheet of their own.
+std::string first_sheet(const Conclusion& conclusion, const std::string& opening) {
+  const std::string commands = commands_of(conclusion);
+  return "<div class=\"sheet\">" + opening + "<div class=\"printed\">" +
+         paragraph_of(current_sentence(conclusion), "next") +
+         (commands.empty() ? "" : code_html({"", "To repeat this:", commands}, "repeat")) +
+         "</div></div>\n";
+}
+
 std::string source_html(const Conclusion& conclusion) {
   const Source& source = conclusion.input.source;
   PageTable facts;
@@ -261,15 +288,34 @@ std::string source_html(const Conclusion& conclusion) {
   return out;
 }
 
-std::string files_html(const Grid& grid, const std::string& file) {
+// "suspected", or "suspected for push, and first for gossip and swim".
+std::string states_shown(const Report& report) {
+  const Grid& grid = report.conclusion.grid;
+  std::map<std::string, std::set<std::string>> labels;
+  for (const GridPoint& point : grid.points) {
+    if (const auto at = row_of(report.rows, point))
+      labels[report.rows.rows[*at].state].insert(detector_title(grid.detectors[point.detector]));
+  }
+  if (labels.size() < 2) return labels.empty() ? grid.state : labels.begin()->first;
+  std::vector<std::string> parts;
+  parts.reserve(labels.size());
+  for (const auto& [state, names] : labels)
+    parts.push_back(state + " for " + joined({names.begin(), names.end()}, " and "));
+  return joined(parts, ", and ");
+}
+
+std::string files_html(const Report& report, const std::string& file) {
+  const Grid& grid = report.conclusion.grid;
   const Facts& facts = grid.facts;
-  std::string out =
-      element("p", "To share the result, this page is enough. " + file +
-                       " has its figures, in the rows whose state is " + grid.state +
-                       ". Begin with the columns detection_time_p99_s and " +
-                       (grid.has_worst_groups ? "worst_group_" : "") + "false_alarms_per_node_month. " +
-                       (facts.is_run ? "" : "For a sweep, curves.csv has only those, for each point of the lines. ") +
-                       "flatline figure draws curves for print.");
+  std::string out = element(
+      "p",
+      "To share the result, this page is enough. " + file +
+          " has its figures, in the rows whose state is " + states_shown(report) +
+          ". Begin with the columns detection_time_p99_s and " +
+          (grid.has_worst_groups ? "worst_group_" : "") + "false_alarms_per_node_month. " +
+          (facts.is_run ? ""
+                        : "For a sweep, curves.csv has only those, for each point of the lines. ") +
+          "flatline figure draws curves for print.");
   if (file == "cells.csv") return out;
   return out + "<p>The run was too short to count rare " + facts.alarm() +
          "s, so this page shows estimates. Their rows are in <a href=\"" + file + "\" download>" +
@@ -389,6 +435,7 @@ ReportPage page_of(const Report& report) {
                                   leads_with_story ? std::exchange(story, "") : "", sections.main);
   body += short_table_html(short_table(conclusion, settings.tables.empty() ? kListedSettings : 0),
                            conclusion.grid);
+  if (!leads_with_story) body = first_sheet(conclusion, body);
   page.main_chart = sections.main_file;
   body += shown(report.judged_states) + sections.others;
   const std::string margins =
@@ -408,10 +455,8 @@ ReportPage page_of(const Report& report) {
   if (report.reaction) beats += shown(in_palette(Palette::others, {draw_line_chart(*report.reaction)}));
   const std::string further = shown(further_charts(report));
   body += question_html(source) + section_opening("details", "Details") +
-          files_html(grid, source.rows_file) + folded("What this rests on", caveats_html(words)) +
+          files_html(report, source.rows_file) + folded("What this rests on", caveats_html(words)) +
           folded("Margins", margins) +
-          folded("Other targets", tables_html(grid, limit_tables(curves, conclusion), "limits",
-                                              "Which setting for your target")) +
           folded("Causes", has_several_causes(report.causes) ? causes : "") +
           folded("Single heartbeats", beats) + folded("More charts", further) +
           folded("Notes on the figures", notes_html(frame, page.charts)) +
@@ -420,7 +465,7 @@ ReportPage page_of(const Report& report) {
           folded(source.replayed ? "The settings, as a scenario" : "The scenario, as run",
                  "<pre tabindex=\"0\"><code>" + escaped(source.scenario) + "</code></pre>\n") +
           "</section>\n";
-  page.html = whole_page(frame, body, true);
+  page.html = whole_page(frame, body);
   return page;
 }
 

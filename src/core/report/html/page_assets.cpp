@@ -35,7 +35,9 @@ std::string_view chart_css() {
 }
 
 std::string_view page_script() {
-  static const std::string kScript = without_jsdoc(built_in_bytes(embedded_files(), "page.js"));
+  static const std::string kScript =
+      without_jsdoc(built_in_bytes(embedded_files(), "explorer.js")) + "\n" +
+      without_jsdoc(built_in_bytes(embedded_files(), "page.js"));
   return kScript;
 }
 

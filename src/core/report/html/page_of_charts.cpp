@@ -180,23 +180,22 @@ std::string plain_body(const ChartPage& page, const std::vector<Chart>& charts) 
          last_parts(page, charts, std::nullopt);
 }
 
-std::string page_html(const ChartPage& page, const std::vector<Chart>& charts, bool has_files) {
-  return whole_page(page, is_answer(page) ? answer_body(page, charts) : plain_body(page, charts),
-                    has_files && !charts.empty());
+std::string page_html(const ChartPage& page, const std::vector<Chart>& charts) {
+  return whole_page(page, is_answer(page) ? answer_body(page, charts) : plain_body(page, charts));
 }
 
 }  // namespace
 
 std::vector<results::OwnFile> chart_page_files(const ChartPage& page) {
   std::vector<Chart> charts = charts_of(page);
-  const std::string html = page_html(page, charts, true);
+  const std::string html = page_html(page, charts);
   if (page.slider) charts.push_back(slider_chart(*page.slider));
   for (Chart& chart : early_charts_of(page)) charts.push_back(std::move(chart));
   return files_of_page(html, charts);
 }
 
 std::string chart_page_html(const ChartPage& page) {
-  return page_html(page, charts_of(page), false);
+  return page_html(page, charts_of(page));
 }
 
 }  // namespace flatline::report

@@ -92,6 +92,7 @@ struct PageTable {
   /// A heading that the columns from `grouped_from` on share: "false alarms a month, on".
   std::string group = {};
   std::size_t grouped_from = 0;
+  std::size_t fixed_rows = 0;  ///< So many rows stay at the top when a reader sorts.
 };
 
 /// One setting of a slider, and what it does.

@@ -253,6 +253,7 @@ std::string table_html(const PageTable& table, const std::string& id) {
   out += "<thead>" + group_row(table) +
          table_row(table.columns, numbers, true, false, table.is_early) + "</thead>\n<tbody>\n";
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
+    if (r > 0 && r == table.fixed_rows) out += "</tbody>\n<tbody>\n";
     out += table_row(table.rows[r], numbers, false, is_marked(table, r));
   }
   return out + "</tbody></table></div>\n" + (is_folded ? "</details>" : "") + "</section>\n";
@@ -295,13 +296,11 @@ std::string check_list_html(const std::vector<Check>& checks) {
   return out + "</ul>\n";
 }
 
-std::string whole_page(const ChartPage& page, const std::string& body, bool has_files) {
+std::string whole_page(const ChartPage& page, const std::string& body) {
   return page_head(page) + "<body>\n<main>\n" + body + "<footer><p>Written by flatline" +
          (page.version.empty() ? "" : " " + escaped(page.version)) +
-         ". This page loads nothing from anywhere." +
-         (has_files ? " Each chart also lies beside it as a file." : "") +
-         "</p></footer>\n</main>\n<script>" + std::string(page_script()) +
-         "</script>\n</body>\n</html>\n";
+         ". This page loads nothing from anywhere.</p></footer>\n</main>\n<script>" +
+         std::string(page_script()) + "</script>\n</body>\n</html>\n";
 }
 
 }  // namespace flatline::report

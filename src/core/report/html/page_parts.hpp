@@ -42,9 +42,8 @@ std::string code_html(const CodeBlock& code, const std::string& id);
 std::string findings_html(const Findings& findings);
 std::string check_list_html(const std::vector<Check>& checks);
 
-/// The page around its body. Of scripts and styles only its own may run. `has_files`: its charts
-/// lie beside it, too.
-std::string whole_page(const ChartPage& page, const std::string& body, bool has_files);
+/// The page around its body. Of scripts and styles only its own may run.
+std::string whole_page(const ChartPage& page, const std::string& body);
 
 /// The caption of a chart. All but its first three sentences are folded.
 std::string caption_html(std::string_view text);

@@ -8,6 +8,7 @@
 #include "base/evenly.hpp"
 #include "base/holds.hpp"
 #include "report/adapter/one_offs.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/grid/dial_lines.hpp"
 #include "report/html/page.hpp"
 #include "report/html/page_files.hpp"
@@ -131,7 +132,7 @@ Result<std::monostate> read_details(const std::string& folder, Report& report) {
 }
 
 // The trade-offs around the choice, or the choice under each condition, or else any few.
-std::vector<GridPoint> featured_in(const Conclusion& conclusion) {
+std::vector<GridPoint> trade_offs_in(const Conclusion& conclusion) {
   constexpr std::size_t kMostFeatured = 8;
   const Grid& grid = conclusion.grid;
   if (grid.points.size() <= kMostFeatured) return {grid.points.begin(), grid.points.end()};
@@ -148,6 +149,16 @@ std::vector<GridPoint> featured_in(const Conclusion& conclusion) {
   if (!out.empty()) return out;
   for (const std::size_t i : evenly(grid.points.size(), kMostFeatured))
     out.push_back(grid.points[i]);
+  return out;
+}
+
+// With every setting that the answer's table names.
+std::vector<GridPoint> featured_in(const Conclusion& conclusion) {
+  std::vector<GridPoint> out = trade_offs_in(conclusion);
+  for (const ShortRow& row : shortlist_of(conclusion)) {
+    if (row.is_listed() && std::ranges::count(out, row.at.index, &GridPoint::index) == 0)
+      out.push_back(conclusion.grid.points[row.at.index]);
+  }
   return out;
 }
 

@@ -17,7 +17,7 @@ struct Paper {
   std::string_view css;
 };
 constexpr Paper kDesk{760, 400, "desk"};
-constexpr Paper kPhone{400, 360, "phone"};
+constexpr Paper kPhone{kPhoneWidth, 340, "phone"};
 
 constexpr const char* kHeading = "What each second buys";
 constexpr double kLeast = 1.0 / 2;  // of the rarest rate seen: how far down the chart goes
@@ -95,7 +95,7 @@ void draw_curve(Svg& svg, const Slider& slider, const SliderAxes& axes, const Fr
     const double x = axes.x.at(stop.p99_s);
     if (stop.monthly.mean > 0) {
       line.push_back({x, axes.y.at(stop.monthly.mean)});
-      band.push_back({x, axes.y.at(std::max(stop.monthly.hi, stop.monthly.mean))});
+      band.push_back({x, axes.y.at(std::fmax(stop.monthly.hi, stop.monthly.mean))});
       const double least = stop.monthly.lo > 0 ? axes.y.at(stop.monthly.lo) : f.bottom;
       lower.push_back({x, std::min(f.bottom, least)});
     } else {
@@ -213,6 +213,13 @@ std::string assumed_text(double rate) {
   return rate >= kLeastAssumed ? plain_number(in_digits(rate, 1)) : "< 0.001";
 }
 
+// Two digits, rounded up as in the answer's sentences.
+std::string bound_text(double bound) {
+  double near = bound;
+  while (in_digits(near, 2) < bound) near *= 1.004;
+  return plain_number(in_digits(near, 2));
+}
+
 // As the page's script writes them: see `figures` there.
 std::string rate_card(const std::string& above, const std::string& id, const Estimate& e,
                       Slider::Spread spread) {
@@ -222,7 +229,7 @@ std::string rate_card(const std::string& above, const std::string& id, const Est
                 "assumed; on calm machines " + assumed_text(e.lo) + ", on rough ones " +
                     assumed_text(e.hi));
   if (!(e.mean > 0))
-    return card(above, id, "none seen", e.hi > 0 ? "at most " + plain_number(e.hi) : "");
+    return card(above, id, "none seen", e.hi > 0 ? "at most " + bound_text(e.hi) : "");
   return card(above, id, plain_number(e.mean),
               e.has_lo() && e.has_hi() ? plain_number(e.lo) + " to " + plain_number(e.hi) : "");
 }

@@ -164,6 +164,9 @@ class LanePainter {
     svg_.strokes(places_of(lane.losses), base - 10, base - 2, "lost");
     for (const std::size_t i : evenly(lane.actions.size(), 100))
       add_action({x_.at(lane.actions[i]), y_ + 1}, 0);
+    for (const LaneTip& tip : lane.tips)
+      svg_.rect({x_.at(tip.from), y_}, x_.at(tip.to) - x_.at(tip.from), kLaneHeight, "hit", "",
+                tip.text);
     svg_.line({left_, base}, {width_ - 2, base}, "grid");
     y_ = base;
   }

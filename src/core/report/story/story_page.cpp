@@ -80,7 +80,8 @@ std::string story_html(const Story& story, std::vector<Chart>& charts) {
   charts.insert(charts.end(), close_ups.begin(), close_ups.end());
   return run + chapters_html(story) +
          (notes.empty() ? "" : "<p class=\"grounds\">" + prose_html(notes) + "</p>\n") +
-         "</section>\n" + figures_html(close_ups);
+         "</section>\n" + figures_html(close_ups) +
+         (story.suspicions.rows.empty() ? "" : table_html(story.suspicions, "suspicions"));
 }
 
 std::vector<results::OwnFile> story_files(const Story& story, const std::string& version) {
@@ -92,7 +93,7 @@ std::vector<results::OwnFile> story_files(const Story& story, const std::string&
   const std::string body = "<header><p class=\"kind\">" + frame.kind + "</p>\n" +
                            element("h1", story.title) + simulated_html(story) + "</header>\n" +
                            story_html(story, charts);
-  return files_of_page(whole_page(frame, body, false), charts);
+  return files_of_page(whole_page(frame, body), charts);
 }
 
 }  // namespace flatline::report

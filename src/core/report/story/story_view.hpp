@@ -18,6 +18,12 @@ struct Shade {
   std::string what;
 };
 
+/// What a reader learns by pointing at a stretch of a lane.
+struct LaneTip {
+  double from = 0, to = 0;
+  std::string text;
+};
+
 struct NodeLane {
   std::string name;
   /// For columns of equal length, the share of the node's monitors that hold it wrongly suspected,
@@ -26,6 +32,7 @@ struct NodeLane {
   std::vector<Shade> shades = {};
   std::vector<double> actions = {};             ///< When the system acted on the node.
   std::vector<double> sends = {}, losses = {};  ///< Single messages.
+  std::vector<LaneTip> tips = {};
 };
 
 struct LanePanel {
@@ -86,6 +93,7 @@ struct Story {
   std::optional<LaneChart> run = {};
   std::vector<PairCloseUp> pairs = {};
   std::vector<LaneChart> teams = {};  ///< The close-ups of teams.
+  PageTable suspicions = {};          ///< Who suspected whom, and when. Only for pages.
   std::string command = {};           ///< Tells the story; set if that was too costly for a page.
   bool is_of_run = false;             ///< `run` tells it, or names the command, before its figures.
 };

@@ -172,6 +172,7 @@ class TableWriter {
     if (compares_protocols(c.grid)) table_.columns.emplace_back(kBytesHeading);
     table_.columns.emplace_back();
     if (!c.asked.limits.empty()) add_cells(std::move(limits), "");
+    table_.fixed_rows = table_.rows.size();
   }
 
   void add_cells(std::vector<std::string> cells, std::string tags) {

@@ -166,6 +166,10 @@ std::string rate_figure(const RatePeriod& period, const Estimate& rate) {
 }
 
 std::string rate_count(const RatePeriod& period, const Estimate& rate, double limit) {
+  // A cell has no interval, and a mean so far below its upper end would only mislead.
+  constexpr double kWidest = 100;
+  if (rate.mean > 0 && rate.hi > kWidest * rate.mean)
+    return rate_count(period, {kAbsent, kAbsent, rate.hi}, limit);
   if (rate.mean > 0) return count_in(period, rate.mean, Rounding::nearest);
   const std::string most = count_in(period, rate.hi, Rounding::up);
   const bool is_at_limit = rate.hi <= limit && most == count_in(period, limit, Rounding::up);

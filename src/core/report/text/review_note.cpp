@@ -19,7 +19,18 @@ std::string note_paragraph(const std::string& text) {
   return text.empty() ? "" : "\n" + markdown_paragraph(text) + "\n";
 }
 
-// The table has no intervals, so this gives that of the setting which is to be replaced.
+std::string note_table(const Conclusion& c) {
+  ChartPage page;
+  PageTable& table = page.tables.emplace_back(short_table(c, 0));
+  if (table.rows.empty()) return "";
+  table.is_early = true;
+  for (std::string& column : table.columns) std::replace(column.begin(), column.end(), '\n', ' ');
+  if (table.columns.front().empty()) table.columns.front() = "setting";
+  return "\n" + markdown(page);
+}
+
+}  // namespace
+
 std::string current_sentence(const Conclusion& c) {
   const std::optional<CurrentFigures> current = current_figures(c, c.grid);
   if (!current || !has_table(c) || (c.choice.best && c.choice.best->cell == current->worst.cell))
@@ -35,18 +46,6 @@ std::string current_sentence(const Conclusion& c) {
                 : standing == Standing::missed ? " That misses your limits."
                                                : " That is not proved to meet your limits.");
 }
-
-std::string note_table(const Conclusion& c) {
-  ChartPage page;
-  PageTable& table = page.tables.emplace_back(short_table(c, 0));
-  if (table.rows.empty()) return "";
-  table.is_early = true;
-  for (std::string& column : table.columns) std::replace(column.begin(), column.end(), '\n', ' ');
-  if (table.columns.front().empty()) table.columns.front() = "setting";
-  return "\n" + markdown(page);
-}
-
-}  // namespace
 
 std::string commands_of(const Conclusion& c) {
   std::string out;

@@ -18,4 +18,8 @@ std::string review_note(const Conclusion& conclusion, const std::vector<std::str
 /// The lines that give this answer again. Empty if they are not known.
 std::string commands_of(const Conclusion& conclusion);
 
+/// The figures of the setting that is to be replaced, with the interval that the table lacks. Empty
+/// if there is none.
+std::string current_sentence(const Conclusion& conclusion);
+
 }  // namespace flatline::report
