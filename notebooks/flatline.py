@@ -51,6 +51,7 @@ from decimal import Decimal
 from functools import cached_property
 from itertools import groupby, takewhile
 from numbers import Integral, Real
+from operator import itemgetter
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, Callable, Optional
@@ -457,11 +458,17 @@ class _Results(_Result):
 
     @cached_property
     def detection(self):
+        if self.manifest.get("detection_sha256", "") is None:
+            return {}
         curves = {}
-        is_left_out = self.manifest.get("detection_sha256", "") is None
-        for point in [] if is_left_out else _each_row(self.folder / "detection.csv"):
-            curve = curves.setdefault((point["cell"], point["label"], point["state"]), [])
-            curve.append((point["detection_time_ns"] / 1e9, point["cumulative_ns"] / point["total_ns"]))
+        with _existing(self.folder / "detection.csv").open(encoding="utf-8", newline="") as file:
+            lines = csv.reader(file)
+            place = next(lines).index
+            key = itemgetter(*map(place, ("cell", "label", "state")))
+            time, part, whole = map(place, ("detection_time_ns", "cumulative_ns", "total_ns"))
+            for (cell, label, state), points in groupby(lines, key):
+                curves.setdefault((int(cell), label, state), []).extend(
+                    [(float(one[time]) / 1e9, int(one[part]) / int(one[whole])) for one in points])
         return curves
 
 

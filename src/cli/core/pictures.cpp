@@ -112,8 +112,14 @@ std::vector<std::string> write_pictures(const std::string& folder, const results
 
 std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
                                     bool quiet, unsigned jobs, bool required) {
-  // Pictures that nobody has asked for are about 1,100 pixels wide, which takes a third less time.
-  return write_pictures(folder, page, {"png", required ? "2" : "1.5", "pictures"}, quiet, jobs, required);
+  // A picture takes longer than many a sweep. Unless somebody has asked, only the main chart gets
+  // one, about 1,100 pixels wide.
+  results::Written charts = page;
+  std::erase_if(charts.paths, [&](const std::string& path) {
+    return !required && !path.ends_with("/latency_mistakes.svg");
+  });
+  return write_pictures(folder, charts, {"png", required ? "2" : "1.5", "pictures"}, quiet, jobs,
+                        required);
 }
 
 std::vector<std::string> write_figure_pictures(const std::string& folder,

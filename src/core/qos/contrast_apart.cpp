@@ -22,16 +22,18 @@ struct Series {
   [[nodiscard]] double total() const { return std::accumulate(events.begin(), events.end(), 0.0); }
   [[nodiscard]] double mean() const { return total() / static_cast<double>(events.size()); }
   [[nodiscard]] double squares() const {
+    const double middle = mean();
     double sum = 0;
-    for (const double n : events) sum += (n - mean()) * (n - mean());
+    for (const double n : events) sum += (n - middle) * (n - middle);
     return sum;
   }
   /// The sum of the products of neighbouring deviations: the autocovariance at lag 1, not
   /// normalised.
   [[nodiscard]] double products() const {
+    const double middle = mean();
     double sum = 0;
     for (std::size_t i = 1; i < events.size(); ++i)
-      sum += (events[i - 1] - mean()) * (events[i] - mean());
+      sum += (events[i - 1] - middle) * (events[i] - middle);
     return sum;
   }
   /// Merges the batches in pairs. An odd last batch is dropped.

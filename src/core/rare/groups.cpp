@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "base/holds.hpp"
 #include "base/time_units.hpp"
 #include "flatline/sim/run.hpp"
 #include "rare/model_queries.hpp"
@@ -142,6 +143,14 @@ qos::Tally run_warmed_up(Scenario scenario, const std::vector<JudgedSetting>& se
   scenario.replications = qos::BatchPlan::kBatches;
   const sim::PreparedWorld world(scenario, time_of(memory), most_listed, false);
   return sim::run_steered(world, settings, {replication, sender, sender + 1}, nullptr);
+}
+
+std::vector<world::LinkRule> links_of(const world::Model& model, NodeId node) {
+  std::vector<world::LinkRule> own;
+  for (const world::LinkRule& rule : model.links) {
+    if (holds(rule.from, node) || holds(rule.to, node)) own.push_back(rule);
+  }
+  return own;
 }
 
 // Stalls a sender until the run ends, and raises each setting's `patience` to the time that it took
@@ -292,11 +301,14 @@ double lingering_s(const Scenario& scenario) {
 std::vector<Duration> patience_of(const Scenario& steady, const std::vector<SenderClass>& classes,
                                   const std::vector<JudgedSetting>& settings) {
   std::vector<Duration> patience(settings.size());
+  // Each trial prepares its world anew, so it gets only the links of its sender.
+  Scenario own = steady;
   for (const SenderClass& one : classes) {
+    own.world.links = links_of(steady.world, steady.push.from[one.sender]);
     double intervals = kFirstSilence;
     for (std::uint32_t number = 0; number < kSilences;) {
       const Duration length = time_of(intervals * steady.push.interval.seconds());
-      if (try_silence(steady, one.sender, number, length, settings, patience) ||
+      if (try_silence(own, one.sender, number, length, settings, patience) ||
           intervals >= kLongestSilence) {
         ++number;
       } else {

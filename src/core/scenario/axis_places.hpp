@@ -57,4 +57,7 @@ std::string value_place(const std::string& place);
 Result<Document> with_value_at(Document document, const std::vector<std::string>& places,
                                std::string_view value, const std::string& source);
 
+/// The characters of a `where`.
+inline constexpr std::size_t kLongestCondition = 10'000;
+
 }  // namespace flatline::scenario

@@ -6,6 +6,7 @@
 
 #include "base/text.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "scenario/axis_places.hpp"
 #include "scenario/reader.hpp"
 
 namespace flatline::scenario {
@@ -473,8 +474,7 @@ bool truth_of(const Expression& node, const Choice& values) {
 Condition::Condition() = default;
 
 Result<Condition> Condition::parse(std::string_view text, const std::vector<Axis>& axes) {
-  constexpr std::size_t kLongest = 10'000;
-  if (text.size() > kLongest) {
+  if (text.size() > kLongestCondition) {
     Problem problem;
     problem.message = "the condition has " + std::to_string(text.size()) + " characters";
     problem.expected = "at most 10000";

@@ -12,7 +12,8 @@ namespace flatline::scenario {
 std::string where_with_values(const Sweep& sweep, const Document& document,
                               const Scenario& scenario) {
   const std::string& where = sweep.where;
-  if (Condition::parse(where, sweep.axes)) return where;
+  // A text that is too long would take long to scan, and is refused anyway.
+  if (where.size() > kLongestCondition || Condition::parse(where, sweep.axes)) return where;
   const Node resolved = parse_node(resolved_json(scenario), "").value();
   std::string out;
   for (std::size_t at = 0, end = 0; at < where.size(); at = end) {

@@ -34,21 +34,26 @@ class TimelineRecorder final : public Listener {
   // Verdicts are found lazily, after the fact: the order of time is restored here.
   std::vector<TimelineEntry> take() {
     entries_.insert(entries_.begin(), lasting_.begin(), lasting_.end());
-    std::stable_sort(entries_.begin(), entries_.end(),
-                     [](const TimelineEntry& a, const TimelineEntry& b) { return a.at < b.at; });
-    if (entries_.size() > limit_) entries_.resize(limit_);
+    keep_earliest();
     return std::move(entries_);
   }
 
   void add(TimelineEntry entry) {
     if (entry.at >= from_) {
       entries_.push_back(entry);
+      if (entries_.size() / 2 > limit_) keep_earliest();
     } else if (from_.ns > 0) {
       note_lasting(entry);
     }
   }
 
  private:
+  void keep_earliest() {
+    std::stable_sort(entries_.begin(), entries_.end(),
+                     [](const TimelineEntry& a, const TimelineEntry& b) { return a.at < b.at; });
+    if (entries_.size() > limit_) entries_.resize(limit_);
+  }
+
   // Keeps what has begun before `from_` and not ended.
   void note_lasting(TimelineEntry entry) {
     static constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kBands{

@@ -115,6 +115,8 @@ std::vector<Episode> episodes_in(const std::optional<sweep::Plan>& plan,
   Episode crash;
   crash.at_s = std::max(3.4 * interval, 0.4 * time);
   crash.end_s = crash.at_s + 1.4 * slowest + 2 * interval;
+  // No chart could show so many single heartbeats.
+  if (!(crash.end_s < static_cast<double>(kMostEpisodeEvents) * interval)) return {};
   simulate_episode(*world, crash);
   // If only a leader is watched, the crash of this node may go unnoticed.
   if (!has_suspicion(crash)) return {};

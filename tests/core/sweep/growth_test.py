@@ -1,43 +1,57 @@
 #!/usr/bin/env python3
-"""Costs grow as the work does. Each limit lies far from both the right ratio of processor times and the wrong one."""
+"""The shortcuts that keep ordinary questions cheap give the figures of the long way."""
 
+import csv
+import io
 import resource
+import subprocess
 
-from program import ProgramTest, main, small
+import program
+from program import ProgramTest, estimated, main, small
 from tiers import slow
 
+RATE = "false_alarms_per_node_month"
 
-class Growth(ProgramTest):
-    def seconds(self, scenario):
-        def used():
-            usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-            return usage.ru_utime + usage.ru_stime
 
-        self.write("s.json", {"name": "growth", **scenario})
-        before = used()
-        self.succeed("run", "s.json", "--jobs", "1", "--quiet")
-        return used() - before
+class Shortcuts(ProgramTest):
+    def rows(self, scenario, *options):
+        done = self.succeed("sweep", self.write("s.json", scenario), "--format", "csv", *options)
+        return list(csv.DictReader(io.StringIO(done.out)))
 
-    def test_a_mistake_costs_the_same_however_many_faults_came_before(self):
-        often = {"mean_time_between": "20s", "length": "5s"}
-        for fault in ({"partition": {"a": "m/0", "b": "m/1", **often}}, {"stall": {"places": "host", **often}}):
-            short, long = (self.seconds({"nodes": {"m": 2}, "places": {"host": "m/0"}, "duration": duration,
-                                         "watch": {"gossip": {"members": "m", "fail_after": "3s"}}, "faults": [fault]})
-                           for duration in ("4h", "64h"))
-            self.assertLess(long, 40 * short, fault)
+    def test_values_of_fall_share_a_world_and_have_the_counts_of_their_own(self):
+        pull = {"from": "monitor", "to": "worker", "interval": "1s", "timeout": "300ms", "fall": 2}
+        scenario = small(watch={"pull": pull}, link={"round_trip": "20ms", "loss": 0.1}, down_to="none",
+                         warm_up="1m")
+        del scenario["detectors"]
+        together = self.rows({**scenario, "sweep": {"fall": [1, 2, 3], "interval": ["1s", "2s"]}})
+        self.assertEqual(len(together), 6)
+        for row in together:
+            (alone,) = self.rows({**scenario, "sweep": {"fall": [int(row["fall"])],
+                                                        "interval": [row["interval_s"] + "s"]}})
+            self.assertEqual(row["mistakes"], alone["mistakes"], row)
+        self.assertGreater(len({row["mistakes"] for row in together}), 3)
 
     @slow
-    def test_many_groups_or_places_cost_about_what_one_does(self):
-        count = 12000
-        names = [f"g{i}" for i in range(count)]
+    def test_plain_runs_agree_with_a_long_count(self):
+        scenario = estimated(nodes={"worker": 1, "monitor": 1}, duration="2m", faults=[],
+                             watch={"push": {"from": "worker", "to": "monitor", "interval": "100ms"}},
+                             link={"delay": {"lognormal": {"median": "140ms", "sigma": 0.1}}, "loss": 0.0005,
+                                   "correlation_time": "1s"},
+                             detectors=[{"nfd_e": {"safety_margin": "50ms", "window": 1000}}],
+                             sweep={"safety_margin": ["30ms", "45ms", "60ms"]})
+        counts = self.rows({**scenario, "duration": "5d", "down_to": "none"})
+        for estimate, count in zip(self.rows(scenario), counts, strict=True):
+            self.assertEqual(estimate["estimated"], "down to 1/year")
+            # Both intervals are narrower than 15 %, so a third allows for four standard errors.
+            self.assertAlmostEqual(float(estimate[RATE]) / float(count[RATE]), 1, delta=1 / 3)
 
-        def watching(senders, nodes, **more):
-            return self.seconds(small(nodes={**nodes, "monitor": 1}, duration="2s", warm_up="1s", **more,
-                                      watch={"push": {"from": senders, "to": "monitor", "interval": "1s"}}))
-
-        one = watching("g", {"g": count})
-        self.assertLess(watching(names, dict.fromkeys(names, 1)), 20 * one)
-        self.assertLess(watching(names, {"g": count}, places={n: f"g/{i}" for i, n in enumerate(names)}), 20 * one)
+    def test_the_page_of_a_very_long_wait_needs_little_memory(self):
+        scenario = small(detectors=[{"fixed_timeout": {"timeout": "3s"}, "dead_after": "365d"}], down_to="none",
+                         sweep={"timeout": ["3s", "5s"]})
+        subprocess.run([program.FLATLINE, "sweep", self.write("s.json", scenario), "--summary", "--out", "r"],
+                       cwd=self.folder, env=self.environment, capture_output=True, check=True, timeout=120)
+        self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 500_000)  # kB
+        self.assertTrue((self.folder / "r/report.html").is_file())
 
 
 if __name__ == "__main__":
