@@ -115,9 +115,11 @@ std::vector<std::string> write_pngs(const std::string& folder, const results::Wr
   // A picture takes longer than many a sweep. Unless somebody has asked, only the main chart gets
   // one, about 1,100 pixels wide.
   results::Written charts = page;
-  std::erase_if(charts.paths, [&](const std::string& path) {
-    return !required && !path.ends_with("/latency_mistakes.svg");
+  std::erase_if(charts.paths, [](const std::string& path) { return !path.ends_with(".svg"); });
+  std::ranges::stable_sort(charts.paths, {}, [](const std::string& path) {
+    return !path.ends_with("/latency_mistakes.svg");
   });
+  if (!required && !charts.paths.empty()) charts.paths.resize(1);
   return write_pictures(folder, charts, {"png", required ? "2" : "1.5", "pictures"}, quiet, jobs,
                         required);
 }

@@ -138,7 +138,7 @@ class Systems(Deciding):
             self.assertAlmostEqual(float(point[RATE]) / monthly(0.05, value), 1.25, delta=0.75)
         for point, row in zip([point for point in points if point["cell"]], read(folder / "cells.csv")):
             self.assertAlmostEqual(float(point[RATE + "_hi"]) / float(row[RATE + "_hi"]), 1)
-        drawn = re.findall(r'<title>timeout 4\.[1-8]\d* s\n.*\nfalse alarms: ([\d.]+) a (day|week|month)', page)
+        drawn = re.findall(r'"timeout 4\.[1-8]\d* s\\n[^"]*? alarm about ([\d.]+) times an? (day|week|month)', page)
         daily = [float(count) / {"day": 1, "week": 7, "month": 30}[period] for count, period in drawn]
         self.assertAlmostEqual(statistics.median(daily), 8 * monthly(0.05, 4.5) / 30, delta=0.6)
         self.succeed("report", folder, "--no-margins")

@@ -65,7 +65,7 @@ TEST_CASE("a page of one file holds its charts and speaks of no other file") {
   page.title = "x";
   page.bars = {chart()};
   const std::string html = chart_page_html(page);
-  CHECK(count(html, "<svg") == 1);
+  CHECK(count(html, "<svg") == 2);  // for a desk, and for a phone
   CHECK(holds(html, "Mistakes by cause"));
   CHECK_FALSE(holds(html, "beside it"));
   CHECK(html == chart_page_html(page));

@@ -86,19 +86,6 @@ class GivenTables(Concluding):
                                   (("--within", "6s"), "a heartbeat every 250 ms, with a timeout of 5 s.")):
             self.assertIn("Recommended: " + headline, self.summary("r", *targets))
 
-    def test_the_page_alone_gives_the_setting_for_each_usual_limit(self):
-        self.usual()
-        self.succeed("report", "r")
-        page = (self.folder / "r/report.html").read_text(encoding="utf-8")
-        page = re.sub("</?span[^>]*>", "", page)
-        table = page[page.index('id="limits"'):].partition("</figure>")[0]
-        rows = {limit: re.findall(r'<td class="(\w+)"[^>]*>(.*?)(?: <small|</td)', cells)
-                for limit, cells in re.findall(r'<th scope="row">(.*?)</th>(.*)', table)}
-        self.assertEqual(rows, {"once a day": [("heat0", "4 s"), ("best", "4 s")],
-                                "once a week": [("best", "4 s"), ("heat0", "7 s")],
-                                "once a month": [("best", "5 s"), ("heat0", "7 s")],
-                                "once a year": [("empty", "none"), ("unsure", "20 s?")]})
-
     def test_an_interval_that_holds_the_limit_proves_nothing(self):
         self.usual()
         text = self.summary("r", "--within", "4s", "--at-most", "1/month")

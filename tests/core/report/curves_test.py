@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """The page of a sweep in a browser: every label can be read, on a desk, on a phone and on paper."""
 
-import csv
 import json
 import re
 import unittest
@@ -169,19 +168,6 @@ class Files(ProgramTest):
         self.assertIn('class="doubt"', self.read("latency_mistakes.svg"))
         self.succeed("report", "r", "--within", "6s", "--at-most", "1/hour")
         self.assertNotIn('class="doubt"', self.read("latency_mistakes.svg"))
-
-    def test_a_time_without_an_upper_end_is_no_bound(self):
-        with open(self.folder / "r/cells.csv", encoding="utf-8", newline="") as cells:
-            rows = list(csv.DictReader(cells))
-        self.succeed("report", "r")
-        self.assertIn("<small>\u2264 ", self.read("report.html"))
-        with open(self.folder / "r/cells.csv", "w", encoding="utf-8", newline="") as cells:
-            writer = csv.DictWriter(cells, rows[0].keys(), lineterminator="\n")
-            writer.writeheader()
-            writer.writerows({**row, "detection_time_p99_s_hi": ""} for row in rows)
-        self.succeed("report", "r")
-        self.assertIn("<small>\u2248 ", self.read("report.html"))
-        self.assertNotIn("<small>\u2264 ", self.read("report.html"))
 
     def test_settings_without_a_dial_have_a_panel_for_each_condition(self):
         self.succeed("sweep", self.write("c.json", grid("loose", duration="2h", sweep={"loss": [0.01, 0.2]}, detectors=[

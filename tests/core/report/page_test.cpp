@@ -38,8 +38,8 @@ TEST_CASE("the page has its parts in order") {
   for (const std::string part :
        {">sample<",
         "<h1>Recommended: a heartbeat every 500\u00a0ms, and 3x with a timeout of 5\u00a0s</h1>",
-        "id=\"latency_mistakes\"", "id=\"heat_map\"", "to see", "a page", "id=\"limits\"",
-        "id=\"timeline\"", "id=\"detection_time\"", "All rows", "How to reproduce this",
+        "id=\"latency_mistakes\"", "id=\"heat_map\"", "to see", "a page", "id=\"timeline\"",
+        "id=\"detection_time\"", "All rows", "How to reproduce this",
         "flatline sweep sample.json --seed 7", "  scenario.json", "The scenario, as run"}) {
     INFO(part);
     last = html.find(part, last);
@@ -57,8 +57,9 @@ TEST_CASE("hostile names stay text") {
   for (const auto& [name, text] : files)
     CHECK_FALSE(holds(name == "summary.md" ? text.substr(0, text.find("```")) : text, "<b>"));
   const std::string& html = files.at("report.html");
-  CHECK(count(html, "</script>") == 1);
-  CHECK(count(html, "<script") == 1);
+  const auto data = count(html, R"(<script type="application/json" class="readings">)");
+  CHECK(count(html, "</script>") == 1 + data);
+  CHECK(count(html, "<script") == 1 + data);
   CHECK(holds(html, "&lt;/script&gt;&lt;b&gt;&#39;&amp;"));
 }
 

@@ -15,6 +15,8 @@ class Pictures(ProgramTest):
     def test_the_real_converter_takes_every_chart(self):
         self.write("s.json", small(sweep={"timeout": ["2s", "3s"]}))
         self.succeed("sweep", "s.json", "--out", "r", "--summary", PATH=os.environ["PATH"])
+        self.assertEqual([path.name for path in self.folder.glob("r/*.png")], ["latency_mistakes.png"])
+        self.succeed("report", "r", "--png", PATH=os.environ["PATH"])
         charts = sorted((self.folder / "r").glob("*.svg"))
         self.assertTrue(charts)
         for chart in charts:

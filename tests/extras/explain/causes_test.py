@@ -225,7 +225,7 @@ class Causes(ProgramTest):
         self.assertIn("page in causes.html", done.err)
         self.assertEqual(sorted(self.folder.rglob("*")), sorted([*before, self.folder / "causes.html"]))
         page = (self.folder / "causes.html").read_text()
-        self.assertEqual(page.count("<svg"), 1 + 2)  # the tally, and each detector
+        self.assertEqual(page.count("<svg"), 2 * (1 + 2))  # the tally and each detector, for desk and phone
         self.assertIn("default-src 'none'", page)
         self.assertNotRegex(page, r"\s(src|href)=|url\(")
         html.parser.HTMLParser().feed(page)
