@@ -35,7 +35,7 @@ class ShortRecord(ProgramTest):
     @slow
     def test_the_setting_comes_first_and_then_what_it_probably_costs(self):
         told = self.told(*ASKED)
-        self.assertRegex(told, r"^The record is too short[^.]*\. "
+        self.assertRegex(told, r"^No setting is likely to meet your limit\. "
                                r"The nearest is timeout 10 min, which may not be enough")
         # None in 40 hours may be 3.69 in 40 hours, or 66.4 a month; and one a month needs 3.69 months.
         self.assertIn("False alarms in 40 hours of ping to one host: none. That is at most 67 a month", told)
@@ -80,7 +80,7 @@ class ShortRecord(ProgramTest):
     def test_one_value_is_judged_too(self):
         self.assertIn("timeout 7 min", self.told("--axis", "timeout=7m", code=0))
         told = self.told("--axis", "timeout=7m", *ASKED)
-        self.assertRegex(told, r"^The record is too short[^.]*\. The nearest is timeout 7 min, which may not be enough")
+        self.assertRegex(told, r"^No setting is likely[^.]*\. The nearest is timeout 7 min, which may not be enough")
         self.assertIn("False alarms in 40 hours of ping to one host: 1.", told)
         self.assertIn("The longest silence was 8 min,", told)
 

@@ -143,10 +143,10 @@ class OneAnswer(ProgramTest):
             text = self.succeed(*command, "-q").out
             self.assertRegex(text, r"(?s)^Recommended: a heartbeat every 1 s, with a timeout of 9\.6 s\.\n"
                                    r".*It detects [^\n]* 9\.7 s")
-            self.assertIn("about 1.4 times a year (1.2 to 1.8)", flowing(text))
-            self.assertRegex(text, r" 7\.1 s .* 7 ")
-        self.assertRegex(text, r" 15\.1 s .* 1 in 2\.4 years")  # The screen of sweep has no room for this row.
-        self.assertRegex((self.folder / "results/my-cluster/heat_map.svg").read_text(), r"1\sin\s2\.4\syears")
+            self.assertIn("about 0.1 times a month (0.1 to 0.2)", flowing(text))
+            self.assertRegex(text, r" 7\.1 s .* 0\.6 ")
+        self.assertRegex(text, r" 15\.1 s .* 0\.03 a month")  # The screen of sweep has no room for this row.
+        self.assertRegex((self.folder / "results/my-cluster/heat_map.svg").read_text(), r"0\.03\sa\smonth")
 
     def counted_grid(self, **stall):
         self.write("s.json", without("down_to", grid(faults=[{"stall": {"nodes": "worker", "length": "8s", **stall}}],

@@ -106,7 +106,7 @@ class Tune(Asking):
 
     @slow
     def test_headroom_needs_met_targets(self):
-        self.says("it needs a setting that surely meets your limits",
+        self.says("it needs a setting that surely meets the targets",
                   "tune", self.scenario(), "--within", "2s", "--at-most", "1/year", "--headroom", "2")
 
     @slow

@@ -50,7 +50,7 @@ class RefusedByEstimate(ProgramTest):
         done = self.succeed("tune", "s.json", "--at-most", "1/month", "--now", "timeout=4900ms", "--why")
         self.assertRegex(done.out, r"^Set timeout to 4\.[5-8]\d? s\.")  # The formula gives 4.52 s.
         self.assertIn("those of the links were counted", flowing(done.out))
-        self.assertRegex(flowing(done.out), r"4\.9 s, now .{0,20} [5-7](\.\d)? a year")  # The formula gives 6.4.
+        self.assertRegex(flowing(done.out), r"4\.9 s, current .{0,20} 0\.[4-6] a month")  # The formula gives 0.53.
 
     @slow
     def test_false_alarms_that_only_the_count_of_the_links_can_find_are_not_missed(self):

@@ -56,7 +56,7 @@ class Tune(ProgramTest):
                             "--prefer", "fast", "--quiet")
         self.assertRegex(done.out, r"^Set timeout to 4\.1 s\.\nIt detects 99 % of crashes within 4\.2 s and "
                                    r"survives a pause of 3(\.\d)? s\.")
-        self.assertRegex(done.out, r"\nFalse alarms: about 8 times a day \(7 to 9\); your limit is 10 times a day\.\n")
+        self.assertRegex(done.out, r"\nFalse alarms: about 240 times a month \(230 to 260\); your limit is 300\.\n")
         self.assertEqual(done.err, "")
 
     @slow
@@ -94,7 +94,7 @@ class Tune(ProgramTest):
         done = self.flatline("tune", path, "--within", "30s", "--at-most", "1/month", "--quiet")
         self.assertEqual(done.code, 10, done)
         text = " ".join(done.out.split())
-        self.assertRegex(text, r"^The record is too short[^.]*\. The nearest is timeout 29 s, which may not be enough")
+        self.assertRegex(text, r"^No setting is likely[^.]*\. The nearest is timeout 29 s, which may not be enough")
         self.assertIn("The longest silence was 7 s,", text)
         self.assertIn("in 33 minutes of ping to one host: none. That is at most 4,800 a month", text)
         self.assertIn("To prove your limit, watch 1 node for 120 days", text)

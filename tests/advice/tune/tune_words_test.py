@@ -55,11 +55,11 @@ class Told(ProgramTest):
     @slow
     def test_rates_are_of_the_nodes_that_the_limit_counts(self):
         path = self.write("s.json", stalling(3))
-        limit = "20 times a day"
         for wish, scope in (("140/week per cluster", "on all 3 nodes"), ("600/month", "per node")):
+            limit, period = wish.split()[0].split("/")
             told = flowing(self.succeed("tune", path, "--at-most", wish, "--quiet").out)
-            rate = re.search(rf"alarms: about (\d+) times a day \(\d+ to \d+\) {scope}; your limit is {limit}\.", told)
-            self.assertTrue(rate and 14 < int(rate[1]) <= 20, told)
+            rate = re.search(rf"about (\d+) times a {period} \(\d+ to \d+\) {scope}; your limit is {limit}\.", told)
+            self.assertTrue(rate and 0.7 < int(rate[1]) / int(limit) <= 1, told)
             self.assertIn(f"false alarms {scope}", told)
 
     @slow

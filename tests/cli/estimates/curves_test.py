@@ -118,7 +118,10 @@ class Curves(ProgramTest):
         for point in points[4::6]:
             row, = json.loads(self.succeed("run", "s.json", "--set", f"timeout={point['timeout_s']}s", "--seed", "2",
                                            "--format", "json").out)
-            self.assertLess(abs(math.log2(row[RATE] / float(point[RATE]))), 1)
+            if row[RATE] is None:  # So rare a rate has only a bound.
+                self.assertLess(float(point[RATE]), 2 * row[RATE + "_hi"])
+            else:
+                self.assertLess(abs(math.log2(row[RATE] / float(point[RATE]))), 1)
 
     @slow
     def test_the_foot_of_a_step_is_within_a_factor_of_one_and_a_half(self):

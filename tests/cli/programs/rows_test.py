@@ -160,7 +160,7 @@ class Answers(WithPrograms):
         self.write("s.json", rough(faults=[], sweep={"timeout": ["2s", "20s"]}))
         asked = [*mine("timeout", settings="2,4,9,12"), "--at-most", "200/day", "--summary", "--out", "r"]
         text = flowing(self.succeed("sweep", "s.json", *asked).out)
-        self.assertRegex(text, r"^Use mine with setting \d+\.")
+        self.assertRegex(text, r"^Recommended: mine with setting \d+\.")
         self.assertNotIn("flatline tune", text)
         self.assertIn(">mine<", (self.folder / "r/latency_mistakes.svg").read_text())
         self.assertTrue(text.startswith(flowing(self.succeed("report", "r", "--summary").out)))

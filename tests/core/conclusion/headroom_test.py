@@ -179,7 +179,7 @@ class Headroom(Deciding):
         self.assertTrue(monthly(60, 4) < DAILY < monthly(60, 5))
         found = self.ask(world(**GRID), "--headroom", "5", within="70s")
         self.assertEqual((found.choice["set"], found.choice["headroom"]), (["timeout=60s"], 4))
-        self.assertIn("No listed setting that meets your targets has more headroom", found.text)
+        self.assertIn("No listed setting that meets your limits has more headroom", found.text)
         self.assertNotIn("fastest", found.text)
 
     def test_faults_that_would_overlap_leave_less_headroom(self):

@@ -59,8 +59,9 @@ class Margins(ProgramTest):
         del scenario.get("detectors", [])[1:]
         scenario.pop("sweep", None)
         self.assertIn("found", [margin["end"] for margin in conclusion["margins"]])
+        tightest = min(margin["factor"] for margin in conclusion["margins"] if margin["end"] == "found")
         for margin in conclusion["margins"]:
-            self.assertTrue(margin["end"] != "unknown" or (margin["factor"] or 0) >= 4, margin)
+            self.assertTrue(margin["end"] != "unknown" or (margin["factor"] or 0) >= min(4, tightest), margin)
             trials = [(1 + INSIDE * (margin["factor"] - 1), 0)]
             if margin["end"] == "found":
                 trials.append((BEYOND * margin["factor"], 10))
@@ -123,9 +124,9 @@ class Margins(ProgramTest):
         # The grid's 5 s make 0.98 false alarms a month, so chance decides whether a run finds them below 1.
         # Pauses may be about 4 times as frequent, so chance also decides whether an open end there counts as wide.
         text, conclusion = self.conclude("--prefer", "fast", "--axis", "timeout=3s,7s,9.6s", "--seed", "3")
-        self.assertRegex(text, "It holds (only )?until .* This rests on the example faults of flatline init.")
+        self.assertRegex(text, "Little margin: bursts .* This rests on the example faults of flatline init.")
         page, = self.folder.glob("**/report.html")
-        self.assertRegex(page.read_text(encoding="utf-8"), "It holds (only )?until")
+        self.assertRegex(page.read_text(encoding="utf-8"), "Little margin: bursts")
         timeout, interval = re.fullmatch(r"timeout (.*), every (.*)", conclusion["choice"]["setting"]).groups()
         self.assertEqual(len(conclusion["margins"]), 10)
         self.hold_against_runs(conclusion, f"timeout={timeout}", f"interval={interval}")

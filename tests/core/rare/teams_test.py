@@ -102,7 +102,7 @@ class Teams(ProgramTest):
     def test_a_large_team_gets_more_crashes_only_for_the_setting_that_may_be_chosen(self):
         self.write("s.json", team({"swim": {"suspicion": "3s"}}, 1000, duration="5s", sweep={"indirect": [1, 2, 3, 4]}))
         done = self.flatline("sweep", "s.json", "--within", "60s", "--summary")
-        self.assertRegex(flowing(done.out), "^Use swim with .* undecided")
+        self.assertRegex(flowing(done.out), "^Recommended: swim with .* undecided")
 
     @slow
     def test_groups_headroom_and_the_same_bytes(self):

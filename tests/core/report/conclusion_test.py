@@ -223,7 +223,7 @@ class Simulated(Concluding):
             # Two detectors and two conditions have a row each, and each name takes two lines.
             text = self.summary("r", most_lines=24)  # The folder remembers the targets.
             self.assertEqual(text, self.summary("r", *targets, most_lines=24))
-            self.assertEqual(code == 0, text.startswith("Send"), text)
+            self.assertEqual(code == 0, text.startswith("Recommended"), text)
             seen.add(code)
         self.assertEqual(seen, {0, 10})
 

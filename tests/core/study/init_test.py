@@ -64,13 +64,13 @@ class Init(ProgramTest):
     @slow
     def test_the_next_command_finds_a_setting_that_meets_the_targets(self):
         self.succeed("init")
-        self.assertRegex(self.succeed("sweep", "scenario.json", "--summary").out, r"\n> .* quietest\n")
+        self.assertRegex(self.succeed("sweep", "scenario.json", "--summary").out, r"\n> .* recommended\n")
 
     @slow
     def test_so_it_does_for_a_fleet_that_is_pinged_and_on_one_screen(self):
         self.succeed("init", "--ping", "--interval", "25s", "--timeout", "20s", "--nodes", "50000")
         text = self.succeed("sweep", "scenario.json", "--summary").out
-        self.assertRegex(text, r"(?s)^Recommended: ping every .*\n> [^\n]* quietest\n")
+        self.assertRegex(text, r"(?s)^Recommended: ping every .*\n> [^\n]* recommended\n")
         self.assertIn("200 of 50,000 nodes were simulated", " ".join(self.succeed("report", "--why").out.split()))
         self.assertLessEqual(len(text.splitlines()), 22)
 

@@ -20,8 +20,8 @@ class SameCurves(ProgramTest):
         self.assertIn("are estimated, not counted", " ".join(self.succeed("figure", "own").out.split()))
         page, printed = ((self.folder / "own" / name).read_text(encoding="utf-8")
                          for name in ("latency_mistakes.svg", "curves.svg"))
-        choice = re.search(r'class="chosen inside"[^>]*(>[^<]+<)', page).group(1)
-        for text in (choice, "what you asked for", "(estimated)"):
+        choice = re.search(r'class="chosen inside"[^>]*>recommended: ([^<]+<)', page).group(1)
+        for text in (">" + choice, "your limits", "(estimated)"):
             self.assertIn(text, printed)
         self.assertRegex(printed, r'fill="#0B6BB8"[^>]*>every 500 ms<')
 

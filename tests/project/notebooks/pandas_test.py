@@ -23,7 +23,7 @@ class Pandas(unittest.TestCase):
     def test_the_guide(self):
         names = {}
         exec("".join(re.findall(r"(?s)```python(.*?)```", (SOURCE / "docs/guide/python.md").read_text())), names)
-        self.assertRegex(repr(names["results"]), "your limits +10 s +12\n")
+        self.assertRegex(repr(names["results"]), "your limits +10 s +1\n")
         self.assertEqual(names["answer"].verdict, "met")
         self.assertIn("<img", names["answer"]._repr_html_())
         # The class is still learning at the first loss.

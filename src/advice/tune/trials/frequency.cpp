@@ -108,6 +108,8 @@ Frequency frequency_of(const TuneRequest& request, const TrialOptions& given) {
     last_monthly = monthly;
     scaled.times *= std::pow(out.mean, 1 / std::clamp(steepness, 0.5, 8.0));
   }
+  // A record may simply lack the long silences that the user has counted. Its model then stays.
+  if (out.times == 0 && request.evidence()) out.times = 1;
   if (out.times > 0) return out;
   fail(kInvalid, "with " + request.seen->now +
                      " the scenario makes no false alarm, so its faults do not cause yours; "
