@@ -28,7 +28,7 @@ struct View {
   std::string last_sweep = {};  ///< The folder of the same scenario before it was edited, if any.
   std::optional<report::Earlier> earlier = {};  ///< whole_conclusion() takes it from `last_sweep`.
   std::string command = {};  ///< Set if it reuses a folder, which has the command of its first use.
-  report::Story story = {};                     ///< whole_conclusion() sets it, for the page.
+  report::Story story = {};  ///< whole_conclusion() sets it, for the page.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }

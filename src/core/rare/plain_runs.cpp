@@ -7,8 +7,10 @@
 
 #include "base/time_units.hpp"
 #include "flatline/sim/run.hpp"
+#include "rare/model_queries.hpp"
 #include "rare/steered_run.hpp"
 #include "rare/subset.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -29,6 +31,19 @@ PlainCount state_of(double effective_count, double least_monthly, double work_ns
                                                                           : PlainCount::goes_on;
 }
 
+// Every run begins at time 0. So it stands for any other time only if nothing keeps a timetable.
+bool is_timeless(const world::Model& model) {
+  const auto keeps_time = [](const auto& fault) {
+    return fault.at || fault.variation->between || fault.variation->diurnal ||
+           fault.variation->bursty;
+  };
+  const auto has_past = [](const world::LinkRule& rule) {
+    return rule.stretches || (rule.loss && rule.loss->bursts && rule.loss->bursts->laws);
+  };
+  return model.clocks.empty() && std::ranges::none_of(list_of(model.faults), keeps_time) &&
+         !world::any_link_rule(model, has_past);
+}
+
 }  // namespace
 
 bool suits_plain_runs(const scenario::Scenario& steady, std::size_t classes, const Group& group) {
@@ -37,7 +52,7 @@ bool suits_plain_runs(const scenario::Scenario& steady, std::size_t classes, con
   return episodes.is_remembered && episodes.warm_up.ns == 0 &&
          episodes.length().seconds() >= kSlotsInEpisode * episodes.slot.seconds() &&
          episodes.past < kLongestTime / (2 * kMemoriesOfRun) && steady.push.most_monitors() == 1 &&
-         !steady.push.asks && classes == 1;
+         !steady.push.asks && classes == 1 && is_timeless(steady.world);
 }
 
 std::map<std::size_t, RateEstimator> count_in_plain_runs(

@@ -67,7 +67,8 @@ std::vector<report::LaneTip> tips_of(const Retelling& retelling, const Profile& 
   return tips;
 }
 
-report::PageTable suspicion_table(const Retelling& retelling, const std::vector<std::string>& names) {
+report::PageTable suspicion_table(const Retelling& retelling,
+                                  const std::vector<std::string>& names) {
   const std::vector<StorySuspicion> listed = sample_of(retelling);
   report::PageTable table;
   table.heading = "Who suspected whom";

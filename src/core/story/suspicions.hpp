@@ -14,6 +14,7 @@ std::vector<report::LaneTip> tips_of(const Retelling& retelling, const Profile& 
                                      SimInstant begin, SimInstant end);
 
 /// `names` are those of the settings.
-report::PageTable suspicion_table(const Retelling& retelling, const std::vector<std::string>& names);
+report::PageTable suspicion_table(const Retelling& retelling,
+                                  const std::vector<std::string>& names);
 
 }  // namespace flatline::story

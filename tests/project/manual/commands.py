@@ -119,7 +119,9 @@ def main(arguments):
         print(__doc__, file=sys.stderr)
         return 2
     flatline = Path(arguments[0]).resolve()
-    chosen = [Path(name).resolve() for name in arguments[1:]] or manuals(SOURCE)
+    # flatline writes summary.md, and its command needs the folder in which it was given.
+    pages = [path for path in manuals(SOURCE) if path.name != "summary.md"]
+    chosen = [Path(name).resolve() for name in arguments[1:]] or pages
     count = failed = 0
     for manual in chosen:
         commands = commands_of(manual.read_text(encoding="utf-8"))

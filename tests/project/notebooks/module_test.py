@@ -81,7 +81,7 @@ class Module(unittest.TestCase):
         self.assertGreater(often["share_by_loss"], 0.9)
         self.assertIsNone(never[flatline.ALARMS])
         self.assertLess(never[flatline.ALARMS + "_hi"], 1 / 12)
-        self.assertIn("timeout 3.1 s", results.conclusion)
+        self.assertIn("timeout 60 s", results.conclusion)
         self.assertNotIn("report.html", results.conclusion)
 
     def test_init(self):

@@ -77,7 +77,8 @@ std::string curves_caption(const Curves& curves) {
   const auto is_measured = [](const ShownPanel& panel) {
     return std::ranges::any_of(panel.lines, [](const auto& line) { return !line.curve.empty(); });
   };
-  if (std::ranges::any_of(curves.panels, is_measured)) out += " Thick lines are measured between the marks too.";
+  if (std::ranges::any_of(curves.panels, is_measured))
+    out += " Thick lines are measured between the marks too.";
   const auto has_ring = [&](const ShownPanel& panel) {
     return panel.choice != nullptr && curves.is_drawn(*panel.choice);
   };
