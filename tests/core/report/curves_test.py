@@ -37,7 +37,16 @@ FAULTS = """(function () {
       });
     });
   }
+  // A table with many columns is printed across, on 277 mm.
+  var across = Array.from(document.querySelectorAll(".more")).filter(function (one) {
+    return getComputedStyle(one).page === "wide";
+  });
+  across.forEach(function (one) {
+    if (one.scrollWidth > 1046) faults.push("a table is wider than a sheet is long");
+    one.style.display = "none";
+  });
   if (page.scrollWidth > page.clientWidth) faults.push("the page scrolls sideways");
+  across.forEach(function (one) { one.style.display = ""; });
   Array.from(document.querySelectorAll("svg.chart")).filter(shown).forEach(function (svg) {
     var texts = Array.from(svg.querySelectorAll("text")).filter(shown), frame = box(svg);
     var marks = svg.closest(CURVES) ? Array.from(svg.querySelectorAll(".dot, .hollow")) : [];

@@ -127,7 +127,7 @@ std::vector<Scene> panel_scenes(const Curves& curves, double width);
 
 /// Where a panel has its plot, and the strip below it.
 struct PanelFrames {
-  Frame plot, strip;
+  Frame plot{}, strip{};
   bool is_narrow = false;
 };
 /// Draws the axes, the strip and the shaded corner, and returns that corner.
