@@ -71,9 +71,11 @@ set_source_files_properties(src/core/base/open_input.cpp PROPERTIES SKIP_UNITY_B
 set_source_files_properties(src/core/random/exact_quantile.cpp PROPERTIES
   COMPILE_OPTIONS "$<$<BOOL:${FLATLINE_QUICK}>:-O1>;$<$<CXX_COMPILER_ID:GNU>:-fno-schedule-insns>")
 if(FLATLINE_QUICK)
-  # These lie in cold modules, but write or read every number of a table.
+  # These lie in cold modules, but write or read every number of a table, or every heartbeat of a recording.
   set_source_files_properties(src/core/results/csv_reader.cpp src/core/results/sha256_blocks.cpp src/core/results/table.cpp
-    src/core/report/input/rows.cpp src/core/sweep/tables.cpp PROPERTIES COMPILE_OPTIONS -O3 SKIP_PRECOMPILE_HEADERS ON)
+    src/core/report/input/rows.cpp src/core/sweep/tables.cpp src/logs/trace/heartbeats/senders.cpp
+    src/logs/fit/correlation.cpp src/logs/fit/loss_chain.cpp src/logs/fit/loss_runs.cpp src/logs/fit/stalls_lateness.cpp
+    PROPERTIES COMPILE_OPTIONS -O3 SKIP_PRECOMPILE_HEADERS ON)
 endif()
 
 # The modules by group, and beside each the modules that it may include (docs/development/ARCHITECTURE.md).
@@ -128,7 +130,7 @@ if(NOT FLATLINE_CORE_ONLY)
   flatline_module(logs/fit               USES base random world qos trace PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
   flatline_module(logs/live              USES base trace                COLD -Og)
   flatline_module(logs/scenario_readers  USES base study trace          COLD -Og)
-  flatline_module(logs/recordings        USES base detect qos scenario sim results sweep report study systems product_study
+  flatline_module(logs/recordings        USES base random detect qos scenario sim results sweep report study systems product_study
                                               trace fit PRIVATE ${json} ${fmt} COLD -Og)
   flatline_module(logs/watch             USES base detect qos scenario sim report study product_study trace live recordings
                                          PRIVATE ${json} COLD -Og)

@@ -62,12 +62,15 @@ void add_fitted_record(scenario::Scenario& s) {
   add_record(s);
   world::LinkRule& link = s.world.default_link;
   random::Distribution stalls = link.delay.value();
-  for (std::size_t i = 0; i < stalls.values.size(); ++i) {
+  std::vector<std::int64_t> ns(stalls.values.size());
+  for (std::size_t i = 0; i < ns.size(); ++i) {
     const auto since_stall = static_cast<std::int64_t>(i % 600);
-    stalls.values[i] = (s.push.interval * std::max<std::int64_t>(0, 2 - since_stall)).ns;
+    ns[i] = (s.push.interval * std::max<std::int64_t>(0, 2 - since_stall)).ns;
   }
+  stalls.values = ns;
   link.stretches = world::Stretches{s.push.interval * 3000, s.push.interval, stalls};
-  std::rotate(stalls.values.begin(), stalls.values.begin() + 300, stalls.values.end());
+  std::rotate(ns.begin(), ns.begin() + 300, ns.end());
+  stalls.values = ns;
   link.stretches->monitor_stalls = stalls;
 }
 

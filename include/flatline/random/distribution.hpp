@@ -34,6 +34,24 @@ enum class Family {
 
 std::string_view name_of(Family family);
 
+/// Recorded nanoseconds, in any order. There may be millions, so copies share them.
+class RecordedTimes {
+ public:
+  RecordedTimes() = default;
+  RecordedTimes(std::vector<std::int64_t> ns);  // NOLINT(google-explicit-constructor)
+
+  void push_back(std::int64_t ns);
+  [[nodiscard]] const std::vector<std::int64_t>& all() const;
+  [[nodiscard]] std::size_t size() const { return all().size(); }
+  /// REQUIRES: size() > 0.
+  [[nodiscard]] std::int64_t least() const { return least_; }
+  [[nodiscard]] std::int64_t most() const { return most_; }
+
+ private:
+  std::shared_ptr<std::vector<std::int64_t>> ns_;
+  std::int64_t least_ = INT64_MAX, most_ = INT64_MIN;
+};
+
 /// A law of non-negative durations. Only the fields that `family` names are read.
 struct Distribution {
   Family family = Family::constant;
@@ -45,8 +63,7 @@ struct Distribution {
   double shape = 0;   ///< lognormal: sigma. gamma, weibull, pareto: shape.
   Duration plus{};    ///< Added to every sample: a floor of the delay.
   std::string file;   ///< empirical: where the values came from (for messages and resolved output).
-  std::vector<std::int64_t>
-      values;  ///< empirical: recorded nanoseconds, >= 0, any order; drawn with equal weight.
+  RecordedTimes values;  ///< empirical: each >= 0; drawn with equal weight.
   struct Component;
   std::vector<Component>
       mixture;  ///< mixture: at least one component, positive weights (normalised).

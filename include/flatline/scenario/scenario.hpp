@@ -122,7 +122,7 @@ std::size_t watched_at_once(const Scenario& scenario);
 struct ReadOptions {
   /// Reads the recorded durations (ns) of an empirical law from a file; without it such a law is a
   /// problem.
-  std::function<Result<std::vector<std::int64_t>>(const std::string& path)> read_durations;
+  std::function<Result<random::RecordedTimes>(const std::string& path)> read_durations;
   /// Reads a matrix of round trips in `unit` (ns, us, ms or s) from a file; without it zones are a
   /// problem.
   std::function<Result<Matrix>(const std::string& path, const std::string& unit)> read_matrix;

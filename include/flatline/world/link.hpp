@@ -71,7 +71,12 @@ class LinkTable {
   CompiledRule default_;
   random::Sampler jitter_;  // between zones
   std::vector<CompiledRule> rules_;
-  std::vector<std::vector<bool>> rule_from_, rule_to_;  // per rule, per node
+  /// A rule names a node, at one end or at both.
+  struct Mention {
+    std::uint32_t rule = 0;
+    bool as_from = false, as_to = false;
+  };
+  std::vector<std::vector<Mention>> mentions_;  // per node, in the order of the rules
 };
 
 enum class Fate : std::uint8_t { delivered, lost, cut, held };

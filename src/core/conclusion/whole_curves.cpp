@@ -121,10 +121,10 @@ std::vector<DialPoint> measure_cells(sweep::World world, std::vector<DialPoint> 
   sweep::Measured found{{{}, *std::move(tally)}};
   const sweep::WantedRate wanted{state, rare::Precision::of_curve, 0, false};
   const auto go_on = [&](double) { return effort.stop == nullptr || !*effort.stop; };
-  if (!measure(world,
-               {.times = false, .groups = !is_of_cluster, .states = {wanted}, .most_ns = most_ns},
-               found, {go_on, &cores}))
-    return {};
+  sweep::Want want{
+      .times = false, .groups = !is_of_cluster, .states = {wanted}, .most_ns = most_ns};
+  for (const DialPoint& point : points) want.only_timed.push_back(point.is_listed);
+  if (!measure(world, want, found, {go_on, &cores})) return {};
   const RowsOfCells rows = measured_rows(world, found);
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const report::Row& row = row_in_state(rows[i], state);

@@ -45,11 +45,13 @@ bool stretch(Duration& time, double factor) {
 bool stretch(Distribution& distribution, double factor) {
   bool fits = stretch(distribution.value, factor) && stretch(distribution.second, factor) &&
               stretch(distribution.plus, factor);
-  for (std::int64_t& ns : distribution.values) {
+  std::vector<std::int64_t> values = distribution.values.all();
+  for (std::int64_t& ns : values) {
     Duration time{ns};
     fits = fits && stretch(time, factor);
     ns = time.ns;
   }
+  distribution.values = std::move(values);
   for (Distribution::Component& part : distribution.mixture)
     fits = fits && stretch(part.of, factor);
   return fits && random::compile(distribution).ok();

@@ -13,6 +13,7 @@
 #include "random/exact_quantile.hpp"
 #include "random/exponential_times.hpp"
 #include "random/kept_laws.hpp"
+#include "random/order.hpp"
 
 namespace flatline::random {
 namespace {
@@ -138,7 +139,7 @@ Shelf& shelf() {
 
 // Exact quantiles take a millisecond.
 Sampler compile_quantiles(const Distribution& law) {
-  constexpr std::size_t kMost = 500;
+  constexpr std::size_t kMost = 2500;
   Shelf& kept = shelf();
   const Shelf::Key key{law.family, law.value.ns, law.second.ns, law.shape, law.plus.ns};
   {
@@ -172,8 +173,8 @@ Sampler compile_uniform(const Distribution& law) {
 Sampler compile_empirical(const Distribution& law) {
   Table table;
   table.kind = Table::Kind::empirical;
-  table.knots = law.values;
-  std::sort(table.knots.begin(), table.knots.end());
+  table.knots = law.values.all();
+  sort_values(table.knots);
   table.min = table.knots.front();
   table.max = table.knots.back();
   double sum = 0;
@@ -238,10 +239,10 @@ std::optional<Problem> bad_mixture(const Distribution& law) {
 }
 
 std::optional<Problem> bad_values(const Distribution& law) {
-  if (law.values.empty())
+  if (law.values.size() == 0)
     return refuse("the empirical distribution has no values", "at least one recorded duration");
-  const auto [least, most] = std::minmax_element(law.values.begin(), law.values.end());
-  if (*least >= 0 && *most <= kLongestTime.ns - law.plus.ns) return std::nullopt;
+  if (law.values.least() >= 0 && law.values.most() <= kLongestTime.ns - law.plus.ns)
+    return std::nullopt;
   return refuse("a recorded duration is out of range", "durations from 0 to 36 years");
 }
 
@@ -265,6 +266,26 @@ Result<Sampler> compile_mixture(const Distribution& law) {
 }
 
 }  // namespace
+
+RecordedTimes::RecordedTimes(std::vector<std::int64_t> ns)
+    : ns_(std::make_shared<std::vector<std::int64_t>>(std::move(ns))) {
+  for (const std::int64_t one : *ns_) {
+    least_ = std::min(least_, one);
+    most_ = std::max(most_, one);
+  }
+}
+
+void RecordedTimes::push_back(std::int64_t ns) {
+  if (ns_.use_count() != 1) ns_ = std::make_shared<std::vector<std::int64_t>>(all());
+  ns_->push_back(ns);
+  least_ = std::min(least_, ns);
+  most_ = std::max(most_, ns);
+}
+
+const std::vector<std::int64_t>& RecordedTimes::all() const {
+  static const std::vector<std::int64_t> none;
+  return ns_ ? *ns_ : none;
+}
 
 KeptLaws::KeptLaws() {
   const std::lock_guard lock(shelf().mutex);

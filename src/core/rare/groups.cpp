@@ -12,6 +12,7 @@
 #include "rare/model_queries.hpp"
 #include "rare/shared_past.hpp"
 #include "rare/tails.hpp"
+#include "scenario/node_sample.hpp"
 #include "sim/prices.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sim/verdicts/panel.hpp"
@@ -145,24 +146,16 @@ qos::Tally run_warmed_up(Scenario scenario, const std::vector<JudgedSetting>& se
   return sim::run_steered(world, settings, {replication, sender, sender + 1}, nullptr);
 }
 
-std::vector<world::LinkRule> links_of(const world::Model& model, NodeId node) {
-  std::vector<world::LinkRule> own;
-  for (const world::LinkRule& rule : model.links) {
-    if (holds(rule.from, node) || holds(rule.to, node)) own.push_back(rule);
-  }
-  return own;
-}
-
-// Stalls a sender until the run ends, and raises each setting's `patience` to the time that it took
-// to suspect the sender. Returns whether all rows suspected it.
-bool try_silence(const Scenario& steady, std::size_t sender, std::uint32_t number, Duration length,
+// Stalls the only sender until the run ends, and raises each setting's `patience` to the time that
+// it took to suspect the sender. Returns whether all rows suspected it.
+bool try_silence(const Scenario& steady, std::uint32_t number, Duration length,
                  const std::vector<JudgedSetting>& settings, std::vector<Duration>& patience) {
   Scenario silent = steady;
   const Duration at = steady.push.interval * number / kSilences;
   silent.world.faults.scheduled_stalls.push_back(
-      {{steady.push.from[sender]}, at, length * 2, world::OnWake::send, {}, false});
+      {steady.push.from, at, length * 2, world::OnWake::send, {}, false});
   silent.duration = length;
-  const qos::Tally tally = run_warmed_up(std::move(silent), settings, sender, number, kAllMistakes);
+  const qos::Tally tally = run_warmed_up(std::move(silent), settings, 0, number, kAllMistakes);
   bool all_noticed = true;
   for (const sim::JudgedRow& row : sim::rows_of(settings, sim::has_several_monitors(steady.push))) {
     const std::vector<qos::Mistake> alarms = tally.first_mistakes.of(row.tallied);
@@ -301,15 +294,16 @@ double lingering_s(const Scenario& scenario) {
 std::vector<Duration> patience_of(const Scenario& steady, const std::vector<SenderClass>& classes,
                                   const std::vector<JudgedSetting>& settings) {
   std::vector<Duration> patience(settings.size());
-  // Each trial prepares its world anew, so it gets only the links of its sender.
+  // Each trial prepares its world anew, so it gets only its sender.
   Scenario own = steady;
   for (const SenderClass& one : classes) {
-    own.world.links = links_of(steady.world, steady.push.from[one.sender]);
+    own.world.links = links_of(steady.world, {steady.push.from[one.sender]});
+    own.push = steady.push;
+    watch_only(own, {steady.push.from[one.sender]});
     double intervals = kFirstSilence;
     for (std::uint32_t number = 0; number < kSilences;) {
       const Duration length = time_of(intervals * steady.push.interval.seconds());
-      if (try_silence(own, one.sender, number, length, settings, patience) ||
-          intervals >= kLongestSilence) {
+      if (try_silence(own, number, length, settings, patience) || intervals >= kLongestSilence) {
         ++number;
       } else {
         intervals *= kLongerSilence;

@@ -2,6 +2,7 @@
 #include "rare/occurrence_history.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 namespace flatline::rare {
 
@@ -16,6 +17,16 @@ void OccurrenceHistory::draw_unforced(const Span& span) {
   if (recurrence_->has_varying_rate()) {
     draw_busy_times(span.from, recurrence_->busy_in_gap);
     add_from(next_by_rate(span.from, 1));
+    return;
+  }
+  // There may be hundreds of rare faults. Without a memory, one draw tells that none begins here.
+  constexpr double kRare = 1e-4;
+  const world::Process& process = recurrence_->process;
+  if (process.is_memoryless && (span.to - span.from).seconds() < kRare * process.mean_gap_s) {
+    idle_since_ = span.from - Duration{std::llround(process.mean_gap_s * 1e9)};
+    const std::uint64_t bits = draws_.bits();
+    if (static_cast<double>(bits) < 2 * kRare * 0x1p64)
+      add_from(span.from + Duration{process.gap(bits)});
     return;
   }
   const Duration gap = recurrence_->size_biased_gap(draws_);

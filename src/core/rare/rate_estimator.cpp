@@ -71,11 +71,11 @@ Rate RateEstimator::rate() const {
   Rate out;
   const double count = effective_count();
   if (count <= 0 || heard() <= 0) return out;
-  const double monthly = mean() / heard();
-  out.monthly = around(monthly, count);
+  const double all = mean();
+  out.monthly = around(all / heard(), count);
   for (const Sums& sums : classes_) {
     for (std::size_t c = 0; c < qos::kCauses && sums.runs > 0; ++c)
-      out.shares[c] += sums.by_cause[c] / sums.runs / mean();
+      out.shares[c] += sums.by_cause[c] / sums.runs / all;
   }
   return out;
 }

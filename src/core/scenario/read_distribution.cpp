@@ -108,8 +108,7 @@ bool is_never_above_zero(const Distribution& law) {
     case Family::normal:
       return law.value.ns == 0 && law.second.ns == 0;
     case Family::empirical:
-      return std::all_of(law.values.begin(), law.values.end(),
-                         [](std::int64_t value) { return value == 0; });
+      return law.values.most() == 0;
     case Family::mixture:
       return std::all_of(law.mixture.begin(), law.mixture.end(),
                          [](const auto& component) { return is_never_above_zero(component.of); });

@@ -46,7 +46,7 @@ struct Spot {
 struct Session {
   std::string base_folder;
   ReadOptions options;
-  std::map<std::string, Result<std::vector<std::int64_t>>> files;
+  std::map<std::string, Result<random::RecordedTimes>> files;
   std::map<std::string, Result<Matrix>> matrices;
   /// If set, every key that was asked for, as (shape, key).
   std::set<std::pair<std::string, std::string>>* asked = nullptr;

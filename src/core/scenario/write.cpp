@@ -20,11 +20,13 @@ Node leaf(Kind kind, std::string text) {
 }
 
 /// On one line, with a space after commas and colons.
+// It breaks off once it is too long for a line.
 std::string inline_of(const Node& node) {
   if (node.kind != Kind::object && node.kind != Kind::list) return json_of(node);
   const bool is_object = node.kind == Kind::object;
   std::string out(1, is_object ? '{' : '[');
   for (const Member& member : node.members) {
+    if (out.size() > kWidth) break;
     if (out.size() > 1) out += ", ";
     if (is_object) out += in_quotes(member.name) + ": ";
     out += inline_of(member.value);

@@ -18,6 +18,7 @@
 #include "study/add_ons.hpp"
 #include "study/failure.hpp"
 #include "study/question_plan.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/execute.hpp"
@@ -89,16 +90,28 @@ void require_nobody(const std::string& folder) {
   }
 }
 
-// Up to edition 3, each wait of pings had a world of its own. The result only outlines the worlds.
+// Up to edition 3, each wait of pings had a world of its own, and up to edition 16 each `fall` and
+// `rise`. The result only outlines the worlds.
 sweep::Plan outlined_as_in(std::uint64_t edition, const sweep::Plan& plan) {
-  constexpr std::uint64_t kFirstThatSharesWaits = 4;
+  constexpr std::uint64_t kFirstThatSharesWaits = 4, kFirstThatSharesCounts = 17;
   sweep::Plan out = plan;
-  if (edition >= kFirstThatSharesWaits) return out;
+  if (edition >= kFirstThatSharesCounts) return out;
+  std::vector<bool> was_shared;  // by axis of worlds
+  for (const sweep::PlacedAxis& axis : sweep::axes_of(plan)) {
+    if (!axis.of_detectors)
+      was_shared.push_back(edition >= kFirstThatSharesWaits && axis.sets_in_pull("timeout"));
+  }
+  const auto were_apart = [&](const sweep::Cell& a, const sweep::Cell& b) {
+    for (std::size_t i = 0; i < a.values.size(); ++i) {
+      if (!was_shared[i] && a.values[i] != b.values[i]) return true;
+    }
+    return false;
+  };
   out.worlds.clear();
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     const std::vector<sweep::Cell> cells = plan.world(w).cells;
     for (std::size_t c = 0; c < cells.size(); ++c) {
-      if (c == 0 || cells[c].values != cells[c - 1].values) {
+      if (c == 0 || were_apart(cells[c], cells[c - 1])) {
         out.worlds.push_back(plan.worlds[w]);
         out.worlds.back().first_cell += c;
         out.worlds.back().cells = 0;

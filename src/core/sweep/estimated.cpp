@@ -205,7 +205,7 @@ bool is_well_counted(const qos::Estimate& monthly, double limit) {
 
 std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tally,
                                        const std::vector<WantedRate>& wanted, const Work& work,
-                                       double most_ns) {
+                                       double most_ns, const std::vector<bool>& left_out) {
   const scenario::Scenario& scenario = world.scenario;
   const std::vector<sim::JudgedRow> rows = simulated_rows(world);
   Estimated out;
@@ -221,7 +221,8 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
     const Count& count =
         counts[row] = {measurer.measure(row, 0, {}).measures, Exposure::in(tally, row, scenario),
                        sim::counts_few_phases(scenario, judged, state)};
-    can_be_tried[setting] = !detect::is_program(*judged.info);
+    can_be_tried[setting] =
+        !detect::is_program(*judged.info) && (left_out.empty() || !left_out[setting]);
     const qos::Estimate& monthly = monthly_of(count.measures);
     if (is_well_counted(monthly, goals[row].limit) && !count.has_few_phases &&
         !count.may_be_too_low(scenario)) {

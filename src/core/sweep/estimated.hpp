@@ -48,11 +48,11 @@ struct Work {
 class Estimated {
  public:
   /// `count` is the ordinary run of the world, which has no one-off faults. Without `wanted`, all
-  /// rows get intervals as tight as promised. Empty if the work is stopped. REQUIRES: the world's
-  /// scenario has "down_to".
+  /// rows get intervals as tight as promised. The cells that are `left_out` keep their count. Empty
+  /// if the work is stopped. REQUIRES: the world's scenario has "down_to".
   static std::optional<Estimated> of(const World& world, const qos::Tally& count,
                                      const std::vector<WantedRate>& wanted, const Work& work,
-                                     double most_ns);
+                                     double most_ns, const std::vector<bool>& left_out = {});
 
   /// Puts the estimate of a row in place of the rates that were counted in `tally`.
   void replace_rates(std::vector<qos::Estimate>& measures, std::size_t row, const qos::Tally& tally,

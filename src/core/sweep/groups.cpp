@@ -170,6 +170,12 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
   std::vector<Search> found(averages.size());
   for (std::size_t row = 0; row < found.size(); ++row) found[row].worst.monthly = averages[row];
 
+  World common = world;
+  common.cells.clear();
+  if (are_many) {
+    common.scenario.down_to.reset();
+    common.scenario.world.links.clear();
+  }
   const rare::GoOn go_on = work.go_on;
   for (std::size_t g = 0; g < groups.size(); ++g) {
     const auto share_in = [&](const sim::JudgedRow& row) {
@@ -184,8 +190,7 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
           own.bound(averages[row.tallied], share_in(row)) > enough)
         is_open[row.setting] = true;
     }
-    World alone = world;
-    alone.cells.clear();
+    World alone = common;
     std::vector<std::size_t> settings;  // of the whole world, for each of its own
     for (std::size_t c = 0; c < is_open.size(); ++c) {
       if (!is_open[c]) continue;
@@ -194,7 +199,7 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
     }
     std::vector<RatesOfSetting> rates(world.cells.size());
     if (!alone.cells.empty()) {
-      if (are_many) alone.scenario.down_to.reset();
+      if (are_many) alone.scenario.world.links = links_of(scenario.world, groups[g].nodes);
       alone = world_of_group(std::move(alone), groups[g], kMostCountsNs / count);
       work.go_on = [&](double done) { return go_on((static_cast<double>(g) + done) / count); };
       const auto tally = count_world(alone, {{}, work.jobs, work.stop, {}});

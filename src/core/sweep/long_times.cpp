@@ -130,10 +130,14 @@ World world_for_times(World world) {
   return world;
 }
 
-// The work of one heartbeat of one setting. Over TCP, calm time cannot be skipped.
+// The work of one heartbeat of one setting. Calm time cannot be skipped on a link with a past.
 double heartbeat_ns(const scenario::Scenario& scenario) {
+  const auto has_past = [](const world::LinkRule& rule) {
+    return rule.transport == world::Transport::tcp || rule.correlation_time > Duration{} ||
+           rule.stretches;
+  };
   return sim::needs_events(scenario) || scenario.push.asks ? sim::price::kExchangeNs
-         : has_tcp(scenario.world)                         ? 60
+         : any_link_rule(scenario.world, has_past)         ? 60
                                                            : 15;
 }
 

@@ -97,7 +97,8 @@ bool measure(const World& world, const Want& want, Measured& measured, Work work
   const double share = has_groups ? 0.5 : 1, most_ns = share * (want.most_ns - used_ns);
   const rare::GoOn go_on = work.go_on;
   work.go_on = [&](double done) { return go_on(share * done); };
-  if (estimates) measured.rates = Estimated::of(recurring, tally, want.states, work, most_ns);
+  if (estimates)
+    measured.rates = Estimated::of(recurring, tally, want.states, work, most_ns, want.only_timed);
   if (estimates && !measured.rates) return false;
   if (!want.groups) return true;
 

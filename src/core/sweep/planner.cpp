@@ -96,6 +96,10 @@ std::string text_of(const std::vector<std::int64_t>& values) {
   return text;
 }
 
+std::string text_of(const random::RecordedTimes& times) {
+  return text_of(times.all());
+}
+
 std::string text_of(const scenario::Matrix& matrix) {
   std::string text;
   for (const auto& row : matrix) text += text_of(row) + "\n";
@@ -295,7 +299,6 @@ void Planner::place_axes(bool all, Problems& problems) {
     placed.is_setting =
         placed.of_detectors ||
         std::all_of(placed.places.begin(), placed.places.end(), scenario::is_setting);
-    if (!wait_axis_ && placed.sets_in_pull("timeout")) wait_axis_ = axes_.size();
     if (scenario::is_axis_of_ways(axis.name)) way_axis_ = axes_.size();
     axes_.push_back(std::move(placed));
   }
@@ -343,7 +346,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
     return;
   }
   const World& world = made.value();
-  if (shares_waits(world, choice) && !is_first_wait(choice)) return;
+  if (!is_first_among(shared_axes(world, choice), choice)) return;
   for (const DetectorEntry& entry : world.scenario.detectors) {
     const auto is_same = [&](const DetectorEntry& judge) { return judge.label == entry.label; };
     if (std::none_of(plan.judges.begin(), plan.judges.end(), is_same)) plan.judges.push_back(entry);
@@ -376,6 +379,10 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   });
   if (plan.worlds.size() == before) return;
   summary_.add(world.scenario, plan.cells);
+  for (const std::size_t i : shared_axes(world, choice)) {
+    if (axes_[i].sets_in_pull("fall") && axes_[i].axis.values.size() > 1)
+      summary_.has_only_pings = false;
+  }
   if (document_.watches_in_several_ways() &&
       std::exchange(last_way_, way_of(choice)) != way_of(choice))
     add_entry(world.scenario, plan.cells, summary_.entries);

@@ -92,8 +92,9 @@ class Planner : public std::enable_shared_from_this<Planner> {
   [[nodiscard]] bool is_left_out(const Choice& choice) const {
     return !where_.holds(values_of(choice));
   }
-  /// Whether no shorter wait has made the world that all waits share.
-  [[nodiscard]] bool is_first_wait(Choice choice) const;
+  /// Whether no earlier combination of the shared axes has made their common world.
+  [[nodiscard]] bool is_first_among(const std::vector<std::size_t>& shared,
+                                    const Choice& own) const;
   void add_world(Plan& plan, const Choice& choice, Problems& problems);
   /// The scenario and the values of a combination, without cells.
   [[nodiscard]] Result<World> read(const Choice& choice) const;
@@ -105,8 +106,11 @@ class Planner : public std::enable_shared_from_this<Planner> {
   void for_each_own_cell(const World& world, const Choice& world_choice, std::size_t& number,
                          std::size_t first, std::size_t last, Problems& problems,
                          const UseCell& use) const;
-  /// Whether the world can serve all values of the axis of waits.
-  [[nodiscard]] bool shares_waits(const World& world, const Choice& choice) const;
+  /// The axes of `pull` of which the world can serve all values.
+  [[nodiscard]] std::vector<std::size_t> shared_axes(const World& world,
+                                                     const Choice& choice) const;
+  /// Moves to the next combination of these axes. After the last one it returns false.
+  bool advance_among(const std::vector<std::size_t>& shared, Choice& choice) const;
   /// Keeps a world as a sample if it is the first with some value of an axis.
   void note_sample(const Choice& choice, const World& world);
   /// The texts of the samples that the axes of this scenario would not give.
@@ -121,7 +125,6 @@ class Planner : public std::enable_shared_from_this<Planner> {
   std::string base_folder_;
   scenario::ReadOptions options_;
   std::vector<PlacedAxis> axes_;
-  std::optional<std::size_t> wait_axis_;  // the axis of the timeout of `pull`
   std::optional<std::size_t> way_axis_;   // the axis of protocols
   scenario::Condition where_;
   std::string where_text_;

@@ -90,14 +90,39 @@ void write(DetectorEntry& entry, std::size_t detector, const std::vector<std::st
 }  // namespace
 
 // Over connections, the pings do not depend on how long the monitor waits for the answers.
-bool Planner::shares_waits(const World& world, const Choice& choice) const {
+// No checks depend on how many of them have to fail or succeed, unless a failure ends a connection.
+std::vector<std::size_t> Planner::shared_axes(const World& world, const Choice& choice) const {
   const std::optional<protocol::Asking>& asks = world.scenario.push.asks;
-  return wait_axis_ && axes_[*wait_axis_].applies_to(way_of(choice)) && asks && asks->connected;
+  if (!asks || asks->connects_anew()) return {};
+  std::vector<std::size_t> out;
+  std::optional<std::size_t> wait;
+  for (std::size_t i = 0; i < axes_.size(); ++i) {
+    const PlacedAxis& axis = axes_[i];
+    if (axis.of_detectors || !axis.applies_to(way_of(choice))) continue;
+    if (axis.sets_in_pull("fall") || axis.sets_in_pull("rise")) {
+      out.push_back(i);
+    } else if (!wait && asks->connected && axis.sets_in_pull("timeout")) {
+      wait = i;
+    } else if (axis.axis.values.size() > 1) {
+      // Only the last axes can share without changing the numbers of the cells.
+      out.clear();
+    }
+  }
+  if (wait) out.push_back(*wait);
+  return out;
 }
 
-bool Planner::is_first_wait(Choice choice) const {
-  for (std::size_t& wait = choice[*wait_axis_]; wait > 0;) {
-    --wait;
+bool Planner::advance_among(const std::vector<std::size_t>& shared, Choice& choice) const {
+  for (auto i = shared.rbegin(); i != shared.rend(); choice[*i++] = 0) {
+    if (++choice[*i] < axes_[*i].axis.values.size()) return true;
+  }
+  return false;
+}
+
+bool Planner::is_first_among(const std::vector<std::size_t>& shared, const Choice& own) const {
+  Choice choice = own;
+  for (const std::size_t i : shared) choice[i] = 0;
+  for (; choice != own; advance_among(shared, choice)) {
     if (!is_left_out(choice) || read(choice).ok()) return false;
   }
   return true;
@@ -127,20 +152,21 @@ std::vector<std::string> Planner::shown(std::vector<std::string> values) const {
 void Planner::for_each_cell(const World& world, const Choice& world_choice, std::size_t first,
                             std::size_t last, Problems& problems, const UseCell& use) const {
   std::size_t number = 0;
-  if (!shares_waits(world, world_choice))
+  const std::vector<std::size_t> shared = shared_axes(world, world_choice);
+  if (shared.empty())
     return for_each_own_cell(world, world_choice, number, first, last, problems, use);
   Choice choice = world_choice;
-  std::size_t& wait = choice[*wait_axis_];
-  for (wait = 0; wait < axes_[*wait_axis_].axis.values.size() && number < last; ++wait) {
-    const Result<World> with_wait = read(choice);
-    if (!with_wait.ok()) {
+  for (const std::size_t i : shared) choice[i] = 0;
+  for (bool has_more = true; has_more && number < last; has_more = advance_among(shared, choice)) {
+    const Result<World> own = read(choice);
+    if (!own.ok()) {
       if (is_left_out(choice)) continue;
-      problems.insert(problems.end(), with_wait.problems().begin(), with_wait.problems().end());
+      problems.insert(problems.end(), own.problems().begin(), own.problems().end());
       return;
     }
-    for_each_own_cell(with_wait.value(), choice, number, first, last, problems,
+    for_each_own_cell(own.value(), choice, number, first, last, problems,
                       [&](Cell cell, const Values& values) {
-                        cell.values = with_wait.value().values;
+                        cell.values = own.value().values;
                         use(std::move(cell), values);
                       });
   }

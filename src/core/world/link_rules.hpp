@@ -2,6 +2,7 @@
 // Tests whether any network link of a model has a property, such as TCP or a shared queue.
 
 #include <algorithm>
+#include <vector>
 
 #include "flatline/world/model.hpp"
 
@@ -11,6 +12,20 @@ namespace flatline::world {
 template <typename Predicate>
 bool any_link_rule(const Model& model, Predicate holds) {
   return holds(model.default_link) || std::any_of(model.links.begin(), model.links.end(), holds);
+}
+
+/// The entries of "links" that matter to these nodes. Each of a thousand may have its own.
+inline std::vector<LinkRule> links_of(const Model& model, std::vector<NodeId> nodes) {
+  std::sort(nodes.begin(), nodes.end());
+  const auto is_own = [&](NodeId node) {
+    return std::binary_search(nodes.begin(), nodes.end(), node);
+  };
+  std::vector<LinkRule> own;
+  for (const LinkRule& rule : model.links) {
+    if (std::ranges::any_of(rule.from, is_own) || std::ranges::any_of(rule.to, is_own))
+      own.push_back(rule);
+  }
+  return own;
 }
 
 inline bool has_tcp(const Model& model) {

@@ -1,31 +1,21 @@
 // Which law a link has.
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
 #include "flatline/base/check.hpp"
 #include "flatline/world/link.hpp"
 #include "random/exponential_times.hpp"
+#include "random/order.hpp"
 #include "world/laws.hpp"
 
 namespace flatline::world {
 namespace {
 
-std::vector<bool> membership(const std::vector<NodeId>& nodes, std::uint32_t size) {
-  std::vector<bool> member(size, false);
-  for (const NodeId node : nodes) member[node.value] = true;
-  return member;
-}
-
 // Of each value, in the order of the record, the least draw that selects it from the empirical law:
 // the value of rank r among n is that of the draws from r / n on.
 std::vector<std::uint64_t> draws_of(const std::vector<std::int64_t>& values) {
-  std::vector<std::size_t> sorted(values.size());
-  std::iota(sorted.begin(), sorted.end(), std::size_t{0});
-  std::sort(sorted.begin(), sorted.end(), [&](std::size_t a, std::size_t b) {
-    return values[a] != values[b] ? values[a] < values[b] : a < b;
-  });
+  const std::vector<std::uint32_t> sorted = random::order_of(values);
   std::vector<std::uint64_t> draws(values.size());
   for (std::size_t rank = 0; rank < sorted.size(); ++rank) {
     const auto scaled = static_cast<unsigned __int128>(rank) << 64;
@@ -36,9 +26,9 @@ std::vector<std::uint64_t> draws_of(const std::vector<std::int64_t>& values) {
 
 OrderedRecord ordered(const random::Distribution& delay, const Stretches& stretches) {
   RecordedPlaces places;
-  if (delay.family == random::Family::empirical) places.draws = draws_of(delay.values);
-  if (stretches.sender_stalls) places.sender_stalls = stretches.sender_stalls->values;
-  if (stretches.monitor_stalls) places.monitor_stalls = stretches.monitor_stalls->values;
+  if (delay.family == random::Family::empirical) places.draws = draws_of(delay.values.all());
+  if (stretches.sender_stalls) places.sender_stalls = stretches.sender_stalls->values.all();
+  if (stretches.monitor_stalls) places.monitor_stalls = stretches.monitor_stalls->values.all();
   FLATLINE_CHECK(places.size() > 0, "stretches of a record");
   return {stretches.length, stretches.spacing,
           std::make_shared<const RecordedPlaces>(std::move(places))};
@@ -67,10 +57,17 @@ LinkTable::LinkTable(const Model& model)
     : model_(&model), default_(compile_rule(model.default_link)) {
   if (!default_.delay) default_.delay = compiled(random::Distribution::constant(kDefaultDelay));
   if (model.zones && model.zones->jitter) jitter_ = compiled(*model.zones->jitter);
+  if (!model.links.empty()) mentions_.resize(model.cluster.size());
   for (const LinkRule& rule : model.links) {
+    const auto mention =
+        [&, index = static_cast<std::uint32_t>(rules_.size())](NodeId node) -> Mention& {
+      std::vector<Mention>& all = mentions_[node.value];
+      if (all.empty() || all.back().rule != index) all.push_back({index});
+      return all.back();
+    };
+    for (const NodeId node : rule.from) mention(node).as_from = true;
+    for (const NodeId node : rule.to) mention(node).as_to = true;
     rules_.push_back(compile_rule(rule));
-    rule_from_.push_back(membership(rule.from, model.cluster.size()));
-    rule_to_.push_back(membership(rule.to, model.cluster.size()));
   }
 }
 
@@ -123,11 +120,19 @@ LinkLaw LinkTable::law(NodeId from, NodeId to) const {
   LinkLaw law;
   apply(model_->default_link, default_, law);
   apply_zones(from, to, law);
-  for (std::size_t i = 0; i < rules_.size(); ++i) {
-    const LinkRule& rule = model_->links[i];
-    const bool forward = rule_from_[i][from.value] && rule_to_[i][to.value];
-    const bool backward = rule.both_ways && rule_from_[i][to.value] && rule_to_[i][from.value];
-    if (forward || backward) apply(rule, rules_[i], law);
+  if (rules_.empty()) return law;
+  // A monitor is named by all rules, and a sender by a few, so this goes through the shorter list.
+  const bool is_turned = mentions_[to.value].size() < mentions_[from.value].size();
+  const std::vector<Mention>& many = mentions_[(is_turned ? from : to).value];
+  for (const Mention& one : mentions_[(is_turned ? to : from).value]) {
+    const auto other = std::lower_bound(
+        many.begin(), many.end(), one.rule,
+        [](const Mention& mention, std::uint32_t rule) { return mention.rule < rule; });
+    if (other == many.end() || other->rule != one.rule) continue;
+    const Mention &sender = is_turned ? *other : one, &receiver = is_turned ? one : *other;
+    const LinkRule& rule = model_->links[one.rule];
+    if ((sender.as_from && receiver.as_to) || (rule.both_ways && sender.as_to && receiver.as_from))
+      apply(rule, rules_[one.rule], law);
   }
   return law;
 }

@@ -45,6 +45,7 @@ Process random_process(Duration mean_time_between, const Variation& variation,
     process.gap = random::exponential_times(at_highest(mean_time_between, highest));
   } else {
     process.gap = random::exponential_times(mean_time_between);
+    process.is_memoryless = true;
   }
   process.mean_gap_s = variation.between ? process.gap.mean_seconds() : mean_time_between.seconds();
   return process;

@@ -22,6 +22,7 @@ struct Process {
   double mean_gap_s = 0;  // at random: from an end to the next start
   std::optional<random::Sampler> slow_start;  // of a crash
   double drains_in = 0;  // of an overload: its backlog lasts so many times its length
+  bool is_memoryless = false;  // its gaps are exponential
 
   // From one start to the next, on average; nothing if the process ends by itself.
   [[nodiscard]] std::optional<double> cycle_s() const;

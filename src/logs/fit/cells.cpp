@@ -35,9 +35,9 @@ double fineness(std::span<const std::int64_t> sorted_ns, double tick) {
 
 std::int64_t tick_of(std::span<const std::int64_t> sorted_ns) {
   std::int64_t common = 0;
-  for (const std::int64_t v : sorted_ns) {
-    common = std::gcd(common, v - sorted_ns.front());
-    if (common == 1) break;
+  for (std::size_t i = 1; i < sorted_ns.size() && common != 1; ++i) {
+    if (sorted_ns[i] != sorted_ns[i - 1])
+      common = std::gcd(common, sorted_ns[i] - sorted_ns[i - 1]);
   }
   common = std::max<std::int64_t>(common, 1);
   for (std::int64_t tick = 10; tick <= kLargestDecimalTick; tick *= 10) {

@@ -12,7 +12,9 @@ namespace {
 /// Takes the leaps out of points in order of time.
 std::vector<ClockLine::Step> take_out_steps(std::vector<Point>& points) {
   std::vector<ClockLine::Step> steps;
-  for (const EdgeLeap& leap : leaps_of(points)) {
+  std::vector<std::int64_t> y;
+  for (const Point& point : points) y.push_back(point.y);
+  for (const EdgeLeap& leap : leaps_of(y)) {
     steps.push_back({points[leap.first].x, leap.size});
     for (std::size_t i = leap.first; i < points.size(); ++i) points[i].y -= leap.size;
   }

@@ -1,12 +1,13 @@
 #include "fit/correlation.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
-#include <numeric>
 
 #include "base/text.hpp"
 #include "fit/law_functions.hpp"
 #include "fit/trace_fit.hpp"
+#include "random/order.hpp"
 
 namespace flatline::fit {
 namespace {
@@ -19,10 +20,7 @@ constexpr std::size_t kBatches = 20;
 
 // Ranks from -1 to 1, ties sharing the middle one.
 std::vector<double> ranks_of(const std::vector<std::int64_t>& values) {
-  std::vector<std::size_t> order(values.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::sort(order.begin(), order.end(),
-            [&](std::size_t a, std::size_t b) { return values[a] < values[b]; });
+  const std::vector<std::uint32_t> order = random::order_of(values);
   std::vector<double> ranks(values.size());
   const double n = static_cast<double>(values.size());
   for (std::size_t i = 0; i < order.size();) {
@@ -39,11 +37,12 @@ std::vector<double> lags_of(const std::vector<double>& ranks) {
   for (const double r : ranks) variance += r * r;
   std::vector<double> out;
   if (variance <= 0) return out;
-  for (std::size_t lag = 1; lag <= kLags && lag < ranks.size(); ++lag) {
-    double sum = 0;
-    for (std::size_t i = lag; i < ranks.size(); ++i) sum += ranks[i] * ranks[i - lag];
-    out.push_back(sum / variance);
+  std::array<double, kLags> sums{};
+  for (std::size_t i = 1; i < ranks.size(); ++i) {
+    for (std::size_t k = 0; k < std::min(i, kLags); ++k) sums[k] += ranks[i] * ranks[i - 1 - k];
   }
+  for (std::size_t k = 0; k < std::min(ranks.size() - 1, kLags); ++k)
+    out.push_back(sums[k] / variance);
   return out;
 }
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "base/text.hpp"
-#include "fit/correlation.hpp"
+#include "fit/prepared.hpp"
 
 namespace flatline::fit {
 namespace {
@@ -16,7 +16,7 @@ std::string percent(double share) {
 
 class Checker {
  public:
-  Checker(const Prepared& p, TraceFit& out) : p_(p), out_(out) {}
+  explicit Checker(TraceFit& out) : out_(out) {}
 
   void check() {
     check_leaps();
@@ -65,7 +65,7 @@ class Checker {
   }
 
   void check_independence() {
-    const RankCorrelation found = rank_correlation(out_.in_order);
+    const RankCorrelation& found = out_.correlation;
     if (!found.p_value || out_.shown == Shown::nothing) return;
     Feature feature = tested("successive delays are independent", *found.p_value, found.text());
     feature.holds = !out_.delays_depend;
@@ -79,7 +79,7 @@ class Checker {
 
   // Whether independent delays would overtake each other more often than these did.
   void check_order() {
-    const double expected = expected_overtakings(out_.delays, p_.interval);
+    const double expected = expected_overtakings(out_.delays, out_.interval);
     // Recorded delays bring their order with them, and what was held up is let go in any.
     out_.fifo = expected >= 5 && out_.reordered == 0 && !out_.law.recorded;
     const auto seen = static_cast<double>(out_.reordered);
@@ -133,7 +133,6 @@ class Checker {
     }
   }
 
-  const Prepared& p_;
   TraceFit& out_;
 };
 
@@ -172,8 +171,9 @@ Feature law_feature(std::string name, const DrawnLaw& law, const std::string& th
   return feature;
 }
 
-void check_features(const Prepared& p, TraceFit& out) {
-  Checker(p, out).check();
+void check_features(TraceFit& out) {
+  out.features.clear();
+  Checker(out).check();
 }
 
 }  // namespace flatline::fit

@@ -1,12 +1,12 @@
 #pragma once
 // Every assumption of the model held against the record.
 
-#include "fit/prepared.hpp"
+#include "fit/trace_fit.hpp"
 
 namespace flatline::fit {
 
-/// Fills in correlation, fifo and features. REQUIRES: the rest of `out` is there.
-void check_features(const Prepared& p, TraceFit& out);
+/// Sets fifo and features. REQUIRES: the rest of `out` is there.
+void check_features(TraceFit& out);
 
 /// A feature with its p value in what was found.
 Feature tested(std::string name, double p_value, const std::string& found);

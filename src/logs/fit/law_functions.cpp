@@ -109,8 +109,8 @@ Tails tails_of(const RealLaw& law, double ns) {
 LawFunctions::LawFunctions(const Distribution& law) : closed_(real_law(law)) {
   FLATLINE_CHECK(law.family != Family::mixture, "a law that is no mixture");
   if (law.family == Family::empirical) {
-    FLATLINE_CHECK(!law.values.empty(), "an empirical law with values");
-    sorted_ = law.values;
+    FLATLINE_CHECK(law.values.size() > 0, "an empirical law with values");
+    sorted_ = law.values.all();
     std::sort(sorted_.begin(), sorted_.end());
   } else if (law.family == Family::constant ||
              (law.family == Family::normal && law.second.ns == 0) ||

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 
 #include "base/portable.hpp"
 #include "flatline/base/check.hpp"
@@ -33,6 +34,19 @@ std::vector<Power> powers_of(const Matrix2& step, std::int64_t most) {
     powers.push_back(normalised(product(last.matrix, last.matrix), 2 * last.log_size));
   }
   return powers;
+}
+
+/// Any power, from the result of powers_of().
+Power power_from(const std::vector<Power>& squares, std::int64_t count) {
+  constexpr double kSmall = 1e-30;  // Logarithms are dear, so it is normalised only below this.
+  Power out;
+  for (std::size_t bit = 0; count >> bit != 0; ++bit) {
+    if ((count >> bit & 1) == 0) continue;
+    out = {product(out.matrix, squares[bit].matrix), out.log_size + squares[bit].log_size};
+    const auto& m = out.matrix.m;
+    if (m[0][0] + m[0][1] + m[1][0] + m[1][1] < kSmall) out = normalised(out.matrix, out.log_size);
+  }
+  return out;
 }
 
 Matrix2 step_matrix(const BurstParameters& law, double span_s, bool lost) {
@@ -107,11 +121,12 @@ LossRecord::LossRecord(std::span<const Fate> fates, Duration interval)
   lost_ = first_lost_ ? 1 : 0;
   std::int64_t run = 0;  // 0: the record's first run, whose beginning is not known
   bool whole = false;
+  std::vector<Stretch> all;
   for (std::size_t i = 1; i < fates.size(); ++i) {
     const bool lost = fates[i].lost;
     const std::int64_t step = fates[i].slot - fates[i - 1].slot;
     FLATLINE_CHECK(step > 0, "slots ascend");
-    add_step(step, lost);
+    add_step(step, lost, all);
     if (lost) ++lost_;
     ++run;
     if (lost == fates[i - 1].lost) continue;
@@ -119,14 +134,20 @@ LossRecord::LossRecord(std::span<const Fate> fates, Duration interval)
     whole = true;
     run = 0;
   }
+  std::map<Stretch, std::size_t> known;
+  for (const Stretch& stretch : all) {
+    const auto [found, is_new] = known.try_emplace(stretch, stretches_.size());
+    if (is_new) stretches_.push_back(stretch);
+    sequence_.push_back(found->second);
+  }
 }
 
-void LossRecord::add_step(std::int64_t step, bool lost) {
+void LossRecord::add_step(std::int64_t step, bool lost, std::vector<Stretch>& all) {
   std::size_t kind = 0;
   while (kind < kinds_.size() && (kinds_[kind].step != step || kinds_[kind].lost != lost)) ++kind;
   if (kind == kinds_.size()) kinds_.push_back({step, lost, 0});
-  if (stretches_.empty() || stretches_.back().kind != kind) stretches_.push_back({kind, 0});
-  const std::int64_t count = ++stretches_.back().count;
+  if (all.empty() || all.back().kind != kind) all.push_back({kind, 0});
+  const std::int64_t count = ++all.back().count;
   kinds_[kind].most = std::max(kinds_[kind].most, count);
 }
 
@@ -140,13 +161,13 @@ double LossRecord::log_likelihood(const BurstParameters& law) const {
   const double bad = law.bad_s / (law.good_s + law.bad_s);
   ForwardRow row((1 - bad) * (first_lost_ ? law.loss_good : 1 - law.loss_good),
                  bad * (first_lost_ ? law.loss_bad : 1 - law.loss_bad));
-  for (const Stretch& stretch : stretches_) {
-    const std::vector<Power>& squares = powers[stretch.kind];
-    for (std::size_t bit = 0; stretch.count >> bit != 0; ++bit) {
-      if ((stretch.count >> bit & 1) == 0) continue;
-      row.pass(squares[bit]);
-      row.rescale();
-    }
+  std::vector<Power> passes;
+  passes.reserve(stretches_.size());
+  for (const Stretch& stretch : stretches_)
+    passes.push_back(power_from(powers[stretch.kind], stretch.count));
+  for (const std::size_t stretch : sequence_) {
+    row.pass(passes[stretch]);
+    row.rescale();
   }
   const double log_size = row.log_size();
   return std::isnan(log_size) ? -std::numeric_limits<double>::infinity() : log_size;

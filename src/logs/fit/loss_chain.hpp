@@ -1,6 +1,7 @@
 #pragma once
 // The likelihood of a record of losses under the two-state chain, and how long its runs are.
 
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -54,14 +55,16 @@ class LossRecord {
   struct Stretch {
     std::size_t kind = 0;
     std::int64_t count = 0;
+    auto operator<=>(const Stretch&) const = default;
   };
-  void add_step(std::int64_t step, bool lost);
+  void add_step(std::int64_t step, bool lost, std::vector<Stretch>& all);
 
   double interval_s_ = 0;
   bool first_lost_ = false;
   std::int64_t sent_ = 0, lost_ = 0;
   std::vector<Kind> kinds_;
-  std::vector<Stretch> stretches_;
+  std::vector<Stretch> stretches_;     // The different ones; a long record has each many times.
+  std::vector<std::size_t> sequence_;  // The record, as indexes of these.
   std::vector<std::int64_t> bursts_, gaps_;
 };
 

@@ -38,9 +38,9 @@ class SimulatedRuns {
 
   void pass(double places, double loss) {
     if (loss >= 1) return add(true, places);
+    const double log_kept = portable::log1p(-loss);
     while (places > 0) {
-      const double to_next =
-          loss > 0 ? std::floor(portable::log(uniform()) / portable::log1p(-loss)) : places;
+      const double to_next = loss > 0 ? std::floor(portable::log(uniform()) / log_kept) : places;
       add(false, std::min(to_next, places));
       if (to_next < places) add(true, 1);
       places -= to_next + 1;
@@ -95,8 +95,9 @@ std::vector<std::int64_t> count_runs(std::span<const std::int64_t> runs,
                                      std::span<const std::int64_t> cells) {
   std::vector<std::int64_t> counts(cells.size(), 0);
   for (const std::int64_t run : runs) {
-    const auto above = std::upper_bound(cells.begin(), cells.end(), run);
-    ++counts[static_cast<std::size_t>(above - cells.begin()) - 1];
+    std::size_t below = 0;  // Counted without a branch, which would be mispredicted.
+    for (const std::int64_t cell : cells) below += cell <= run ? 1 : 0;
+    ++counts[below - 1];
   }
   return counts;
 }

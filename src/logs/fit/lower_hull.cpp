@@ -43,18 +43,15 @@ std::int64_t unit_of(const std::vector<std::int64_t>& values) {
 
 struct Block {
   std::size_t begin = 0, end = 0;
-  Point lowest;
+  std::int64_t lowest = 0;
 };
 
-std::vector<Block> blocks_of(std::span<const Point> points) {
+std::vector<Block> blocks_of(std::span<const std::int64_t> points) {
   const std::size_t count = std::min(points.size() / kPointsTogether, kMostNeighbourhoods);
   std::vector<Block> blocks;
   for (std::size_t b = 0; b < count; ++b) {
     Block block{points.size() * b / count, points.size() * (b + 1) / count, {}};
-    block.lowest = points[block.begin];
-    for (std::size_t i = block.begin; i < block.end; ++i) {
-      if (points[i].y < block.lowest.y) block.lowest = points[i];
-    }
+    block.lowest = *std::min_element(points.data() + block.begin, points.data() + block.end);
     blocks.push_back(block);
   }
   return blocks;
@@ -62,9 +59,9 @@ std::vector<Block> blocks_of(std::span<const Point> points) {
 
 // The first point after a leap, which may lie within either of two blocks. Only points below the
 // higher edge tell on which side they are.
-std::size_t place_of(std::span<const Point> points, const Block& before, const Block& after,
+std::size_t place_of(std::span<const std::int64_t> points, const Block& before, const Block& after,
                      double higher, bool up) {
-  const auto below = [&](std::size_t i) { return static_cast<double>(points[i].y) < higher; };
+  const auto below = [&](std::size_t i) { return static_cast<double>(points[i]) < higher; };
   std::size_t first = up ? after.end : before.begin;
   if (up) {
     while (first > before.begin && !below(first - 1)) --first;
@@ -112,14 +109,14 @@ Edge lower_edge(std::vector<Point>& points) {
   return {hull[right - 1], hull[right]};
 }
 
-std::vector<EdgeLeap> leaps_of(std::span<const Point> points) {
-  const std::vector<Block> blocks = blocks_of(points);
+std::vector<EdgeLeap> leaps_of(std::span<const std::int64_t> y) {
+  const std::vector<Block> blocks = blocks_of(y);
   if (blocks.size() < 2 * kLeastAround) return {};
   std::vector<double> rises;
-  std::vector<std::int64_t> heights{blocks.front().lowest.y};
+  std::vector<std::int64_t> heights{blocks.front().lowest};
   for (std::size_t b = 1; b < blocks.size(); ++b) {
-    rises.push_back(static_cast<double>(blocks[b].lowest.y - blocks[b - 1].lowest.y));
-    heights.push_back(blocks[b].lowest.y);
+    rises.push_back(static_cast<double>(blocks[b].lowest - blocks[b - 1].lowest));
+    heights.push_back(blocks[b].lowest);
   }
   const double drift = median(rises);  // over one block
   std::vector<double> strays;
@@ -140,14 +137,14 @@ std::vector<EdgeLeap> leaps_of(std::span<const Point> points) {
       std::vector<double> levels;
       for (std::size_t i = begin; i < end; ++i) {
         const double blocks_on = static_cast<double>(i) - static_cast<double>(b);
-        levels.push_back(static_cast<double>(blocks[i].lowest.y) - blocks_on * drift);
+        levels.push_back(static_cast<double>(blocks[i].lowest) - blocks_on * drift);
       }
       return median(std::move(levels));
     };
     const double before = level(from, b), after = level(b, to);
     if (std::abs(after - before) < least) continue;
     const double higher = std::max(before, after) - least / 2;  // lower than its own points stray
-    leaps.push_back({place_of(points, blocks[b - 1], blocks[b], higher, after > before),
+    leaps.push_back({place_of(y, blocks[b - 1], blocks[b], higher, after > before),
                      std::llround(after - before)});
     last = b;
   }

@@ -38,9 +38,9 @@ struct EdgeLeap {
   std::int64_t size = 0;
 };
 
-/// The leaps of points in order of x, whatever slope and jitter lie on them. Short blocks of points
-/// have their lowest ones near the edge; a leap moves the lowest of all later blocks at once, by
-/// far more than they differ from their neighbours otherwise.
-std::vector<EdgeLeap> leaps_of(std::span<const Point> points);
+/// The leaps of the y of points in order of x, whatever slope and jitter lie on them. Short blocks
+/// of points have their lowest ones near the edge; a leap moves the lowest of all later blocks at
+/// once, by far more than they differ from their neighbours otherwise.
+std::vector<EdgeLeap> leaps_of(std::span<const std::int64_t> y);
 
 }  // namespace flatline::fit

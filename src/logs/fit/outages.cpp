@@ -48,17 +48,17 @@ std::int64_t unlikely_run(const LossFit& loss, Duration interval) {
 // Removes the runs of at least this length that end within the record, and adds their durations.
 void take_runs(std::vector<Fate>& fates, std::int64_t least, Duration interval,
                std::vector<std::int64_t>& lengths_ns) {
-  std::vector<Fate> kept;
   std::int64_t run = 0;
-  for (const Fate& fate : fates) {
-    if (!fate.lost && run >= least && run < std::ssize(kept)) {
+  auto kept = fates.begin();
+  for (const Fate fate : fates) {
+    if (!fate.lost && run >= least && run < kept - fates.begin()) {
       lengths_ns.push_back((interval * run).ns);
-      kept.erase(kept.end() - run, kept.end());
+      kept -= run;
     }
     run = fate.lost ? run + 1 : 0;
-    kept.push_back(fate);
+    *kept++ = fate;
   }
-  fates = std::move(kept);
+  fates.erase(kept, fates.end());
 }
 
 }  // namespace

@@ -4,9 +4,11 @@
 #include <cmath>
 #include <cstdlib>
 #include <functional>
+#include <numeric>
 
 #include "fit/lower_hull.hpp"
 #include "flatline/base/check.hpp"
+#include "random/order.hpp"
 
 namespace flatline::fit {
 namespace {
@@ -14,63 +16,37 @@ namespace {
 // A measured interval this near the nominal one is the nominal one, run by another clock.
 constexpr double kNominal = 1e-3;
 
-std::int64_t way_of(const Record& record, const Beat& beat) {
-  if (!record.has_sent) return 0;
-  const std::int64_t all =
-      record.clocks ? delay_above(*record.clocks, beat.sent, beat.at) : beat.at - beat.sent;
-  return std::max<std::int64_t>(0, all - (record.has_waited ? beat.waited : 0));
+std::int64_t way_of(const Record& record, std::size_t row) {
+  const std::int64_t sent = record.sent[row], at = record.at[row];
+  const std::int64_t all = record.clocks ? delay_above(*record.clocks, sent, at) : at - sent;
+  return std::max<std::int64_t>(0, all - or_zero(record.waited, row));
 }
 
-// How many of `slots`, in order of receipt, came after a higher one; of each the first copy.
-// `first`: where the first copies stand, in order of places.
-std::int64_t overtaken(const std::vector<std::int64_t>& slots,
-                       const std::vector<std::size_t>& first) {
+// Keeps the first copies, in order of places. Counts duplicates, and the first copies that came
+// after a higher number.
+void keep_first_copies(Prepared& out) {
+  const std::vector<std::int64_t>& slots = out.record.seq;
+  if (std::adjacent_find(slots.begin(), slots.end(), std::greater_equal<>()) == slots.end()) return;
+  std::vector<std::uint32_t> first = random::order_of(slots);
+  const auto is_copy = [&](std::uint32_t a, std::uint32_t b) { return slots[a] == slots[b]; };
+  first.erase(std::unique(first.begin(), first.end(), is_copy), first.end());
+  out.duplicates = std::ssize(slots) - std::ssize(first);
   std::vector<bool> is_first(slots.size(), false);
-  for (const std::size_t row : first) is_first[row] = true;
+  for (const std::uint32_t row : first) is_first[row] = true;
   std::int64_t highest = INT64_MIN;
-  std::int64_t count = 0;
   for (std::size_t row = 0; row < slots.size(); ++row) {
-    if (is_first[row] && slots[row] < highest) ++count;
+    if (is_first[row] && slots[row] < highest) ++out.reordered;
     highest = std::max(highest, slots[row]);
   }
-  return count;
+  out.record.keep(first);
 }
 
-// First copies in order of places. Counts duplicates and those that came after a higher number.
-std::vector<Part> first_copies(const Record& record, Prepared& out) {
-  std::vector<std::int64_t> slots;
-  std::vector<std::size_t> order;
-  for (std::size_t row = 0; row < record.beats.size(); ++row) {
-    slots.push_back(record.has_seq ? record.beats[row].seq : static_cast<std::int64_t>(row));
-    order.push_back(row);
-  }
-  std::stable_sort(order.begin(), order.end(),
-                   [&](std::size_t a, std::size_t b) { return slots[a] < slots[b]; });
-  order.erase(std::unique(order.begin(), order.end(),
-                          [&](std::size_t a, std::size_t b) { return slots[a] == slots[b]; }),
-              order.end());
-  out.duplicates = static_cast<std::int64_t>(slots.size() - order.size());
-  out.reordered = overtaken(slots, order);
-  std::vector<Part> parts;
-  parts.reserve(order.size());
-  for (const std::size_t row : order) {
-    const Beat& beat = record.beats[row];
-    Part part;
-    part.slot = slots[row];
-    part.skipped = beat.skipped;
-    part.at = beat.at;
-    part.sent = record.has_sent ? beat.sent : beat.at;
-    part.waited = record.has_waited ? beat.waited : 0;
-    part.way = way_of(record, beat);
-    parts.push_back(part);
-  }
-  return parts;
-}
-
-void find_interval(const Record& record, Prepared& out) {
-  const Part &first = out.parts.front(), &last = out.parts.back();
-  const double places = static_cast<double>(last.slot - first.slot);
-  double seconds = places > 0 ? static_cast<double>(last.sent - first.sent) * 1e-9 / places : 0;
+void find_interval(Prepared& out) {
+  const Record& record = out.record;
+  const auto places = static_cast<double>(record.seq.back() - record.seq.front());
+  double seconds =
+      places > 0 ? static_cast<double>(record.sent.back() - record.sent.front()) * 1e-9 / places
+                 : 0;
   if (out.measured_interval_s > 0) seconds = out.measured_interval_s;
   const double nominal = record.interval.seconds();
   out.nominal = nominal > 0 && std::abs(seconds - nominal) <= kNominal * nominal;
@@ -78,40 +54,13 @@ void find_interval(const Record& record, Prepared& out) {
                              : Duration{std::max<std::int64_t>(1, std::llround(seconds * 1e9))};
 }
 
-// What was sent: what came, and what is missing between and after, as far as it was not skipped.
-// The sender skips right after a beat, so those lost take the later places.
-void find_fates(const Record& record, Prepared& out) {
-  constexpr std::int64_t kEndless = 3;
-  const Part& first = out.parts.front();
-  const std::int64_t before = first.slot - record.numbers_from - first.skipped;
-  // Those before the first are lost only if they have rows: a recorder may have come later.
-  for (std::int64_t k = before; record.of_probes && k > 0; --k)
-    out.fates.push_back({first.slot - k, true});
-  std::int64_t sent = 0;
-  for (std::size_t i = 0; i < out.parts.size(); ++i) {
-    if (i > 0) {
-      const Part &a = out.parts[i - 1], &b = out.parts[i];
-      const std::int64_t lost = b.slot - a.slot - 1 - (b.skipped - a.skipped);
-      for (std::int64_t k = lost; k > 0; --k) out.fates.push_back({b.slot - k, true});
-      sent += std::max<std::int64_t>(lost, 0);
-    }
-    out.fates.push_back({out.parts[i].slot, false});
-    ++sent;
-  }
-  if (!record.has_seq || !record.sent_total) return;
-  const std::int64_t missing = *record.sent_total - sent - before;
-  if (record.of_probes && missing >= kEndless) return;
-  const std::int64_t end = out.parts.back().slot;
-  for (std::int64_t k = 1; k <= missing; ++k) out.fates.push_back({end + k, true});
-}
-
 // What is ordinary differs from trace to trace: a timer on a quiet machine is never a tenth of a
 // millisecond late, on a busy one often five. What the rounding of times explains is no stall.
-Duration threshold_of(const Prepared& p, std::int64_t Part::*part, const TraceFitOptions& options) {
+Duration threshold_of(const Prepared& p, std::span<const std::int64_t> late,
+                      const TraceFitOptions& options) {
   if (options.stall.ns > 0) return options.stall;
-  std::vector<std::int64_t> values;
-  for (const Part& one : p.parts) values.push_back(one.*part);
-  std::sort(values.begin(), values.end());
+  std::vector<std::int64_t> values(late.begin(), late.end());
+  random::sort_values(values);
   const std::int64_t ordinary = values[values.size() / 10 * 9] - values[values.size() / 2];
   const std::int64_t most = std::max<std::int64_t>(1, p.interval.ns / 2);
   const std::int64_t least = std::max<std::int64_t>(1, p.interval.ns / 100);
@@ -119,27 +68,21 @@ Duration threshold_of(const Prepared& p, std::int64_t Part::*part, const TraceFi
 }
 
 // What was late in being sent or read, and how late. Nobody counts what a monitor skipped.
-SeenStalls late_in(const Prepared& p, std::int64_t Part::*part, bool skips, Duration threshold) {
-  std::vector<Send> sends;
-  std::vector<std::int64_t> late;
-  for (const Part& one : p.parts) {
-    sends.push_back({one.slot, one.sent, skips ? one.skipped : 0});
-    late.push_back(one.*part);
-  }
-  return {stalls_behind(sends, late, p.interval, threshold), threshold};
+SeenStalls late_in(const Prepared& p, std::span<const std::int64_t> late,
+                   std::span<const std::int64_t> skipped, const TraceFitOptions& options) {
+  const Duration threshold = threshold_of(p, late, options);
+  return {stalls_behind({p.record.seq, p.record.sent, skipped}, late, p.interval, threshold),
+          threshold};
 }
 
 // Marks what lay in the socket while the monitor did not run: a beat that waited longer than the
 // threshold, and all that came before it was taken off.
 void find_unread(Prepared& out) {
-  std::vector<Part*> by_receipt;
-  for (Part& part : out.parts) by_receipt.push_back(&part);
-  std::stable_sort(by_receipt.begin(), by_receipt.end(),
-                   [](const Part* a, const Part* b) { return a->at < b->at; });
   std::int64_t wake = INT64_MIN;
-  for (Part* part : by_receipt) {
-    if (part->waited > out.monitor.threshold.ns) wake = part->at;
-    part->unread = part->waited > 0 && part->at - part->waited < wake;
+  for (const std::uint32_t row : random::order_of(out.record.at)) {
+    const std::int64_t at = out.record.at[row], waited = out.record.waited[row];
+    if (waited > out.monitor.threshold.ns) wake = at;
+    out.unread[row] = waited > 0 && at - waited < wake;
   }
 }
 
@@ -147,6 +90,17 @@ void find_unread(Prepared& out) {
 struct Passage {
   std::int64_t late_ns = 0;
   std::int64_t at_ns = 0;
+};
+
+/// Those of all heartbeats, in order of places.
+struct Passages {
+  std::span<const std::int64_t> late_ns;
+  const Record& record;
+
+  [[nodiscard]] std::size_t size() const { return late_ns.size(); }
+  Passage operator[](std::size_t i) const {
+    return {late_ns[i], record.at[i] - or_zero(record.waited, i)};
+  }
 };
 
 struct HeldUp {
@@ -165,10 +119,10 @@ struct Ordinary {
   std::int64_t moment = 0;   ///< What was let go together comes within this.
 };
 
-Ordinary ordinary_of(std::span<const Passage> passages, Duration interval) {
+Ordinary ordinary_of(const Passages& passages, Duration interval) {
   Ordinary out;
-  for (const Passage& passage : passages) out.sorted.push_back(passage.late_ns);
-  std::sort(out.sorted.begin(), out.sorted.end());
+  out.sorted.assign(passages.late_ns.begin(), passages.late_ns.end());
+  random::sort_values(out.sorted);
   const std::size_t n = out.sorted.size();
   out.typical = out.sorted[n / 2];
   const std::int64_t least = std::max<std::int64_t>(1, interval.ns / 100);
@@ -201,8 +155,8 @@ std::int64_t least_lateness(const Ordinary& ordinary, const std::vector<std::int
 /// A lone late heartbeat is only a delay. A hold-up makes several late that come within a moment.
 /// Independent delays do so too, now and then: how often is counted from the delays themselves, and
 /// only what is late enough for chance to explain less than one in a hundred is called a hold-up.
-/// `passages`: in order of places. `shortest`: what made none later than this does not count.
-HeldUp held_up(std::span<const Passage> passages, Duration interval, Duration shortest) {
+/// `shortest`: what made none later than this does not count.
+HeldUp held_up(const Passages& passages, Duration interval, Duration shortest) {
   HeldUp out;
   out.held.assign(passages.size(), false);
   out.threshold = interval;
@@ -245,25 +199,23 @@ HeldUp held_up(std::span<const Passage> passages, Duration interval, Duration sh
   return out;
 }
 
-// Marks what was held up by `part` of the way together with others, and counts how often.
-SeenStalls find_held(Prepared& out, std::int64_t Part::*part, bool Part::*mark,
-                     const TraceFitOptions& options) {
-  std::vector<Passage> passages;
-  for (const Part& one : out.parts) passages.push_back({one.*part, one.at - one.waited});
-  HeldUp found = held_up(passages, out.interval, options.stall);
-  for (std::size_t i = 0; i < out.parts.size(); ++i) out.parts[i].*mark = found.held[i];
+// Marks what was held up by one part of the way together with others, and counts how often.
+SeenStalls find_held(const Prepared& p, std::span<const std::int64_t> late,
+                     std::vector<bool>& marks, const TraceFitOptions& options) {
+  HeldUp found = held_up({late, p.record}, p.interval, options.stall);
+  marks = std::move(found.held);
   return {std::move(found.seen), found.threshold};
 }
 
 // Arrivals alone do not tell a late sender from a slow way. A beat after which all others are moved
 // by whole intervals is the sender's doing all the same.
 void find_stalls_of_arrivals(Prepared& out, const TraceFitOptions& options) {
-  out.sender = find_held(out, &Part::late, &Part::stalled, options);
-  for (std::size_t i = 0; i + 1 < out.parts.size(); ++i) {
-    Part& part = out.parts[i];
-    const bool moves = out.parts[i + 1].skipped > part.skipped;
+  out.sender = find_held(out, out.late, out.stalled, options);
+  for (std::size_t i = 0; i + 1 < out.size(); ++i) {
+    const Part part = out[i];
+    const bool moves = out[i + 1].skipped > part.skipped;
     if (part.stalled || !moves || part.late <= out.interval.ns / 2) continue;
-    part.stalled = true;
+    out.stalled[i] = true;
     out.sender.stalls.push_back({part.at, part.late});
     out.sender.threshold = std::min(out.sender.threshold, out.interval / 2);
   }
@@ -282,46 +234,104 @@ double expected_overtakings(const std::vector<std::int64_t>& sorted, Duration in
   return sorted.empty() ? 0 : pairs / static_cast<double>(sorted.size());
 }
 
-Prepared prepare(const Record& record, const TraceFitOptions& options) {
+void Record::add(const Beat& beat) {
+  seq.push_back(beat.seq);
+  sent.push_back(beat.sent);
+  at.push_back(beat.at);
+  for (const auto& [column, value] : {std::pair(&skipped, beat.skipped), {&waited, beat.waited}}) {
+    if (value == 0 && column->empty()) continue;
+    column->resize(at.size());
+    column->back() = value;
+  }
+}
+
+void Record::keep(std::span<const std::uint32_t> rows) {
+  for (std::vector<std::int64_t>* column : {&seq, &sent, &at, &skipped, &waited}) {
+    if (column->empty()) continue;
+    std::vector<std::int64_t> kept;
+    kept.reserve(rows.size());
+    for (const std::uint32_t row : rows) kept.push_back((*column)[row]);
+    *column = std::move(kept);
+  }
+}
+
+Prepared prepare(Record record, const TraceFitOptions& options) {
   Prepared out;
-  out.parts = first_copies(record, out);
-  FLATLINE_CHECK(out.parts.size() >= 2, "a record has at least two heartbeats");
-  find_interval(record, out);
-  std::vector<Send> sends;
-  for (const Part& part : out.parts) sends.push_back({part.slot, part.sent, part.skipped});
-  Lateness lateness = fit::lateness(sends, out.interval);
+  Record& own = out.record = std::move(record);
+  if (!own.has_seq) std::iota(own.seq.begin(), own.seq.end(), std::int64_t{0});
+  if (!own.has_sent) own.sent = own.at;
+  own.waited.resize(own.has_waited ? own.at.size() : 0);
+  keep_first_copies(out);
+  const std::size_t count = out.size();
+  FLATLINE_CHECK(count >= 2, "a record has at least two heartbeats");
+  find_interval(out);
+  Lateness lateness = fit::lateness({own.seq, own.sent}, out.interval);
   out.measured_interval_s = lateness.measured_interval_s;
   out.free_running = lateness.free_running;
   out.rounding = lateness.rounding;
   out.steps = std::move(lateness.steps);
-  find_interval(record, out);
-  for (std::size_t i = 0; i < out.parts.size(); ++i) {
-    out.parts[i].late = lateness.late_ns[i];
-    out.parts[i].slot += lateness.moved[i];
-    out.parts[i].skipped += lateness.moved[i];
+  out.late = std::move(lateness.late_ns);
+  find_interval(out);
+  if (!lateness.moved.empty()) own.skipped.resize(count);
+  for (std::size_t i = 0; i < lateness.moved.size(); ++i) {
+    own.seq[i] += lateness.moved[i];
+    own.skipped[i] += lateness.moved[i];
   }
-  const auto [from, to] = std::minmax_element(
-      out.parts.begin(), out.parts.end(), [](const Part& a, const Part& b) { return a.at < b.at; });
-  out.observed_s = static_cast<double>(to->at - from->at) * 1e-9;
-  find_fates(record, out);
+  out.way.resize(own.has_sent ? count : 0);
+  for (std::size_t i = 0; i < out.way.size(); ++i) out.way[i] = way_of(own, i);
+  const auto [first, last] = std::minmax_element(own.at.begin(), own.at.end());
+  out.observed_s = static_cast<double>(*last - *first) * 1e-9;
 
-  if (record.has_waited) {
-    out.monitor = late_in(out, &Part::waited, false, threshold_of(out, &Part::waited, options));
+  out.stalled = out.held = out.unread = std::vector<bool>(count, false);
+  if (own.has_waited) {
+    out.monitor = late_in(out, own.waited, {}, options);
     find_unread(out);
   }
-  if (record.has_sent || out.free_running) {
-    out.sender = late_in(out, &Part::late, true, threshold_of(out, &Part::late, options));
-    for (Part& part : out.parts) part.stalled = part.late > out.sender.threshold.ns;
+  if (own.has_sent || out.free_running) {
+    out.sender = late_in(out, out.late, own.skipped, options);
+    for (std::size_t i = 0; i < count; ++i) out.stalled[i] = out.late[i] > out.sender.threshold.ns;
   } else {
     find_stalls_of_arrivals(out, options);
   }
-  if (record.has_sent) out.way = find_held(out, &Part::way, &Part::held, options);
+  if (own.has_sent) out.hold_ups = find_held(out, out.way, out.held, options);
   return out;
 }
 
-std::vector<Leap> leaps_in(const Record& record, const Prepared& p) {
+// What came, and what is missing between and after, as far as it was not skipped. The sender skips
+// right after a beat, so those lost take the later places.
+std::vector<Fate> fates_of(const Prepared& p) {
+  constexpr std::int64_t kEndless = 3;
+  const Record& record = p.record;
+  const std::vector<std::int64_t>& slots = record.seq;
+  const auto skipped = [&](std::size_t i) { return or_zero(record.skipped, i); };
+  const auto lost_before = [&](std::size_t i) {
+    return i == 0 ? 0
+                  : std::max<std::int64_t>(
+                        0, slots[i] - slots[i - 1] - 1 - (skipped(i) - skipped(i - 1)));
+  };
+  std::int64_t sent = std::ssize(slots);
+  for (std::size_t i = 0; i < slots.size(); ++i) sent += lost_before(i);
+  const std::int64_t before = slots.front() - record.numbers_from - skipped(0);
+  std::vector<Fate> fates;
+  fates.reserve(static_cast<std::size_t>(sent + kEndless));
+  // Those before the first are lost only if they have rows: a recorder may have come later.
+  for (std::int64_t k = before; record.of_probes && k > 0; --k)
+    fates.push_back({slots.front() - k, true});
+  for (std::size_t i = 0; i < slots.size(); ++i) {
+    for (std::int64_t k = lost_before(i); k > 0; --k) fates.push_back({slots[i] - k, true});
+    fates.push_back({slots[i], false});
+  }
+  if (!record.has_seq || !record.sent_total) return fates;
+  const std::int64_t missing = *record.sent_total - sent - before;
+  if (record.of_probes && missing >= kEndless) return fates;
+  for (std::int64_t k = 1; k <= missing; ++k) fates.push_back({slots.back() + k, true});
+  return fates;
+}
+
+std::vector<Leap> leaps_in(const Prepared& p) {
+  const Record& record = p.record;
   std::vector<Leap> leaps;
-  const std::int64_t begin = p.parts.front().sent;
+  const std::int64_t begin = record.sent.front();
   const auto add = [&](Leap::Of of, std::int64_t size, std::int64_t sent) {
     // ping rounds its round trips, and the times of sending are derived from them.
     if (of == Leap::Of::clock && record.round_trip && std::abs(size) < milliseconds(1).ns) return;
@@ -343,10 +353,8 @@ std::vector<Leap> leaps_in(const Record& record, const Prepared& p) {
   for (const ClockLine::Step& step : between)
     add(Leap::Of::receiver_clock, step.size_ns, step.sent_ns);
   if (record.clocks || !record.has_sent) return leaps;
-  std::vector<Point> ways;
-  for (const Part& part : p.parts) ways.push_back({part.slot, part.way});
-  for (const EdgeLeap& leap : leaps_of(ways))
-    add(Leap::Of::way, leap.size, p.parts[std::min(leap.first, ways.size() - 1)].sent);
+  for (const EdgeLeap& leap : leaps_of(p.way))
+    add(Leap::Of::way, leap.size, record.sent[leap.first]);
   return leaps;
 }
 

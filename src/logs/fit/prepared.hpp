@@ -30,8 +30,10 @@ struct SeenStalls {
 };
 
 struct Prepared {
-  std::vector<Part> parts;  ///< In order of places.
-  std::vector<Fate> fates;  ///< Every heartbeat that was sent.
+  /// The first copies, in order of places. Each has a number, and a time of sending as Part has.
+  Record record;
+  std::vector<std::int64_t> late, way;  ///< The other columns of Part. `way` needs send times.
+  std::vector<bool> stalled, held, unread;
   std::int64_t duplicates = 0;
   std::int64_t reordered = 0;
   double observed_s = 0;
@@ -41,15 +43,24 @@ struct Prepared {
   std::vector<ClockLine::Step> steps;  ///< Leaps of the sender's grid, taken out.
   Duration interval{};
   bool nominal = false;
-  SeenStalls sender, way, monitor;
+  SeenStalls sender, hold_ups, monitor;
+
+  [[nodiscard]] std::size_t size() const { return record.at.size(); }
+  [[nodiscard]] Part operator[](std::size_t i) const {
+    return {record.seq[i],   or_zero(record.skipped, i), record.sent[i], record.at[i], late[i],
+            or_zero(way, i), or_zero(record.waited, i),  stalled[i],     held[i],      unread[i]};
+  }
 };
 
 /// How often independent delays let a heartbeat be overtaken by the next. `sorted`: ascending.
 double expected_overtakings(const std::vector<std::int64_t>& sorted, Duration interval);
 
-Prepared prepare(const Record& record, const TraceFitOptions& options);
+Prepared prepare(Record record, const TraceFitOptions& options);
+
+/// Every heartbeat that was sent.
+std::vector<Fate> fates_of(const Prepared& p);
 
 /// Whose clock leapt: the sender's moves its grid and, the other way, the difference of the clocks.
-std::vector<Leap> leaps_in(const Record& record, const Prepared& p);
+std::vector<Leap> leaps_in(const Prepared& p);
 
 }  // namespace flatline::fit

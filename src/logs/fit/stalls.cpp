@@ -114,25 +114,25 @@ Lengths lengths_of(const std::vector<std::int64_t>& late, Duration interval, Dur
 
 }  // namespace
 
-std::vector<SeenStall> stalls_behind(std::span<const Send> sends,
-                                     std::span<const std::int64_t> late_ns, Duration interval,
-                                     Duration threshold) {
-  FLATLINE_CHECK(sends.size() == late_ns.size(), "a lateness for every send");
+std::vector<SeenStall> stalls_behind(const Sends& sends, std::span<const std::int64_t> late_ns,
+                                     Duration interval, Duration threshold) {
+  FLATLINE_CHECK(sends.slot.size() == late_ns.size(), "a lateness for every send");
   FLATLINE_CHECK(interval.ns > 0 && threshold.ns > 0, "an interval and a threshold");
   std::vector<SeenStall> seen;
-  for (std::size_t i = 1; i < sends.size(); ++i) {
+  for (std::size_t i = 1; i < sends.slot.size(); ++i) {
     // A sender that wakes up sends the beat that was due and skips the places that passed
     // meanwhile. They belong to the stall that made this beat late, not to one after it.
     const std::int64_t before = late_ns[i - 1] > threshold.ns ? late_ns[i - 1] + threshold.ns : 0;
+    const std::int64_t skipped = or_zero(sends.skipped, i) - or_zero(sends.skipped, i - 1);
     const std::int64_t missed =
-        std::max<std::int64_t>(0, sends[i].skipped - sends[i - 1].skipped - before / interval.ns);
+        std::max<std::int64_t>(0, skipped > 0 ? skipped - before / interval.ns : 0);
     const std::int64_t late = late_ns[i] + missed * interval.ns;
     if (late <= threshold.ns) continue;
-    const std::int64_t distance = (sends[i].slot - sends[i - 1].slot) * interval.ns;
+    const std::int64_t distance = (sends.slot[i] - sends.slot[i - 1]) * interval.ns;
     // A sender that sends all it has missed: the later beats are late by what is left.
     const std::int64_t left = late_ns[i - 1] - distance;
     const bool same = late_ns[i - 1] > threshold.ns && left > 0 && late <= left + threshold.ns;
-    if (!same) seen.push_back({sends[i].sent_ns, late});
+    if (!same) seen.push_back({sends.sent_ns[i], late});
   }
   return seen;
 }

@@ -16,21 +16,25 @@
 
 namespace flatline::fit {
 
-/// One heartbeat's place and when it left, by the sender's clock.
-struct Send {
-  std::int64_t slot = 0;
-  std::int64_t sent_ns = 0;
-  std::int64_t skipped = 0;  ///< Places up to this one that were never sent, as a recording counts
-                             ///< them; 0 throughout if nobody counted.
+/// One value of a column that is empty if all its values are 0.
+inline std::int64_t or_zero(std::span<const std::int64_t> column, std::size_t row) {
+  return column.empty() ? 0 : column[row];
+}
+
+/// The places of heartbeats, ascending, and when each left by the sender's clock.
+struct Sends {
+  std::span<const std::int64_t> slot, sent_ns;
+  /// Places up to each that were never sent, as a recording counts them; empty if nobody counted.
+  std::span<const std::int64_t> skipped = {};
 };
 
 /// How late each heartbeat left, ns, against the grid origin + slot * interval. The origin and the
 /// true length of the interval (a sender's timer may run slow) are the lower hull of the sends, so
 /// no lateness is negative. Where the grid leaps for good (a clock was set), the leap is taken out.
 struct Lateness {
-  std::vector<std::int64_t> late_ns;  ///< In the order given.
+  std::vector<std::int64_t> late_ns;
   /// A sender that numbers what it sends rather than places: a stall moves all later beats by whole
-  /// intervals. By how many, up to each beat.
+  /// intervals. By how many, up to each beat; empty if none moved.
   std::vector<std::int64_t> moved;
   double measured_interval_s = 0;
   /// The sender sleeps from each beat to the next, without a grid: lateness adds up and is never
@@ -39,7 +43,7 @@ struct Lateness {
   std::vector<ClockLine::Step> steps;
   Duration rounding{};  ///< A second if the times are whole seconds, else 0.
 };
-Lateness lateness(std::span<const Send> sends, Duration interval);
+Lateness lateness(const Sends& sends, Duration interval);
 
 /// A stall as it was seen: when the first beat after it came through, and how late.
 struct SeenStall {
@@ -47,14 +51,13 @@ struct SeenStall {
   std::int64_t late_ns = 0;
 };
 
-/// `sends` in order of slots, and their lateness. A beat is the first after a stall if it is later
+/// Sends and their lateness. A beat is the first after a stall if it is later
 /// than the threshold, places skipped just before it included, and the stall it belongs to does not
 /// cover the beat before (its lateness is not that of the one before less their distance). Where
 /// skipped places are not counted, they may as well have been lost: what is late is late by less
 /// than an interval, and a stall of several is taken for a short one.
-std::vector<SeenStall> stalls_behind(std::span<const Send> sends,
-                                     std::span<const std::int64_t> late_ns, Duration interval,
-                                     Duration threshold);
+std::vector<SeenStall> stalls_behind(const Sends& sends, std::span<const std::int64_t> late_ns,
+                                     Duration interval, Duration threshold);
 
 struct StallFit {
   std::int64_t seen = 0;

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <vector>
 
 #include "fit/lower_hull.hpp"
@@ -15,16 +16,16 @@ constexpr std::size_t kAfter = 16;  // beats that show whether lateness is made 
 constexpr std::size_t kStride = 8;  // beats over which lateness that adds up has grown
 constexpr std::int64_t kLeastPersistent = 3;
 
-std::int64_t quantile(std::vector<std::int64_t> values, double p) {
+// It reorders the values.
+std::int64_t quantile(std::vector<std::int64_t>& values, double p) {
   const auto at =
       values.begin() + static_cast<std::ptrdiff_t>(p * static_cast<double>(values.size() - 1));
   std::nth_element(values.begin(), at, values.end());
   return *at;
 }
 
-/// The sends in order of slots with the typical interval between them.
+/// The typical interval between sends, and how far each is off.
 struct Course {
-  std::vector<Send> sends;
   std::int64_t typical = 0;       // the median gap for one place
   Duration rounding{};
   std::vector<std::int64_t> off;  // sent less slot * typical, from the first
@@ -42,33 +43,30 @@ std::int64_t mean_around(const std::vector<std::int64_t>& gaps, std::int64_t med
   return median + sum / count;
 }
 
-Course course_of(std::span<const Send> sends) {
+Course course_of(const Sends& sends) {
   Course course;
-  course.sends.assign(sends.begin(), sends.end());
-  std::stable_sort(course.sends.begin(), course.sends.end(),
-                   [](const Send& a, const Send& b) { return a.slot < b.slot; });
+  const std::span<const std::int64_t> slot = sends.slot, sent = sends.sent_ns;
   std::vector<std::int64_t> gaps;
-  for (std::size_t i = 1; i < course.sends.size(); ++i) {
-    const std::int64_t places = course.sends[i].slot - course.sends[i - 1].slot;
-    if (places <= 0) continue;
-    gaps.push_back((course.sends[i].sent_ns - course.sends[i - 1].sent_ns) / places);
+  gaps.reserve(slot.size());
+  for (std::size_t i = 1; i < slot.size(); ++i) {
+    const std::int64_t places = slot[i] - slot[i - 1];
+    if (places > 0) gaps.push_back((sent[i] - sent[i - 1]) / places);
   }
   FLATLINE_CHECK(!gaps.empty(), "sends at two places of the grid");
   course.typical = std::max<std::int64_t>(1, quantile(gaps, 0.5));
-  const Send& first = course.sends.front();
-  const auto is_whole = [&](const Send& send) {
-    return (send.sent_ns - first.sent_ns) % seconds(1).ns == 0;
-  };
-  if (std::all_of(sends.begin(), sends.end(), is_whole)) course.rounding = seconds(1);
+  const auto is_whole = [&](std::int64_t ns) { return (ns - sent.front()) % seconds(1).ns == 0; };
+  if (std::all_of(sent.begin(), sent.end(), is_whole)) course.rounding = seconds(1);
   // At one heartbeat a second, a gap of 2 s may as well be a missed one.
   if (course.rounding.ns > 0 && course.typical > course.rounding.ns)
     course.typical = mean_around(gaps, course.typical, course.rounding);
   // Numbers that leap where time does not: as far off as two instants can be.
   constexpr Wide kFarthest = 2 * static_cast<Wide>(kLongestTime.ns);
-  for (const Send& send : course.sends) {
-    const Wide due = static_cast<Wide>(send.slot - first.slot) * course.typical;
-    const Wide off = static_cast<Wide>(send.sent_ns - first.sent_ns) - due;
-    course.off.push_back(static_cast<std::int64_t>(std::clamp(off, -kFarthest, kFarthest)));
+  course.off = std::move(gaps);
+  course.off.resize(slot.size());
+  for (std::size_t i = 0; i < slot.size(); ++i) {
+    const Wide due = static_cast<Wide>(slot[i] - slot.front()) * course.typical;
+    const Wide off = static_cast<Wide>(sent[i] - sent.front()) - due;
+    course.off[i] = static_cast<std::int64_t>(std::clamp(off, -kFarthest, kFarthest));
   }
   return course;
 }
@@ -88,12 +86,12 @@ std::int64_t kept_after(const Course& course, std::size_t i) {
 struct Jumps {
   std::int64_t made_good = 0;
   std::int64_t persistent = 0;       // neither made good nor whole intervals
-  std::vector<std::int64_t> places;  // whole intervals by which all beats after i moved
+  std::vector<std::int64_t>
+      moved;  // by how many intervals each beat moved against the one before; or empty
 };
 
 Jumps jumps_of(const Course& course) {
   Jumps jumps;
-  jumps.places.assign(course.off.size(), 0);
   for (std::size_t i = 1; i + 1 < course.off.size(); ++i) {
     const std::int64_t late = course.off[i] - course.off[i - 1];
     if (late < course.typical / 4) continue;
@@ -102,7 +100,8 @@ Jumps jumps_of(const Course& course) {
     if (kept < late / 2) {
       ++jumps.made_good;
     } else if (whole >= 1 && std::abs(kept - whole * course.typical) < course.typical / 20) {
-      jumps.places[i] = whole;
+      jumps.moved.resize(course.off.size());
+      jumps.moved[i + 1] = whole;
       ++jumps.made_good;
     } else {
       ++jumps.persistent;
@@ -114,10 +113,12 @@ Jumps jumps_of(const Course& course) {
 /// Width of the middle half of the changes of lateness over some beats.
 double spread_over(const Course& course, std::size_t stride) {
   std::vector<std::int64_t> changes;
+  changes.reserve(course.off.size());
   for (std::size_t i = stride; i < course.off.size(); ++i) {
     changes.push_back(course.off[i] - course.off[i - stride]);
   }
-  return static_cast<double>(quantile(changes, 0.75) - quantile(changes, 0.25));
+  const std::int64_t upper = quantile(changes, 0.75);
+  return static_cast<double>(upper - quantile(changes, 0.25));
 }
 
 /// Whether small lateness adds up as well: it then spreads as the square root of time, without end
@@ -133,44 +134,37 @@ bool wanders(const Course& course) {
 
 }  // namespace
 
-Lateness lateness(std::span<const Send> sends, Duration interval) {
-  FLATLINE_CHECK(sends.size() >= 2 && interval.ns > 0, "two sends and an interval");
-  const Course course = course_of(sends);
-  const Jumps jumps = jumps_of(course);
+Lateness lateness(const Sends& sends, Duration interval) {
+  const std::size_t count = sends.slot.size();
+  FLATLINE_CHECK(count >= 2 && interval.ns > 0, "two sends and an interval");
+  Course course = course_of(sends);
+  Jumps jumps = jumps_of(course);
   Lateness out;
   out.rounding = course.rounding;
   out.free_running = (jumps.persistent >= kLeastPersistent && jumps.persistent > jumps.made_good) ||
                      wanders(course);
-  // By place: the order given may be another one.
-  std::vector<std::int64_t> late(course.sends.size(), 0), moved(course.sends.size(), 0);
+  std::vector<std::int64_t>& late = out.late_ns = std::move(course.off);
   if (out.free_running) {
     out.measured_interval_s = static_cast<double>(course.typical) * 1e-9;
-    for (std::size_t i = 1; i < late.size(); ++i) {
-      late[i] = std::max<std::int64_t>(0, course.off[i] - course.off[i - 1]);
-    }
-  } else {
-    std::vector<Point> points, above;  // above: against the typical interval, where leaps show
-    for (std::size_t i = 0; i < course.sends.size(); ++i) {
-      if (i > 0) moved[i] = moved[i - 1] + jumps.places[i - 1];
-      points.push_back({course.sends[i].slot + moved[i], course.sends[i].sent_ns});
-      above.push_back({points[i].x, course.off[i] - moved[i] * course.typical});
-    }
-    for (const EdgeLeap& leap : leaps_of(above)) {
-      out.steps.push_back({course.sends[leap.first].sent_ns, leap.size});
-      for (std::size_t i = leap.first; i < points.size(); ++i) points[i].y -= leap.size;
-    }
-    std::vector<Point> sorted = points;
-    const Edge edge = lower_edge(sorted);
-    out.measured_interval_s = edge.slope() * 1e-9;
-    for (std::size_t i = 0; i < late.size(); ++i) late[i] = edge.height(points[i]);
+    for (std::size_t i = count; --i > 0;)
+      late[i] = std::max<std::int64_t>(0, late[i] - late[i - 1]);
+    return out;
   }
-  for (const Send& send : sends) {
-    const auto at = std::lower_bound(course.sends.begin(), course.sends.end(), send,
-                                     [](const Send& a, const Send& b) { return a.slot < b.slot; });
-    const auto place = static_cast<std::size_t>(at - course.sends.begin());
-    out.late_ns.push_back(late[place]);
-    out.moved.push_back(moved[place]);
+  out.moved = std::move(jumps.moved);
+  std::partial_sum(out.moved.begin(), out.moved.end(), out.moved.begin());
+  std::vector<Point> points(count);
+  for (std::size_t i = 0; i < count; ++i) {
+    points[i] = {sends.slot[i] + or_zero(out.moved, i), sends.sent_ns[i]};
+    late[i] -= or_zero(out.moved, i) * course.typical;
   }
+  // Leaps show against the typical interval.
+  for (const EdgeLeap& leap : leaps_of(late)) {
+    out.steps.push_back({sends.sent_ns[leap.first], leap.size});
+    for (std::size_t i = leap.first; i < count; ++i) points[i].y -= leap.size;
+  }
+  const Edge edge = lower_edge(points);
+  out.measured_interval_s = edge.slope() * 1e-9;
+  for (std::size_t i = 0; i < count; ++i) late[i] = edge.height(points[i]);
   return out;
 }
 

@@ -3,6 +3,7 @@
 // of the sender, of the way and of the monitor; with checks of every assumption the model makes.
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -10,6 +11,7 @@
 #include <vector>
 
 #include "fit/clock.hpp"
+#include "fit/correlation.hpp"
 #include "fit/law.hpp"
 #include "fit/loss.hpp"
 #include "fit/stalls.hpp"
@@ -25,9 +27,10 @@ struct Beat {
   std::int64_t waited = 0;   ///< In the receiver's socket; read only with Record::has_waited.
 };
 
-/// A trace in memory.
+/// A trace in memory. It has a column for each part of a Beat, as most traces need only three.
 struct Record {
-  std::vector<Beat> beats;  ///< In order of receipt, duplicates included.
+  std::vector<std::int64_t> seq, sent, at;    ///< In order of receipt, duplicates included.
+  std::vector<std::int64_t> skipped, waited;  ///< Empty if all are 0.
   bool has_seq = false;     ///< Without, beats are numbered as they came and none is known lost.
   bool has_sent = false;
   bool has_waited = false;
@@ -39,6 +42,10 @@ struct Record {
   /// Each probe has a row, so those before the first reply are lost too. Three or more behind the
   /// last reply are a silence without an end, and do not count.
   bool of_probes = false;
+
+  void add(const Beat& beat);
+  /// Keeps these rows, in this order.
+  void keep(std::span<const std::uint32_t> rows);
 };
 
 enum class LawChoice : std::uint8_t {
@@ -78,7 +85,6 @@ struct TraceFitOptions {
   Duration stall{};
   Duration least_delay{};  ///< Added to all delays: what two clocks cannot tell.
   LawChoice laws = LawChoice::automatic;
-  bool stalls_in_order = false;  ///< All stalls are drawn with the delays (StallPart::in_delays).
 };
 
 /// An assumption of the model, held against the trace.
@@ -115,6 +121,13 @@ struct PartQuantiles {
 };
 inline constexpr double kPartShares[] = {0, 0.5, 0.9, 0.99, 0.999, 1};
 
+/// A delay for each interval, ns.
+struct DelaysInOrder {
+  std::vector<std::int64_t> all;
+  /// What of each is due to stalls that stay in the delays; empty: nothing.
+  std::vector<std::int64_t> sender_stalls, monitor_stalls;
+};
+
 /// What a record shows of the delay.
 enum class Shown : std::uint8_t {
   delay,
@@ -138,9 +151,9 @@ struct TraceFit {
   DrawnLaw law;                 ///< Of the delay. Drawn as recorded are stretches of `in_order`.
   bool delays_depend = false;   ///< On their neighbours, more than by chance and a little.
   std::vector<std::int64_t> delays;    ///< Ascending; what is due to stalls taken off.
-  std::vector<std::int64_t> in_order;  ///< The same in the order of sending, a value each interval.
-  /// What of each value in `in_order` is due to stalls that stay there; empty: nothing.
-  std::vector<std::int64_t> sender_in_order, monitor_in_order;
+  DelaysInOrder in_order;              ///< The same in the order of sending.
+  /// For as_recorded(): `in_order` with all stalls left in it; null if they are there already.
+  std::shared_ptr<const DelaysInOrder> with_all_stalls;
   Duration stretch{};  ///< How long the stretches are.
   StallPart sender;
   std::optional<StallPart> way;      ///< Several heartbeats held up and let go together; with
@@ -152,8 +165,7 @@ struct TraceFit {
 
   // How well.
   std::vector<PartQuantiles> parts;
-  std::vector<double> correlation;  ///< Of the ranks of successive delays, lags 1 ...
-  double correlation_bound = 0;     ///< 95 % of the values lie within, if delays are independent.
+  RankCorrelation correlation;  ///< Of successive delays.
   std::vector<Feature> features;
 
   // What the record can show.
@@ -164,6 +176,8 @@ struct TraceFit {
 };
 
 /// Fits a record. REQUIRES: at least two beats at different times.
-TraceFit fit_trace(const Record& record, const TraceFitOptions& options = {});
+TraceFit fit_trace(Record record, const TraceFitOptions& options = {});
+/// The same fit, but its model draws all delays and stalls as they were recorded.
+TraceFit as_recorded(TraceFit fit, const TraceFitOptions& options);
 
 }  // namespace flatline::fit

@@ -24,8 +24,10 @@ std::vector<Scanned> scanned_senders(const FitRequest& request) {
   std::int64_t beats = 0;
   for (const TraceInput& sender : senders_of(request.input)) {
     out.push_back({sender, scan(sender)});
-    if (const TraceInput alive = without_crashes(sender); alive.heard != sender.heard)
+    if (out.back().scan.longest_silence > longest_absence(usual_gap_of(sender))) {
+      const TraceInput alive = without_crashes(sender);
       out.back() = {alive, scan(alive)};
+    }
     expect_silences(sender.path, out.back().scan.facts);
     beats += out.back().scan.arrivals;
   }
@@ -86,7 +88,7 @@ nlohmann::ordered_json numbers_of(const fit::TraceFit& fit) {
   if (fit.outages) out["outages"] = stalls_json(*fit.outages);
   if (fit.way) out["hold_ups"] = stalls_json(*fit.way);
   if (fit.monitor) out["monitor_stalls"] = stalls_json(*fit.monitor);
-  for (const double value : fit.correlation) out["delay_correlation"].push_back(number(value));
+  for (const double value : fit.correlation.lags) out["delay_correlation"].push_back(number(value));
   out["features"] = json_of(fit.features);
   return out;
 }
@@ -97,39 +99,34 @@ struct Model {
   std::vector<FittedLink> links = {};
 };
 
-// Senders with delays of their own are links of their own.
-Model model_of(const std::vector<Scanned>& senders, Duration interval,
-               const fit::TraceFitOptions& options) {
-  if (senders.size() == 1) return {fit::fit_trace(record_of(senders.front(), interval), options)};
-  const fit::Record joined = joined_record(senders, interval);
-  Model out{fit::fit_trace(joined, options)};
-  if (!joined.has_sent || senders.size() > kMostTargets) return out;
+// The fit of all heartbeats, with what the fits of the links know better.
+fit::TraceFit with_parts_of_links(const Model& model) {
+  fit::TraceFit out = model.all;
   // What was tested on the records end to end tells of their seams.
-  out.all.features.clear();
-  out.all.leaps.clear();
-  out.all.jitter_ratio = 0;
-  out.all.delays_depend = false;
-  out.all.free_running = false;
+  out.features.clear();
+  out.leaps.clear();
+  out.jitter_ratio = 0;
+  out.delays_depend = false;
+  out.free_running = false;
   bool is_recorded = false;
   std::int64_t most = 0;
-  for (const Scanned& one : senders) {
-    out.links.push_back({name_of(one.input), fit::fit_trace(record_of(one, interval), options)});
-    const fit::TraceFit& own = out.links.back().fit;
+  for (const FittedLink& link : model.links) {
+    const fit::TraceFit& own = link.fit;
     if (own.received > most) {
       most = own.received;
-      out.all.interval = own.interval;
-      out.all.nominal = own.nominal;
-      out.all.law = own.law;
-      out.all.sender = own.sender;
-      out.all.way = own.way;
+      out.interval = own.interval;
+      out.nominal = own.nominal;
+      out.law = own.law;
+      out.sender = own.sender;
+      out.way = own.way;
     }
-    out.all.law.recorded = is_recorded = is_recorded || own.law.recorded;
-    out.all.free_running = out.all.free_running || own.free_running;
-    out.all.jitter_ratio = std::max(out.all.jitter_ratio, own.jitter_ratio);
-    out.all.delays_depend = out.all.delays_depend || own.delays_depend;
+    out.law.recorded = is_recorded = is_recorded || own.law.recorded;
+    out.free_running = out.free_running || own.free_running;
+    out.jitter_ratio = std::max(out.jitter_ratio, own.jitter_ratio);
+    out.delays_depend = out.delays_depend || own.delays_depend;
     for (fit::Feature feature : own.features) {
-      feature.found.insert(0, out.links.back().target + ": ");
-      std::vector<fit::Feature>& all = out.all.features;
+      feature.found.insert(0, link.target + ": ");
+      std::vector<fit::Feature>& all = out.features;
       const auto same = std::find_if(all.begin(), all.end(), [&](const fit::Feature& known) {
         return known.name == feature.name;
       });
@@ -143,21 +140,27 @@ Model model_of(const std::vector<Scanned>& senders, Duration interval,
   return out;
 }
 
-Duration longest_silence(const std::vector<Scanned>& senders) {
-  Duration out{};
-  for (const Scanned& one : senders) {
-    LocalInstant last = one.scan.first;
-    for_each_arrival(one.input, [&](const trace::Arrival& arrival, std::int64_t) {
-      out = std::max(out, arrival.at - last);
-      last = std::max(last, arrival.at);
-    });
-  }
+// Senders with delays of their own are links of their own.
+Model model_of(const std::vector<Scanned>& senders, Duration interval,
+               const fit::TraceFitOptions& options) {
+  if (senders.size() == 1) return {fit::fit_trace(record_of(senders.front(), interval), options)};
+  Model out{fit::fit_trace(joined_record(senders, interval), options)};
+  if (out.all.shown != fit::Shown::delay || senders.size() > kMostTargets) return out;
+  for (const Scanned& one : senders)
+    out.links.push_back({name_of(one.input), fit::fit_trace(record_of(one, interval), options)});
   return out;
+}
+
+Model as_recorded(Model model, const fit::TraceFitOptions& options) {
+  model.all = fit::as_recorded(std::move(model.all), options);
+  for (FittedLink& link : model.links) link.fit = fit::as_recorded(std::move(link.fit), options);
+  return model;
 }
 
 FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders,
                   const Model& model) {
-  const fit::TraceFit& fitted = model.all;
+  const fit::TraceFit joined = model.links.empty() ? fit::TraceFit{} : with_parts_of_links(model);
+  const fit::TraceFit& fitted = model.links.empty() ? model.all : joined;
   const auto lacks_interval = [](const FittedLink& link) { return link.fit.interval.ns <= 1; };
   if (fitted.interval.ns <= 1 || std::ranges::any_of(model.links, lacks_interval)) {
     fail(kInvalid, request.input.path +
@@ -197,7 +200,8 @@ FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders
     parts.remarks.push_back("--interval " + format_duration(request.interval) +
                             " is not used: the heartbeats were sent every " + every);
   }
-  const Duration silence = longest_silence(senders);
+  Duration silence{};
+  for (const Scanned& one : senders) silence = std::max(silence, one.scan.longest_silence);
   parts.scenario = scenario_of(
       request, fitted,
       "Fitted by flatline " FLATLINE_VERSION " from " + name.file + ": " + parts.size + ".",
@@ -218,19 +222,21 @@ FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders
   return parts;
 }
 
+FitCheck replayed_curves(const FitRequest& request, const Model& model) {
+  if (model.links.empty()) return study::replayed_curves(request, model.all);
+  return study::replayed_curves(request, with_parts_of_links(model));
+}
+
 // If the formulas do not give the false alarms of the recording, the recorded values may.
 Fitted fit_trace(const FitRequest& request) {
   const std::vector<Scanned> senders = scanned_senders(request);
-  const Model model = model_of(senders, request.interval, request.options);
+  Model model = model_of(senders, request.interval, request.options);
   FitParts parts = parts_of(request, senders, model);
   if (!request.checks_itself) return put_together(request, std::move(parts));
-  const FitCheck replayed = replayed_curves(request, model.all);
+  const FitCheck replayed = replayed_curves(request, model);
   parts.comparison = compared(replayed, parts.scenario);
   if (parts.comparison.differs() && request.options.laws != fit::LawChoice::family) {
-    fit::TraceFitOptions options = request.options;
-    options.laws = fit::LawChoice::recorded;
-    options.stalls_in_order = true;
-    FitParts other = parts_of(request, senders, model_of(senders, request.interval, options));
+    FitParts other = parts_of(request, senders, as_recorded(std::move(model), request.options));
     other.comparison = compared(replayed, other.scenario);
     other.remarks.emplace_back(
         "the scenario draws delays and stalls as they were recorded: formulas came less close to "
@@ -248,7 +254,7 @@ bool fit_disagrees(const TraceInput& input) try {
   const std::vector<Scanned> senders = scanned_senders(request);
   const Model model = model_of(senders, {}, {});
   const FitCheck found =
-      compared(replayed_curves(request, model.all), parts_of(request, senders, model).scenario);
+      compared(replayed_curves(request, model), parts_of(request, senders, model).scenario);
   return found.differs_widely() || found.detection_differs();
 } catch (const Failure&) {
   return false;

@@ -17,13 +17,16 @@ using report::LineChart;
 using report::LineStyle;
 
 constexpr double kModelPoints = 400;
+// Steps that change a share, or what is left of it, by less than one in so many are left out.
+constexpr std::size_t kFinestShare = 1000;
 
 /// Share of the values above each, as steps; the last, which none exceeds, is left to be seen as
 /// 1/n.
 ChartSeries tail_of(const std::vector<std::int64_t>& sorted) {
   ChartSeries out{"measured", LineStyle::steps, {}, {}};
   const auto n = static_cast<double>(sorted.size());
-  for (std::size_t i = 0; i < sorted.size(); ++i) {
+  for (std::size_t i = 0; i < sorted.size();
+       i += 1 + std::min(i, sorted.size() - i) / kFinestShare) {
     out.x.push_back(seconds_of(sorted[i]));
     out.y.push_back((n - static_cast<double>(i)) / n);
   }

@@ -16,6 +16,7 @@
 #include "base/text.hpp"
 #include "product_study/load.hpp"
 #include "qos/measures.hpp"
+#include "random/order.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/replay.hpp"
 #include "report/input/rows.hpp"
@@ -34,17 +35,17 @@ constexpr double kMostTimes = 100, kFewestTimes = 2, kUsualWork = 1e6, kMostWork
 // would choose come on top. So do both sides of the recorded gaps (descending), where the count of
 // the recording leaps: between two timeouts it then changes by no more than a fifth.
 std::vector<ComparedPoint> timeouts_of(double interval, double least,
-                                       const std::vector<Duration>& gaps) {
+                                       const std::vector<std::int64_t>& gaps) {
   const double from = std::max(1.01 * least, 1e-6);
-  const double to =
-      std::min(std::max(4 * gaps.front().seconds(), 10 * from), kLongestTime.seconds() / 100);
+  const double to = std::min(std::max(4 * Duration{gaps.front()}.seconds(), 10 * from),
+                             kLongestTime.seconds() / 100);
   std::vector<double> all = round_times(from, to);
   for (double excess = from - interval; interval + excess < to; excess *= 1.2)
     all.push_back(report::in_digits(interval + excess, 4));
   for (int n = 2; n <= 10 && n * interval < to; ++n) all.push_back(n * interval);
   for (std::size_t rank = 0; rank < gaps.size(); rank += 1 + rank / 5) {
     for (const double side : {0.997, 1.003}) {
-      const double time = report::in_digits(gaps[rank].seconds() * side, 4);
+      const double time = report::in_digits(Duration{gaps[rank]}.seconds() * side, 4);
       if (from < time && time < to) all.push_back(time);
     }
   }
@@ -91,7 +92,7 @@ std::string replay_curve(const TraceInput& input, ComparedCurve& curve) try {
   Judged judged = judged_of({{curve.detector}, curve.settings, {axis_of(curve)}, "", ""});
   sweep::World world = judged.world;
   Replay replay(std::move(judged), input);
-  replay.run();
+  replay.run(curve.detection.has_value());
   world.scenario.duration = replay.plan().base.duration;
   const std::vector<Counted> cells = counted(world, replay.tally());
   for (std::size_t i = 0; i < cells.size(); ++i) {
@@ -213,19 +214,20 @@ FitCheck replayed_curves(const FitRequest& request, const fit::TraceFit& fit) {
   const TraceInput& input = request.input;
   FitCheck out;
   std::int64_t most_beats = 0;
-  std::vector<Duration> gaps;
+  std::vector<std::int64_t> gaps;
   const std::vector<TraceInput> senders = senders_of(input);
   for (const TraceInput& sender : senders) {
     std::int64_t beats = 0;
     LocalInstant last{};
     for_each_arrival(sender, [&](const trace::Arrival& arrival, std::int64_t) {
-      if (beats++ > 0) gaps.push_back(arrival.at - last);
+      if (beats++ > 0) gaps.push_back((arrival.at - last).ns);
       last = arrival.at;
     });
     most_beats = std::max(most_beats, beats);
   }
-  std::sort(gaps.begin(), gaps.end(), std::greater<>());
-  out.longest_silence = gaps.front();
+  random::sort_values(gaps);
+  std::ranges::reverse(gaps);
+  out.longest_silence = {gaps.front()};
   // In whole seconds, the usual gap of 20.7 s is 21 s long.
   const Duration usual = usual_gap_of(senders.front());
   const Duration least = std::clamp(usual, fit.interval, fit.interval + fit.rounding);

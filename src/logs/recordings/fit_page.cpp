@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 
 #include "base/text.hpp"
@@ -45,18 +46,39 @@ LineChart run_lengths(const fit::RunLengths& runs, const std::string& file,
   return chart;
 }
 
+// Of very many times, this keeps one in each cell of a grid that is finer than the chart's pixels.
+ChartSeries dots_in_order(const std::vector<std::int64_t>& ns) {
+  constexpr std::size_t kFew = 100'000, kColumns = 1000, kRows = 500;
+  const std::size_t in_column = ns.size() > kFew ? ns.size() / kColumns : 1;
+  // The bits of a positive double grow like its logarithm, as the axis does.
+  const auto height = [](std::int64_t time) {
+    return std::bit_cast<std::uint64_t>(static_cast<double>(time));
+  };
+  std::uint64_t lowest = UINT64_MAX, highest = 0;
+  for (const std::int64_t time : ns) {
+    if (time > 0) lowest = std::min(lowest, height(time));
+    highest = std::max(highest, height(time));
+  }
+  const std::uint64_t in_row = (highest - std::min(lowest, highest)) / kRows + 1;
+  std::vector<std::size_t> free_from(kRows + 1, 0);  // The last row is that of 0.
+  ChartSeries out{"measured", LineStyle::points, {}, {}};
+  for (std::size_t i = 0; i < ns.size(); ++i) {
+    std::size_t& next = free_from[ns[i] > 0 ? (height(ns[i]) - lowest) / in_row : kRows];
+    if (i < next) continue;
+    next = i + in_column;
+    out.x.push_back(static_cast<double>(i));
+    out.y.push_back(seconds_of(ns[i]));
+  }
+  return out;
+}
+
 LineChart over_time(const fit::TraceFit& fit) {
   LineChart chart =
       chart_of("delay_order.svg", "Delays in order",
                "The delay of each heartbeat, without stalls: this shows quiet and busy times.");
   chart.x = {"heartbeat", false, false};
   chart.y = {"delay", true, true};
-  ChartSeries series{"measured", LineStyle::points, {}, {}};
-  for (std::size_t i = 0; i < fit.in_order.size(); ++i) {
-    series.x.push_back(static_cast<double>(i));
-    series.y.push_back(seconds_of(fit.in_order[i]));
-  }
-  chart.series.push_back(std::move(series));
+  chart.series.push_back(dots_in_order(fit.in_order.all));
   return chart;
 }
 
@@ -204,10 +226,10 @@ report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file, boo
                              "fitted distributions.",
                              "share of heartbeats"),
                    over_time(fit)};
-    if (!fit.correlation.empty())
-      page.charts.push_back(correlation_chart("delay_correlation.svg",
-                                              "Do slow heartbeats come together?", "heartbeats",
-                                              "delays", fit.correlation, fit.correlation_bound));
+    if (!fit.correlation.lags.empty())
+      page.charts.push_back(
+          correlation_chart("delay_correlation.svg", "Do slow heartbeats come together?",
+                            "heartbeats", "delays", fit.correlation.lags, fit.correlation.bound));
   }
   if (fit.loss && fit.loss->probability.value > 0) {
     page.charts.push_back(run_lengths(fit.loss->burst_lengths, "loss_bursts.svg", "Bursts of loss",

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "random/order.hpp"
 #include "recordings/left_out.hpp"
 
 namespace flatline::study {
@@ -39,8 +40,8 @@ void append_unchanged(const std::vector<Scanned>& senders, fit::Record& record) 
   LocalInstant begin{};
   for (const Scanned& one : senders) {
     for_each_arrival(one.input, [&](const trace::Arrival& arrival, std::int64_t) {
-      record.beats.push_back({0, (begin + (one.scan.left(arrival) - one.scan.first)).ns,
-                              (begin + (arrival.at - one.scan.first)).ns});
+      record.add({0, (begin + (one.scan.left(arrival) - one.scan.first)).ns,
+                  (begin + (arrival.at - one.scan.first)).ns});
     });
     begin = begin + (one.scan.last - one.scan.first) + usual_gap_of(one.input);
   }
@@ -60,11 +61,11 @@ fit::Record record_of(const Scanned& one, Duration interval) {
   record.numbers_from = scanned.facts.numbers_from;
   record.sent_total = scanned.facts.sent_total;
   record.of_probes = scanned.facts.of_probes;
-  record.beats.reserve(static_cast<std::size_t>(scanned.arrivals));
+  for (auto* column : {&record.seq, &record.sent, &record.at})
+    column->reserve(static_cast<std::size_t>(scanned.arrivals));
   for_each_arrival(one.input, [&](const trace::Arrival& arrival, std::int64_t) {
-    record.beats.push_back({arrival.seq.value_or(0), arrival.sent.value_or(LocalInstant{}).ns,
-                            arrival.at.ns, arrival.skipped,
-                            arrival.waited.value_or(Duration{}).ns});
+    record.add({arrival.seq.value_or(0), arrival.sent.value_or(LocalInstant{}).ns, arrival.at.ns,
+                arrival.skipped, arrival.waited.value_or(Duration{}).ns});
   });
   return record;
 }
@@ -94,15 +95,15 @@ fit::Record joined_record(const std::vector<Scanned>& senders, Duration interval
       const std::int64_t place = place_of(one.scan, arrival, own);
       const LocalInstant left = one.scan.left(arrival);
       const std::int64_t sent = (places + place) * step.ns + left.ns - begin - place * own.ns;
-      record.beats.push_back({places + place, sent, sent + (arrival.at - left).ns,
-                              skipped + arrival.skipped, arrival.waited.value_or(Duration{}).ns});
+      record.add({places + place, sent, sent + (arrival.at - left).ns, skipped + arrival.skipped,
+                  arrival.waited.value_or(Duration{}).ns});
       last_place = std::max(last_place, place);
     });
     places += last_place + 1;
     skipped += one.scan.skipped;
   }
   // A delayed heartbeat at the end of one record may arrive after the first of the next.
-  std::ranges::stable_sort(record.beats, {}, &fit::Beat::at);
+  record.keep(random::order_of(record.at));
   return record;
 }
 

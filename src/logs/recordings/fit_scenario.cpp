@@ -1,5 +1,8 @@
 #include "recordings/fit_scenario.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
@@ -70,7 +73,7 @@ namespace {
 
 std::string column(const std::string& name, const std::vector<std::int64_t>& values) {
   std::string out = name + "\n";
-  for (const std::int64_t value : values) out += std::to_string(value) + "\n";
+  fmt::format_to(std::back_inserter(out), "{}\n", fmt::join(values, "\n"));
   return out;
 }
 
@@ -212,11 +215,12 @@ class Writer {
           "this.");
     }
     if (fit.law.recorded) {
-      std::vector<std::int64_t> delays = fit.in_order;
-      const std::string stalls = recorded_stalls(files, "sender", fit.sender_in_order, delays) +
-                                 recorded_stalls(files, "monitor", fit.monitor_in_order, delays);
+      std::vector<std::int64_t> delays = fit.in_order.all;
+      const std::string stalls =
+          recorded_stalls(files, "sender", fit.in_order.sender_stalls, delays) +
+          recorded_stalls(files, "monitor", fit.in_order.monitor_stalls, delays);
       out_.files.push_back({files + "delays.csv", column("delay_ns", delays)});
-      add("    // The " + std::to_string(fit.in_order.size()) +
+      add("    // The " + std::to_string(delays.size()) +
           " recorded delays in stretches of their order, so that slow times stay together; no "
           "slower delay is made up.");
       add("    \"delay\": {\"empirical\": " + quoted(files + "delays.csv") + "},");

@@ -243,7 +243,7 @@ std::vector<std::string> Replay::doubts() const {
   return out;
 }
 
-void Replay::run() {
+void Replay::run(bool times_detection) {
   for (auto first = parts_.begin(); first != parts_.end();) {
     const auto end = std::find_if(first, parts_.end(),
                                   [&](const Part& part) { return part.trace != first->trace; });
@@ -252,7 +252,8 @@ void Replay::run() {
     for (const Part& part : parts) {
       turn_to(part);
       const sim::Replayed done = value_or_fail(
-          sim::replay(settings_, part.interval, part.span, part.arrivals()), kInvalid);
+          sim::replay(settings_, part.interval, part.span, part.arrivals(), times_detection),
+          kInvalid);
       tally_.merge(done.tally);
       if (inputs_.size() > 1) of_trace.merge(done.tally);
     }

@@ -81,8 +81,8 @@ class Replay {
   /// The remarks that cast doubt on the figures, such as on rows that were left out.
   [[nodiscard]] std::vector<std::string> doubts() const;
 
-  /// Goes through all arrivals; rows() and files() need it.
-  void run();
+  /// Goes through all arrivals; rows() and files() need it. Only counting is faster.
+  void run(bool times_detection = true);
   [[nodiscard]] results::Table rows() const;
   [[nodiscard]] const qos::Tally& tally() const { return tally_; }
   /// kLastHeartbeatFile: for each cell the detection time from the last heartbeat. It reads the

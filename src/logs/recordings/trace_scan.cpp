@@ -100,13 +100,15 @@ class Scanner {
  private:
   void take(const trace::Arrival& arrival, std::int64_t line) {
     if (out_.arrivals++ == 0) {
-      out_.first = arrival.at;
+      out_.first = latest_ = arrival.at;
       out_.has_seq = arrival.seq.has_value();
       out_.has_sent = arrival.sent.has_value();
       if (arrival.sent) out_.first_sent = *arrival.sent;
       if (arrival.seq) lowest_ = highest_ = *arrival.seq;
     }
     out_.last = arrival.at;
+    out_.longest_silence = std::max(out_.longest_silence, arrival.at - latest_);
+    latest_ = std::max(latest_, arrival.at);
     out_.has_waited = out_.has_waited || arrival.waited.has_value();
     if (arrival.seq) take_number(*arrival.seq, arrival.skipped, line);
     if (arrival.sent) take_delay(arrival.at.ns, arrival.sent->ns, line);
@@ -192,6 +194,7 @@ class Scanner {
 
   const TraceInput& input_;
   TraceScan out_;
+  LocalInstant latest_{};
   std::int64_t lowest_ = 0, highest_ = 0;
   std::int64_t least_delay_ = INT64_MAX, most_delay_ = INT64_MIN;
   bool sent_differ_ = false;
@@ -288,6 +291,11 @@ const trace::TraceFacts& ArrivalStream::facts() const {
 
 trace::TraceFacts for_each_arrival(
     const TraceInput& input, const std::function<void(const trace::Arrival&, std::int64_t)>& take) {
+  if (input.heard) {
+    trace::PackedArrivals::Cursor cursor(input.heard->arrivals);
+    while (const auto one = cursor.next()) take(one->arrival, one->line);
+    return input.heard->facts;
+  }
   ArrivalStream arrivals(input);
   for (;;) {
     const auto one = value_or_fail(arrivals.next(), kInvalid);

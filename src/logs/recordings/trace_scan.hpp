@@ -72,6 +72,7 @@ struct TraceScan {
   trace::TraceFacts facts;
   std::int64_t arrivals = 0;
   LocalInstant first{}, last{};
+  Duration longest_silence{};
   bool has_seq = false, has_sent = false, has_waited = false;
   std::int64_t lowest = 0;         ///< Of the numbers.
   std::int64_t distinct_span = 0;  ///< Numbers from the lowest to the highest, both counted.

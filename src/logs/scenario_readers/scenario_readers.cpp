@@ -28,7 +28,11 @@ Result<scenario::Matrix> read_round_trips(const std::string& path, const std::st
 
 scenario::ReadOptions add_on::file_readers() {
   scenario::ReadOptions options;
-  options.read_durations = [](const std::string& path) { return trace::read_durations(path); };
+  options.read_durations = [](const std::string& path) -> Result<random::RecordedTimes> {
+    auto ns = trace::read_durations(path);
+    if (!ns) return ns.problems();
+    return random::RecordedTimes(std::move(ns).value());
+  };
   options.read_matrix = read_round_trips;
   return options;
 }

@@ -11,6 +11,7 @@
 #include "trace/heartbeats/source.hpp"
 #include "trace/table/json_lines.hpp"
 #include "trace/table/round_trip_columns.hpp"
+#include "trace/text/predicates.hpp"
 #include "trace/time/log_stamps.hpp"
 
 namespace flatline::trace {
@@ -192,11 +193,15 @@ std::optional<Problem> ReadingPass::read_text(Opened opened, bool is_known, File
   LineReader lines = opened.lines.shared();
   PauseScan pauses(lines, is_pause_log(file.format) ? file.format : Format::pause_lines);
   scanner_->begin(file.path);
-  const bool is_plain_table = file.format == Format::table && !is_known && !out_.has_guess;
+  const bool is_plain = !is_known && !out_.has_guess;
   lines.tell([&](std::string_view line) {
-    // Searching a long table for sentences takes a third of the time, and most rows have no words.
-    constexpr std::int64_t kLongTable = 100'000;
-    if (is_plain_table && lines.line() > kLongTable && line.find(' ') == line.rfind(' ')) return;
+    // Searching a long file for sentences takes a third of the time. Most rows of a table have no
+    // words, and neither has a reply to a ping.
+    constexpr std::int64_t kLongFile = 100'000;
+    if (is_plain && lines.line() > kLongFile &&
+        (file.format == Format::table ? line.find(' ') == line.rfind(' ')
+                                      : file.format == Format::ping && contains(line, "icmp_seq=")))
+      return;
     scanner_->take(line, lines.line());
     if (pauses.take(line) && options_.lists_lines) file.pause_lines.push_back(lines.line());
   });

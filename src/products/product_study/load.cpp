@@ -204,14 +204,14 @@ LoadedScenario load(const std::string& given, const Overrides& overrides) {
 LoadedScenario load_text(const std::string& text, const std::string& name,
                          const std::vector<SideFile>& files, const Overrides& overrides,
                          std::optional<systems::System> system) {
-  std::map<std::string, std::vector<std::int64_t>> durations;
+  std::map<std::string, random::RecordedTimes> durations;
   for (const SideFile& file : files) durations[file.name] = durations_in(file);
   scenario::ReadOptions options = read_options();
   options.read_durations = [durations,
                             from_disk = options.read_durations](const std::string& path) {
     const auto found = durations.find(path);
     return found == durations.end() ? from_disk(path)
-                                    : Result<std::vector<std::int64_t>>(found->second);
+                                    : Result<random::RecordedTimes>(found->second);
   };
   return loaded(value_or_fail(scenario::Document::parse(text, name), kInvalid), options, overrides,
                 std::move(system));

@@ -204,7 +204,8 @@ TEST_CASE("what a law says of durations agrees with what is drawn from it") {
   using random::Family;
   random::Distribution recorded, mixed;
   recorded.family = Family::empirical;
-  recorded.values = {1'000'000'000, 5'000'000'000, 2'000'000'000, 9'000'000'000};
+  recorded.values =
+      std::vector<std::int64_t>{1'000'000'000, 5'000'000'000, 2'000'000'000, 9'000'000'000};
   mixed.family = Family::mixture;
   mixed.mixture = {{3, test::exponential(test::s(2))},
                    {1, random::Distribution::constant(test::s(30))}};

@@ -116,7 +116,8 @@ TEST_CASE("links take groups, nodes and lists, and keep what they leave open") {
   CHECK_FALSE(second.loss.has_value());
   CHECK_FALSE(second.duplicate.has_value());
   CHECK(scenario.world.links[2].delay->file == "delays.csv");
-  CHECK(scenario.world.links[2].delay->values == std::vector<std::int64_t>{1'000'000, 3'000'000});
+  CHECK(scenario.world.links[2].delay->values.all() ==
+        std::vector<std::int64_t>{1'000'000, 3'000'000});
 }
 
 TEST_CASE("faults are scheduled or random, each random one with a stream of its own") {

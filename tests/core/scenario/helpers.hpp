@@ -25,9 +25,9 @@ inline ReadOptions with_durations() {
     problem.message = "\"x\" is not a finite number";
     return problem;
   };
-  options.read_durations = [](const std::string& path) -> Result<std::vector<std::int64_t>> {
+  options.read_durations = [](const std::string& path) -> Result<random::RecordedTimes> {
     if (path.find("missing") == std::string::npos)
-      return std::vector<std::int64_t>{1'000'000, 3'000'000};
+      return random::RecordedTimes({1'000'000, 3'000'000});
     Problem problem;
     problem.file = path;
     problem.message = "no such file";

@@ -18,6 +18,30 @@ class Shortcuts(ProgramTest):
         done = self.succeed("sweep", self.write("s.json", scenario), "--format", "csv", *options)
         return list(csv.DictReader(io.StringIO(done.out)))
 
+    def test_values_of_fall_share_a_world_and_have_the_counts_of_their_own(self):
+        pull = {"from": "monitor", "to": "worker", "interval": "1s", "timeout": "300ms", "fall": 2}
+        scenario = small(watch={"pull": pull}, link={"round_trip": "20ms", "loss": 0.1}, down_to="none",
+                         warm_up="1m")
+        del scenario["detectors"]
+        # Older folders know their rows by number, so the last axis always changes fastest.
+        first = self.rows({**scenario, "sweep": {"fall": [1, 2, 3], "interval": ["1s", "2s"]}})
+        self.assertEqual([row["fall"] for row in first], list("112233"))
+        together = self.rows({**scenario, "sweep": {"interval": ["1s", "2s"], "fall": [1, 2, 3]}})
+        self.assertEqual([row["fall"] for row in together], list("123123"))
+        for row in together:
+            (alone,) = self.rows({**scenario, "sweep": {"fall": [int(row["fall"])],
+                                                        "interval": [row["interval_s"] + "s"]}})
+            self.assertEqual(row["mistakes"], alone["mistakes"], row)
+        self.assertGreater(len({row["mistakes"] for row in together}), 3)
+
+    def test_falls_and_waits_of_pings_keep_the_order_of_their_cells(self):
+        pull = {"from": "monitor", "to": "worker", "interval": "1s", "timeout": "300ms", "fall": 2}
+        scenario = small(watch={"pull": pull}, link={"round_trip": "20ms", "transport": "tcp"}, down_to="none",
+                         sweep={"timeout": ["300ms", "600ms"], "fall": [1, 2]})
+        del scenario["detectors"]
+        self.assertEqual([(row["fall"], row["timeout_s"]) for row in self.rows(scenario)],
+                         [("1", "0.3"), ("1", "0.6"), ("2", "0.3"), ("2", "0.6")])
+
     @slow
     def test_plain_runs_agree_with_a_long_count(self):
         scenario = estimated(nodes={"worker": 1, "monitor": 1}, duration="2m", faults=[],

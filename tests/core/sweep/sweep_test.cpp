@@ -212,7 +212,7 @@ TEST_CASE("a plan's hash knows what files hold, whoever names them, and no text 
     scenario::ReadOptions options;
     options.read_durations = [&](const std::string& path) {
       const std::vector<std::int64_t> values{path == "here/a.txt" ? 1 : in_b};
-      return Result<std::vector<std::int64_t>>(values);
+      return Result<random::RecordedTimes>(random::RecordedTimes(values));
     };
     const auto base = scenario::read_scenario(document.value(), "here", options);
     REQUIRE(base.ok());

@@ -104,7 +104,7 @@ TEST_CASE("A constant and an empirical law are steps, plus included") {
   CHECK(quantile(constant, 0.3) == 10'000'000);
   Distribution recorded;
   recorded.family = Family::empirical;
-  recorded.values = {40, 10, 20, 20};
+  recorded.values = std::vector<std::int64_t>{40, 10, 20, 20};
   recorded.plus = nanoseconds(5);
   CHECK(cdf(recorded, 14.9) == 0);
   CHECK(cdf(recorded, 15) == 0.25);

@@ -84,7 +84,8 @@ TEST_CASE("A law of twice the length is one octave off, and its own recording is
   // The quantile of a step function and that of the values may be one value apart.
   CHECK(goodness_of(recorded, values, 0).tail_octaves < 0.05);
   CHECK(goodness_of(recorded, values, 0).p_value > 0.999);
-  for (auto& v : recorded.values) v *= 2;
+  recorded.values = {};
+  for (const std::int64_t value : values) recorded.values.push_back(2 * value);
   CHECK(goodness_of(recorded, values, 0).tail_octaves == Approx(1).margin(0.05));
 }
 

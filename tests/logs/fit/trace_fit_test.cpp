@@ -10,6 +10,7 @@
 #include "fit/correlation.hpp"
 #include "fit/prepared.hpp"
 #include "law_traces.hpp"
+#include "random/order.hpp"
 #include "support/catch.hpp"
 
 namespace flatline::fit {
@@ -36,10 +37,9 @@ Record record_of(const World& world) {
     beat.seq = static_cast<std::int64_t>(k);
     beat.sent = world.begun + beat.seq * kEta;
     beat.at = beat.sent + world.delays[k] + (world.late.empty() ? 0 : world.late[k]);
-    record.beats.push_back(beat);
+    record.add(beat);
   }
-  std::stable_sort(record.beats.begin(), record.beats.end(),
-                   [](const Beat& a, const Beat& b) { return a.at < b.at; });
+  record.keep(random::order_of(record.at));
   return record;
 }
 
@@ -91,7 +91,7 @@ std::vector<std::int64_t> held(std::uint64_t trace, std::size_t n) {
 /// Whether a fit finds a fault in it. What it finds before it fits laws to the delays is enough.
 bool has_fault(const Record& record) {
   const Prepared p = prepare(record, {});
-  return !p.sender.stalls.empty() || !p.way.stalls.empty() || !leaps_in(record, p).empty();
+  return !p.sender.stalls.empty() || !p.hold_ups.stalls.empty() || !leaps_in(p).empty();
 }
 
 /// Traces in which the fit finds a fault, for each family of delays.
@@ -148,12 +148,7 @@ TEST_CASE("a clock that was set is named with size and time, and no drift is mad
     world.late.assign(20'000, 3'000'000'000);
     for (std::size_t k = 12'000; k < 20'000; ++k) world.late[k] += size;
     Record record = record_of(world);
-    std::vector<std::int64_t> sent, received;
-    for (const Beat& beat : record.beats) {
-      sent.push_back(beat.sent);
-      received.push_back(beat.at);
-    }
-    record.clocks = fit_clock(sent, received);
+    record.clocks = fit_clock(record.sent, record.at);
     CHECK(std::abs(record.clocks->drift) < 1e-6);
     const TraceFit fit = fit_trace(record);
     REQUIRE(fit.leaps.size() == 1);
@@ -170,10 +165,10 @@ TEST_CASE("a clock that was set is named with size and time, and no drift is mad
 TEST_CASE("one clock that was set moves the grid, a new route only the delays", "[slow]") {
   World world{0, in_order(law(Family::exponential, k10ms, 0, k5ms), 3, 20'000), {}};
   Record record = record_of(world);
-  for (Beat& beat : record.beats) {
-    if (beat.seq < 8000) continue;
-    beat.sent += 70'000'000;
-    beat.at += 70'000'000;
+  for (std::size_t row = 0; row < record.at.size(); ++row) {
+    if (record.seq[row] < 8000) continue;
+    record.sent[row] += 70'000'000;
+    record.at[row] += 70'000'000;
   }
   const TraceFit set = fit_trace(record);
   REQUIRE(set.leaps.size() == 1);
@@ -213,7 +208,7 @@ TEST_CASE("delays that depend on their neighbours are drawn in stretches of thei
   const TraceFit fit = fit_trace(record_of({0, delays, {}}));
   CHECK(fit.delays_depend);
   CHECK(fit.law.recorded);
-  CHECK(fit.in_order == delays);
+  CHECK(fit.in_order.all == delays);
   CHECK(fit.stretch == seconds(50));
 }
 

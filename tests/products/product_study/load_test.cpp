@@ -20,7 +20,7 @@ TEST_CASE("a scenario in memory draws from files in memory") {
   const std::vector<SideFile> files{{"delays.csv", "delay_ns\n1000000\n3000000\n"}};
   const LoadedScenario loaded = load_text(kScenario, "fit", files, {{"timeout=5s"}, {}, "7"});
   CHECK(loaded.scenario.seed == 7);
-  CHECK(loaded.options.read_durations("delays.csv").value() ==
+  CHECK(loaded.options.read_durations("delays.csv").value().all() ==
         std::vector<std::int64_t>{1'000'000, 3'000'000});
   CHECK(plan_of(loaded, true).cells == 1);
 }

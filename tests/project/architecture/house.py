@@ -44,7 +44,7 @@ GROUPS = {
         "fit": "base random world qos trace",
         "live": "base trace",
         "scenario_readers": "base study trace",
-        "recordings": "base detect qos scenario sim results sweep report study systems product_study trace fit",
+        "recordings": "base random detect qos scenario sim results sweep report study systems product_study trace fit",
         "watch": "base detect qos scenario sim report study product_study trace live recordings",
     },
     "advice": {

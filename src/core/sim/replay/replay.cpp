@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <deque>
-#include <map>
 
 #include "flatline/base/check.hpp"
 #include "sim/accounting/pair_account.hpp"
@@ -19,7 +18,7 @@ constexpr NodeId kMonitor{1};
 class Replay {
  public:
   Replay(const std::vector<JudgedSetting>& settings, Duration interval, const TraceSpan& span,
-         Listener* listener)
+         Listener* listener, bool times_detection = true)
       : zero_(span.zero),
         interval_(interval),
         listener_(listener),
@@ -28,7 +27,7 @@ class Replay {
         // The last arrival is measured too.
         batches_(span.last - span.zero + nanoseconds(1), 1),
         tally_(panel_.make_tally(batches_.size(), 1, mistakes_to_keep(panel_.rows().size(), 1))),
-        books_(batches_, 0, tally_, listener == nullptr),
+        books_(batches_, 0, tally_, listener == nullptr, times_detection),
         account_({kSender, kMonitor, true, time(span.first)},
                  Judge(panel_, monitor_, no_stalls_, {}, {}, judge_scratch_), nullptr, {{}, {}},
                  books_, nullptr, listener) {
@@ -68,7 +67,10 @@ class Replay {
       Arrival& beat = ahead_.back();
       beat.left = std::min(beat.left, beat.at);
       // What comes after all later numbers have been settled was given up as lost.
-      if (beat.seq >= next_seq_) to_send_.emplace(beat.seq, beat);
+      if (beat.seq < next_seq_) continue;
+      auto place = to_send_.end();
+      while (place != to_send_.begin() && std::prev(place)->seq > beat.seq) --place;
+      to_send_.insert(place, beat);
     }
     return std::monostate{};
   }
@@ -77,17 +79,16 @@ class Replay {
   // gets onto its way, with those lost before it.
   void send_until(SimInstant now, std::int64_t arrived) {
     while (!to_send_.empty() &&
-           (to_send_.begin()->first <= arrived || time(to_send_.begin()->second.left) <= now)) {
-      const auto first = to_send_.begin();
-      const std::int64_t seq = first->first;
-      const Arrival beat = first->second;
+           (to_send_.front().seq <= arrived || time(to_send_.front().left) <= now)) {
+      const Arrival beat = to_send_.front();
+      const std::int64_t seq = beat.seq;
       if (any_sent_) lose_before(beat);
       const SimInstant left = std::max(time(beat.left), last_left_);
       if (any_sent_) note_sender_stall(left, seq - last_seq_);
       bool copy = false;
-      for (auto it = first; it != to_send_.end() && it->first == seq; it = to_send_.erase(it)) {
-        const LocalInstant stamp{it->second.sent_at.ns - zero_.ns};
-        account_.in_flight({left, stamp, time(it->second.at), {seq}, {}, copy});
+      for (; !to_send_.empty() && to_send_.front().seq == seq; to_send_.pop_front()) {
+        const LocalInstant stamp{to_send_.front().sent_at.ns - zero_.ns};
+        account_.in_flight({left, stamp, time(to_send_.front().at), {seq}, {}, copy});
         copy = true;
       }
       account_.sent(left, true);
@@ -159,7 +160,7 @@ class Replay {
 
   bool ended_ = false;
   std::deque<Arrival> ahead_;                     // read and not yet arrived, in file order
-  std::multimap<std::int64_t, Arrival> to_send_;  // read and not yet sent, by number
+  std::deque<Arrival> to_send_;                   // read and not yet sent, by number
   std::int64_t next_seq_ = INT64_MIN;
   bool any_sent_ = false;
   std::int64_t last_seq_ = 0, last_skipped_ = 0;
@@ -189,9 +190,9 @@ Result<std::optional<LocalInstant>> filled_at(const std::vector<JudgedSetting>& 
 }
 
 Result<Replayed> replay(const std::vector<JudgedSetting>& settings, Duration interval,
-                        const TraceSpan& span, const Arrivals& next) {
+                        const TraceSpan& span, const Arrivals& next, bool times_detection) {
   FLATLINE_CHECK(span.first <= span.zero && span.zero < span.last, "a trace has a measured part");
-  Replay replay(settings, interval, span, nullptr);
+  Replay replay(settings, interval, span, nullptr, times_detection);
   if (auto done = replay.run(next, SimInstant::never()); !done.ok()) return done.problems();
   return Replayed{replay.finish(), replay.duration()};
 }

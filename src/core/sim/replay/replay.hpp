@@ -55,7 +55,7 @@ inline constexpr std::size_t kReplayAhead = 4096;
 
 /// Replays a trace. Memory does not grow with it.
 Result<Replayed> replay(const std::vector<JudgedSetting>& settings, Duration interval,
-                        const TraceSpan& span, const Arrivals& next);
+                        const TraceSpan& span, const Arrivals& next, bool times_detection = true);
 
 /// The first mistake of these settings in measured time.
 Result<std::optional<SimInstant>> first_mistake(const std::vector<JudgedSetting>& settings,

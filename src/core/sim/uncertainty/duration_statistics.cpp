@@ -29,7 +29,8 @@ DurationStatistics::DurationStatistics(const Distribution& law)
     family_ = Family::constant;
   if (family_ == Family::empirical) {
     std::vector<double> seconds;
-    for (const std::int64_t ns : law.values) seconds.push_back(static_cast<double>(ns) * 1e-9);
+    for (const std::int64_t ns : law.values.all())
+      seconds.push_back(static_cast<double>(ns) * 1e-9);
     std::sort(seconds.begin(), seconds.end());
     recorded_ = std::make_shared<const std::vector<double>>(std::move(seconds));
   }

@@ -404,7 +404,7 @@ Result<std::optional<Arrival>> EchoSource::next() {
 
 Result<std::unique_ptr<Source>> open_echoes(LineReader lines, Format format,
                                             const std::string& target, bool keeps) {
-  constexpr std::size_t kFew = 10'000, kMany = 3'000'000;
+  constexpr std::size_t kFew = 10'000, kMany = 5'000'000;
   auto source = std::make_unique<EchoSource>(std::move(lines), format);
   if (auto problem = source->open(target, keeps ? kMany : kFew)) return *std::move(problem);
   return std::unique_ptr<Source>(std::move(source));

@@ -67,8 +67,7 @@ std::optional<Pair> time_pair(std::string_view text) {
   return std::nullopt;
 }
 
-PingLine read_answer(std::string_view text, PingLine line) {
-  const std::optional<Pair> time = time_pair(text);
+PingLine read_answer(std::string_view text, const std::optional<Pair>& time, PingLine line) {
   // A clock that is set back makes a time negative. BusyBox then prints 2^32 us more.
   line.is_set_back =
       time ? time->value.starts_with("429") && time->value.find('.') == 7 : contains(text, "=-");
@@ -122,8 +121,8 @@ PingLine read_start(std::string_view text, PingLine line) {
 
 bool is_start_of_ping(std::string_view text) {
   // "PING 192.0.2.7 OK" comes from a shell loop. ping's own title has an address or a size.
-  const bool has_size = text.find('(') != std::string_view::npos || contains(text, " data bytes");
-  return begins_with_any(text, {"PING ", "PING(", "PING6("}) && has_size &&
+  return begins_with_any(text, {"PING ", "PING(", "PING6("}) &&
+         (contains(text, "(") || contains(text, " data bytes")) &&
          text.find_first_of("0123456789") != std::string_view::npos;
 }
 
@@ -132,11 +131,11 @@ bool is_start_of_ping(std::string_view text) {
 PingLine read_ping_line(std::string_view text) {
   PingLine line;
   // iputils wrote icmp_req for some years.
-  const std::size_t equals =
-      std::min(text.find("seq="),
-               !contains(text, "icmp_req=") ? std::string_view::npos : text.find("icmp_req=") + 5);
+  const std::size_t request = text.find("icmp_req=");
+  const bool has_request = request != std::string_view::npos;
+  const std::size_t equals = std::min(text.find("seq="), has_request ? request + 5 : request);
   const bool english = contains(text, " bytes from ");
-  const bool icmp = contains(text, "icmp_seq") || contains(text, "icmp_req=");
+  const bool icmp = has_request || contains(text, "icmp_seq");
   if (text.size() > 1 && text[0] == '[' && (is_digit(text[1]) || icmp) && (english || icmp)) {
     return wrong("stamp", "\"" + shown(text) + "\" does not begin with a time stamp",
                  "seconds in brackets, as ping -D prints them");
@@ -170,7 +169,7 @@ PingLine read_ping_line(std::string_view text) {
   line.number = *number % kPingNumbers;
   line.address = address_in(text.substr(0, text.rfind(' ', at)));
   line.is_copy = contains(text, "(DUP!)");
-  if (answer) return read_answer(rest, std::move(line));
+  if (answer) return read_answer(rest, time, std::move(line));
   line.kind = PingLine::Kind::unanswered;
   return line;
 }

@@ -24,8 +24,8 @@ constexpr Duration kLongestRun = minutes(2);
 // Files that a scenario names: there are always the same two.
 scenario::ReadOptions with_files() {
   scenario::ReadOptions options;
-  options.read_durations = [](const std::string&) -> Result<std::vector<std::int64_t>> {
-    return std::vector<std::int64_t>{1'000'000, 3'000'000};
+  options.read_durations = [](const std::string&) -> Result<random::RecordedTimes> {
+    return random::RecordedTimes({1'000'000, 3'000'000});
   };
   options.read_matrix = [](const std::string&, const std::string&) -> Result<scenario::Matrix> {
     return scenario::Matrix{{0, 80'000'000}, {81'000'000, 0}};
