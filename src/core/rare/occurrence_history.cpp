@@ -2,7 +2,6 @@
 #include "rare/occurrence_history.hpp"
 
 #include <algorithm>
-#include <cmath>
 
 namespace flatline::rare {
 
@@ -23,7 +22,7 @@ void OccurrenceHistory::draw_unforced(const Span& span) {
   constexpr double kRare = 1e-4;
   const world::Process& process = recurrence_->process;
   if (process.is_memoryless && (span.to - span.from).seconds() < kRare * process.mean_gap_s) {
-    idle_since_ = span.from - Duration{std::llround(process.mean_gap_s * 1e9)};
+    idle_since_ = span.from - (span.to - span.from);  // The hazard is the same at any age.
     const std::uint64_t bits = draws_.bits();
     if (static_cast<double>(bits) < 2 * kRare * 0x1p64)
       add_from(span.from + Duration{process.gap(bits)});

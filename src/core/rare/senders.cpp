@@ -7,6 +7,7 @@
 #include <map>
 #include <numeric>
 #include <optional>
+#include <set>
 
 #include "rare/node_kinds.hpp"
 #include "scenario/node_sample.hpp"
@@ -248,8 +249,11 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
   }
   const std::vector<Marks> marks = marks_of(scenario.world);
   std::map<Marks, std::vector<NodeId>> by_entries;
-  for (const NodeId node : whom == Watched::some ? scenario.team->watched : scenario.push.from)
-    by_entries[marks[node.value]].push_back(node);
+  // The world of one group judges only a part of the nodes that the team watches.
+  const std::set<NodeId> judged(scenario.push.from.begin(), scenario.push.from.end());
+  for (const NodeId node : whom == Watched::some ? scenario.team->watched : scenario.push.from) {
+    if (judged.contains(node)) by_entries[marks[node.value]].push_back(node);
+  }
   for (const auto& [key, alike] : by_entries) add(alike, scenario.team->members);
   return out;
 }

@@ -13,6 +13,7 @@
 #include "report/text/rates.hpp"
 #include "story/story.hpp"
 #include "story/words.hpp"
+#include "sweep/axes.hpp"
 #include "world/own_cuts.hpp"
 
 namespace flatline::story {
@@ -431,11 +432,18 @@ std::vector<std::string> simulated_in(const sweep::Plan& plan) {
   constexpr std::size_t kMostWorlds = 100;
   std::vector<sweep::World> worlds;
   for (const std::size_t w : evenly(plan.worlds.size(), kMostWorlds)) {
-    worlds.push_back(plan.world(w));
-    // The waits of pings share one world, whose own wait is then only one of them.
-    auto* const pull = std::get_if<protocol::PullSettings>(&worlds.back().scenario.watch);
-    if (pull != nullptr && !worlds.back().cells.front().values.empty()) pull->asks.timeout = {};
-    worlds.back().cells = {};
+    sweep::World world = plan.world(w);
+    const std::vector<sweep::Cell> cells = std::exchange(world.cells, {});
+    const bool is_shared = !cells.front().values.empty();
+    // The first and the last cell tell whether a shared world has both pings and checks.
+    for (const sweep::Cell* cell : {&cells.front(), &cells.back()}) {
+      take_values_of(*cell, plan, world);
+      worlds.push_back(world);
+      if (!is_shared) break;
+      // The waits of pings on a connection share it too, and are too many to name.
+      auto& pull = std::get<protocol::PullSettings>(worlds.back().scenario.watch);
+      if (pull.asks.connected) pull.asks.timeout = {};
+    }
   }
   std::vector<std::string> lines = simulated_in(worlds);
   if (plan.worlds.size() > kMostWorlds) lines.back() += " The sweep may have further values.";

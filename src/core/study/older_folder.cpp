@@ -90,28 +90,18 @@ void require_nobody(const std::string& folder) {
   }
 }
 
-// Up to edition 3, each wait of pings had a world of its own, and up to edition 16 each `fall` and
-// `rise`. The result only outlines the worlds.
-sweep::Plan outlined_as_in(std::uint64_t edition, const sweep::Plan& plan) {
+// Up to edition 16, each `fall` and `rise` had a world of its own, and up to edition 3 each wait of
+// pings. The result only outlines the worlds.
+sweep::Plan outlined_as_in(std::uint64_t edition, sweep::Plan plan) {
   constexpr std::uint64_t kFirstThatSharesWaits = 4, kFirstThatSharesCounts = 17;
+  if (edition < kFirstThatSharesCounts) plan = without_shared_counts(std::move(plan));
   sweep::Plan out = plan;
-  if (edition >= kFirstThatSharesCounts) return out;
-  std::vector<bool> was_shared;  // by axis of worlds
-  for (const sweep::PlacedAxis& axis : sweep::axes_of(plan)) {
-    if (!axis.of_detectors)
-      was_shared.push_back(edition >= kFirstThatSharesWaits && axis.sets_in_pull("timeout"));
-  }
-  const auto were_apart = [&](const sweep::Cell& a, const sweep::Cell& b) {
-    for (std::size_t i = 0; i < a.values.size(); ++i) {
-      if (!was_shared[i] && a.values[i] != b.values[i]) return true;
-    }
-    return false;
-  };
+  if (edition >= kFirstThatSharesWaits) return out;
   out.worlds.clear();
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     const std::vector<sweep::Cell> cells = plan.world(w).cells;
     for (std::size_t c = 0; c < cells.size(); ++c) {
-      if (c == 0 || were_apart(cells[c], cells[c - 1])) {
+      if (c == 0 || cells[c].values != cells[c - 1].values) {
         out.worlds.push_back(plan.worlds[w]);
         out.worlds.back().first_cell += c;
         out.worlds.back().cells = 0;

@@ -108,7 +108,30 @@ World world_of_cells(const Plan& plan, const std::vector<std::size_t>& cells) {
   World world = plan.how(plan, outline_of_cell(plan, cells.front()));
   const std::vector<Cell> all = std::exchange(world.cells, {});
   for (const std::size_t cell : cells) world.cells.push_back(all[cell - world.first_cell]);
+  take_values_of(world.cells.front(), plan, world);
   return world;
+}
+
+void take_values_of(const Cell& cell, const Plan& plan, World& world) {
+  if (cell.values.empty() || cell.values == world.values) return;
+  scenario::Scenario own = plan.planner->scenario_with(world.values = cell.values);
+  own.down_to = world.scenario.down_to;
+  own.duration = world.scenario.duration;
+  world.scenario = std::move(own);
+}
+
+Plan without_shared_counts(Plan plan) {
+  const auto counts = [](const PlacedAxis& axis) {
+    return axis.sets_in_pull("fall") || axis.sets_in_pull("rise");
+  };
+  if (std::ranges::none_of(axes_of(plan), counts)) return plan;
+  Plan apart = plan.planner->plan_without_shared_counts();
+  for (WorldOutline& world : apart.worlds)
+    world.estimate_ns = outline_of_cell(plan, world.first_cell).estimate_ns;
+  plan.worlds = std::move(apart.worlds);
+  plan.how = std::move(apart.how);
+  plan.planner = std::move(apart.planner);
+  return plan;
 }
 
 std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells) {

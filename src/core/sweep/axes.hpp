@@ -83,6 +83,12 @@ World world_of_cell(const Plan& plan, std::size_t cell);
 /// The same for several cells. REQUIRES: they have one world.
 World world_of_cells(const Plan& plan, const std::vector<std::size_t>& cells);
 
+/// A world that several values of the keys of `pull` share has the first of them in its scenario.
+/// This gives it the values of one of its cells.
+void take_values_of(const Cell& cell, const Plan& plan, World& world);
+/// The same plan, but each value of `fall` and `rise` has a world of its own.
+Plan without_shared_counts(Plan plan);
+
 std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells);
 
 /// The plan with this one value in place of those of the axis. Empty if that is not valid.

@@ -59,6 +59,10 @@ class Planner : public std::enable_shared_from_this<Planner> {
                                                     std::size_t cell) const;
   /// The plan of the scenario with this axis, which is written as for --axis. Empty if it has none.
   [[nodiscard]] std::optional<Plan> plan_with(const std::string& axis) const;
+  /// The scenario of a combination, by the values of its world axes.
+  [[nodiscard]] scenario::Scenario scenario_with(const std::vector<std::string>& values) const;
+  /// The plan once more, with a world for each value of `fall` and `rise`.
+  [[nodiscard]] Plan plan_without_shared_counts() const;
   /// The values of a world as its rows show them.
   [[nodiscard]] std::vector<std::string> shown(std::vector<std::string> values) const;
 
@@ -126,6 +130,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   scenario::ReadOptions options_;
   std::vector<PlacedAxis> axes_;
   std::optional<std::size_t> way_axis_;   // the axis of protocols
+  bool shares_counts_ = true;             // All values of `fall` and `rise` may have one world.
   scenario::Condition where_;
   std::string where_text_;
   PlanSummary summary_;

@@ -99,7 +99,7 @@ std::vector<std::size_t> Planner::shared_axes(const World& world, const Choice& 
   for (std::size_t i = 0; i < axes_.size(); ++i) {
     const PlacedAxis& axis = axes_[i];
     if (axis.of_detectors || !axis.applies_to(way_of(choice))) continue;
-    if (axis.sets_in_pull("fall") || axis.sets_in_pull("rise")) {
+    if (shares_counts_ && (axis.sets_in_pull("fall") || axis.sets_in_pull("rise"))) {
       out.push_back(i);
     } else if (!wait && asks->connected && axis.sets_in_pull("timeout")) {
       wait = i;
@@ -110,6 +110,25 @@ std::vector<std::size_t> Planner::shared_axes(const World& world, const Choice& 
   }
   if (wait) out.push_back(*wait);
   return out;
+}
+
+scenario::Scenario Planner::scenario_with(const std::vector<std::string>& values) const {
+  Choice choice(axes_.size(), 0);
+  auto value = values.begin();
+  for (std::size_t i = 0; i < axes_.size(); ++i) {
+    if (axes_[i].of_detectors) continue;
+    const std::vector<std::string>& all = axes_[i].axis.values;
+    // An axis of another protocol has no value.
+    choice[i] =
+        static_cast<std::size_t>(std::ranges::find(all, *value++) - all.begin()) % all.size();
+  }
+  return read(choice).value().scenario;
+}
+
+Plan Planner::plan_without_shared_counts() const {
+  const auto other = std::make_shared<Planner>(with_sweep_, base_, base_folder_, options_);
+  other->shares_counts_ = false;
+  return other->plan(summary_.is_swept, cells_at_once_).value();
 }
 
 bool Planner::advance_among(const std::vector<std::size_t>& shared, Choice& choice) const {

@@ -42,6 +42,21 @@ class Shortcuts(ProgramTest):
         self.assertEqual([(row["fall"], row["timeout_s"]) for row in self.rows(scenario)],
                          [("1", "0.3"), ("1", "0.6"), ("2", "0.3"), ("2", "0.6")])
 
+    def test_the_timeline_of_a_shared_world_has_the_setting_of_the_choice(self):
+        pull = {"from": "monitor", "to": "worker", "interval": "1s", "timeout": "300ms", "fall": 1}
+        scenario = small(watch={"pull": pull}, link={"round_trip": "20ms", "loss": 0.1}, down_to="none",
+                         sweep={"fall": [1, 4]})
+        del scenario["detectors"]
+        self.succeed("sweep", self.write("s.json", scenario), "--within", "10s", "--out", "swept")
+        self.assertIn("4 failed checks", " ".join(self.succeed("timeline", "swept", "--format", "table").out.split()))
+
+    def test_a_team_with_two_kinds_of_clients_gets_the_rates_of_both(self):
+        watch = {"session": {"clients": ["a", "b"], "servers": "m", "timeout": "8s", "tick": "2s"}}
+        scenario = {"nodes": {"a": 2, "b": 1, "m": 1}, "watch": watch, "duration": "1h", "down_to": "1/day",
+                    "link": {"delay": "2ms", "loss": 0.1}, "sweep": {"timeout": ["8s", "32s"]},
+                    "links": [{"from": "b", "to": "m", "both_ways": True, "loss": 0.2}]}
+        self.succeed("sweep", self.write("s.json", scenario), "--summary", "--within", "60s", "--no-margins")
+
     @slow
     def test_plain_runs_agree_with_a_long_count(self):
         scenario = estimated(nodes={"worker": 1, "monitor": 1}, duration="2m", faults=[],

@@ -194,15 +194,9 @@ void add_intervals(std::vector<ClusterSetup>& sites, bool is_cheap, Duration lon
   }
 }
 
-void set_wait(scenario::Scenario& scenario, Duration wait) {
-  if (auto* pull = std::get_if<protocol::PullSettings>(&scenario.watch))
-    scenario.push.asks->timeout = pull->asks.timeout = wait;
-}
-
 // One world for each combination of the world axes. A plan cuts a combination with very many cells
-// into several worlds, and gives all waits of pings one world.
-std::vector<sweep::World> worlds_of(const sweep::Plan& plan, const GridAxes& axes) {
-  const std::string wait_axis = axes.name_at("/watch/pull/timeout");
+// into several worlds, and gives several values of the keys of `pull` one world.
+std::vector<sweep::World> worlds_of(const sweep::Plan& plan) {
   std::vector<sweep::World> out;
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     sweep::World world = plan.world(w);
@@ -211,13 +205,9 @@ std::vector<sweep::World> worlds_of(const sweep::Plan& plan, const GridAxes& axe
                    (world.scenario.push.asks->timeout != out.back().scenario.push.asks->timeout ||
                     world.scenario.push.interval != out.back().scenario.push.interval));
     for (sweep::Cell& cell : std::exchange(world.cells, {})) {
-      if (!cell.values.empty()) world.values = std::exchange(cell.values, {});
-      if (std::exchange(begins, false) || world.values != out.back().values) {
-        out.push_back(world);
-        for (const auto& [name, value] : chosen_in(plan, world.values)) {
-          if (name == wait_axis) set_wait(out.back().scenario, parse_duration(value).value());
-        }
-      }
+      take_values_of(cell, plan, world);
+      cell.values.clear();
+      if (std::exchange(begins, false) || world.values != out.back().values) out.push_back(world);
       out.back().cells.push_back(std::move(cell));
     }
   }
@@ -323,7 +313,7 @@ std::vector<ClusterSetup> sites_of(const TuneRequest& request) {
     const double share =
         is_host ? plan.base.evidence->record.seconds() / evidence->record.seconds() : 1;
     std::vector<std::size_t> conditions(sites.size(), 0);  // of this plan so far, by site
-    for (sweep::World& world : worlds_of(plan, *axes)) {
+    for (sweep::World& world : worlds_of(plan)) {
       const Chosen chosen = chosen_in(plan, world.values);
       const auto [at, is_new] = place.emplace(chosen, sites.size());
       if (is_new) sites.push_back({{}, chosen, axes});
