@@ -21,7 +21,7 @@ backend shop
     server b 10.0.0.2:80 check  # inter 50ms
 backend search
     server c 10.0.0.3:80 check inter {} fall 3
-    server spare 10.0.0.4:80 inter 10ms
+    server spare 10.0.0.4:80 inter 10ms disabled
 """
 
 PATRONI = """scope: orders

@@ -72,6 +72,7 @@ struct Evidence {
   double rarest_per_hour = 0;   ///< The rarest rate it can speak of, > 0.
   std::string recording = {};   ///< The path of its file; may be empty.
   std::optional<Duration> longest_silence = {};  ///< Between two of its heartbeats.
+  std::string doubt = {};  ///< Why it may hide failures. With one, no limit on a rate is met.
 };
 /// What a record of this length has not seen happens less often, with 97.5 % certainty.
 double rarest_per_hour(double record_s);

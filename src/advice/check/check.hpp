@@ -55,6 +55,8 @@ struct CheckRequest {
   std::string scenario_arguments = {};      ///< Further options for the command that is proposed.
   /// Is called before the current setting of a scenario is simulated.
   std::function<void(const ConfigFile&, const sweep::Plan&)> on_scenario = {};
+  std::vector<std::string> accept =
+      {};  ///< Keys that are not simulated, and that the user accepts.
 };
 
 /// From best to worst. The worst part decides the whole.

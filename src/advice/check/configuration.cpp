@@ -172,6 +172,7 @@ bool are_alike(const config::Block& a, const config::Block& b) {
   };
   return a.name == b.name && a.settings.size() == b.settings.size() &&
          std::ranges::equal(a.traits, b.traits, is_same) &&
+         std::ranges::equal(a.unread, b.unread, &config::UnreadKey::is_like) &&
          std::all_of(a.settings.begin(), a.settings.end(), [&](const config::Given& given) {
            const config::Given* const other = b.find(given.name);
            return other != nullptr && other->value == given.value &&
@@ -347,10 +348,18 @@ Configuration configuration_of(const DetectedProduct& detected, const std::vecto
   return out;
 }
 
+std::string unread_text(const config::UnreadKey& key) {
+  return fmt::format("{} ({}:{}) {}.", key.key, key.file, key.line, key.why);
+}
+
 std::vector<std::string> remarks_on(const Setup& setup) {
   std::vector<std::string> out = setup.system.remarks();
   for (const config::Given& trait : setup.block.traits) {
     if (trait.name == config::kRemark) out.push_back(trait.value);
+  }
+  std::set<std::string> reasons;
+  for (const config::UnreadKey& key : setup.block.unread) {
+    if (reasons.insert(key.why).second) out.push_back(unread_text(key));
   }
   for (const config::Given& given : setup.block.settings) {
     if (given.is_variable && setup.unknown.empty())

@@ -38,6 +38,9 @@ struct Configuration {
 Configuration configuration_of(const DetectedProduct& detected, const std::vector<std::string>& set,
                                bool goes_on);
 
+/// "tcpSocket (pod.yaml:9) only connects."
+std::string unread_text(const config::UnreadKey& key);
+
 /// The remarks that concern only this block.
 std::vector<std::string> remarks_on(const Setup& setup);
 

@@ -46,7 +46,11 @@ CheckJson targets_json(const Standings& standings) {
     out.push_back(target_json(advice, t, finite));
     out.back()["standing"] = name_of(standings.each[t]);
     out.back()["rests_on"] = is_counted ? "counted" : "simulated";
-    if (!is_counted) continue;
+    if (const config::UnreadKey* key = standings.keys[t]) {
+      out.back()["value"] = nullptr;
+      out.back()["key"] = key->key;
+    }
+    if (!is_counted || standings.keys[t] != nullptr) continue;
     // The verdict goes by all alarms that may be false.
     const double allowed = advice.record->allowed(*target);
     out.back()["value"] = finite(advice.choice().count->most * target->most / allowed);

@@ -7,6 +7,7 @@
 #include <map>
 #include <tuple>
 
+#include "config/word_kinds.hpp"
 #include "product_study/load.hpp"
 #include "product_study/store_outage.hpp"
 #include "study/months.hpp"
@@ -75,6 +76,7 @@ void check_margin(const scenario::Target& target, Finding& finding) {
   if (promise <= finding.promise) return;
   finding.promise = promise;
   finding.reason = Reason::margin;
+  finding.key = nullptr;
   finding.is_excused = false;
 }
 
@@ -85,7 +87,9 @@ class Judge {
 
   Finding finding_of(const Setup& setup, const Setup* old) {
     Finding out;
-    out.is_changed = old == nullptr || !differences(setup, *old).empty();
+    out.is_changed =
+        old == nullptr || !differences(setup, *old).empty() ||
+        !std::ranges::equal(setup.block.unread, old->block.unread, &config::UnreadKey::is_like);
     const Setup& ran = old != nullptr && old->unknown.empty() ? *old : setup;
     if (old != nullptr && old->unknown.empty()) out.before = standings_of(ran, ran);
     out.now = standings_of(setup, ran);
@@ -188,9 +192,45 @@ class Judge {
     for (const JudgedFigure& one : out.figures().targets) {
       const bool is_void = is_rate(out.each.size()) && one.standing != Standing::missed &&
                            objection_to(*out.advice) != Reason::figure;
-      out.each.push_back(is_void ? Standing::beyond_evidence : one.standing);
+      const config::UnreadKey* const key = key_against(setup, out.each.size(), one.standing);
+      out.keys.push_back(key);
+      const bool is_blind = key != nullptr && key->effect == config::Effect::blind;
+      out.each.push_back(is_blind                    ? Standing::missed
+                         : is_void || key != nullptr ? Standing::beyond_evidence
+                                                     : one.standing);
     }
     return out;
+  }
+
+  // The key that overrules the standing of a target's figure. A key that can only improve the
+  // figure leaves it, and one that can only worsen it leaves a miss.
+  [[nodiscard]] const config::UnreadKey* key_against(const Setup& setup, std::size_t t,
+                                                     Standing standing) const {
+    using config::Effect;
+    const bool is_time = t < request_.targets.size() && !is_rate(t);
+    const config::UnreadKey* out = nullptr;
+    for (const config::UnreadKey& one : setup.block.unread) {
+      const auto is_it = [&](const std::string& key) {
+        return config::letters_of(key) == config::letters_of(one.key);
+      };
+      if (std::ranges::any_of(request_.accept, is_it)) continue;
+      if (is_time && one.effect == Effect::blind) return &one;
+      const bool can_worsen = one.effect == (is_time ? Effect::slower : Effect::sooner);
+      const bool counts =
+          one.effect == Effect::both || (can_worsen && standing != Standing::missed);
+      if (counts && out == nullptr) out = &one;
+    }
+    return out;
+  }
+
+  // Whether the change brings a key that overrules the target, so that no figure can excuse it.
+  [[nodiscard]] bool has_new_key(const Finding& finding) const {
+    Setup added = *finding.now.setup;
+    std::erase_if(added.block.unread, [&](const config::UnreadKey& key) {
+      return std::ranges::any_of(finding.before->setup->block.unread,
+                                 [&](const config::UnreadKey& old) { return old.is_like(key); });
+    });
+    return key_against(added, finding.target, Standing::met) != nullptr;
   }
 
   [[nodiscard]] bool is_rate(std::size_t t) const {
@@ -217,6 +257,8 @@ class Judge {
     finding.target = t;
     finding.promise = promise_of(now);
     if (now != judged.standing) finding.reason = objection_to(*finding.now.advice);
+    finding.key = finding.now.keys[t];
+    if (finding.key != nullptr) finding.reason = Reason::unread;
     if (t < targets) {
       finding.excess = judged.found.mean.value_or(0) / request_.targets[t].most;
     } else if (judged.found.mean) {
@@ -225,7 +267,7 @@ class Judge {
     if (!finding.before) return finding;
     // A target that was met and is now missed has got worse, however small the change.
     const Standing before = finding.before->each[t];
-    if (now != Standing::met && before != Standing::met) {
+    if (now != Standing::met && before != Standing::met && !has_new_key(finding)) {
       const Change change = change_in(finding);
       finding.is_excused = change == Change::no_worse;
       if (finding.is_excused) finding.promise = Promise::held;

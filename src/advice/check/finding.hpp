@@ -23,6 +23,8 @@ struct Standings {
   std::vector<Standing> each;            ///< Includes the objections of `check` to a met rate.
   /// For each of the setup's cases, its title and when 99 % of such failures are noticed.
   std::vector<std::pair<std::string, std::optional<double>>> by_case = {};
+  /// For each target, the key that overrules its figure; null if none does.
+  std::vector<const config::UnreadKey*> keys = {};
 
   [[nodiscard]] const Candidate& figures() const { return advice->choice(); }
 };
@@ -39,7 +41,8 @@ enum class Reason : std::uint8_t {
   figure,       ///< The figure of the target.
   unshipped,    ///< Only a mild assumption keeps the rate, and the dial is below what makers ship.
   own_silence,  ///< The rate holds only in a log of pauses, which lacks the product's own silence.
-  margin        ///< After the change, some kind of machines misses the rate.
+  margin,       ///< After the change, some kind of machines misses the rate.
+  unread        ///< A key that is not simulated overrules the figure.
 };
 
 struct Finding {
@@ -52,7 +55,12 @@ struct Finding {
   std::optional<systems::Machines> lost;  ///< The roughest machines that now miss the rate.
   bool is_changed = true;
   bool is_excused = false;  ///< It does not meet the target, but the change is not to blame.
+  const config::UnreadKey* key = nullptr;  ///< The key of Reason::unread.
 
+  /// Whether a key keeps the check from noticing the failure, so that no figure holds.
+  [[nodiscard]] bool is_blind() const {
+    return key != nullptr && key->effect == config::Effect::blind;
+  }
   /// Whether the change shortens the pause that the setting survives.
   [[nodiscard]] bool is_shortened() const;
   /// The weaker finding compares as greater.

@@ -95,9 +95,12 @@ class Screen {
     const Candidate& one = advice.choice();
     if (one.defect == Defect::no_trust && !one.targets.empty())
       return;  // The headline has said all.
+    // The simulation has a check that works, so its figures say nothing about this one.
+    if (finding_.is_blind()) return;
     const std::string compared = comparison_with_silences(advice);
-    page_.summary.push_back(fmt::format("This setting {}.{}{}", facts_of(advice, one),
-                                        compared.empty() ? "" : " ", compared));
+    page_.summary.push_back(fmt::format(
+        "{} setting {}.{}{}", finding_.key != nullptr ? "Without that key, the" : "This",
+        facts_of(advice, one), compared.empty() ? "" : " ", compared));
     for (const std::string& reason : advice.reasons) say(reason, Need::always, true);
     if (one.lost) say(lost_heartbeats_sentence(one), Need::always, true);
     std::vector<std::string> cases;
@@ -149,7 +152,9 @@ class Screen {
                       joined(defaults, " and ")),
           holds(defaults, system_.dial().name) ? Need::always : Need::much);
     for (const std::string& note : configuration.notes) say(note);
-    for (const std::string& remark : remarks_on(setup_)) say(remark);
+    for (const std::string& remark : remarks_on(setup_)) {
+      if (finding_.key == nullptr || remark != unread_text(*finding_.key)) say(remark);
+    }
     for (const std::string& gaps : gaps_of(finding_)) say(gaps);
     const std::vector<std::string>& logs = request_.evidence.misplaced;
     if (!logs.empty())
@@ -194,7 +199,7 @@ class Screen {
 
   void close_on_next_step() {
     const Advice* advice = finding_.now.advice.get();
-    if (advice == nullptr) return;
+    if (advice == nullptr || finding_.key != nullptr) return;
     const std::string& look = system_.cure().first_look;
     if (!advice->record) {
       const std::string rough =
@@ -315,7 +320,7 @@ std::vector<std::string> write_screen(const CheckRequest& request,
   std::vector<std::string> sentences = sentences_in(page);
 
   std::optional<Advice> shown;
-  if (weakest.now.advice) {
+  if (weakest.now.advice && !weakest.is_blind()) {
     shown = comparison_of(weakest);
     shown->is_explained = request.is_explained;
     page.facts = asked_for(*shown);

@@ -9,6 +9,7 @@
 #include <cmath>
 
 #include "base/holds.hpp"
+#include "base/shell.hpp"
 #include "base/words.hpp"
 #include "report/text/rates.hpp"
 #include "report/text/units.hpp"
@@ -139,6 +140,10 @@ std::string reason_of(const CheckRequest& request, const Finding& finding) {
   if (finding.now.each.empty())
     return fmt::format("there is no target for {}. Give --survives, --within or --at-most.",
                        setting);
+  if (finding.key != nullptr)
+    return unread_text(*finding.key) + (finding.is_excused ? ""
+                                                           : " To judge without it, add --accept " +
+                                                                 for_shell(finding.key->key));
   if (finding.reason == Reason::unshipped)
     return fmt::format("{} is {}. Assumed rates are no proof for such a value.",
                        setting_text(request, finding, {system.dial().name}), beyond_text(system));
@@ -265,6 +270,8 @@ bool is_set(const CheckRequest& request, const std::string& name) {
 config::Given line_of(const Finding& finding) {
   const Setup& setup = *finding.now.setup;
   if (!setup.unknown.empty()) return setup.unknown.front();
+  if (const config::UnreadKey* key = finding.key)
+    return {key->key, key->value, key->file, key->line};
   std::vector<std::string> names;
   if (finding.before) names = differences(setup, *finding.before->setup);
   if (setup.is_connection && names.empty()) {

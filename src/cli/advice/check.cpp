@@ -40,6 +40,8 @@ void add_check_options(po::options_description& options) {
       "the file or folder before a change: only what got worse fails; repeatable")(
       "exclude", takes_many("GLOB"),
       "leave out the files and folders that match, such as tests or '*.example'; repeatable")(
+      "accept", takes_many("KEY"),
+      "judge without this key, which flatline does not know or simulate; repeatable")(
       "evidence", takes_many("FILE"),
       "a log of alarms, heartbeats or pauses, which then judges the false alarms; further logs may "
       "follow it")(
@@ -126,7 +128,7 @@ study::EvidenceInput evidence_of(const po::variables_map& values,
 void refuse_for_scenario(const po::variables_map& values, const study::CheckRequest& request,
                          const std::string& file) {
   std::optional<std::string> option =
-      first_given(values, {"survives", "system", "rules", "evidence", "down", "up"});
+      first_given(values, {"survives", "system", "rules", "accept", "evidence", "down", "up"});
   for (const study::ColumnOption& column : study::kColumnOptions) {
     if (!option) option = first_given(values, {column.name});
   }
@@ -197,6 +199,7 @@ int check_command(const Command& command, const Arguments& arguments) {
   request.files = config_files(values, "file");
   request.against = config_files(values, "against");
   request.exclude = texts_of(values, "exclude");
+  request.accept = texts_of(values, "accept");
   request.evidence = evidence_of(values, request.files);
   request.system = request.evidence.alarms.system;
   request.set = simulation.overrides.set;

@@ -90,7 +90,8 @@ int replay_and_print(study::Replay& replay, const po::variables_map& values) {
   const results::Table rows = replay.rows();
   const report::TableLots lots = [&](const report::UseLot& use) { return use(rows); };
   const sweep::Plan& plan = replay.plan();
-  const study::Judging judging = study::judging_of(plan.base, false);
+  study::Judging judging = study::judging_of(plan.base, false);
+  judging.doubt = replay.doubt_on_rates();
   if (view.prints_rows())
     print_cells({lots, {}, {}}, judging, view.format, view.quiet || view.summary);
   if (!replay.traces().empty() && is_for_people(view))

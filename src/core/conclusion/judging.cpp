@@ -83,6 +83,7 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   Judging out;
   out.targets = scenario.targets;
   if (scenario.evidence) out.rarest_per_hour = scenario.evidence->rarest_per_hour;
+  if (scenario.evidence) out.doubt = scenario.evidence->doubt;
   if (simulated) out.simulated = scenario.duration;
   if (simulated) out.scenario = std::make_shared<const scenario::Scenario>(scenario);
   if (simulated) out.headroom = scenario.headroom;

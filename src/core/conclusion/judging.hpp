@@ -46,6 +46,7 @@ struct Judging {
   /// has it by the target's state and by cell, for a week.
   std::shared_ptr<const std::map<std::pair<std::string, std::int64_t>, report::Estimate>>
       of_system = {};
+  std::string doubt = {};      ///< As Evidence::doubt.
   double nodes_of_system = 0;  ///< The watched nodes of all those entries.
 };
 

@@ -30,6 +30,8 @@ double times_as_long(const Judging& judging, std::size_t t, const qos::Estimate&
 }  // namespace
 
 std::string to_decide(const Judging& judging, std::size_t target, const qos::Estimate& measured) {
+  if (!judging.doubt.empty() && judging.targets[target].is_rate())
+    return "settle the doubt about the record to know";
   const bool lacks_crashes = judging.scenario && judging.scenario->team &&
                              !judging.targets[target].is_rate() && !measured.hi;
   const std::string what = lacks_crashes       ? "too few crashes were simulated; simulate "

@@ -97,8 +97,9 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
       return out;
   }
   out.standing = standing_of(target, out.measured, out.rarest);
-  // A team that has split raises few new alarms too, so its count is only a lower bound.
-  if (target.is_rate() && row.splits() && !row.is_estimated())
+  // A team that has split raises few new alarms too, so its count is only a lower bound. So is
+  // that of a record that may hide failures.
+  if (target.is_rate() && ((row.splits() && !row.is_estimated()) || !judging_.doubt.empty()))
     out.standing = std::max(out.standing, Standing::undecided);
   out.recurring = out.standing;
   if (target.is_rate()) out.standing = std::max(out.standing, standing_to_one_offs(row));

@@ -112,6 +112,8 @@ std::vector<std::string> remarks_on_keys(const Scenario& scenario) {
                                unused_questions(scenario), fixed_heartbeats(scenario)};
   if (has_cut_tail(scenario.world))
     all.emplace_back("A distribution has so heavy a tail that it is cut off at 36 years.");
+  if (scenario.evidence && !scenario.evidence->doubt.empty())
+    all.push_back("Doubt about the record: " + scenario.evidence->doubt);
   std::erase(all, "");
   return all;
 }

@@ -35,6 +35,10 @@ inline constexpr auto kShape<scenario::Evidence> = shape<scenario::Evidence>(
           "The longest time between two heartbeats of the record. Where the record can prove no "
           "setting, a sweep without a time limit takes the shortest wait that outlasts it.",
           key::above(0)),
+    field("doubt", &scenario::Evidence::doubt,
+          "Why the record, as it was read, may hide failures. No limit on false alarms is met "
+          "until you remove this key.",
+          key::optional),
     field("recording", &scenario::Evidence::recording,
           "The path of the recording. It is not read, but an answer that proposes `flatline tune` "
           "names it.",

@@ -343,8 +343,14 @@ std::string node_text(const trace::AlarmLog& log, const std::string& node) {
   if (node.size() < kShortestId || node.find_first_not_of("0123456789abcdef-") != std::string::npos)
     return node;
   const auto own = std::ranges::find(log.own_logs, node, &trace::OwnLog::node);
-  if (own == log.own_logs.end())
-    return node.size() > kLongestShown ? node.substr(0, kShortened) : node;
+  // Enough of the name to tell it from the others.
+  std::size_t shown = kShortened;
+  for (const trace::Alarm& alarm : log.alarms) {
+    const std::string& other = alarm.node;
+    const auto same = std::mismatch(node.begin(), node.end(), other.begin(), other.end()).first;
+    if (other != node) shown = std::max(shown, static_cast<std::size_t>(same - node.begin()) + 1);
+  }
+  if (own == log.own_logs.end()) return node.size() > kLongestShown ? node.substr(0, shown) : node;
   const std::filesystem::path path(own->path);
   // Logs of one name lie in a folder for each node.
   const bool is_ambiguous = std::ranges::any_of(log.own_logs, [&](const trace::OwnLog& other) {
@@ -352,7 +358,7 @@ std::string node_text(const trace::AlarmLog& log, const std::string& node) {
            std::filesystem::path(other.path).filename() == path.filename();
   });
   const std::string name = (is_ambiguous ? path.parent_path().filename() : path.stem()).string();
-  return node.substr(0, kShortened) + " (" + name + ")";
+  return node.substr(0, shown) + " (" + name + ")";
 }
 
 }  // namespace flatline::study

@@ -108,8 +108,9 @@ std::vector<std::string> remarks_on(const trace::AlarmLog& log) {
   const auto gone = std::ranges::count_if(
       log.alarms, [](const trace::Alarm& alarm) { return alarm.by_absence && !alarm.is_back; });
   if (by_absence > 0)
-    out.push_back(std::to_string(by_absence) + (by_absence == 1 ? " node counts" : " nodes count") +
-                  " as crashed without a sign of a restart: " +
+    out.push_back(std::to_string(by_absence) +
+                  (by_absence == 1 ? " alarm counts as a crash" : " alarms count as crashes") +
+                  " without a sign of a restart: " +
                   (gone == by_absence ? "away until the record ends"
                                       : "away for more than an hour, or until the record ends") +
                   ".");

@@ -201,11 +201,15 @@ FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders
                             " is not used: the heartbeats were sent every " + every);
   }
   Duration silence{};
-  for (const Scanned& one : senders) silence = std::max(silence, one.scan.longest_silence);
+  std::string doubt;
+  for (const Scanned& one : senders) {
+    silence = std::max(silence, one.scan.longest_silence);
+    if (doubt.empty()) doubt = one.scan.facts.doubt_on_rates();
+  }
   parts.scenario = scenario_of(
       request, fitted,
       "Fitted by flatline " FLATLINE_VERSION " from " + name.file + ": " + parts.size + ".",
-      model.links, silence);
+      model.links, silence, doubt);
   parts.fitted = numbers_by_part(fitted, model.links);
   parts.page = page_of(fitted, name.file, senders.front().scan.facts.round_trip,
                        silence, model.links);

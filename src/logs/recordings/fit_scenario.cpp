@@ -131,7 +131,7 @@ bool is_read_by_its_name(const FitRequest& request) {
 class Writer {
  public:
   Writer(const FitRequest& request, const fit::TraceFit& fit, const std::string& source,
-         const std::vector<FittedLink>& links, Duration longest_silence)
+         const std::vector<FittedLink>& links, Duration longest_silence, const std::string& doubt)
       : request_(request), fit_(fit), links_(links) {
     add("// " + source);
     add("// Numbers in brackets are 95 % intervals. report.html shows how well each part fits.");
@@ -141,7 +141,7 @@ class Writer {
         (fit_.delays.empty() ? "bear the pauses that were recorded"
                              : "suit the network that was recorded") +
         "?\",");
-    write_size(longest_silence);
+    write_size(longest_silence, doubt);
     write_links();
     write_push();
     write_faults();
@@ -159,7 +159,7 @@ class Writer {
   }
 
   // So long that what is simulated adds nothing to what the record leaves open; at most a week.
-  void write_size(Duration longest_silence) {
+  void write_size(Duration longest_silence, const std::string& doubt) {
     const double seconds = std::min(fit_.observed_s * 100 / senders(), 7 * 86400.0);
     const Duration duration{std::max<std::int64_t>(std::llround(seconds * 1e9), fit_.interval.ns)};
     add("  \"duration\": " + quoted(to_few_digits(duration)) + ",");
@@ -182,6 +182,7 @@ class Writer {
     }
     if (!pauses) evidence += ", \"heartbeats\": " + std::to_string(fit_.received);
     if (longest_silence.ns > 0) evidence += ", \"longest_silence\": " + time(longest_silence.seconds());
+    if (!doubt.empty()) evidence += ", \"doubt\": " + quoted(doubt);
     if (request_.checks_itself && is_read_by_its_name(request_))
       evidence += ", \"recording\": " + quoted(request_.input.path);
     add("  \"evidence\": {" + evidence + ", \"rarest_per_hour\": " +
@@ -414,11 +415,12 @@ std::string with_interval(const fit::Parameter& p) {
 
 FittedScenario scenario_of(const FitRequest& request, const fit::TraceFit& fit,
                            const std::string& source, const std::vector<FittedLink>& links,
-                           Duration longest_silence) {
-  if (!request.checks_itself) return Writer(request, fit, source, links, longest_silence).take();
+                           Duration longest_silence, const std::string& doubt) {
+  if (!request.checks_itself)
+    return Writer(request, fit, source, links, longest_silence, doubt).take();
   std::vector<FittedLink> round = links;
   for (FittedLink& link : round) link.fit = with_round_values(std::move(link.fit));
-  return Writer(request, with_round_values(fit), source, round, longest_silence).take();
+  return Writer(request, with_round_values(fit), source, round, longest_silence, doubt).take();
 }
 
 }  // namespace flatline::study

@@ -22,10 +22,10 @@ struct FittedLink {
 
 /// With `links`, each target is a sender with its own link and faults, and `fit` is that of all.
 /// Without recorded delays (a log of pauses) the first family stands in for them.
-/// `source`: what it was fitted from, one line.
+/// `source`: what it was fitted from, one line. `doubt`: as Evidence::doubt.
 FittedScenario scenario_of(const FitRequest& request, const fit::TraceFit& fit,
                            const std::string& source, const std::vector<FittedLink>& links = {},
-                           Duration longest_silence = {});
+                           Duration longest_silence = {}, const std::string& doubt = {});
 
 /// The last lines of a scenario: a timeout, and the axes of intervals and timeouts around it.
 std::string settings_text(Duration interval, Duration longest_silence = {});

@@ -243,6 +243,13 @@ std::vector<std::string> Replay::doubts() const {
   return out;
 }
 
+std::string Replay::doubt_on_rates() const {
+  for (const auto& part : parts_) {
+    if (std::string doubt = part.scan.facts.doubt_on_rates(); !doubt.empty()) return doubt;
+  }
+  return "";
+}
+
 void Replay::run(bool times_detection) {
   for (auto first = parts_.begin(); first != parts_.end();) {
     const auto end = std::find_if(first, parts_.end(),

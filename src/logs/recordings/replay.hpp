@@ -80,6 +80,8 @@ class Replay {
   [[nodiscard]] std::vector<std::string> remarks() const;
   /// The remarks that cast doubt on the figures, such as on rows that were left out.
   [[nodiscard]] std::vector<std::string> doubts() const;
+  /// The first doubt by which there may be more false alarms than are counted; may be empty.
+  [[nodiscard]] std::string doubt_on_rates() const;
 
   /// Goes through all arrivals; rows() and files() need it. Only counting is faster.
   void run(bool times_detection = true);

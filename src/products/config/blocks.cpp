@@ -12,6 +12,7 @@
 #include "config/shared_settings.hpp"
 #include "config/switches.hpp"
 #include "config/syntaxes.hpp"
+#include "config/unread_keys.hpp"
 #include "config/word_kinds.hpp"
 
 namespace flatline::config {
@@ -100,16 +101,6 @@ void keep_largest(const Text& text, const Way& way, std::vector<Hit>& hits) {
     if (hit.given.name != name || hit.arm != 0) return false;
     return is_unknown ? !hit.given.is_variable : is_above(largest, hit.given.value);
   });
-}
-
-void mark_not_simulated(const Text& text, const Way& way, std::size_t scope, Block& block) {
-  const std::vector<Word>& words = text.words();
-  for (const auto& [key, most] : way.not_simulated) {
-    for (std::size_t i = text.scopes()[scope].first; i + 1 < text.scopes()[scope].end; ++i) {
-      if (words[i].scope == scope && words[i].name == key && is_above(words[i + 1].text, most))
-        block.set(other_mode(text, words[i].line, std::string(key).append(" above ").append(most)));
-    }
-  }
 }
 
 // A key that opens a block gives a trait for each of its lines. A path from the top holds for all
@@ -349,7 +340,7 @@ std::vector<Given> shared_by_includes(const Text& own, const std::vector<Text>& 
 }
 
 std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
-                              const std::vector<Hit>& hits,
+                              const std::vector<Wanted>& wanted, const std::vector<Hit>& hits,
                               const std::function<bool(std::size_t)>& is_off) {
   std::map<std::size_t, std::vector<Hit>> inside;
   std::vector<Hit> outside;
@@ -366,7 +357,7 @@ std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, co
       if (block.find(given.name) == nullptr) block.set(given);
     }
     for (const Given& doubt : hidden.in_block(text, scope)) fill(block, doubt);
-    mark_not_simulated(text, way, scope, block);
+    block.unread = unread_keys(text, way, wanted, scope, arm);
     add_traits(text, way, scope, block);
     add_implied(text, way, scope, block);
     for (const Given& given : implied_at_top(text, way)) fill(block, given);

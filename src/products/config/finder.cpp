@@ -17,6 +17,7 @@
 #include "config/switches.hpp"
 #include "config/syntaxes.hpp"
 #include "config/tree.hpp"
+#include "config/unread_keys.hpp"
 #include "config/word_kinds.hpp"
 
 namespace flatline::config {
@@ -197,7 +198,7 @@ class Search {
       return key.has_value();
     };
     if (way_.each)
-      return add(text, each_block(hidden_, text, way_, hits, [&](std::size_t scope) {
+      return add(text, each_block(hidden_, text, way_, wanted_, hits, [&](std::size_t scope) {
                    return note_off(switches.around(scope));
                  }));
     const std::size_t off = std::erase_if(hits, [&](const Hit& hit) {
@@ -213,6 +214,9 @@ class Search {
     if (!has_sign && !has_own) {
       if (!way_.apart) hidden_.add_not_simulated(text, doubts_);
       return;
+    }
+    if (!way_.apart) {
+      for (UnreadKey& key : unread_keys(text, way_, wanted_, 0)) unread_.push_back(std::move(key));
     }
     for (const Hit& hit : hits) {
       if (hit.is_vague) doubts_.push_back(hit.given);
@@ -239,6 +243,7 @@ class Search {
     found_.has_sign = found_.has_sign || (way_.syntax != Syntax::any && !found_.blocks.empty());
     for (Block& block : found_.blocks) {
       for (const Given& doubt : doubts_) fill(block, doubt);
+      block.unread.insert(block.unread.end(), unread_.begin(), unread_.end());
       const bool was_set = !block.settings.empty();
       found_.has_setting = found_.has_setting || was_set;
       for (const Given& given : context_.settings) block.set(given);
@@ -413,6 +418,7 @@ class Search {
     if (is_new) {
       places_.push_back({"", text.file(), hit.given.line, {}});
       add_implied(text, way_, scope, places_.back());
+      if (way_.apart) places_.back().unread = unread_keys(text, way_, wanted_, scope);
     }
     return known->second;
   }
@@ -423,6 +429,7 @@ class Search {
   HiddenSettings hidden_;
   Found found_;
   std::vector<Given> doubts_;  // They apply only to settings that no file sets.
+  std::vector<UnreadKey> unread_;
   std::vector<Block> places_;
   Block context_;
   bool has_two_releases_ = false;

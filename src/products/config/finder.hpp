@@ -30,6 +30,17 @@ struct Disuse {
   std::string why;
 };
 
+/// What a key that is not simulated can do: let a crash be detected later, let a pause or a loss
+/// raise a false alarm sooner, do either, or keep the simulated failure from being noticed at all.
+enum class Effect : std::uint8_t { slower, sooner, both, blind };
+
+/// Keys that can change the verdict. CONFIGS.md has the syntax of the conditions in `keys`.
+struct Unsimulated {
+  Paths keys;
+  Effect effect = Effect::both;
+  std::string why;  ///< Follows the key in a sentence: "only connects".
+};
+
 /// One way in which a product's settings are written down.
 struct Way {
   Paths signs;   ///< A file that mentions one of these is the product's, even without a setting.
@@ -46,7 +57,6 @@ struct Way {
   Paths with, without;
   std::string largest;     ///< A setting whose largest value in a block counts.
   std::string not_behind;  ///< After this word, a setting's name means another setting.
-  Pairs not_simulated;     ///< Keys that change the verdict if they are above a number.
   std::string resets;      ///< A key that replaces all settings before it.
   Paths version;           ///< Endings of the image names that the release follows.
   std::string nodes;       ///< Blocks that are one node each.
@@ -84,6 +94,9 @@ struct Way {
   Disuse disuse = {};
   Pairs implies = {};  ///< "name=value" of a parameter, and a word by which a block implies it.
   std::string largest_default = {};  ///< What counts for each name of `largest` that a block lacks.
+  std::vector<Unsimulated> unsimulated = {};
+  /// If there are any, a block of `each` may have no other keys than these and the ones above.
+  Paths harmless = {};
 };
 
 /// A setting to look for.
@@ -119,6 +132,18 @@ inline constexpr const char* kRemark = "remark";
 /// The trait of a block that implies a value, which is "name=value".
 inline constexpr const char* kImplied = "implied";
 
+/// A key of a file that can change the verdict, and is not simulated.
+struct UnreadKey {
+  std::string key, value, why, file;
+  int line = 0;
+  Effect effect = Effect::both;
+
+  /// Whether the other is the same key with the same value, wherever it stands.
+  [[nodiscard]] bool is_like(const UnreadKey& other) const {
+    return key == other.key && value == other.value && effect == other.effect;
+  }
+};
+
 /// Settings that apply together, such as those of one backend.
 struct Block {
   std::string name;  ///< "backend shop"; empty if the file has only one block.
@@ -127,6 +152,7 @@ struct Block {
   std::vector<Given> settings;
   /// Other findings of the reader that matter to other layers: "on-marked-down".
   std::vector<Given> traits = {};
+  std::vector<UnreadKey> unread = {};
 
   /// Replaces a setting of the same name. If the two differ and stand in different branches of a
   /// template, the setting becomes unknown.

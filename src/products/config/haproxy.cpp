@@ -186,6 +186,7 @@ class HaproxyReader {
     Branches branches;
     std::string file;
     int line = 0;
+    std::string name = {};
   };
 
   void read_line(const HaproxyWords& words) {
@@ -220,7 +221,7 @@ class HaproxyReader {
     const std::string& host = words[address].text;
     // Outside a section, "server" may begin an English sentence.
     if (section_ == Section::none && host.find_first_of(":.{$/") == std::string::npos) return;
-    Server server{now_, words.front().branches, file_, line_};
+    Server server{now_, words.front().branches, file_, line_, words[1].text};
     HaproxyWord port = words[address];
     port.text.erase(0, host.rfind(':') + 1);
     port.has_variable = port.has_variable && !parse_count(port.text).ok();
@@ -280,20 +281,43 @@ class HaproxyReader {
     head_branches_ = words[0].branches;
   }
 
+  static bool may_be_checked(const Server& server) {
+    return server.options.find("check", server.branches) ||
+           server.options.find(kInserted, server.branches);
+  }
+
+  // A server without "check" is a slip if its line has settings for checks, and may be one if it
+  // takes requests beside checked servers.
+  void add_unchecked(const Server& server, bool has_checks) {
+    if (server.options.find("is_unused", server.branches)) return;
+    const bool has_settings = std::ranges::any_of(kServerSettings, [&](std::string_view name) {
+      const auto given = server.options.find(std::string(name), server.branches);
+      return given && given->line == server.line && given->file == server.file;
+    });
+    if (!has_settings && (!has_checks || server.options.find("is_spare", server.branches))) return;
+    checked_.emplace_back(block_of(server)).unread = {
+        {server.name, "", "is a server without \"check\", so it is never marked DOWN", server.file,
+         server.line, has_settings ? Effect::blind : Effect::slower}};
+  }
+
   void end_section() {
     if (section_ == Section::defaults) {
       last_defaults_ = defaults_[section_name_] = now_;
       defaults_file_ = file_;
     }
+    const bool has_checks = std::ranges::any_of(servers_, may_be_checked);
     for (const Server& server : servers_) {
-      const bool may_be_checked = server.options.find("check", server.branches) ||
-                                  server.options.find(kInserted, server.branches);
       const auto tracked = server.options.find("track", server.branches);
       const auto action = server.options.find("on-marked-down", server.branches);
       if (tracked && action)
         of_trackers_.emplace(tracked->value.substr(0, tracked->value.find('/')), *action);
       const std::optional<Given> is_off = now_.find("disabled", server.branches);
-      if (may_be_checked && (!is_off || is_off->is_variable)) checked_.push_back(block_of(server));
+      if (is_off && !is_off->is_variable) continue;
+      if (may_be_checked(server)) {
+        checked_.push_back(block_of(server));
+      } else if (!tracked) {
+        add_unchecked(server, has_checks);
+      }
     }
     const auto is_set = [&](std::string_view name) {
       return now_.find(std::string(name), head_branches_).has_value();
@@ -328,6 +352,11 @@ class HaproxyReader {
                               "timeout_client", "timeout_server"}) {
       if (const auto given = find(trait)) block.traits.push_back(*given);
     }
+    if (const auto given = server.options.find("observe", server.branches);
+        given && given->value != "none")
+      block.unread.push_back({"observe", given->value,
+                              "is not simulated: failed requests can mark the server DOWN sooner",
+                              given->file, given->line, Effect::sooner});
     if (!find("asks") && !find("expects") && block.find(kInserted) == nullptr) {
       const bool shakes_hands = server.options.find("ssl", server.branches).has_value();
       block.traits.push_back({kOnlyCase, "gone", server.file, server.line});
@@ -351,10 +380,12 @@ class HaproxyReader {
         set("check", {option.text == "check" ? "yes" : "", false, option.branches}, options);
       } else if (option.text == "ssl" || option.text == "check-ssl") {
         set("ssl", option, options);
+      } else if (option.text == "backup" || option.text == "disabled") {
+        set(option.text == "backup" ? "is_spare" : "is_unused", option, options);
       } else if (is_keyword(kWithValue, option.text)) {
         const bool has_value = ++at < words.size();
         if (is_keyword(kServerSettings, option.text) || option.text == "port" ||
-            option.text == "track" || option.text == "on-marked-down")
+            option.text == "track" || option.text == "observe" || option.text == "on-marked-down")
           set(option.text, has_value ? words[at] : HaproxyWord{"nothing", false, option.branches},
               options);
       }

@@ -28,7 +28,7 @@ void add_implied(const Text& text, const Way& way, std::size_t scope, Block& blo
 /// A Block for each block of the text at the way's `under` paths, unless `is_off` holds for its
 /// scope.
 std::vector<Block> each_block(const HiddenSettings& hidden, const Text& text, const Way& way,
-                              const std::vector<Hit>& hits,
+                              const std::vector<Wanted>& wanted, const std::vector<Hit>& hits,
                               const std::function<bool(std::size_t)>& is_off);
 
 }  // namespace flatline::config

@@ -33,19 +33,36 @@ config::Disuse disuse_of(Reader& reader, const Spot& spot) {
           reader.text(spot, "why", true)};
 }
 
+std::vector<config::Unsimulated> unsimulated_of(Reader& reader, const Spot& way) {
+  std::vector<config::Unsimulated> out;
+  for (const Spot& one : reader.entries(reader.get(way, "unsimulated"))) {
+    if (!reader.object(one, {"keys", "can", "why"})) continue;
+    const std::size_t effect =
+        reader.word(reader.get(one, "can", true), Words4{"slower", "sooner", "both", "blind"});
+    out.push_back({reader.texts(one, "keys", true), static_cast<config::Effect>(effect),
+                   reader.text(one, "why", true)});
+  }
+  for (const auto& [key, most] : pairs_of(reader, way, "not_simulated", nullptr))
+    out.push_back({{std::string(key).append(">").append(most)},
+                   config::Effect::both,
+                   "is not simulated above " + most});
+  return out;
+}
+
 constexpr Words4 kBlocks{"merged", "each", "apart", "by_line"};
 
 config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   config::Way way;
   if (!reader.object(
           spot,
-          {"signs",   "unless",  "under",    "names",           "env",        "common",
-           "blocks",  "inside",  "with",     "without",         "resets",     "nodes",
-           "version", "syntax",  "units",    "guessed",         "bare",       "defaults",
-           "notes",   "as",      "largest",  "largest_default", "not_behind", "not_simulated",
-           "needs",   "in_yaml", "roles",    "unlike",          "includes",   "whole_with",
-           "unset",   "same",    "only",     "refuses",         "rooted",     "lacks_defaults",
-           "unknown", "off",     "sections", "traits",          "disuse",     "implies"}))
+          {"signs",    "unless",     "under",    "names",           "env",        "common",
+           "blocks",   "inside",     "with",     "without",         "resets",     "nodes",
+           "version",  "syntax",     "units",    "guessed",         "bare",       "defaults",
+           "notes",    "as",         "largest",  "largest_default", "not_behind", "not_simulated",
+           "needs",    "in_yaml",    "roles",    "unlike",          "includes",   "whole_with",
+           "unset",    "same",       "only",     "refuses",         "rooted",     "lacks_defaults",
+           "unknown",  "off",        "sections", "traits",          "disuse",     "implies",
+           "harmless", "unsimulated"}))
     return way;
   way.signs = reader.texts(spot, "signs");
   way.unless = reader.texts(spot, "unless");
@@ -65,7 +82,8 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   way.largest = reader.text(spot, "largest");
   way.largest_default = reader.text(spot, "largest_default");
   way.not_behind = reader.text(spot, "not_behind");
-  way.not_simulated = pairs_of(reader, spot, "not_simulated", nullptr);
+  way.unsimulated = unsimulated_of(reader, spot);
+  way.harmless = reader.texts(spot, "harmless");
   way.as = reader.text(spot, "as");
   const std::size_t blocks = reader.word(reader.get(spot, "blocks"), kBlocks);
   way.each = blocks == 1;

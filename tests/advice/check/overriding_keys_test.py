@@ -146,7 +146,8 @@ class OverridingKeys(ProgramTest):
                                ("knet_pong_count: 1", True), ("knet_pong_count: 2", False),
                                ("knet_link_priority: 5", False), ("# knet_ping_timeout: 5000", False)):
             told = self.checked(HELD, "corosync.conf", corosync(line), "--within=1m")
-            self.assertEqual("Not simulated" in told, is_named, told)
+            self.assertEqual("is not simulated" in told, is_named, told)
+        self.checked(CANNOT_TELL, "corosync.conf", corosync("knet_ping_timeout: 5000"), "--survives=1s")
 
     @slow
     def test_check_names_the_gaps_under_loss_for_one_product_and_for_several(self):

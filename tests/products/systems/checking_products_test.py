@@ -40,7 +40,7 @@ class CheckingProducts(ProgramTest):
                                      ("a.cfg", haproxy.format(""), True),
                                      ("a.cfg", haproxy.format("  option httpchk\n"), False)):
             self.write(name, text)
-            done = self.flatline("check", name, "--within", "3s")
+            done = self.flatline("check", name, "--within", "3s", "--accept", "tcp", "--accept", "tcpSocket")
             self.assertEqual((done.code, "exchange=connect" in done.out), (10, connects), text)
 
     def test_an_axis_on_a_products_timeout_changes_its_checks(self):

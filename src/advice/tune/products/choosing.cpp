@@ -190,9 +190,11 @@ class Picker {
       return is_counted ? !evaluator_.is_too_noisy(id(i)) : evaluator_.is_quiet(id(i));
     };
     if (!is_counted || evaluator_.can_prove()) {
+      // A count is quick, so its search may go as far as the table does.
+      const std::size_t last = is_counted ? farthest(top) : top;
       const std::size_t quiet = first_where(
-          from, top + 1, ladder_.start, [&](std::size_t i) { return evaluator_.is_quiet(id(i)); });
-      if (quiet <= top) return quiet;
+          from, last + 1, ladder_.start, [&](std::size_t i) { return evaluator_.is_quiet(id(i)); });
+      if (quiet <= last) return quiet;
     }
     if (const std::size_t far = farthest(top); far > top && !may_do(top)) {
       const std::size_t first = first_where(top + 1, far + 1, top + 1, may_do);

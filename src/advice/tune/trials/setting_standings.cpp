@@ -72,7 +72,9 @@ JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
   if (basis_ == Basis::scenario) {
     const Standing standing = question_.standing_of_wish(figures(id), t);
     // A doubt about the files can overturn a rate that seems to be met.
-    const bool is_doubted = standing == Standing::met && may_be_more(request_.origin.doubts);
+    const auto& evidence = request_.base().evidence;
+    const bool is_doubted = standing == Standing::met && (may_be_more(request_.origin.doubts) ||
+                                                          (evidence && !evidence->doubt.empty()));
     return {figures(id).asked[t], is_doubted ? Standing::undecided : standing};
   }
   if (basis_ == Basis::assumed) {

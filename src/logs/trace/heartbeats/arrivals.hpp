@@ -166,6 +166,14 @@ struct TraceFacts {
   std::string guess{};
   std::string guessed_form{};  ///< Equal for files whose lines were guessed alike.
   bool of_probes = false;      ///< Each row is a probe, and one that failed has its row too.
+
+  /// The first doubt by which the file may hide failures; empty if there is none.
+  [[nodiscard]] std::string doubt_on_rates() const {
+    for (const Doubt& doubt : doubts) {
+      if (doubt.may_be_more) return doubt.text;
+    }
+    return "";
+  }
 };
 
 class Feed;

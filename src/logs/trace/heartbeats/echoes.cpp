@@ -163,6 +163,7 @@ class EchoSource : public Source {
   std::optional<Problem> choose_runs(const std::string& wanted);
   void add_run(std::size_t place, std::size_t sender);
   void hold_against_stamps();
+  [[nodiscard]] bool idles(std::size_t sender) const;
   void doubt_runs(const std::string& wanted);
   std::int64_t instant_of(const Echo& echo, std::int64_t seq);
 
@@ -271,6 +272,30 @@ void EchoSource::hold_against_stamps() {
   }
 }
 
+// Whether a loop of single pings spent most of its time between two runs that were both answered,
+// in gaps far longer than its usual one.
+bool EchoSource::idles(std::size_t sender) const {
+  constexpr std::int64_t kFarLonger = 10;
+  const std::vector<EchoRun>& runs = parser_->runs();
+  std::vector<std::int64_t> gaps;
+  std::optional<std::int64_t> last;
+  for (std::size_t i = 0; i < runs.size(); ++i) {
+    if (plans_[i].sender != sender) continue;
+    const std::optional<std::int64_t> at = runs[i].answers == 0  ? std::nullopt
+                                           : runs[i].step_ns > 0 ? runs[i].first.stamp_ns
+                                                                 : runs[i].date_ns;
+    if (at && last && *at >= *last) gaps.push_back(*at - *last);
+    last = at;
+  }
+  if (gaps.empty()) return false;
+  std::sort(gaps.begin(), gaps.end());
+  const std::int64_t usual = std::max(gaps[gaps.size() / 2], kUsualPeriod.ns);
+  double idle = 0, busy = 0;
+  for (const std::int64_t gap : gaps)
+    (gap / kFarLonger > usual ? idle : busy) += static_cast<double>(gap);
+  return idle > busy;
+}
+
 void EchoSource::doubt_runs(const std::string& wanted) {
   constexpr std::int64_t kSilence = 3;
   const std::vector<EchoRun>& runs = parser_->runs();
@@ -303,6 +328,14 @@ void EchoSource::doubt_runs(const std::string& wanted) {
     const std::int64_t lost =
         run.answers == 0 ? run.count() : std::max(run.first.number - run.numbers_from, lost_last);
     cut_silences += lost >= kSilence ? 1 : 0;
+  }
+  for (std::size_t sender = 0; sender < targets_.size(); ++sender) {
+    if (!targets_[sender].is_loop || !targets_[sender].has_times || !idles(sender)) continue;
+    facts_.doubts.push_back(
+        {"For most of the time, the loop sent no ping. A silence may be a time in which it did not "
+         "run.",
+         true, true});
+    break;
   }
   if (joined_runs > 0)
     facts_.notes.push_back(std::to_string(joined_runs) +

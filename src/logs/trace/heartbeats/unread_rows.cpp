@@ -37,9 +37,13 @@ std::string DamagedRows::doubt() const {
 
 UnusedLosses::UnusedLosses(const FieldRows& rows, const RowLayout& layout) {
   for (const RoundTripField& field : layout.unused_trips) candidates_.push_back({field});
+  const Columns all(rows);
+  for (std::size_t i = 0; i < all.size() && layout.round_trips.empty() && !layout.sent; ++i) {
+    if (i != layout.sender && all[i].distinct > 3 && all[i].half(all.count(i, begins_with_digit)))
+      marked_.push_back({i, rows.name_of(i)});
+  }
   // Sequence numbers show the losses themselves.
   if (layout.sent || (layout.seq && !layout.seq->may_count_rows)) return;
-  const Columns all(rows);
   for (std::size_t i = 0; i < all.size(); ++i) {
     const Contents& found = all[i];
     if (i == layout.at.column.index || found.is_stamp() ||
@@ -69,6 +73,11 @@ void UnusedLosses::add(std::span<const std::string_view> row) {
       one.longest_text = shown(cell);
     }
   }
+  for (Marked& one : marked_) {
+    const std::string_view cell = row[one.column];
+    if (cell.starts_with('-') && begins_with_digit(cell.substr(1)))
+      ++(cell == "-1" || cell == "-1.0" ? one.marks : one.lower);
+  }
   if (loss_) {
     const std::string_view cell = row[*loss_];
     if (begins_with_digit(cell) && cell.find_first_of("123456789") != std::string_view::npos)
@@ -92,6 +101,11 @@ std::string UnusedLosses::doubt() const {
            " in place of a round trip count as heartbeats (" +
            std::to_string(lacks ? one.lacking : one.longest.rows) + "). If these probes failed, " +
            (lacks ? "" : "empty these cells and ") + "name the column of round trips with --rtt.";
+  }
+  for (const Marked& one : marked_) {
+    if (one.marks > 0 && one.lower == 0)
+      return "Rows with -1 in " + one.name + " count as heartbeats (" + std::to_string(one.marks) +
+             "). If that marks a failure, leave these rows out.";
   }
   if (lossy_ == 0) return "";
   return "The losses in " + names_ + " are not used: each row counts as one heartbeat, though " +

@@ -49,6 +49,13 @@ class UnusedLosses {
     std::string first_lacking{}, longest_text{};
   };
   std::vector<Candidate> candidates_;
+  // Any other column of numbers, in which -1 may mark a failure if nothing else is below 0.
+  struct Marked {
+    std::size_t column = 0;
+    std::string name;
+    std::int64_t marks = 0, lower = 0;
+  };
+  std::vector<Marked> marked_;
 };
 
 }  // namespace flatline::trace

@@ -350,6 +350,11 @@ std::string list_hint(const FieldRows& rows) {
 }
 
 FailureMarks failure_marks_of(const Columns& all, std::size_t column) {
+  // An offset of a clock may be -1 too, but it has other values below 0.
+  const auto is_below = [](std::string_view cell) { return cell.starts_with('-') && cell != "-1"; };
+  if (all.name(column).empty() && all.count(column, is_below) == 0 &&
+      named_round_trips(all) == std::vector{column})
+    return FailureMarks::words;
   const TripHint hint = hint_of(all.name(column));
   const bool sums_up =
       hint == TripHint::summary && kTripWords.is_within(column_words(all.name(column)));
