@@ -117,6 +117,11 @@ class MisreadRecords(ProgramTest):
                             ("time,upload_time\n", lambda i: 11 + i * 37 % 23 / 10)):
             self.assertEqual(self.replayed(self.probes(head, value)).code, BROKEN, head)
 
+    def test_senders_named_0_and_1_are_no_states(self):
+        rows = "".join(f"{1800000000 + i // 2}.{i % 2 * 5},{i % 2},{1 - i % 2}\n" for i in range(400))
+        told = self.succeed("inspect", self.write("mesh.csv", "time,from,to\n" + rows)).out
+        self.assertIn("Heartbeats of 2 senders", told)
+
     @slow
     def test_a_fitted_scenario_keeps_the_doubt(self):
         self.succeed("fit", self.probes("time,upload_time\n", lambda i: 11 + i * 37 % 23 / 10), "--out", "fitted")

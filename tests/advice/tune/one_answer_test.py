@@ -145,8 +145,9 @@ class OneAnswer(ProgramTest):
                                    r".*It detects [^\n]* 9\.7 s")
             self.assertIn("about 0.1 times a month (0.1 to 0.2)", flowing(text))
             self.assertRegex(text, r" 7\.1 s .* 0\.6 ")
-        self.assertRegex(text, r" 15\.1 s .* 0\.03 a month")  # The screen of sweep has no room for this row.
-        self.assertRegex((self.folder / "results/my-cluster/heat_map.svg").read_text(), r"0\.03\sa\smonth")
+        # The screen of sweep has no room for this row. Its rate is about 0.035, so it may be rounded either way.
+        rate = re.search(r" 15\.1 s .*? (0\.0[34]) a month", text)[1]
+        self.assertRegex((self.folder / "results/my-cluster/heat_map.svg").read_text(), rf"{rate}\sa\smonth")
 
     def counted_grid(self, **stall):
         self.write("s.json", without("down_to", grid(faults=[{"stall": {"nodes": "worker", "length": "8s", **stall}}],

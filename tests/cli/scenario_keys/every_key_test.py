@@ -16,7 +16,7 @@ from tiers import slow
 
 # Keys that say what a scenario is, not what happens in it.
 SILENT = {"$schema", "name", "why", "expect", "targets", "headroom", "prefer", "current", "evidence.heartbeats",
-          "evidence.recording", "evidence.longest_silence"}
+          "evidence.recording", "evidence.longest_silence", "evidence.doubt"}
 
 BASE = {
     "name": "knobs",

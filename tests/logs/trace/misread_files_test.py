@@ -136,7 +136,10 @@ class Probes(FileTest):
                     if mark is None:
                         self.assertEqual(self.found(lines)["doubts"], [])
                         continue
-                    self.assertIn("count as heartbeats (12). If these probes failed", self.said(lines))
+                    if not header and mark in ("-1", "NaN"):
+                        self.assertEqual(list(self.silences(self.found(lines)).values()), [[65]])
+                    else:
+                        self.assertIn("count as heartbeats (12). If these probes failed", self.said(lines))
                     self.assertEqual(list(self.silences(self.found(lines, "--rtt", "3:ms")).values()), [[65]])
 
     def test_other_marks_and_other_columns(self):

@@ -43,8 +43,8 @@ VALUES = {
     "cockroachdb": {
         "COCKROACH_STORE_LIVENESS_SUPPORT_EXPIRY_INTERVAL": ("1s", "0s"),
         "COCKROACH_STORE_LIVENESS_SUPPORT_DURATION": ("6s", "6"),
-        "COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL": ("2s", "0s")},
-    "cockroachdb-epoch": {"COCKROACH_RANGE_LEASE_DURATION": ("9s", "9")},
+        "COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL": ("2s", "0s"), "round_trip": ("80ms", "2m")},
+    "cockroachdb-epoch": {"COCKROACH_RANGE_LEASE_DURATION": ("9s", "9"), "round_trip": ("80ms", "2m")},
     "consul": {
         "profile": ("wan", "moon"),
         "probe_interval": ("2s", "0s"), "probe_timeout": ("1s", "0s"), "suspicion_mult": ("6", "0"),

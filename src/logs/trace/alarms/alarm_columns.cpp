@@ -142,8 +142,11 @@ bool AlarmColumnFinder::find_changes(std::size_t time) {
   const auto is_other = [&](std::size_t i) { return i != time && i != out_.node; };
   out_.state = all_.named(Meaning::state, [&](std::size_t i) {
     // In a mesh, "to" holds the numbers of nodes.
-    const bool has_nodes = column_words(all_.name(i)) == "to" &&
-                           all_[i].numbers > rows_with(i, Sign::up) + rows_with(i, Sign::down);
+    const bool has_nodes =
+        column_words(all_.name(i)) == "to" &&
+        (all_[i].numbers > rows_with(i, Sign::up) + rows_with(i, Sign::down) ||
+         (all_[i].numbers > 0 && out_.node && rank_of(all_.name(*out_.node), Meaning::sender) &&
+          !rank_of(all_.name(*out_.node), Meaning::node)));
     return is_other(i) && !has_nodes && (holds_states(i) || (!are_objects_ && rows() == 0));
   });
   if (!out_.state && !are_objects_) {

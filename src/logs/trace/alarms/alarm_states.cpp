@@ -75,6 +75,8 @@ bool has_state_columns(const Columns& all) {
     if (i == time) continue;
     // A column of sequence numbers may also hold only 0 and 1, if there are thousands of senders.
     if (surely_holds(all.name(i), Meaning::number)) return false;
+    // So may the receivers in a mesh of two nodes.
+    if (column_words(all.name(i)) == "to") return false;
     const std::size_t states = states_in(all, i);
     // A column with other numbers makes this a table of something else.
     if (all[i].numbers > states) return false;
