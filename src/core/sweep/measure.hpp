@@ -26,7 +26,7 @@ struct Want {
   std::size_t worlds = 1;               ///< So many share the budgets of those.
   bool is_patient = false;              ///< More crashes narrow the interval of the 99 % time.
   double most_ns = HUGE_VAL;            ///< The estimate ends short of its goal after this work.
-  bool is_one_of_many = false;  ///< It is one trial of a search, so its long run stays cheap.
+  bool is_one_of_many = false;        ///< It is one trial of a search, so its long run stays cheap.
   std::vector<bool> only_timed = {};  ///< By cell, or empty: those that need no estimate.
 };
 

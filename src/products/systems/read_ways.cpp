@@ -49,6 +49,13 @@ std::vector<config::Unsimulated> unsimulated_of(Reader& reader, const Spot& way)
   return out;
 }
 
+void read_refusals(Reader& reader, const Spot& spot, config::Way& way) {
+  for (const Spot& one : reader.entries(reader.get(spot, "refuses"))) {
+    constexpr std::array<std::string_view, 2> kRefused{"comments", "flag_and_variable"};
+    (reader.word(one, kRefused) == 0 ? way.refuses_comments : way.refuses_both) = true;
+  }
+}
+
 constexpr Words4 kBlocks{"merged", "each", "apart", "by_line"};
 
 config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
@@ -118,10 +125,7 @@ config::Way way_of(Reader& reader, const Spot& spot, const Product& product) {
   way.lacks_defaults = reader.flag(spot, "lacks_defaults");
   way.has_release_zero =
       !product.releases.empty() && product.releases.back().from.starts_with("0.");
-  for (const Spot& one : reader.entries(reader.get(spot, "refuses"))) {
-    constexpr std::array<std::string_view, 2> kRefused{"comments", "flag_and_variable"};
-    (reader.word(one, kRefused) == 0 ? way.refuses_comments : way.refuses_both) = true;
-  }
+  read_refusals(reader, spot, way);
   return way;
 }
 

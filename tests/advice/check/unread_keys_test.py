@@ -122,6 +122,12 @@ class MisreadRecords(ProgramTest):
         told = self.succeed("inspect", self.write("mesh.csv", "time,from,to\n" + rows)).out
         self.assertIn("Heartbeats of 2 senders", told)
 
+    def test_whole_days_that_are_sorted_by_sender_get_a_doubt(self):
+        rows = "".join(f"{s // 3600:02}:{s // 60 % 60:02}:{s % 60:02},web-{host}\n"
+                       for host in "ab" for s in range(0, 86400, 10))
+        told = flowing(self.succeed("inspect", self.write("days.csv", "time,host\n" + rows)).out)
+        self.assertIn("If the rows are sorted by sender", told)
+
     @slow
     def test_a_fitted_scenario_keeps_the_doubt(self):
         self.succeed("fit", self.probes("time,upload_time\n", lambda i: 11 + i * 37 % 23 / 10), "--out", "fitted")

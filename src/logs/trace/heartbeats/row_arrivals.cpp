@@ -176,6 +176,7 @@ Result<std::optional<RawRow>> RowArrivals::read_row() {
       Result<RawRow> raw = raw_of(row.value(), failed);
       if (raw) {
         raw.value().sender = *sender;
+        doubt_late_sender(raw.value());
         if (!failed) unused_losses_.add(row.value());
         if (raw.value().round_trip_ns) other_results_.add(outcomes_, row.value());
         if ((!failed || layout_.sent) && rows_read_++ == 0)
@@ -457,6 +458,17 @@ Result<std::unique_ptr<Source>> open_rows(std::unique_ptr<FieldRows> rows, Forma
   }
   return std::unique_ptr<Source>(
       std::make_unique<RowArrivals>(std::move(rows), std::move(layout).value(), format, options));
+}
+
+// The sample does not show that whole days of clock times are sorted by sender.
+void RowArrivals::doubt_late_sender(const RawRow& raw) {
+  if (layout_.has_dates || layout_.is_sorted || !layout_.at.is_stamp || !raw.at_ns) return;
+  if (!first_ns_) first_ns_ = raw.at_ns;
+  if (raw.sender >= states_.size() && *raw.at_ns - *first_ns_ >= hours(23).ns &&
+      layout_.doubt.empty())
+    layout_.doubt = "The times have no dates, and a sender begins a day late (line " +
+                    std::to_string(raw.line) +
+                    "). If the rows are sorted by sender, sort them by time.";
 }
 
 }  // namespace flatline::trace

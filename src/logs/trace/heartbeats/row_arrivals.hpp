@@ -40,6 +40,7 @@ class RowArrivals : public Source {
   void report_damage() override { leaves_out_damage_ = false; }
 
  private:
+  void doubt_late_sender(const RawRow& raw);
   using Row = std::span<const std::string_view>;
 
   struct Sender {
@@ -96,6 +97,7 @@ class RowArrivals : public Source {
   RowSenders names_{*rows_, layout_, target_, senders_};
   std::vector<Sender> states_;
   StampClock clock_, sent_clock_;
+  std::optional<std::int64_t> first_ns_;
   RowDoubts doubts_;
   std::optional<RawRow> ahead_;  // read ahead to judge the previous row
   std::int64_t step_ns_ = 0;
