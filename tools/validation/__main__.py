@@ -32,8 +32,10 @@ from charts import distributions, steps
 from lab import Lab, summary
 
 DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs" / "reference"
-HEAD = """This page shows how well the simulation matches real systems and published figures. `python3 tools/validation` simulates every case \
-again and writes this page, except its last section. The real times are in `tests/data`, and tests compare the simulation with them."""
+HEAD = """This page shows how well the simulation matches real systems and published figures. `python3 tools/validation` simulates every \
+case again and writes this page, except its last two sections. The real times are in `tests/data`, and tests compare the simulation \
+with them."""
+BY_HAND = ("## Redis Cluster under loss and cuts", "## Checks of the methods")
 PICTURE = "validation/memberlist.svg"
 # The parts that have sections of their own, and no line in the table of times.
 PARTS = {"timeouts": stacks.timeouts, "checks": checks.compare, "stacks": stacks.layers, "pauses": pauses.survived,
@@ -87,7 +89,7 @@ class Page:
 
     def write(self):
         times = table(["product", "case", "real: mean, median, 90 %", "simulated"], self.times)
-        by_hand = [section for section in stored_sections() if section.startswith("## Checks of the methods")]
+        by_hand = [section for section in stored_sections() if section.startswith(BY_HAND)]
         self.save(["## Detection times", times, "\n".join(self.notes), *self.sections, *by_hand])
 
     def save(self, sections):

@@ -150,8 +150,8 @@ def compare(page: Any, lab: Any) -> None:
     page.text("Some of the rates, in false alarms per connection and hour:")
     page.table(head, [line for link in links for line in rate_lines(link, is_example)])
     page.text("The silence around a partition, with a heartbeat every second over TCP:")
-    page.table(["round trip", "sender", "partition", "real: median, 90 %", "simulated"],
-               [[*sender(link, one.row), f"{one.row['cut_s']} s",
+    page.table(["round trip", "partition", "real: median, 90 %", "simulated"],
+               [[link.round_trip, f"{one.row['cut_s']} s",
                  *("{:.1f}, {:.1f} s".format(*times) for times in (one.real(), one.simulated))]
                 for link in links for one in link.silences
                 if (one.row["kind"], one.row["interval_s"]) == ("tcp", 1)])

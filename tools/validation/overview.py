@@ -63,6 +63,8 @@ def lines(sections: str) -> list[list[str]]:
              f"Sums differ by up to {off(ratios(sections, 'Teams on lossy links', 'real'))}."),
         line("six products under loss and cuts", "Products under loss and cuts", "mostly",
              "Up to 10 % loss and under cuts, counts are within a factor of 1.5 or chance."),
+        line("Redis Cluster under loss and cuts", "Redis Cluster under loss and cuts", "roughly",
+             "Failovers agree. At 15 % loss, flatline has far too many suspicions."),
         line("Akka under loss and cuts", "Akka under loss and cuts", "roughly",
              "Cuts agree. At 10 to 20 % loss, real clusters had up to twice as many marks."),
         line("elections in the Raft thesis", raft, "roughly",
