@@ -47,10 +47,13 @@ endif()
 if(EMSCRIPTEN)
   include(cmake/FlatlineWeb.cmake)
 else()
+  include(cmake/FlatlineFind.cmake)
   find_package(Threads REQUIRED)
+  flatline_find(utf8proc utf8proc.h)
   if(FLATLINE_TESTS OR NOT FLATLINE_CORE_ONLY)
     find_package(ZLIB REQUIRED)
-    include(cmake/FlatlineYaml.cmake)
+    flatline_find(yaml yaml.h)
+    flatline_find(rapidjson rapidjson/reader.h HEADER_ONLY)
   endif()
   find_package(Boost 1.74 CONFIG REQUIRED COMPONENTS program_options)
   find_package(Eigen3 REQUIRED NO_MODULE)  # 3.4 or later. Eigen 5 refuses a request for 3.4.
@@ -65,8 +68,8 @@ include(cmake/FlatlineEmbed.cmake)
 include(cmake/FlatlineModule.cmake)
 
 # These few sources compile alone. They come before the modules, which join all others.
-# As an object of its own, this one keeps the scenarios out of a program that only links a detector.
-set_source_files_properties(src/core/base/open_input.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# As objects of their own, these keep the scenarios and utf8proc out of a program that links the installed library.
+set_source_files_properties(src/core/base/open_input.cpp src/core/base/layout.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Boost's numbers of 50 digits settle only the few quantiles that a double leaves in doubt.
 set_source_files_properties(src/core/random/exact_quantile.cpp PROPERTIES
   COMPILE_OPTIONS "$<$<BOOL:${FLATLINE_QUICK}>:-O1>;$<$<CXX_COMPILER_ID:GNU>:-fno-schedule-insns>")
@@ -74,6 +77,7 @@ if(FLATLINE_QUICK)
   # These lie in cold modules, but write or read every number of a table, or every heartbeat of a recording.
   set_source_files_properties(src/core/results/csv_reader.cpp src/core/results/sha256_blocks.cpp src/core/results/table.cpp
     src/core/report/input/rows.cpp src/core/sweep/tables.cpp src/logs/trace/heartbeats/senders.cpp
+    src/logs/trace/text/json_object.cpp
     src/logs/fit/correlation.cpp src/logs/fit/loss_chain.cpp src/logs/fit/loss_runs.cpp src/logs/fit/stalls_lateness.cpp
     PROPERTIES COMPILE_OPTIONS -O3 SKIP_PRECOMPILE_HEADERS ON)
 endif()
@@ -82,7 +86,7 @@ endif()
 # tests/project/architecture checks the same table against every #include.
 set(json nlohmann_json::nlohmann_json)
 set(fmt fmt::fmt-header-only)
-flatline_module(core/base       INSTALLED)
+flatline_module(core/base       INSTALLED                            PRIVATE Boost::headers utf8proc::utf8proc)
 flatline_module(core/random     INSTALLED USES base                  PRIVATE Boost::headers)
 flatline_module(core/detect     INSTALLED USES base)
 flatline_module(core/plugin     INSTALLED USES base detect           PRIVATE ${CMAKE_DL_LIBS})
@@ -126,7 +130,8 @@ if(NOT FLATLINE_CORE_ONLY)
   flatline_module(products/product_study USES base random detect world qos oracle scenario sim results sweep report study
                                               systems PRIVATE ${json} ${fmt} COLD -Og)
 
-  flatline_module(logs/trace             USES base random               PRIVATE ZLIB::ZLIB yaml::yaml ${json} COLD -O1)
+  flatline_module(logs/trace             USES base random               PRIVATE ZLIB::ZLIB yaml::yaml ${json}
+                                         rapidjson::rapidjson COLD -O1)
   flatline_module(logs/fit               USES base random world qos trace PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
   flatline_module(logs/live              USES base trace                COLD -Og)
   flatline_module(logs/scenario_readers  USES base study trace          COLD -Og)

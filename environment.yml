@@ -15,3 +15,5 @@ dependencies:
   - catch2
   - zlib
   - yaml
+  - rapidjson
+  - libutf8proc

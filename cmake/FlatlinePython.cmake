@@ -2,8 +2,8 @@
 install(FILES ${PROJECT_SOURCE_DIR}/notebooks/flatline.py DESTINATION . COMPONENT python)
 install(TARGETS flatline RUNTIME DESTINATION ${SKBUILD_SCRIPTS_DIR} COMPONENT python)
 
-# A wheel may go to a machine without Boost and libyaml, so an archive beside the shared library takes its place.
-foreach(library IN ITEMS Boost::program_options yaml::yaml)
+# A wheel may go to a machine without these libraries, so an archive beside the shared library takes its place.
+foreach(library IN ITEMS Boost::program_options yaml::yaml utf8proc::utf8proc)
   get_target_property(shared ${library} LOCATION_RELEASE)
   string(REGEX REPLACE "\\.(so[.0-9]*|dylib)$" .a archive ${shared})
   if(EXISTS ${archive})

@@ -1,7 +1,7 @@
 # flatline_standalone: the objects of the program, linked again with static libraries only. tools/standalone builds it.
 set(archives "")
 set(missing_archives "")
-foreach(name IN ITEMS boost_program_options yaml z c)
+foreach(name IN ITEMS boost_program_options yaml utf8proc z c)
   find_library(FLATLINE_STATIC_${name} lib${name}.a)
   mark_as_advanced(FLATLINE_STATIC_${name})
   if(NOT FLATLINE_STATIC_${name})

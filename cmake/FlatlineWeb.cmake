@@ -1,14 +1,15 @@
 # What the build with emscripten has in place of the machine's libraries. tools/playground fetches the sources.
-set(FLATLINE_WEB_SOURCES "" CACHE PATH "Holds zlib/, yaml/ and program_options/, the sources of these libraries")
+set(FLATLINE_WEB_SOURCES "" CACHE PATH "Holds the sources of zlib/, yaml/, utf8proc/ and program_options/")
 
 # The compiler must see no other header of this machine, so it gets a folder of links.
 set(linked_headers ${PROJECT_BINARY_DIR}/headers)
 file(MAKE_DIRECTORY ${linked_headers})
 file(CREATE_LINK /usr/include/boost ${linked_headers}/boost SYMBOLIC)
 file(CREATE_LINK /usr/include/nlohmann ${linked_headers}/nlohmann SYMBOLIC)
+file(CREATE_LINK /usr/include/rapidjson ${linked_headers}/rapidjson SYMBOLIC)
 file(CREATE_LINK /usr/include/fmt ${linked_headers}/fmt SYMBOLIC)
 file(CREATE_LINK /usr/include/eigen3/Eigen ${linked_headers}/Eigen SYMBOLIC)
-foreach(library IN ITEMS Boost::headers Eigen3::Eigen nlohmann_json::nlohmann_json fmt::fmt-header-only)
+foreach(library IN ITEMS Boost::headers Eigen3::Eigen nlohmann_json::nlohmann_json rapidjson::rapidjson fmt::fmt-header-only)
   add_library(${library} INTERFACE IMPORTED)
   target_include_directories(${library} INTERFACE ${linked_headers})
 endforeach()
@@ -28,7 +29,10 @@ add_library(web_zlib STATIC ${zlib_sources})
 add_library(web_options STATIC ${options_sources})
 file(GLOB yaml_sources ${FLATLINE_WEB_SOURCES}/yaml/src/*.c)
 add_library(web_yaml STATIC ${yaml_sources})
-set_target_properties(web_zlib web_options web_yaml PROPERTIES UNITY_BUILD OFF COMPILE_OPTIONS "-fwasm-exceptions;-Oz;-w")
+add_library(web_utf8proc STATIC ${FLATLINE_WEB_SOURCES}/utf8proc/utf8proc.c)
+target_include_directories(web_utf8proc SYSTEM PUBLIC ${FLATLINE_WEB_SOURCES}/utf8proc)
+set_target_properties(web_zlib web_options web_yaml web_utf8proc
+                      PROPERTIES UNITY_BUILD OFF COMPILE_OPTIONS "-fwasm-exceptions;-Oz;-w")
 target_compile_definitions(web_zlib PUBLIC HAVE_UNISTD_H)  # It sets the size of offsets, for callers too.
 target_include_directories(web_zlib SYSTEM PUBLIC ${FLATLINE_WEB_SOURCES}/zlib)
 target_link_libraries(web_options PUBLIC Boost::headers)
@@ -37,6 +41,7 @@ target_compile_definitions(web_yaml PRIVATE YAML_VERSION_MAJOR=0 YAML_VERSION_MI
                                             YAML_VERSION_STRING="")
 target_include_directories(web_yaml SYSTEM PUBLIC ${FLATLINE_WEB_SOURCES}/yaml/include)
 add_library(yaml::yaml ALIAS web_yaml)
+add_library(utf8proc::utf8proc ALIAS web_utf8proc)
 add_library(ZLIB::ZLIB ALIAS web_zlib)
 add_library(Boost::program_options ALIAS web_options)
 

@@ -13,7 +13,7 @@ die() {
 needed_commands=(cmake:cmake ninja:ninja-build python3:python3)
 optional_commands=(ccache:ccache) # They are installed only where apt can be used.
 needed_libraries=(libboost-program-options-dev libboost-dev libeigen3-dev nlohmann-json3-dev libfmt-dev catch2 zlib1g-dev
-  libyaml-dev)
+  libyaml-dev rapidjson-dev libutf8proc-dev)
 notebook_packages=(python3-nbclient python3-nbformat python3-ipykernel python3-pandas python3-matplotlib)
 slurm_packages=(slurm-wlm munge)
 product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-server frr galera-4 haproxy iproute2
@@ -69,7 +69,7 @@ conda_program() {
 # has_libraries PREFIX: whether a conda environment has the libraries of environment.yml.
 has_libraries() {
   local name
-  for name in boost/program_options.hpp eigen3 nlohmann fmt catch2 zlib.h yaml.h; do
+  for name in boost/program_options.hpp eigen3 nlohmann fmt catch2 zlib.h yaml.h rapidjson utf8proc.h; do
     [ -e "$1/include/$name" ] || return 1
   done
 }

@@ -40,7 +40,7 @@ void add_settings(const Arguments& typed, bool for_axis, Candidates& out) {
       for (const detect::ParameterInfo& one : detector->parameters)
         out.words.push_back({one.name + "=", one.help});
     } else if (const std::string path = study::found_file(word); study::is_scenario(path)) {
-      const auto text = results::read_file(path);
+      const auto text = results::read_text(path);
       if (!text.ok()) continue;
       const auto document = scenario::Document::parse(text.value(), path);
       if (document.ok()) add_names_of(document.value(), for_axis, out);

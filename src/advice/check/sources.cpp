@@ -13,6 +13,7 @@
 #include "base/holds.hpp"
 #include "base/open_input.hpp"
 #include "base/printable.hpp"
+#include "base/utf8.hpp"
 #include "base/words.hpp"
 #include "config/switches.hpp"
 #include "study/failure.hpp"
@@ -30,14 +31,36 @@ constexpr std::uintmax_t kMostRead = std::uintmax_t{200} << 20;
 // A larger file is skipped as data.
 constexpr std::uintmax_t kLargestSearched = std::uintmax_t{64} << 20;
 
-config::Text read_config(const ConfigFile& file) {
-  trace::LineReader reader = value_or_fail(trace::LineReader::open(file.path), kInputOutput);
+// Only long names count, because a name such as "timeout" stands in any large file.
+bool names_a_setting(const std::string& content) {
+  constexpr std::size_t kTelling = 9;
+  for (const std::string& product : systems::System::names()) {
+    for (const config::Wanted& setting : systems::System::find(product).value().wanted()) {
+      if (setting.name.size() >= kTelling &&
+          content.find(lower_case(setting.name)) != std::string::npos)
+        return true;
+    }
+  }
+  return false;
+}
+
+std::string lines_of_file(const std::string& path) {
+  const UnobservedEncoding for_now;
+  trace::LineReader reader = value_or_fail(trace::LineReader::open(path), kInputOutput);
   std::string content;
   while (content.size() <= config::Text::kMostBytes) {
     const std::optional<std::string_view> line = value_or_fail(reader.next(), kInvalid);
     if (!line) break;
     content.append(*line).append("\n");
   }
+  return content;
+}
+
+config::Text read_config(const ConfigFile& file) {
+  const std::string content = lines_of_file(file.path);
+  // Most files of a folder configure nothing, and their encoding deserves no warning.
+  if (first_invalid_byte(content) != std::string::npos && names_a_setting(lower_case(content)))
+    TextDecoder(file.name).text_of(content);
   return value_or_fail(config::Text::read(content, file.name), kInvalid);
 }
 
@@ -58,25 +81,11 @@ bool is_passed_over(const fs::path& path) {
       name.stem() == "readme" || name.stem() == "changelog")
     return true;
   constexpr std::size_t kFront = 4096;
-  const std::string front = beginning_of_file(path.string(), kFront);
+  const std::string front = decoded(beginning_of_file(path.string(), kFront));
   const auto has = [&](const char* key) { return front.find(key) != std::string::npos; };
-  const bool is_utf16 = front.starts_with("\xff\xfe") || front.starts_with("\xfe\xff");
   const bool is_own =
       name.extension() == ".json" && (has("\"verdict\"") || has_keys_of_scenario(front));
-  return is_own || (!is_utf16 && front.find('\0') != std::string::npos);
-}
-
-// Only long names count, because a name such as "timeout" stands in any large file.
-bool names_a_setting(const std::string& content) {
-  constexpr std::size_t kTelling = 9;
-  for (const std::string& product : systems::System::names()) {
-    for (const config::Wanted& setting : systems::System::find(product).value().wanted()) {
-      if (setting.name.size() >= kTelling &&
-          content.find(lower_case(setting.name)) != std::string::npos)
-        return true;
-    }
-  }
-  return false;
+  return is_own || front.find('\0') != std::string::npos;
 }
 
 // Whether the glob matches the last parts of the path. Only "**" matches across a slash.
@@ -177,7 +186,8 @@ class Walker {
       found.places.push_back(below + path.filename().string());
     } catch (const Failure& failure) {
       if (failure.code != kInvalid) return leave(path, failure.message);
-      const std::string content = beginning_of_file(path.string(), static_cast<std::size_t>(size));
+      const std::string content =
+          decoded(beginning_of_file(path.string(), static_cast<std::size_t>(size)));
       if (names_a_setting(lower_case(content))) leave(path, failure.message, content);
     }
   }

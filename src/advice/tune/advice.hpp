@@ -58,7 +58,8 @@ enum class Defect : std::uint8_t {
 struct LostHeartbeats {
   std::int64_t survived = 0;  ///< A heartbeat that is due just at the deadline counts as late.
   Duration timeout{};
-  Duration next{};  ///< Any longer timeout survives one more.
+  Duration next{};           ///< Any longer timeout survives one more.
+  bool is_over_tcp = false;  ///< A lost heartbeat is sent again, so it only comes late.
 };
 
 /// A setting, and what it does.

@@ -19,7 +19,8 @@ namespace flatline::cli {
 namespace {
 
 std::string comparison(const View& view, const results::ResultsFolder& folder) {
-  return "flatline compare " + path_for_shell(view.last_sweep) + " " + path_for_shell(folder.path());
+  return "flatline compare " + path_for_shell(view.last_sweep) + " " +
+         path_for_shell(folder.path());
 }
 
 // A conclusion for other targets or rows must not pass for the choice of this sweep.
@@ -32,15 +33,16 @@ void remove_conclusion(const results::ResultsFolder& folder) {
 // The rows of a finished folder, judged by the targets of the plan.
 int print_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, View view) {
   const auto manifest = value_or_fail(results::read_manifest(folder.path()), kInputOutput);
-  study::Judging judging = study::judging_of(plan.base, manifest.engine != study::kReplay);
+  study::Judging judging = manifest.engine == study::kReplay
+                               ? study::judging_of_replay(plan.base, folder.path())
+                               : study::judging_of(plan.base, true);
   if (view.prefer) judging.prefer = view.prefer;
   const study::FolderTable table = table_to_show(folder.path(), plan, judging, view);
   const std::string wide = table.plan->base.down_to && !view.quiet
                                ? remark_on_estimates(table.input.cells, view.prints_rows())
                                : "";
   if (!wide.empty() && !view.summary) print_remark(wide);
-  if (view.prints_rows())
-    print_cells(table, judging, view.format, view.quiet || view.summary);
+  if (view.prints_rows()) print_cells(table, judging, view.format, view.quiet || view.summary);
   if (!view.summary && judging.targets.empty()) return kOk;
   const study::Effort brief{view.jobs, &interrupted(), {}, false, false};
   // The exit code needs no further simulation, unless an older table understates its rates.
@@ -129,7 +131,8 @@ int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, cons
 }
 
 std::string last_sweep_before(const std::string& folder, const sweep::Plan& plan) {
-  std::pair<std::filesystem::file_time_type, std::string> last{std::filesystem::file_time_type::min(), ""};
+  std::pair<std::filesystem::file_time_type, std::string> last{
+      std::filesystem::file_time_type::min(), ""};
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(study::kResults, error)) {
     const auto other = results::read_manifest(entry.path().string());

@@ -28,8 +28,9 @@ constexpr std::array kExitCodes{
     ExitCode{kIncomplete, "some of the work is not done yet (merge)"},
     ExitCode{kTargetsNotMet,
              "a requirement is not met: no setting clearly meets the targets, compare --fail-if, "
-             "bound --at-most, check, a product that cannot work"},
-    ExitCode{kCannotTell, "check cannot tell whether the targets are met"},
+             "bound --at-most, check, verify, a product that cannot work"},
+    ExitCode{kCannotTell,
+             "check cannot tell whether the targets are met, or verify whether a folder repeats"},
     ExitCode{kTryAgain, "ended by SIGTERM; the same command continues the work"},
     ExitCode{kInterrupted, "interrupted; the same command continues the work"}};
 

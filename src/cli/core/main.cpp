@@ -10,6 +10,7 @@
 #include <exception>
 #include <iostream>
 
+#include "base/utf8.hpp"
 #include "cli/core/activity.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/command.hpp"
@@ -85,6 +86,7 @@ int dispatch(const Arguments& arguments) {
     return kUsage;
   }
   note_names(arguments);
+  observe_encoding(warn_of_encoding);
   Arguments meant = arguments;
   if (meant.front() == "--help" || meant.front() == "-h") meant.front() = "help";
   if (meant.front() == "--version") meant.front() = "version";

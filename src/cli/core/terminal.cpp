@@ -8,11 +8,14 @@
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
+#include <mutex>
 #include <optional>
+#include <set>
 
 #include "base/layout.hpp"
 #include "base/printable.hpp"
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 #include "base/words.hpp"
 
 namespace flatline::cli {
@@ -101,7 +104,8 @@ void print_as(std::string_view format, std::string_view output) {
   if (format == "json" || format == "ndjson") {
     std::cout << printable_json(output);
   } else if (format == "csv" && !is_terminal(Stream::out)) {
-    std::cout << output;
+    std::cout << (first_invalid_byte(output) == std::string_view::npos ? output
+                                                                       : valid_utf8(output));
   } else {
     std::cout << printable_lines(output);
   }
@@ -113,6 +117,15 @@ void print_text(std::string_view text) {
 
 void print_remark(std::string_view text) {
   std::cerr << printable_lines(for_stderr(with_whole_names(text)));
+}
+
+void warn_of_encoding(const std::string& path, std::int64_t line) {
+  static std::mutex mutex;
+  static std::set<std::string> warned;
+  const std::scoped_lock lock(mutex);
+  if (!warned.insert(path).second) return;
+  print_remark(path + ":" + std::to_string(line) +
+               ": this line is not UTF-8, so some letters show as \ufffd. Save the file as UTF-8.");
 }
 
 void print_status(std::string_view text) {

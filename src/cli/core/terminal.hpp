@@ -32,6 +32,9 @@ void print_text(std::string_view text);
 /// The same on stderr.
 void print_remark(std::string_view text);
 
+/// Says once for each file that it is not UTF-8 from this line on.
+void warn_of_encoding(const std::string& path, std::int64_t line);
+
 /// An error as stderr shows it. Programs search errors line by line. So a message stays on one line
 /// where no width is known, and one that begins with "file:line:" is broken only on a terminal.
 std::string error_text(std::string_view message);

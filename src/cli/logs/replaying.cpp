@@ -11,6 +11,7 @@
 #include "cli/core/program_runs.hpp"
 #include "cli/core/programs.hpp"
 #include "cli/logs/trace_input.hpp"
+#include "conclusion/judging.hpp"
 #include "recordings/many_traces.hpp"
 #include "study/input_file.hpp"
 
@@ -90,6 +91,8 @@ ReplayedInto replay_into(const std::string& out, study::Replay& replay,
     value_or_fail(into.keep_table(name, results::write_csv(table)), kInputOutput);
   };
   keep(study::kLastHeartbeatFile, replay.last_heartbeat_times());
+  if (const std::string doubt = replay.doubt_on_rates(); !doubt.empty())
+    value_or_fail(folder.keep_table(study::kDoubtFile, doubt), kInputOutput);
   if (!replay.traces().empty()) {
     keep(study::kTracesFile, study::traces_table(replay.traces()));
     keep(study::kWinsFile, study::wins_table(replay.rows(), replay.traces()));

@@ -2,11 +2,14 @@
 // line so that users can paste it, and a number should stay beside its unit.
 #include "base/layout.hpp"
 
+#include <utf8proc.h>
+
 #include <algorithm>
 #include <array>
 #include <cstdint>
 
 #include "base/printable.hpp"
+#include "base/utf8.hpp"
 #include "base/words.hpp"
 
 namespace flatline::layout {
@@ -30,8 +33,10 @@ using Words = std::vector<Word>;
 constexpr std::size_t kLongestQuote = 32;
 constexpr std::size_t kLeastRoom = 16;
 
-bool is_first_byte(char c) {
-  return (static_cast<unsigned char>(c) & 0xc0) != 0x80;
+// Chinese and Japanese characters take two columns, and a combining accent takes none.
+std::size_t columns_of(Character one) {
+  if (one.code < 0x80 || one.code == Character::kInvalid) return 1;
+  return static_cast<std::size_t>(utf8proc_charwidth(static_cast<utf8proc_int32_t>(one.code)));
 }
 
 // An apostrophe inside a word opens no quotation.
@@ -211,7 +216,20 @@ bool is_command_line(std::string_view line) {
 }  // namespace
 
 std::size_t width_of(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), is_first_byte));
+  std::size_t width = 0;
+  for (Character one; !text.empty(); text.remove_prefix(one.size))
+    width += columns_of(one = first_character(text));
+  return width;
+}
+
+std::string_view front_within(std::string_view text, std::size_t width) {
+  std::size_t end = 0;
+  for (std::size_t used = 0; end < text.size();) {
+    const Character one = first_character(text.substr(end));
+    if ((used += columns_of(one)) > width) break;
+    end += one.size;
+  }
+  return text.substr(0, end);
 }
 
 std::size_t longest_word(std::string_view text) {
@@ -283,9 +301,7 @@ std::string command(std::string_view text, std::size_t width, std::size_t indent
 std::string shortened(std::string_view text, std::size_t width) {
   if (width_of(text) <= width) return std::string(text);
   const std::string_view dots = std::string_view("...").substr(0, width);
-  std::size_t end = 0;
-  for (std::size_t kept = 0; !is_first_byte(text[end]) || kept++ < width - dots.size();) ++end;
-  return std::string(text.substr(0, end)).append(dots);
+  return std::string(front_within(text, width - dots.size())).append(dots);
 }
 
 }  // namespace flatline::layout

@@ -11,8 +11,11 @@ namespace flatline::layout {
 /// The width to use if that of the terminal is unknown.
 inline constexpr std::size_t kUsualWidth = 80;
 
-/// Characters, not bytes: text may be UTF-8.
+/// The columns that `text` takes on a terminal.
 std::size_t width_of(std::string_view text);
+
+/// As much of the beginning of `text` as fits into `width` columns.
+std::string_view front_within(std::string_view text, std::size_t width);
 
 /// The width of the longest word of `text`.
 std::size_t longest_word(std::string_view text);

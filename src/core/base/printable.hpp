@@ -1,17 +1,13 @@
 #pragma once
 // Makes users' text safe to print, so that it cannot control a terminal or a CI runner.
 
-#include <cstddef>
 #include <string>
 #include <string_view>
 
 namespace flatline {
 
-/// The number of bytes of the control character that `text` begins with; 0 if there is none. These
-/// count: C0, DEL, C1, the separators of lines and paragraphs, and the marks that reverse text.
-std::size_t control_length(std::string_view text);
-
-/// `text` with "?" for each control character, also for line breaks and tabs.
+/// `text` as valid UTF-8, with "?" for each control character: C0 with line breaks and tabs, DEL,
+/// C1, the separators of lines and paragraphs, and the marks that reverse text.
 std::string printable(std::string_view text);
 
 /// As printable(), but line breaks and tabs stay. A line that GitHub Actions would take for a

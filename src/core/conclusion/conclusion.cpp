@@ -142,8 +142,8 @@ Judging judging_in(const std::string& folder, const std::vector<scenario::Target
   const report::Source source = value_or_fail(report::read_source(folder), kInputOutput);
   Judging out;
   try {
-    if (!source.replayed)
-      out = judging_of(add_on::load(folder + "/scenario.json", {}).scenario, true);
+    out = source.replayed ? judging_of_replay({}, folder)
+                          : judging_of(add_on::load(folder + "/scenario.json", {}).scenario, true);
   } catch (const Failure&) {
     // A scenario cannot be loaded without its plug-in, but its rows can still be judged.
     out = {};

@@ -8,6 +8,7 @@
 #include "rare/estimate.hpp"
 #include "report/input/rows.hpp"
 #include "report/text/rates.hpp"
+#include "results/store.hpp"
 #include "sim/external/programs.hpp"
 #include "study/failure.hpp"
 
@@ -91,6 +92,12 @@ Judging judging_of(const scenario::Scenario& scenario, bool simulated) {
   out.replications = scenario.replications;
   out.can_estimate =
       simulated && !sim::has_program(scenario) && rare::obstacle_in(scenario).empty();
+  return out;
+}
+
+Judging judging_of_replay(const scenario::Scenario& scenario, const std::string& folder) {
+  Judging out = judging_of(scenario, false);
+  if (const auto doubt = results::read_file(folder + "/" + kDoubtFile)) out.doubt = doubt.value();
   return out;
 }
 

@@ -42,8 +42,8 @@ struct Judging {
   std::shared_ptr<const scenario::Scenario> scenario = {};  ///< Null for a trace.
   std::optional<double> headroom = {};                      ///< As Scenario::headroom.
   std::optional<report::Preference> prefer = {};            ///< As --prefer.
-  /// Where several entries of `watch` make one system, a limit per cluster holds for their sum. This
-  /// has it by the target's state and by cell, for a week.
+  /// Where several entries of `watch` make one system, a limit per cluster holds for their sum.
+  /// This has it by the target's state and by cell, for a week.
   std::shared_ptr<const std::map<std::pair<std::string, std::int64_t>, report::Estimate>>
       of_system = {};
   std::string doubt = {};      ///< As Evidence::doubt.
@@ -54,6 +54,11 @@ struct Judging {
 Judging for_rows(Judging judging, const report::GridInput& input);
 /// By the targets of a scenario; `simulated`: it was, and no trace replayed.
 Judging judging_of(const scenario::Scenario& scenario, bool simulated);
+
+/// The file in which the folder of a replay keeps Judging::doubt, if there is one.
+inline constexpr const char* kDoubtFile = "doubt.txt";
+/// For the rows that a replay has left in this folder.
+Judging judging_of_replay(const scenario::Scenario& scenario, const std::string& folder);
 
 /// The same rows with one more column, "targets": how each stands to those that judge its state, as
 /// name_of(Standing) says it; empty where none does. If one-off faults may trip a row,

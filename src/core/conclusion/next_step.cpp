@@ -31,16 +31,11 @@ using report::Ground;
 using report::NextStep;
 using scenario::Target;
 
-// Rounds up to two digits.
-double at_least(double value) {
-  double near = value;
-  while (report::in_digits(near, 2) < value) near *= 1.004;
-  return report::in_digits(near, 2);
-}
-
 // The option that asks for a target, with its limit so many times as high.
 std::vector<std::string> option_for(const Target& target, double times = 1) {
-  const auto scaled = [&](double limit) { return times > 1 ? at_least(times * limit) : limit; };
+  const auto scaled = [&](double limit) {
+    return times > 1 ? report::rounded_up(times * limit) : limit;
+  };
   const std::string state = target.state.empty() ? "" : " of " + target.state;
   if (target.is_rate()) {
     const scenario::TargetPeriod period = scenario::period_of(target);
@@ -146,7 +141,7 @@ std::optional<NextStep> longer_run(const report::Conclusion& c, const sweep::Pla
     times = times_to_bound(&plan.base, judging.targets[best.verdict.limit]);
   }
   if (!std::isfinite(times)) return std::nullopt;
-  times = at_least(std::max(std::ceil(times), 2.0));
+  times = report::rounded_up(std::max(std::ceil(times), 2.0));
   const double seconds =
       1e-9 * times * sweep::count_ns(plan.world(0)) * static_cast<double>(plan.worlds.size());
   if (times * plan.base.duration.seconds() >= (kLongestTime / 2).seconds()) return std::nullopt;

@@ -33,12 +33,6 @@ std::string list_with(const report::Grid& grid, const sweep::ParameterColumn& co
 
 }  // namespace
 
-double rounded_down(double value) {
-  double near = value;
-  while (report::in_digits(near, 2) > value) near *= 0.996;
-  return report::in_digits(near, 2);
-}
-
 std::string text_for(const sweep::ParameterColumn& column, double value) {
   return column.is_time ? format_duration(Duration{std::llround(value * 1e9)})
                         : format_number(value);
@@ -83,7 +77,7 @@ void add_longest_wait(report::Conclusion& c, const sweep::Plan& plan, const Judg
   const double own = grid.value_of(best, *detector.dial).number;
   const double spare = time_limit(grid, c.asked) - std::fmax(best.time.mean, best.time.hi);
   if (!(spare > 0)) return;
-  const double value = rounded_down(own + spare);
+  const double value = report::rounded_down(own + spare);
   if (value <= own) return;
   c.safer = unlisted_at(grid, plan, {detector.dial, "", {{best}}}, value);
   c.safer->time_s = best.time.mean + value - own;

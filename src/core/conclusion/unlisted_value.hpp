@@ -9,9 +9,6 @@
 
 namespace flatline::study {
 
-/// The largest number with two digits that is at most `value`.
-double rounded_down(double value);
-
 /// As --set takes it.
 std::string text_for(const sweep::ParameterColumn& column, double value);
 

@@ -22,6 +22,7 @@
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/grid/dial_lines.hpp"
+#include "report/text/units.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {
@@ -264,7 +265,7 @@ class ValueSearch {
     for (const double times : {2, 4, 16}) {
       const double most = std::fmin(in_time, times * own);
       if (most < kClearlyLonger * last) break;
-      const double value = column.is_count ? std::floor(most) : rounded_down(most);
+      const double value = column.is_count ? std::floor(most) : report::rounded_down(most);
       if (std::exchange(last, value) == value ||
           std::ranges::count(grid.values[dial], value, &report::GridValue::number) > 0)
         break;

@@ -186,9 +186,10 @@ Entry cassandra_entry() {
           .by_default(seconds(5)),
       Parameter::samples("sample_size", "Number of latest gaps that are kept.")
           .by_default(std::int64_t{1000}),
-      Parameter::choice("release", {"3.11-4.1", "5.0.0-5.0.6", "5.0.7"},
-                        "The release whose default fd_max_interval has: fd_initial_value, but in "
-                        "5.0.0 to 5.0.6 a million times that, which turns the filter off.")
+      Parameter::choice(
+          "release", {"3.11-4.1", "5.0.0-5.0.6", "5.0.7"},
+          "Sets the default of fd_max_interval. That is fd_initial_value, but in 5.0.0 to "
+          "5.0.6 a million times that, which turns the filter off.")
           .by_default(std::string("5.0.7"))};
   entry.info.guard = guard_of;
   return entry;

@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "base/open_input.hpp"
+#include "base/utf8.hpp"
 #include "flatline/base/check.hpp"
 #include "results/sha256.hpp"
 #include "results/store.hpp"
@@ -206,6 +207,11 @@ Result<std::string> read_file(const std::string& path) {
   } catch (const std::bad_alloc&) {
     return system_problem(path, "is too large to read", ENOMEM);
   }
+}
+
+Result<std::string> read_text(const std::string& path) {
+  const Result<std::string> bytes = read_file(path);
+  return bytes ? Result<std::string>(decoded(bytes.value())) : bytes;
 }
 
 std::string sha256_of_file(const std::string& path) {

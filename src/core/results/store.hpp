@@ -53,6 +53,9 @@ class FileWriter {
 /// All bytes of a file.
 Result<std::string> read_file(const std::string& path);
 
+/// A file that users write, as UTF-8 (base/utf8.hpp).
+Result<std::string> read_text(const std::string& path);
+
 /// Calls use(bytes) for a file's bytes, piece by piece.
 Result<std::monostate> read_pieces(const std::string& path,
                                    const std::function<void(std::string_view)>& use);

@@ -11,6 +11,7 @@
 #include "base/formula_guard.hpp"
 #include "base/read_double.hpp"
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 #include "base/words.hpp"
 #include "csv_reader.hpp"
 #include "flatline/base/check.hpp"
@@ -40,7 +41,9 @@ void append_quoted(std::string& out, const std::string& text) {
 }
 
 void append_field(std::string& out, const std::string& words) {
-  if (needs_guard(words)) {
+  if (first_invalid_byte(words) != std::string::npos) {
+    append_field(out, valid_utf8(words));
+  } else if (needs_guard(words)) {
     append_quoted(out, "'" + words);
   } else {
     append_quoted(out, words);

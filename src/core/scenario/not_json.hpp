@@ -1,6 +1,7 @@
 // Recognises what people write in place of JSON, so that a refusal can name it.
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 
@@ -25,6 +26,19 @@ inline bool ends_text_with_curly_quote(std::string_view line) {
     return false;
   const std::size_t next = line.find_first_not_of(" \t\r", curly + kClosing.size());
   return next == std::string_view::npos || kAfterText.find(line[next]) != std::string_view::npos;
+}
+
+/// The line of the byte at `at`, from 1.
+inline int line_of_byte(std::string_view text, std::size_t at) {
+  return 1 + static_cast<int>(std::ranges::count(text.substr(0, at), '\n'));
+}
+
+/// The first line that begins with a Markdown fence, as text from a chat or a wiki has; 0 if none.
+inline int fence_line(std::string_view text) {
+  const std::size_t at = text.find("```");
+  if (at == std::string_view::npos) return 0;
+  const std::size_t before = text.substr(0, at).find_last_not_of(" \t");
+  return before == std::string_view::npos || text[before] == '\n' ? line_of_byte(text, at) : 0;
 }
 
 /// REQUIRES: the text is no valid JSON.

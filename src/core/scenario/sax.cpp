@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 #include "base/words.hpp"
 #include "scenario/node.hpp"
 #include "scenario/not_json.hpp"
@@ -122,13 +123,13 @@ class TreeBuilder {
       add(line_of_last(), "there is text after the end of the document", "nothing after it");
     } else if (error.id == kNumberOutOfRange) {
       add(line_of_last(), "the number " + last_token + " is too large", "a finite number");
+    } else if (first_invalid_byte(text_of_line(line_of_last())) != std::string_view::npos) {
+      add(line_of_last(), "this line is not UTF-8", "the file saved as UTF-8");
     } else if (ends_text_with_curly_quote(text_of_line(line_of_last()))) {
       add(line_of_last(), "a text ends with the curly quote \u201d",
           "a straight quote (\"), which a word processor may have replaced");
     } else if (cursor_.ended) {
       add_ended();
-    } else if (says("UTF-8")) {
-      add(line_of_last(), "a text is not UTF-8", "a file in UTF-8");
     } else if (says("control character")) {
       add(line_of_last(), "a text is not closed on its line", "a closing double quote");
     } else if (says("invalid string")) {
@@ -260,10 +261,7 @@ class TreeBuilder {
       while (last < cursor_.end && is_word(*last) && last - first < 40) ++last;
     }
     // The tokeniser stops at the first byte of a character.
-    const auto is_rest = [](char byte) {
-      return (static_cast<unsigned char>(byte) & 0xC0) == 0x80;
-    };
-    while (last < cursor_.end && is_rest(*last) && last - first < 44) ++last;
+    while (last < cursor_.end && is_inside_character(*last) && last - first < 44) ++last;
     const std::string word(first, last);
     const char* before = first;
     while (before > cursor_.begin && std::isspace(static_cast<unsigned char>(before[-1])) != 0) {
@@ -353,10 +351,8 @@ Result<Node> parse_node(std::string_view text, const std::string& file) {
   }
   // The tokeniser would take a zero byte for the end of the file.
   if (const auto zero = text.find('\0'); zero != std::string_view::npos) {
-    const auto lines =
-        std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(zero), '\n');
-    return whole_file(file, static_cast<int>(lines) + 1, "the file holds a zero byte",
-                      "text in UTF-8");
+    return whole_file(file, line_of_byte(text, zero), "the file holds a zero byte",
+                      "text in UTF-8, or in UTF-16 with a byte-order mark");
   }
   Cursor cursor;
   cursor.begin = cursor.at = text.data();
@@ -367,6 +363,9 @@ Result<Node> parse_node(std::string_view text, const std::string& file) {
       nlohmann::json::sax_parse(walk, walk, &builder, nlohmann::json::input_format_t::json,
                                 /*strict=*/true, /*ignore_comments=*/true);
   if (!builder.problems().empty()) {
+    if (const int line = fence_line(text); line > 0)
+      return whole_file(file, line, "this line is a Markdown fence (```)",
+                        "only the JSON between the fences");
     if (!is_yaml(text, file)) return builder.problems();
     return whole_file(file, 1, "this is YAML", "JSON, in which // begins a comment");
   }

@@ -15,7 +15,9 @@
 
 #include "base/open_input.hpp"
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 #include "results/sha256.hpp"
+#include "scenario/not_json.hpp"
 #include "study/failure.hpp"
 #include "study/shipped.hpp"
 
@@ -80,11 +82,11 @@ std::string copied(const std::string& path, const std::string& what, std::size_t
 }  // namespace
 
 bool is_scenario(const std::string& path) {
-  const std::string text = beginning_of_file(path, 1 << 16);
+  const std::string text = decoded(beginning_of_file(path, 1 << 16));
   const std::size_t begin = text.find_first_not_of(" \t\r\n");
   if (begin == std::string::npos) return false;
-  // The reader refuses a scenario in YAML, and says why.
-  if (text[begin] != '{' && text[begin] != '/')
+  // The reader refuses a scenario in YAML or in a Markdown fence, and says why.
+  if (text[begin] != '{' && text[begin] != '/' && scenario::fence_line(text) == 0)
     return ("\n" + text).find("\nnodes:") != std::string::npos &&
            ("\n" + text).find("\nwatch:") != std::string::npos;
   // Kubernetes has nodes too, and a job of Prometheus may be called so.

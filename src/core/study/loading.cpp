@@ -96,7 +96,7 @@ ScenarioFile read_scenario_file(const std::string& given) {
   std::error_code error;
   const bool may_be_endless = std::filesystem::is_other(path, error);
   std::string text = value_or_fail(
-      results::read_file(may_be_endless ? readable_path(path, "a scenario", kMostBytes) : path),
+      results::read_text(may_be_endless ? readable_path(path, "a scenario", kMostBytes) : path),
       kInputOutput);
   auto parsed = scenario::Document::parse(text, path);
   if (!parsed.ok() && !is_scenario(path) && add_on::is_recording(path))

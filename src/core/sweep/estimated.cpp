@@ -151,6 +151,25 @@ std::string disagreement(const qos::Estimate& estimate, const Count& count, bool
   return has_more ? "the ordinary run had far more false alarms than the estimate" : "";
 }
 
+void take_shares(rare::VouchedRate& found, const qos::Tally& tally, std::size_t row) {
+  const auto& causes = tally.rows[row].causes;
+  const auto all = static_cast<double>(std::accumulate(causes.begin(), causes.end(), 0LL));
+  for (std::size_t c = 0; c < qos::kCauses; ++c)
+    found.rate.shares[c] = static_cast<double>(causes[c]) / all;
+}
+
+// An upper bound alone reads as "none seen". If the ordinary run did see recurring false alarms,
+// its count gives the rate and the lower end.
+bool fill_bound(qos::Estimate& estimate, const Count& count, double down_to) {
+  const qos::Estimate& counted = monthly_of(count.measures);
+  if (estimate.mean || !(estimate.hi > down_to) || !(counted.mean > 0) ||
+      counted.mean > estimate.hi || count.has_few_phases)
+    return false;
+  estimate.mean = counted.mean;
+  estimate.lo = counted.lo;
+  return true;
+}
+
 // Some settings of a world. Each of their rows has a number of its own, and one in the world.
 struct Part {
   std::vector<sim::JudgedSetting> settings;
@@ -227,10 +246,7 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
     if (is_well_counted(monthly, goals[row].limit) && !count.has_few_phases &&
         !count.may_be_too_low(scenario)) {
       out.rows_[row] = {{{monthly}, ""}, true};
-      const auto& causes = tally.rows[row].causes;
-      const auto all = static_cast<double>(std::accumulate(causes.begin(), causes.end(), 0LL));
-      for (std::size_t c = 0; c < qos::kCauses; ++c)
-        out.rows_[row].found.rate.shares[c] = static_cast<double>(causes[c]) / all;
+      take_shares(out.rows_[row].found, tally, row);
       goals[row].is_wanted = false;
     } else if (can_be_tried[setting]) {
       out.rows_[row].found.doubt = "no target needs this state";
@@ -262,6 +278,9 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
         omits_restarts && counts[row].has("mistakes_by_restart")
             ? "restarts that repeat only a few times cause false alarms, and have no rate"
             : disagreement(one.found.rate.monthly, counts[row], !one.tripped_by.empty(), scenario);
+    if (one.found.doubt.empty() && one.tripped_by.empty() &&
+        fill_bound(one.found.rate.monthly, counts[row], out.down_to_))
+      take_shares(one.found, tally, row);
   }
   return out;
 }

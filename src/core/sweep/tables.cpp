@@ -71,7 +71,7 @@ bool fits(const std::string& header, const std::string& rows) {
 // The measures that were added after edition 10 stand last, so that earlier columns keep their
 // places.
 bool is_added(const std::string& column, std::uint64_t after_edition = 10) {
-  static_assert(results::kEdition == 17, "name the measures that the new edition adds");
+  static_assert(results::kEdition == 18, "name the measures that the new edition adds");
   if (column.starts_with(results::kCountedRate) || column.starts_with(results::kWorstGroup))
     return after_edition < results::kFirstWithOneTable;
   if (column == "never_trusted_nodes") return after_edition < 13;
@@ -82,7 +82,8 @@ bool is_added(const std::string& column, std::uint64_t after_edition = 10) {
 
 // Gives a row all its cells, and moves the added ones to its end. `added` has their places.
 template <typename Cell>
-void put_in_order(std::vector<Cell>& row, std::size_t columns, const std::vector<std::size_t>& added) {
+void put_in_order(std::vector<Cell>& row, std::size_t columns,
+                  const std::vector<std::size_t>& added) {
   row.resize(columns);
   for (std::size_t i = 0; i < added.size(); ++i) {
     const auto from = row.begin() + static_cast<std::ptrdiff_t>(added[i] - i);
@@ -99,13 +100,15 @@ std::vector<std::size_t> added_in(const std::vector<std::string>& columns) {
 }
 
 // In the order in which the cells of a row are made.
-std::vector<std::string> columns_of_cells(const Plan& plan, std::uint64_t edition = results::kEdition) {
+std::vector<std::string> columns_of_cells(const Plan& plan,
+                                          std::uint64_t edition = results::kEdition) {
   std::vector<std::string> columns = parameter_columns(plan);
   const auto add_with_bounds = [&](const std::string& name) {
     columns.insert(columns.end(), {name, name + "_lo", name + "_hi"});
   };
   for (const qos::MeasureInfo& measure : qos::measures())
-    measure.count ? void(columns.emplace_back(measure.name)) : add_with_bounds(std::string(measure.name));
+    measure.count ? void(columns.emplace_back(measure.name))
+                  : add_with_bounds(std::string(measure.name));
   columns.emplace_back("evidence");
   if (plan.has_groups) {
     columns.emplace_back(results::kWorstGroup);

@@ -199,8 +199,9 @@ Answer explain_alarm(const std::string& folder, std::int64_t number) {
   if (alarm.recurs) answer.page.tables = {story_table(alarm, story)};
   if (alarm.recurs) answer.page.beats = alarm.chart(setting);
   if (alarm.recurs && sweep::summary_of(alarm.plan).is_swept && !scenario.warm_up)
-    answer.remarks = {"for the same events, run needs this setting and --set warm_up=" +
-                      format_duration(alarm.world.warm_up)};
+    answer.remarks = {
+        "to see the same events with flatline run, give it this setting and --set warm_up=" +
+        format_duration(alarm.world.warm_up)};
 
   const auto listed = [](SimInstant at) {  // with the digits of mistakes.csv
     return parse_number(format_number(static_cast<double>(at.ns) * 1e-9, 12)).value();

@@ -124,7 +124,7 @@ std::vector<report::PageTable> first_tables() {
       table("Targets",
             {"`run` and `sweep` tell which settings meet the `targets` "
              "([MODEL.md](MODEL.md#targets)). `--within` and `--at-most` replace targets on the "
-             "same measure. Targets do not change the results."},
+             "same measure. Targets change no count, but can deepen the estimate."},
             "target", targets()),
       table("Settings by name",
             {"`--set KEY=VALUE` and the axes of a sweep name a setting in one of these ways. If a "

@@ -15,6 +15,7 @@
 #include "recordings/fit_parts.hpp"
 #include "recordings/round_fit.hpp"
 #include "report/text/units.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::study {
 namespace {
@@ -54,12 +55,7 @@ std::string quoted(Duration d) {
 }
 
 std::string quoted(const std::string& text) {
-  std::string out = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\') out += '\\';
-    out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
-  }
-  return out + "\"";
+  return scenario::in_quotes(text);
 }
 
 std::string law_text(const Distribution& law) {
@@ -181,7 +177,8 @@ class Writer {
       evidence += ", \"worth\": " + time(fit_.observed_s / 2);
     }
     if (!pauses) evidence += ", \"heartbeats\": " + std::to_string(fit_.received);
-    if (longest_silence.ns > 0) evidence += ", \"longest_silence\": " + time(longest_silence.seconds());
+    if (longest_silence.ns > 0)
+      evidence += ", \"longest_silence\": " + time(longest_silence.seconds());
     if (!doubt.empty()) evidence += ", \"doubt\": " + quoted(doubt);
     if (request_.checks_itself && is_read_by_its_name(request_))
       evidence += ", \"recording\": " + quoted(request_.input.path);
@@ -272,7 +269,8 @@ class Writer {
       return;
     }
     add("    // " + std::to_string(loss.lost) + " of " + std::to_string(loss.sent) +
-        (fit.outages ? " lost; apart from the outages " : " lost: ") + with_interval(loss.probability));
+        (fit.outages ? " lost; apart from the outages " : " lost: ") +
+        with_interval(loss.probability));
     add("    \"loss\": " + format_number(loss.probability.value, 6) + end);
   }
 

@@ -12,6 +12,7 @@
 #include <map>
 #include <mutex>
 
+#include "base/utf8.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/alarm_log.hpp"
 #include "recordings/alarm_setting.hpp"
@@ -124,7 +125,7 @@ std::optional<Blamed> blamed_in(const ByNode& by_node, std::int64_t nodes) {
   if (out.name.size() <= kLongestName) return out;
   // Keep the end of a path, which tells more than its beginning. Do not split a UTF-8 character.
   std::size_t from = out.name.size() - (kLongestName - 3);
-  while (from < out.name.size() && (out.name[from] & 0xC0) == 0x80) ++from;
+  while (from < out.name.size() && is_inside_character(out.name[from])) ++from;
   out.name.replace(0, from, "...");
   return out;
 }

@@ -101,7 +101,7 @@ std::string replay_json(const std::string& name, const std::string& why,
 }
 
 std::vector<StoredFile> files_of_replay(const std::string& scenario) {
-  const std::string text = value_or_fail(results::read_file(scenario), kInputOutput);
+  const std::string text = value_or_fail(results::read_text(scenario), kInputOutput);
   const Json root = Json::parse(text, nullptr, false, true);
   try {
     if (!root.contains("replay")) refuse_earlier_replay(scenario, root);
@@ -132,7 +132,7 @@ std::string where_is(const StoredFile& file, const std::string& scenario) {
 std::optional<std::vector<std::string>> stored_replay(const std::string& path) {
   std::error_code error;
   if (!fs::is_regular_file(path, error)) return std::nullopt;
-  const auto text = results::read_file(path);
+  const auto text = results::read_text(path);
   if (!text.ok() || text.value().find("\"replay") == std::string::npos) return std::nullopt;
   const Json root = Json::parse(text.value(), nullptr, false, true);
   if (!root.is_object()) return std::nullopt;

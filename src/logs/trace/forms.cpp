@@ -150,6 +150,13 @@ bool is_table_of_pings(std::span<const std::string_view> lines, bool names_colum
          });
 }
 
+bool has_zeros_between_letters(std::string_view front) {
+  for (std::size_t i = 1; i < front.size(); ++i) {
+    if ((front[i] == '\0') == (front[i - 1] == '\0')) return false;
+  }
+  return front.size() >= 8;
+}
+
 // A matrix has as many rows as columns.
 bool is_matrix(std::span<const std::string_view> lines) {
   std::size_t rows = 0, columns = 0;
@@ -198,6 +205,10 @@ Result<Opened> open_trace(LineReader lines, bool unwraps) {
     out.format = *capture;
     return out;
   }
+  if (has_zeros_between_letters(out.lines.first_bytes()))
+    return problem_at_next(out.lines,
+                           "every second byte is zero, as in UTF-16 without a byte-order mark",
+                           "the file saved as UTF-8");
   if (unwraps) out.lines.unwrap();
   const std::vector<std::string_view> ahead = out.lines.ahead();
   // If the look-ahead is full of blank lines, text may still follow.

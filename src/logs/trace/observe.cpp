@@ -223,6 +223,9 @@ Result<Observations> observe(const std::vector<std::string>& paths, const Observ
     return refusal_of(files, options, out);
   if (options.kind) std::rotate(out.kinds.begin(), asked, asked + 1);
   if (auto problem = judge_the_rest(files, out)) return *std::move(problem);
+  for (const FileRead& file : files) {
+    if (!file.encoding_doubt.empty()) out.doubts.push_back({file.encoding_doubt, true, true});
+  }
   // Heartbeats show their own gaps, so unmatched lines on failures do not matter there.
   if (const auto& unread = read.value().unread; unread && out.kind() != Kind::heartbeats)
     out.doubts.push_back(*unread);

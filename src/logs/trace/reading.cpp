@@ -66,6 +66,7 @@ class ReadingPass {
 
  private:
   Format format_for(Opened& opened, bool is_known) const;
+  std::optional<Problem> read_opened(Opened opened, FileRead& file);
   std::optional<Problem> read_form(Opened opened, FileRead& file);
   std::optional<Problem> read_text(Opened opened, bool is_known, FileRead& file);
   void guess_from(LineReader& lines);
@@ -112,9 +113,15 @@ Format ReadingPass::format_for(Opened& opened, bool is_known) const {
 std::optional<Problem> ReadingPass::read(const std::string& path) {
   Result<Opened> result = open_trace(path, !names_columns(options_.columns));
   if (!result) return result.problems().front();
-  Opened opened = std::move(result).value();
+  const LineReader lines = result.value().lines.shared();
   FileRead& file = out_.files.emplace_back();
   file.path = path;
+  std::optional<Problem> problem = read_opened(std::move(result).value(), file);
+  file.encoding_doubt = lines.encoding_doubt();
+  return problem;
+}
+
+std::optional<Problem> ReadingPass::read_opened(Opened opened, FileRead& file) {
   file.format = opened.format;
   file.is_empty = opened.is_empty;
   bool is_known = false;

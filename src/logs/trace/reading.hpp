@@ -18,6 +18,7 @@ namespace flatline::trace {
 struct FileRead {
   std::string path;
   Format format = Format::table;
+  std::string encoding_doubt;
   bool is_empty = false;
   bool is_of_alarms = false;          ///< An AlarmForm has read the file.
   bool speaks_of_heartbeats = false;  ///< In its first lines.

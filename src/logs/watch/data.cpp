@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 #include "scenario/node.hpp"
 #include "watch/reports.hpp"
 
@@ -49,8 +50,7 @@ std::string label_of(std::string name, const std::string& value) {
   std::ranges::replace_if(
       name, [](char c) { return (c < 'a' || c > 'z') && (c < '0' || c > '9'); }, '_');
   name += "=\"";
-  // Prometheus takes only UTF-8. The round trip through JSON replaces invalid bytes.
-  for (const char c : nlohmann::json::parse(in_quotes(value)).get<std::string>()) {
+  for (const char c : valid_utf8(value)) {
     if (c == '\\' || c == '"' || c == '\n') name += '\\';
     name += c == '\n' ? 'n' : c;
   }

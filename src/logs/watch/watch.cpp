@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/layout.hpp"
+#include "base/utf8.hpp"
 #include "live/metrics_server.hpp"
 #include "study/failure.hpp"
 #include "watch/growing_log.hpp"
@@ -113,6 +114,9 @@ class Watcher {
 
   // A problem is not final while more lines may still resolve it.
   void read_beginning(bool is_last, bool is_enough) {
+    // A warning about the encoding must name the log, not the copy that is read.
+    TextDecoder(name_).text_of(log_.beginning());
+    const UnobservedEncoding of_copy;
     Result<trace::ArrivalReader> reader = open_beginning();
     if (reader) reader.value().report_damage();
     std::optional<Problem> problem = reader ? judge(reader.value()) : reader.problems().front();

@@ -48,7 +48,7 @@ Result<Text> Text::read(std::string_view content, const std::string& file) {
   if (content.size() > kMostBytes)
     return file_problem(file, "is larger than 4 MB", "the file that configures the product");
   if (content.find('\0') != std::string_view::npos)
-    return file_problem(file, "is no text", "the file that configures the product");
+    return file_problem(file, "is no text", "the file that configures the product, saved as UTF-8");
   // Editors and web pages leave no-break spaces, which look like blanks.
   std::string plain(content);
   for (std::size_t at = 0; (at = plain.find("\xc2\xa0", at)) != std::string::npos;)

@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "base/utf8.hpp"
 #include "config/text.hpp"
 #include "config/tree.hpp"
 
@@ -196,12 +197,8 @@ Tree parse_yaml(std::string_view content) {
       if (end != "\r" || text[at + 1] != '\n') text.replace(at, end.size(), end.size(), ' ');
     }
   }
-  Tree tree = YamlBuilder(text).run();
-  // A comment that is not UTF-8 fails the parser, so try again without non-ASCII bytes.
-  const auto is_foreign = [](char c) { return static_cast<unsigned char>(c) > '~'; };
-  if (tree.error.empty() || std::none_of(text.begin(), text.end(), is_foreign)) return tree;
-  std::replace_if(text.begin(), text.end(), is_foreign, '_');
-  return YamlBuilder(text).run();
+  std::erase(text, '\r');
+  return YamlBuilder(valid_utf8(text, is_unfit_for_yaml)).run();
 }
 
 }  // namespace flatline::config

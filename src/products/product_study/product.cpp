@@ -97,7 +97,7 @@ systems::System system_named(const std::string& name) {
   const bool is_path = name.find('/') != std::string::npos || name.ends_with(".json");
   if (systems::System::is_known(name) || !(is_path || is_file(name)))
     return value_or_fail(systems::System::find(name), kUsage);
-  const std::string text = value_or_fail(results::read_file(name), kInputOutput);
+  const std::string text = value_or_fail(results::read_text(name), kInputOutput);
   return value_or_fail(systems::System::parse(text, name), kInvalid);
 }
 
@@ -273,7 +273,7 @@ std::string set_by(const std::string& input, const std::string& name) {
     if (system && system->has(name)) return name;
     if (!system && !is_plain_file(found_file(input))) return "";
     const std::string text =
-        system ? system->scenario() : value_or_fail(results::read_file(found_file(input)), kUsage);
+        system ? system->scenario() : value_or_fail(results::read_text(found_file(input)), kUsage);
     const auto places = value_or_fail(
         value_or_fail(scenario::Document::parse(text, input), kUsage).places(name), kUsage);
     const std::string own = system ? own_name(*system, places.front()) : "";

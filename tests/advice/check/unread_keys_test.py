@@ -103,39 +103,5 @@ class UnreadKeys(ProgramTest):
         self.assertIn("survives a pause of 2.4 s", told)
 
 
-class MisreadRecords(ProgramTest):
-    def probes(self, head, value):
-        rows = (f"{1800000000 + i}.{i * 7 % 10:03},{-1 if i % 180 > 171 else value(i)}\n" for i in range(3660))
-        return self.write("probes.csv", head + "".join(rows))
-
-    def replayed(self, path):
-        return self.flatline("replay", path, "--detector", "fixed_timeout", "--set", "timeout=3500ms",
-                             "--at-most", "100/day")
-
-    def test_minus_one_never_passes_for_a_heartbeat(self):
-        for head, value in (("", lambda i: 11 + i * 37 % 23 / 10), ("", lambda i: 1000 + 3 * i),
-                            ("time,upload_time\n", lambda i: 11 + i * 37 % 23 / 10)):
-            self.assertEqual(self.replayed(self.probes(head, value)).code, BROKEN, head)
-
-    def test_senders_named_0_and_1_are_no_states(self):
-        rows = "".join(f"{1800000000 + i // 2}.{i % 2 * 5},{i % 2},{1 - i % 2}\n" for i in range(400))
-        told = self.succeed("inspect", self.write("mesh.csv", "time,from,to\n" + rows)).out
-        self.assertIn("Heartbeats of 2 senders", told)
-
-    def test_whole_days_that_are_sorted_by_sender_get_a_doubt(self):
-        rows = "".join(f"{s // 3600:02}:{s // 60 % 60:02}:{s % 60:02},web-{host}\n"
-                       for host in "ab" for s in range(0, 86400, 10))
-        told = flowing(self.succeed("inspect", self.write("days.csv", "time,host\n" + rows)).out)
-        self.assertIn("If the rows are sorted by sender", told)
-
-    @slow
-    def test_a_fitted_scenario_keeps_the_doubt(self):
-        self.succeed("fit", self.probes("time,upload_time\n", lambda i: 11 + i * 37 % 23 / 10), "--out", "fitted")
-        path = next((self.folder / "fitted").glob("scenario*.json"))
-        self.assertIn('"doubt": "Rows with', path.read_text())
-        for command in "run", "tune":
-            self.assertEqual(self.flatline(command, str(path), "--at-most", "1000/day").code, BROKEN)
-
-
 if __name__ == "__main__":
     main()

@@ -104,7 +104,7 @@ class TuneWithAlarms(ProgramTest):
         self.assertNotIn("The price", text)
         grace, text = told(48, 115, 118)
         self.assertTrue(168 <= grace <= 180, text)
-        self.assertRegex(text, r"The price: a crash goes undetected 3\.\d times as long as today")
+        self.assertRegex(text, r"The price: a crash goes undetected 3\.\d times as long as with the current setting")
         # One of three is not worth a change, and neither are three in more than a year.
         grace, text = told(48, 1150, 1180)
         self.assertEqual(grace, 50, text)

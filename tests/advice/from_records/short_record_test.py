@@ -74,7 +74,7 @@ class ShortRecord(ProgramTest):
         self.assertRegex(self.told(*ASKED, *seen), r"^Keep timeout at 10 min\. .* You count 2 a month;")
         answer = self.answer("--within", "5m", "--at-most", "1/month", *seen)
         self.assertEqual(answer["sentences"][0], "Set timeout to 5 min. That is probably not enough.")
-        self.assertIn("Today's timeout 10 min makes fewer false alarms, but it is too slow.", answer["sentences"])
+        self.assertIn("The current timeout 10 min makes fewer false alarms, but it is too slow.", answer["sentences"])
 
     @slow
     def test_one_value_is_judged_too(self):

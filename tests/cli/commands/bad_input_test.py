@@ -51,7 +51,7 @@ class Scenario(ProgramTest):
         self.refuse_scenario("  \n\n", "s.json")
         self.refuse_scenario("[]", "list")
         self.refuse_scenario(text + "x", "s.json:")
-        self.refuse_scenario(b"\xff\xfe" + text.encode("utf-16-le"), "s.json:")
+        self.refuse_scenario(text.encode("utf-16-le"), "byte-order mark")
         self.refuse_scenario(text.encode().replace(b"small", b"sm\xffll"), "s.json:")
         self.refuse_scenario(b"\0" * 100, "s.json:")
 

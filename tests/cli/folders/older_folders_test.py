@@ -11,7 +11,7 @@ from tiers import slow
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 17  # of today's numbers
+EDITION = 18  # of today's numbers
 
 
 def earlier_columns(header):

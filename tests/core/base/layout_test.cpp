@@ -78,9 +78,9 @@ TEST_CASE("a shortened text ends with dots, and never inside a character") {
 }
 
 TEST_CASE("layout loses no character of any text") {
-  const std::vector<std::string> pieces{" ", " ",    " ", "flatline", "--x", "\"", "`",
-                                        "'", ":",    "(", ")",        "5",   "s",  "word",
-                                        "ä", "\xa0", ".", "\n",       "..."};
+  const std::vector<std::string> pieces{" ", " ",  " ", "flatline", "--x", "\"", "`",
+                                        "'", ":",  "(", ")",        "5",   "s",  "word",
+                                        "ä", "東", ".", "\n",       "..."};
   std::uint64_t state = 1;
   const auto draw = [&](std::size_t below) {
     state = state * 6364136223846793005U + 1442695040888963407U;

@@ -117,7 +117,7 @@ class Events(ProgramTest):
         out = f"{protocol}-{transport}-{seed}"
         world = random_world(protocol, transport, seed)
         name = self.write(f"{out}.json", world)
-        self.succeed("run", name, "--out", out, "-q", "--no-detection-csv", "-j1")
+        self.succeed("run", name, "--out", out, "-q", "--no-detection-csv", "-j1", "--down-to", "none")
         events = list(csv.DictReader(io.StringIO(self.succeed("timeline", name, "--format", "csv").out)))
         times = [float(event["time_s"]) for event in events]
         self.assertEqual(times, sorted(times))

@@ -58,7 +58,7 @@ TEST_CASE("LineReader: plain and gzip give the same lines, whatever the file is 
 TEST_CASE("LineReader: line ends, a missing last one, an empty file and a byte order mark") {
   const TemporaryFolder folder;
   write_plain(folder / "a", "one\r\n\ntwo\n\xef\xbb\xbfthree");
-  CHECK(read_all(folder / "a").lines == Lines{"one", "", "two", "\xef\xbb\xbfthree"});
+  CHECK(read_all(folder / "a").lines == Lines{"one", "", "two", "three"});
   write_plain(folder / "b", "\xef\xbb\xbfone\n");
   CHECK(read_all(folder / "b").lines == Lines{"one"});
   write_plain(folder / "c", "");

@@ -95,10 +95,10 @@ class OddTables(ProgramTest):
         self.assertNotIn("thousands", self.said(table("time;rtt_ms", "{t};{whole}.125", {30: "{t};-1"})))
 
     def test_a_cell_is_quoted_as_it_stands(self):
-        for word, encoding in [("verzögert", "utf-8"), ("verzögert", "latin-1"), ("задержка", "utf-8")]:
+        for word, encoding in [("verzögert", "utf-8"), ("verzögert", "utf-16"), ("задержка", "utf-8")]:
             content = table("time,rtt_ms,status", "{t},{ms},ok", {30: "{t},{ms}," + word})
             self.assertIn(f'"{word}"', self.said(content.encode(encoding)))
-        self.assertIn('"' + "迟" * 40 + '..."',
+        self.assertIn('"' + "迟" * 20 + '..."',
                       self.said(table("time,rtt_ms,status", "{t},{ms},ok", {30: "{t},{ms}," + "迟" * 50})))
 
     def test_a_table_without_rows(self):

@@ -72,7 +72,8 @@ LONGEST_LINE = 120
 
 # First part of a third party's include, and the CMake target that a room must name to use it.
 THIRD_PARTIES = {"boost": "Boost::headers", "Eigen": "Eigen3::Eigen", "nlohmann": "nlohmann_json::nlohmann_json",
-                 "fmt": "fmt::fmt-header-only", "zlib.h": "ZLIB::ZLIB", "yaml.h": "yaml::yaml"}
+                 "fmt": "fmt::fmt-header-only", "zlib.h": "ZLIB::ZLIB", "yaml.h": "yaml::yaml",
+                 "rapidjson": "rapidjson::rapidjson", "utf8proc.h": "utf8proc::utf8proc"}
 
 # What only src/cli may say: it is the only room that knows the terminal and the process.
 CLI_ONLY_HEADERS = re.compile(r"boost/program_options\b.*|iostream|csignal|signal\.h")
@@ -95,6 +96,8 @@ CLOCK_ROOMS = {"live"}
 # Only src/core/plugin may load a shared library.
 LOADER_HEADERS = re.compile(r"dlfcn\.h|link\.h")
 
+# These files take only the calendar and the text of an address from such a header: no clock and no socket.
+PURE_USES = {("stamps.cpp", "chrono"), ("capture.cpp", "arpa/inet.h")}
 SOCKET_HEADERS = re.compile(r"sys/socket\.h|netinet/.*|arpa/.*|netdb\.h|sys/epoll\.h|poll\.h|linux/.*")
 
 # The browser's program is built with a library that lacks std::ranges, and no ordinary test builds it.
@@ -262,6 +265,8 @@ class House:
             return
         if CLI_ONLY_HEADERS.fullmatch(name):
             self.report(path, line, "cli-only", f"<{name}> in {room}")
+            return
+        if (path.name, name) in PURE_USES:
             return
         if SOCKET_HEADERS.fullmatch(name) and room != "live":
             self.report(path, line, "live-only", f"<{name}> in {room}")

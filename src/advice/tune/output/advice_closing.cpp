@@ -72,7 +72,7 @@ void AdviceWriter::close_on_count() {
   say(out_.closing,
       fmt::format(
           "{}, so the estimates {}.",
-          advice_.record ? "The log has no lengths of alarms" : "Only today's row is counted",
+          advice_.record ? "The log has no lengths of alarms" : "Only the current row is counted",
           has_lengths ? "rest on the lengths that you gave" : "assume how long your faults last"),
       Need::much);
   if (advice_.seen && base_->count->expected >= 1)
@@ -112,7 +112,8 @@ void AdviceWriter::close_on_alarms() {
         Need::much);
   if (std::ranges::any_of(advice_.candidates,
                           [](const Candidate& one) { return one.count->may_be_more; }))
-    say(out_.closing, "A log of alarms does not show silences that were shorter than today's wait.",
+    say(out_.closing,
+        "A log of alarms does not show silences that were shorter than the current wait.",
         Need::some);
   const auto is_per_node = [](const auto& target) {
     return target.is_rate() && !target.of_cluster();

@@ -131,7 +131,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
     say(out_.lead, other_settings_sentence(advice_), Need::much);
   if (advice_.standing != Standing::met && base_ != nullptr && base_->is_now &&
       base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
-    say(out_.lead, fmt::format("Today's {} makes fewer false alarms, but it is too slow.",
+    say(out_.lead, fmt::format("The current {} makes fewer false alarms, but it is too slow.",
                                name_of(*base_, &one)));
   if (advice_.given_up_silence) say(out_.lead, given_up_sentence(*advice_.given_up_silence));
   constexpr double kNotablySlower = 2;
@@ -140,7 +140,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
     say(out_.lead,
         fmt::format("The price: a crash goes undetected {} times as long as {}.",
                     rounded(*one.detection_p99.mean / *base_->detection_p99.mean),
-                    base_->is_now               ? "today"
+                    base_->is_now               ? "with the current setting"
                     : base_->default_of.empty() ? "with your setting"
                                                 : "with the default"),
         Need::some);
@@ -280,7 +280,7 @@ std::string AdviceWriter::caveat(const Candidate& one) const {
   }
   if (advice_.standing == Standing::met && !advice_.keeps() && base_ != nullptr &&
       is_unshipped(advice_, *base_))
-    return fmt::format(" {} is {}.", capital(base_->is_now ? "today's value" : "your value"),
+    return fmt::format(" {} is {}.", capital(base_->is_now ? "the current value" : "your value"),
                        beyond_text(*base_->system));
   if (advice_.standing == Standing::met) return "";
   if (target_count() > 0 && one.standing == Standing::met && one.system && fails_check(*one.system))
@@ -305,7 +305,7 @@ std::string AdviceWriter::caveat(const Candidate& one) const {
       if (advice_.unexplained) return " It is not known whether that spares a false alarm.";
       if (advice_.keeps()) return " Your count is too small to prove your limit.";
       if (is_above_limit(one.monthly.mean)) return " That is probably not enough.";
-      return " That is an estimate, with a margin: a count at today's setting cannot prove it.";
+      return " That is an estimate, with a margin: a count at the current setting cannot prove it.";
     case Basis::scenario:
       if (advice_.standing == Standing::undecided)
         return " That may be enough, but the simulation cannot prove it.";

@@ -78,13 +78,15 @@ std::string no_trust_text(const Advice& advice) {
 
 std::string lost_heartbeats_sentence(const Candidate& one) {
   if (!one.lost || one.always_suspects) return "";
-  const auto [survived, timeout, next] = *one.lost;
+  const auto [survived, timeout, next, is_over_tcp] = *one.lost;
   // The other side may give up by itself, and then no timeout helps.
   const auto* dial = one.dial ? std::get_if<Duration>(&*one.dial) : nullptr;
   const auto longer = one.system && dial != nullptr ? one.system->dialled(*dial * 2) : std::nullopt;
   const bool is_capped = longer && longer->over_network();
   if (survived == 0)
-    return "A single lost heartbeat can make a false alarm" +
+    return std::string(is_over_tcp ? "A single heartbeat that is one interval late"
+                                   : "A single lost heartbeat") +
+           " can make a false alarm" +
            (is_capped ? "." : ", unless the timeout is above " + set_time(next) + ".");
   constexpr std::int64_t kFew = 5;  // beyond that, one more hardly matters
   constexpr double kRounding = 1.05;

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "report/text/units.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::study {
 
@@ -45,7 +46,7 @@ std::optional<LostHeartbeats> lost_heartbeats_in(const scenario::Scenario& scena
   const Duration ends = push.jitter_of == protocol::JitterOf::grid ? jitter * 2 : Duration{};
   const Duration timeout = std::get<Duration>(*judged.setting.front());
   const std::int64_t survived = std::max<std::int64_t>(0, ((timeout - ends).ns - 1) / gap.ns - 1);
-  return LostHeartbeats{survived, timeout, gap * (survived + 2) + ends};
+  return LostHeartbeats{survived, timeout, gap * (survived + 2) + ends, has_tcp(scenario.world)};
 }
 
 bool are_few(double alarms, double node_months, std::size_t nodes) {

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/utf8.hpp"
+
 namespace flatline::report {
 namespace {
 
@@ -22,10 +24,6 @@ double advance_of(char c) {
   if (is_among("mMW%@")) return 1;
   if (is_among("w<>=+#&~^")) return 0.84;
   return c >= 'A' && c <= 'Z' ? 0.79 : 0.64;
-}
-
-bool is_inside_character(char c) {
-  return (static_cast<unsigned char>(c) & 0xc0) == 0x80;
 }
 
 // Where the first line of `text` ends. A number stays beside its unit if possible.

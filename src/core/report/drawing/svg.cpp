@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "base/layout.hpp"
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/html/page_assets.hpp"
 #include "report/text/columns.hpp"
@@ -108,7 +110,7 @@ const std::vector<Pixel>& marker_shape(int series) {
 std::string escaped(std::string_view text) {
   std::string out;
   out.reserve(text.size());
-  for (const char c : text) {
+  for (const char c : valid_utf8(text)) {
     switch (c) {
       case '&':
         out += "&amp;";
@@ -278,7 +280,9 @@ std::string Svg::opening(double top, std::string_view attributes) const {
          (is_narrow()             ? " half"
           : width_ < kMiddleWidth ? " middle"
                                   : "") +
-         (palette_ == Palette::lines ? "" : palette_ == Palette::detectors ? " detectors" : " others") +
+         (palette_ == Palette::lines       ? ""
+          : palette_ == Palette::detectors ? " detectors"
+                                           : " others") +
          "\" viewBox=\"0 " + px(-top) + " " + px(width_) + " " + px(height_ + top) +
          "\" role=\"img\" aria-label=\"" + escaped(title_ + ". " + description_) + "\">\n";
 }
@@ -326,12 +330,8 @@ double text_width(std::string_view text) {
 }
 
 std::string shortened(std::string_view text, std::size_t characters) {
-  std::size_t seen = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if ((static_cast<unsigned char>(text[i]) & 0xc0) == 0x80) continue;
-    if (seen++ == characters) return std::string(text.substr(0, i)) + "…";
-  }
-  return std::string(text);
+  const std::string_view front = layout::front_within(text, characters);
+  return std::string(front) + (front.size() < text.size() ? "…" : "");
 }
 
 void draw_axes(Svg& svg, const Frame& f, const TickedAxis& x, const TickedAxis& y) {

@@ -213,13 +213,6 @@ std::string assumed_text(double rate) {
   return rate >= kLeastAssumed ? plain_number(in_digits(rate, 1)) : "< 0.001";
 }
 
-// Two digits, rounded up as in the answer's sentences.
-std::string bound_text(double bound) {
-  double near = bound;
-  while (in_digits(near, 2) < bound) near *= 1.004;
-  return plain_number(in_digits(near, 2));
-}
-
 // As the page's script writes them: see `figures` there.
 std::string rate_card(const std::string& above, const std::string& id, const Estimate& e,
                       Slider::Spread spread) {
@@ -229,7 +222,8 @@ std::string rate_card(const std::string& above, const std::string& id, const Est
                 "assumed; on calm machines " + assumed_text(e.lo) + ", on rough ones " +
                     assumed_text(e.hi));
   if (!(e.mean > 0))
-    return card(above, id, "none seen", e.hi > 0 ? "at most " + bound_text(e.hi) : "");
+    return card(above, id, "none seen",
+                e.hi > 0 ? "at most " + plain_number(rounded_up(e.hi)) : "");
   return card(above, id, plain_number(e.mean),
               e.has_lo() && e.has_hi() ? plain_number(e.lo) + " to " + plain_number(e.hi) : "");
 }

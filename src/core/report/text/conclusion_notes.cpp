@@ -177,7 +177,7 @@ void add_nodes(const Conclusion& c, const GridPoint& best, ConclusionWords& out)
       best.group != 0 ? best : *std::ranges::max_element(grid.points, {}, &GridPoint::group);
   constexpr double kNotablyWorse = 1.3;
   const bool differs = !(best.rate.mean < kNotablyWorse * best.average);
-  if (!grid.is_of_cluster)
+  if (!grid.is_of_cluster && worst.detector == best.detector)
     (differs ? out.cautions : out.details)
         .add(worst_group_sentence(grid.groups[worst.group], best.average, grid.period));
   if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.groups));

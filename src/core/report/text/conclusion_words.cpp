@@ -361,7 +361,9 @@ class ConclusionWriter {
       if (std::ranges::count_if(c_.asked.limits, &Limit::is_rate) > 1)
         return none + " where a limit is nearest.";
       const auto has_fewer = [&](const GridPoint& one) {
-        return is_met(one) && measured_rate(one) < measured_rate(best);
+        // A setting with only an upper bound may be anywhere below it.
+        return is_met(one) && (measured_rate(one) < measured_rate(best) ||
+                               (!best.rate.has_mean() && one.rate.mean < best.rate.hi));
       };
       if (std::ranges::any_of(settings_of(grid_), has_fewer)) return none + ".";
     }

@@ -206,7 +206,7 @@ std::string rule_beyond_record(const Conclusion& c) {
   return out + (out.empty() ? "" : " ") + "To prove " +
          (c.asked.limits.empty() ? "one " + alarm_word(c.grid) + " a month" : "your limit") +
          ", record for " +
-         (days >= 2 ? plain_number(in_digits(days, 2)) + " days." : exact_time(needed_s, 2) + ".");
+         (days >= 2 ? plain_number(rounded_up(days)) + " days." : exact_time(needed_s, 2) + ".");
 }
 
 std::string step_sentence(const Conclusion& c) {

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "base/layout.hpp"
+#include "base/utf8.hpp"
 #include "flatline/base/check.hpp"
 
 namespace flatline::report {
@@ -378,12 +379,13 @@ std::string last_part(const std::string& name) {
 std::vector<std::string> lines_within(const std::string& text, std::size_t width) {
   std::vector<std::string> out;
   for (const std::string& line : layout::lines_of(text, width)) {
-    out.emplace_back();
-    for (const char c : line) {
-      const bool begins_character = (static_cast<unsigned char>(c) & 0xc0) != 0x80;
-      if (begins_character && width_of(out.back()) >= width) out.emplace_back();
-      out.back() += c;
-    }
+    std::string_view rest = line;
+    do {
+      const std::size_t fits = layout::front_within(rest, width).size();
+      out.emplace_back(
+          rest.substr(0, fits > 0 || rest.empty() ? fits : first_character(rest).size));
+      rest.remove_prefix(out.back().size());
+    } while (!rest.empty());
   }
   return out;
 }

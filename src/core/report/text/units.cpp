@@ -86,6 +86,18 @@ double in_digits(double value, int digits) {
   return std::isfinite(value) ? parse_number(format_number(value, digits)).value() : value;
 }
 
+double rounded_up(double value) {
+  double near = value;
+  while (in_digits(near, 2) < value) near *= 1.004;
+  return in_digits(near, 2);
+}
+
+double rounded_down(double value) {
+  double near = value;
+  while (in_digits(near, 2) > value) near *= 0.996;
+  return in_digits(near, 2);
+}
+
 std::string fixed(double value, int decimals) {
   if (std::isnan(value)) return "-";
   if (std::isinf(value)) return value > 0 ? "inf" : "-inf";

@@ -32,6 +32,9 @@ TimeUnit time_unit(double seconds);
 
 /// The nearest number of so many significant digits.
 double in_digits(double value, int digits);
+/// The nearest number of two digits on that side of a positive value.
+double rounded_up(double value);
+double rounded_down(double value);
 
 /// `value` with `decimals` digits after the point.
 std::string fixed(double value, int decimals);

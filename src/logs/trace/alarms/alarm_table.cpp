@@ -8,7 +8,6 @@
 
 #include "trace/alarms/alarm_documents.hpp"
 #include "trace/alarms/alarm_rows.hpp"
-#include "trace/text/encoding.hpp"
 #include "trace/text/vocabulary.hpp"
 
 namespace flatline::trace {
@@ -213,8 +212,7 @@ std::optional<Problem> AlarmRows::run() {
     if (!read) return read.problems().front();
     const Row row = read.value();
     if (row.empty()) break;
-    const std::string node =
-        as_utf8(columns_.node ? row[*columns_.node] : std::string_view(only_node_));
+    const std::string node(columns_.node ? row[*columns_.node] : only_node_);
     // A last line may hold a sum or a remark.
     const bool is_remark = std::ranges::count(row, "") + 1 == std::ssize(row) && columns_.node;
     if (node.empty() || is_remark || !alerts_.passes_series(node) ||

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include "base/utf8.hpp"
 #include "trace/alarms/alarm_documents.hpp"
-#include "trace/text/encoding.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -38,30 +38,6 @@ bool is_outside_yaml(std::string_view line) {
     return true;
   // "bash: foo: command not found". A value with a colon would have quotes or brackets.
   return rest.find_first_of("\"'{[") != 0 && rest.find(": ") != std::string_view::npos;
-}
-
-// The text in UTF-8, with "?" for each character that YAML forbids or takes for a line break.
-// Messages quote other programs, so they can hold any byte.
-std::string with_allowed_characters(std::string_view text) {
-  if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }))
-    return std::string(text);
-  const std::string utf8 = as_utf8(text);
-  std::string out;
-  for (std::size_t at = 0; at < utf8.size();) {
-    const auto first = static_cast<unsigned char>(utf8[at]);
-    const std::size_t size = first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-    const std::string_view character = std::string_view(utf8).substr(at, size);
-    // UTF-8 sorts as the code points do.
-    const auto is_in = [&](std::string_view low, std::string_view high) {
-      return low <= character && character <= high;
-    };
-    const bool is_allowed = first == '\t' || is_in(" ", "~") || is_in("\u00a0", "\u07ff") ||
-                            is_in("\u0800", "\u2027") || is_in("\u202a", "\ud7ff") ||
-                            is_in("\ue000", "\ufffd") || is_in("\U00010000", "\U0010ffff");
-    out += is_allowed ? character : "?";
-    at += size;
-  }
-  return out;
 }
 
 // The events that libyaml finds in the lines of a file.
@@ -134,13 +110,11 @@ class YamlEventReader {
     }
     is_at_end_ = !line.value();
     if (is_at_end_) return;
-    // Windows puts a byte order mark before each of several files that were joined.
-    const std::string_view text =
-        line.value()->substr(line.value()->starts_with("\xef\xbb\xbf") ? 3 : 0);
+    const std::string_view text = *line.value();
     // An empty line takes the place of foreign text, so that the line numbers stay right.
     if (!is_outside_yaml(text) &&
         (has_begun_ || !is_indented(text) || text.find(": ") != std::string::npos))
-      line_ = with_allowed_characters(text);
+      line_ = valid_utf8(text, is_unfit_for_yaml);  // Messages quote other programs.
     has_begun_ = has_begun_ || (!line_.empty() && !line_.starts_with('#'));
     if (line_.find("apiVersion:") != std::string::npos) last_object_line_ = lines_.line();
     line_ += '\n';

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "trace/heartbeats/heartbeat_rows.hpp"
-#include "trace/text/encoding.hpp"
 #include "trace/text/vocabulary.hpp"
 #include "trace/text/wrappers.hpp"
+#include "trace/time/decimal.hpp"
 
 namespace flatline::trace {
 namespace {

@@ -24,8 +24,12 @@ std::optional<Problem> read_table_of_alarms(LineReader lines, Format format, Sta
     rows = std::make_unique<RowReader>(std::move(table).value());
   }
   const Columns all(*rows);
-  if (const auto columns = alarm_columns(all, are_objects))
-    return read_alarm_rows(*rows, *columns, clock, out);
+  if (const auto columns = alarm_columns(all, are_objects)) {
+    std::optional<Problem> problem = read_alarm_rows(*rows, *columns, clock, out);
+    if (const std::string doubt = rows->syntax_doubt(); !doubt.empty())
+      out.log.doubts.push_back({doubt, true, true});
+    return problem;
+  }
   if (has_state_columns(all)) return read_state_columns(*rows, all, clock, out);
   return rows->header_problem(std::nullopt,
                               "the first rows look like outages, but later ones do not",

@@ -40,6 +40,8 @@ Result<std::unique_ptr<Source>> open_fields_as(LineReader lines, Format format,
                                                  : open_json_lines(std::move(lines));
     if (!log) return log.problems();
     rows = std::move(log).value();
+    if (const std::string doubt = rows->syntax_doubt(); !doubt.empty())
+      return file_problem(rows->lines().path(), "no row is left. " + doubt, "");
   }
   Result<std::unique_ptr<FieldRows>> chosen =
       heartbeats_among(std::move(rows), format != Format::table);

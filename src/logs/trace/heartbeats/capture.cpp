@@ -1,6 +1,8 @@
 // Captures of packets, as tcpdump -w and Wireshark write them: pcap in both byte orders, with
 // microseconds or nanoseconds, and pcapng.
 
+#include <arpa/inet.h>
+
 #include <algorithm>
 #include <array>
 #include <vector>
@@ -29,42 +31,9 @@ std::uint32_t network16(Frame bytes, std::size_t at) {
   return number_in(bytes, at, 2, false);
 }
 
-std::string address_v4(Frame bytes) {
-  std::string out;
-  for (std::size_t i = 0; i < 4; ++i) out += (i == 0 ? "" : ".") + std::to_string(bytes[i]);
-  return out;
-}
-
-// Writes the longest run of zeros as "::" (RFC 5952).
-std::string address_v6(Frame bytes) {
-  std::array<std::uint32_t, 8> groups{};
-  for (std::size_t i = 0; i < 8; ++i) groups[i] = network16(bytes, 2 * i);
-  std::size_t zeros = 0, length = 0;
-  for (std::size_t i = 0; i < 8; ++i) {
-    std::size_t end = i;
-    while (end < 8 && groups[end] == 0) ++end;
-    if (end - i > length && end - i > 1) {
-      zeros = i;
-      length = end - i;
-    }
-  }
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string out;
-  for (std::size_t i = 0; i < 8; ++i) {
-    if (length > 0 && i == zeros) {
-      out += "::";
-      i += length - 1;
-      continue;
-    }
-    if (!out.empty() && out.back() != ':') out += ':';
-    bool begun = false;
-    for (int shift = 12; shift >= 0; shift -= 4) {
-      const std::uint32_t digit = groups[i] >> shift & 15;
-      begun = begun || digit != 0 || shift == 0;
-      if (begun) out += kDigits[digit];
-    }
-  }
-  return out;
+std::string address_text(int family, Frame bytes) {
+  std::array<char, INET6_ADDRSTRLEN> text{};
+  return inet_ntop(family, bytes.data(), text.data(), text.size());
 }
 
 // Reads the payload of an IP packet. The protocol numbers are IANA's.
@@ -91,9 +60,9 @@ bool read_ip(Frame bytes, Packet& out) {
     if (head < 20 || bytes.size() < head) return false;
     const bool goes_on = (network16(bytes, 6) & 0x1fff) != 0;  // a later fragment
     const std::size_t whole = network16(bytes, 2);
-    return !goes_on &&
-           read_payload(bytes.subspan(head), bytes[9], whole > head ? whole - head : 0,
-                        address_v4(bytes.subspan(12)), address_v4(bytes.subspan(16)), out);
+    return !goes_on && read_payload(bytes.subspan(head), bytes[9], whole > head ? whole - head : 0,
+                                    address_text(AF_INET, bytes.subspan(12)),
+                                    address_text(AF_INET, bytes.subspan(16)), out);
   }
   constexpr std::size_t kHead = 40;
   if (bytes[0] / 16 != 6 || bytes.size() < kHead) return false;
@@ -108,8 +77,8 @@ bool read_ip(Frame bytes, Packet& out) {
     length -= std::min(length, size);
     rest = rest.subspan(size);
   }
-  return read_payload(rest, next, length, address_v6(bytes.subspan(8)),
-                      address_v6(bytes.subspan(24)), out);
+  return read_payload(rest, next, length, address_text(AF_INET6, bytes.subspan(8)),
+                      address_text(AF_INET6, bytes.subspan(24)), out);
 }
 
 // The IP packet within a frame; link types as tcpdump.org lists them.

@@ -12,18 +12,19 @@
 namespace flatline::trace {
 namespace {
 
+// Without a phrase the text is a remark, and only one that denies the heartbeat leaves its row out.
 class HeartbeatRows : public FieldRows {
  public:
-  HeartbeatRows(std::unique_ptr<FieldRows> rows, std::size_t text, Phrase phrase)
+  HeartbeatRows(std::unique_ptr<FieldRows> rows, std::size_t text, std::optional<Phrase> phrase)
       : rows_(std::move(rows)), text_(text), phrase_(std::move(phrase)) {
     columns_ = rows_->columns();
     columns_.resize(rows_->width());
-    columns_.insert(columns_.end(), phrase_.names().begin(), phrase_.names().end());
+    if (phrase_) columns_.insert(columns_.end(), phrase_->names().begin(), phrase_->names().end());
     width_ = columns_.size();
     first_line_ = rows_->first_line();
     for (const std::vector<std::string>& row : rows_->sample()) {
       fields_.clear();
-      if (!phrase_.match(row[text_], fields_)) continue;
+      if (!is_heartbeat(row[text_])) continue;
       sample_.push_back(row);
       sample_.back().insert(sample_.back().end(), fields_.begin(), fields_.end());
     }
@@ -36,7 +37,7 @@ class HeartbeatRows : public FieldRows {
       if (!row || row.value().empty()) return row;
       fields_.assign(row.value().begin(), row.value().end());
       failure_text_.reset();
-      if (phrase_.match(fields_[text_], fields_)) return std::span<const std::string_view>(fields_);
+      if (is_heartbeat(fields_[text_])) return std::span<const std::string_view>(fields_);
       const std::string_view text = fields_[text_];
       const bool is_failure = tells_of_failure(text);
       if (keeps_failures_ && (is_bad_result(text) || (is_failure && speaks_of_heartbeats(text)))) {
@@ -46,7 +47,8 @@ class HeartbeatRows : public FieldRows {
       }
       ++left_out_;
       OtherWords& same = is_failure ? failures_ : other_words_;
-      if ((is_failure || (phrase_.speaks() ? tells_of_heartbeat(text) : tells_of_life(text))) &&
+      if ((is_failure ||
+           (!phrase_ || phrase_->speaks() ? tells_of_heartbeat(text) : tells_of_life(text))) &&
           same.count++ == 0)
         same.first_line = line();
     }
@@ -54,23 +56,30 @@ class HeartbeatRows : public FieldRows {
   void keep_failures(std::optional<std::size_t> sender) override {
     keeps_failures_ = sender.value_or(0) < rows_->width();
   }
+  [[nodiscard]] std::string syntax_doubt() const override { return rows_->syntax_doubt(); }
   [[nodiscard]] bool by_commas() const override { return rows_->by_commas(); }
   [[nodiscard]] std::string_view container() const override { return rows_->container(); }
   [[nodiscard]] const LineReader& lines() const override { return rows_->lines(); }
   [[nodiscard]] std::int64_t left_out() const override { return rows_->left_out() + left_out_; }
 
  private:
+  // Appends the variable parts of the phrase to the fields.
+  bool is_heartbeat(std::string_view text) {
+    if (phrase_) return phrase_->match(text, fields_);
+    return !is_bad_result(text) && (!speaks_of_heartbeats(text) || tells_of_heartbeat(text));
+  }
+
   std::unique_ptr<FieldRows> rows_;
   std::size_t text_;
-  Phrase phrase_;
+  std::optional<Phrase> phrase_;
   bool keeps_failures_ = false;
   std::vector<std::string_view> fields_;
 };
 
 // The text column that shows which rows are heartbeats: the one that mentions heartbeats most
-// often, else the one with a name such as "message".
+// often, else the one with a name such as "message", else remarks that mention them.
 std::optional<std::size_t> column_of_texts(const FieldRows& rows, bool is_log) {
-  std::optional<std::size_t> best;
+  std::optional<std::size_t> best, remark;
   std::size_t most = 0;
   for (std::size_t i = 0; i < rows.width(); ++i) {
     // Skip senders and times: "hb-3" may be the name of a host.
@@ -79,13 +88,17 @@ std::optional<std::size_t> column_of_texts(const FieldRows& rows, bool is_log) {
     std::size_t count = 0;
     for (const std::vector<std::string>& row : rows.sample())
       count += speaks_of_heartbeats(row[i]) ? 1U : 0U;
+    if (rank_of(name, Meaning::remark)) {
+      if (count > 0) remark = i;
+      continue;
+    }
     if (count > most) best = i;
     most = std::max(most, count);
   }
   // A word in a row or two does not decide what a table is.
   if (most <= 2 && most * 10 < rows.sample().size()) best.reset();
-  if (best || !is_log) return best;
-  return Columns(rows).named(Meaning::text, [](std::size_t) { return true; });
+  if (!best && is_log) best = Columns(rows).named(Meaning::text, [](std::size_t) { return true; });
+  return best ? best : remark;
 }
 
 // The reasons to doubt that these lines of a log are heartbeats.
@@ -134,6 +147,12 @@ Result<std::unique_ptr<FieldRows>> heartbeats_among(std::unique_ptr<FieldRows> r
   for (const std::vector<std::string>& row : rows->sample()) texts.emplace_back(row[*column]);
   if (texts.empty()) return rows;
   std::optional<Phrase> phrase = Phrase::learn(texts);
+  // Remarks choose the rows only if nothing else names the sender.
+  if (rank_of(rows->name_of(*column), Meaning::remark) &&
+      (!phrase || phrase->names().empty() || phrase->count() * 2 < texts.size() ||
+       Columns(*rows).named(Meaning::sender, [](std::size_t) { return true; })))
+    return std::unique_ptr<FieldRows>(
+        std::make_unique<HeartbeatRows>(std::move(rows), *column, std::nullopt));
   if (is_log && has_many_alarms(texts, phrase)) {
     return rows->header_problem(
         *column, "many lines say that something is down, which is no heartbeat",
@@ -150,7 +169,7 @@ Result<std::unique_ptr<FieldRows>> heartbeats_among(std::unique_ptr<FieldRows> r
   // The rows of a table need not be as regular as the lines of a log.
   if (!is_log) guess.why.clear();
   std::unique_ptr<FieldRows> chosen =
-      std::make_unique<HeartbeatRows>(std::move(rows), *column, *std::move(phrase));
+      std::make_unique<HeartbeatRows>(std::move(rows), *column, std::move(phrase));
   chosen->set_guess(std::move(guess));
   return chosen;
 }

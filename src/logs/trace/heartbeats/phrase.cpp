@@ -4,6 +4,7 @@
 #include "trace/heartbeats/phrase.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 #include "trace/heartbeats/source.hpp"
@@ -47,6 +48,25 @@ bool is_key(std::string_view text) {
 // Whether a word says nothing by itself: a number, a name with digits, a dash.
 bool is_filling(std::string_view word) {
   return has_digit(word) || word.find_first_not_of("-|=*/") == std::string_view::npos;
+}
+
+// The text with blanks for what a web page, a chat or a fixed-width export leaves in it. Uses
+// `buffer` if there is any.
+std::string_view without_markup(std::string_view text, std::string& buffer) {
+  using namespace std::string_view_literals;
+  constexpr std::array kMarks{"\u00a0"sv, "&nbsp;"sv, "\0"sv,    "**"sv,       "<b>"sv,
+                              "</b>"sv,   "<i>"sv,    "</i>"sv,  "<p>"sv,      "</p>"sv,
+                              "<br>"sv,   "<em>"sv,   "</em>"sv, "<strong>"sv, "</strong>"sv};
+  const auto may_begin_one = [](char c) {
+    return c == '<' || c == '&' || c == '*' || c == '\0' || c == '\xc2';
+  };
+  if (std::none_of(text.begin(), text.end(), may_begin_one)) return text;
+  buffer = text;
+  for (const std::string_view mark : kMarks) {
+    for (std::size_t at = 0; (at = buffer.find(mark, at)) != std::string::npos;)
+      buffer.replace(at, mark.size(), mark.size(), ' ');
+  }
+  return buffer;
 }
 
 // What texts of the same kind have in common.
@@ -110,9 +130,10 @@ using Shapes = std::map<std::vector<std::string>, Shape>;
 Shapes shapes_of(std::span<const std::string_view> texts, bool speaks) {
   Shapes out;
   std::vector<Word> words;
+  std::string plain;
   for (const std::string_view text : texts) {
     if (speaks && !speaks_of_heartbeats(text)) continue;
-    split_words(text, words);
+    split_words(without_markup(text, plain), words);
     Shape shape = shape_of_words(words);
     shape.words.resize(shape.needed());
     shape.count = 1;
@@ -269,7 +290,7 @@ std::optional<Phrase> Phrase::learn(std::span<const std::string_view> texts) {
 }
 
 bool Phrase::match(std::string_view text, std::vector<std::string_view>& fields) {
-  split_words(text, found_);
+  split_words(without_markup(text, plain_), found_);
   const std::size_t before = fields.size();
   std::size_t at = 0;
   for (const Word& word : found_) {

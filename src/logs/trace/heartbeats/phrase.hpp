@@ -58,6 +58,7 @@ class Phrase {
   bool may_go_on_ = false;  // numbers may follow its last word
   std::size_t count_ = 0;
   std::vector<Word> found_;
+  std::string plain_;  // the last text without its markup
 };
 
 }  // namespace flatline::trace

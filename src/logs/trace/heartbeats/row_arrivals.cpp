@@ -360,7 +360,8 @@ std::optional<Problem> RowArrivals::finish() {
   if (damaged_.count() > 0) facts_.doubts.push_back({damaged_.doubt(), false, true});
   if (is_guess() || facts_.round_trip || (rows_->width() > 1 && !layout_.sender && !layout_.sent))
     doubts_.judge_guess(passed(), step_ns_, layout_.seq.has_value(), facts_.doubts);
-  for (const std::string& doubt : {rows_->guess().doubt, layout_.doubt}) {
+  for (const std::string& doubt : {rows_->guess().doubt, layout_.doubt, rows_->syntax_doubt(),
+                                   rows_->lines().encoding_doubt()}) {
     if (!doubt.empty()) facts_.doubts.push_back({doubt, true, true});
   }
   return std::nullopt;

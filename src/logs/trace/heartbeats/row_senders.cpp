@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "trace/text/encoding.hpp"
 #include "trace/text/labels.hpp"
 
 namespace flatline::trace {
@@ -25,10 +24,8 @@ std::string_view RowSenders::called(RowLayout::Pair pair) const {
 }
 
 bool RowSenders::is_wanted(RowLayout::Pair pair) const {
-  const auto is = [&](std::string_view name) {
-    return name == target_ || as_utf8(name) == target_;
-  };
-  return target_.empty() || is(called(pair.first)) || (layout_.receiver && is(called(pair)));
+  return target_.empty() || called(pair.first) == target_ ||
+         (layout_.receiver && called(pair) == target_);
 }
 
 std::optional<std::size_t> RowSenders::sender_of(std::span<const std::string_view> row) {
@@ -42,7 +39,7 @@ std::optional<std::size_t> RowSenders::sender_of(std::span<const std::string_vie
   const auto known = places_.find(name);
   if (known != places_.end()) return known->second;
   places_.emplace(name, senders_.size());
-  senders_.push_back(as_utf8(name));
+  senders_.emplace_back(name);
   return senders_.size() - 1;
 }
 
@@ -67,14 +64,15 @@ std::string RowSenders::guess_shown_by(std::span<const std::string_view> row, bo
   std::string text(rows_.lines().last().substr(0, rows_.lines().last().find_first_of("\r\n")));
   // If only the sender's column is guessed, the reader needs to see where the columns part.
   const bool shows_columns = layout_.sender && rows_.guess().form.empty();
-  // The time may stand above the line, and an object may fill many lines.
-  if (shows_columns || text.find(row[layout_.at.column.index]) == std::string::npos) {
+  // The time may stand above the line, and an object may fill many lines or have escapes.
+  if (shows_columns || text.find("\\u") != std::string::npos ||
+      text.find(row[layout_.at.column.index]) == std::string::npos) {
     text.clear();
     for (const std::string_view field : row)
       text.append(text.empty() ? "" : shows_columns ? " | " : " ").append(field);
   }
   const std::string sender =
-      layout_.sender ? ", here of " + as_utf8(shown(called(row[*layout_.sender]))) : "";
+      layout_.sender ? ", here of " + shown(called(row[*layout_.sender])) : "";
   return layout_.on_round_trips + (layout_.on_round_trips.empty() ? "" : " ") + "Lines like line " +
          std::to_string(rows_.line()) + " are taken for heartbeats" + sender + ": " +
          quoted_line(text, KeptPart::beginning);

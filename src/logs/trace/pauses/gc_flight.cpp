@@ -12,22 +12,13 @@
 
 #include "trace/heartbeats/source.hpp"
 #include "trace/pauses/pause_source.hpp"
+#include "trace/time/local_decimal.hpp"
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
 namespace {
 
 constexpr std::string_view kCollection = "jdk.GarbageCollection", kPhase = "jdk.GCPhasePause";
-
-// "58.309 ms", "1.20 s"
-std::optional<std::int64_t> length_of_event(std::string_view text) {
-  const std::string_view number = take_decimal(text);
-  const std::optional<Unit> unit = unit_of(trimmed(text));
-  if (number.empty() || !unit) return std::nullopt;
-  const Decimal length = read_decimal(number, *unit);
-  if (length.status != DecimalStatus::good || length.ns > kLongestTime.ns) return std::nullopt;
-  return length.ns;
-}
 
 // "06:02:49.769 (2026-12-01)"
 std::optional<Stamp> start_of_event(std::string_view text) {
@@ -85,14 +76,15 @@ std::optional<Problem> FlightRecords::take(std::string_view line) {
   }
   const std::size_t sign = line.find(" = ");
   if (sign == std::string_view::npos) return std::nullopt;
-  const std::string_view key = line.substr(0, sign), value = line.substr(sign + 3);
+  const std::string_view key = line.substr(0, sign);
+  std::string_view value = line.substr(sign + 3);
   if (key == "startTime") {
     const auto stamp = start_of_event(value);
     if (stamp) event_.at = clock_.at(*stamp);
   } else if (key == "duration") {
-    event_.length = length_of_event(value);
+    event_.length = take_length(value);
   } else if (key == "longestPause") {
-    event_.longest = length_of_event(value);
+    event_.longest = take_length(value);
   } else if (key == "name" && value.size() > 2) {
     event_.name = value.substr(1, value.size() - 2);
   }

@@ -70,14 +70,9 @@ Decorated undecorated(std::string_view line) {
 // The length at the end of a pause's line, "3.456ms".
 std::optional<std::int64_t> length_at_end(std::string_view text) {
   if (!text.ends_with("ms")) return std::nullopt;
-  text.remove_suffix(2);
-  std::size_t from = text.size();
-  while (from > 0 && (is_digit(text[from - 1]) || text[from - 1] == '.' || text[from - 1] == ','))
-    --from;
-  if (from == text.size() || from == 0 || text[from - 1] != ' ') return std::nullopt;
-  const Decimal length = read_local_decimal(text.substr(from), kMilliseconds);
-  if (length.status != DecimalStatus::good) return std::nullopt;
-  return length.ns;
+  text.remove_prefix(text.rfind(' ') + 1);
+  const std::optional<std::int64_t> length = take_length(text);
+  return text.empty() ? length : std::nullopt;
 }
 
 // The text behind "GC(5) ", and behind the generation that ZGC names ("Y: ").
@@ -173,13 +168,12 @@ class Unified : public PauseParser {
   std::optional<Problem> take_safepoint(const Decorated& text) {
     // From JDK 25 on the threads follow.
     std::string_view rest = trimmed(text.message.substr(text.message.find("Total:") + 6));
-    const Decimal total = read_local_decimal(take_local_decimal(rest), kNanoseconds);
-    rest = trimmed(rest);
-    if (total.status != DecimalStatus::good || (rest != "ns" && !rest.starts_with("ns,"))) {
+    const std::optional<std::int64_t> total = take_length(rest);
+    if (!total || !(rest.empty() || rest.starts_with(','))) {
       return lines_.problem("Total", "\"" + shown(text.message) + "\" does not end in a length",
                             "Total: 123 ns");
     }
-    return out_.add_stop(begin(text, total.ns), total.ns);
+    return out_.add_stop(begin(text, *total), *total);
   }
 
   struct Collection {

@@ -22,8 +22,8 @@ void set_pause_field(std::string_view key, std::string_view value, PausePattern&
   } else if (key == "unless") {
     entry.unless = value;
   } else if (key == "unit") {
-    const std::optional<Unit> unit = unit_of(value);
-    FLATLINE_CHECK(unit.has_value(), "each unit in pause_lines.txt is ns, us, ms or s");
+    const std::optional<Duration> unit = unit_word(value);
+    FLATLINE_CHECK(unit.has_value(), "each unit in pause_lines.txt is one of time");
     entry.default_unit = *unit;
   } else {
     FLATLINE_CHECK(key == "kind", "pause_lines.txt has only the keys that its head lists");
@@ -64,47 +64,6 @@ std::vector<PausePattern> parse_pause_entries(std::string_view text) {
   return entries;
 }
 
-struct PauseUnit {
-  std::string_view name;
-  Unit unit;
-  std::int64_t times = 1;
-};
-
-// A unit precedes any unit that is its prefix. The capitals are those of ISO 8601.
-constexpr auto kPauseUnits = std::to_array<PauseUnit>({{"milliseconds", kMilliseconds},
-                                                       {"micros", Unit{3}},
-                                                       {"nanos", Unit{0}},
-                                                       {"seconds", kSeconds},
-                                                       {"ms", kMilliseconds},
-                                                       {"µs", Unit{3}},
-                                                       {"ns", Unit{0}},
-                                                       {"s", kSeconds},
-                                                       {"S", kSeconds},
-                                                       {"m", kSeconds, 60},
-                                                       {"M", kSeconds, 60},
-                                                       {"h", kSeconds, 3600},
-                                                       {"H", kSeconds, 3600}});
-
-// Takes "1234ms", "1234 milliseconds", "1m2.5s" or a bare number off the front.
-std::optional<std::int64_t> take_pause_length(std::string_view& text, Unit default_unit) {
-  text.remove_prefix(std::min(text.find_first_not_of(" \""), text.size()));
-  std::int64_t sum = 0;
-  while (true) {
-    const std::string_view number = take_local_decimal(text);
-    if (number.empty()) return std::nullopt;
-    const std::string_view behind = text.substr(text.starts_with(' ') ? 1 : 0);
-    const auto* const named = std::ranges::find_if(
-        kPauseUnits, [&](const PauseUnit& one) { return behind.starts_with(one.name); });
-    const PauseUnit unit = named == kPauseUnits.end() ? PauseUnit{"", default_unit} : *named;
-    const Decimal part = read_local_decimal(number, unit.unit);
-    if (part.status != DecimalStatus::good || part.ns > (kLongestTime.ns - sum) / unit.times)
-      return std::nullopt;
-    sum += part.ns * unit.times;
-    if (!unit.name.empty()) text = behind.substr(unit.name.size());
-    if (unit.times == 1 || text.empty() || !is_digit(text.front())) return sum;
-  }
-}
-
 constexpr std::array<std::string_view, 4> kPausePlaceholders{"{*}", "{length}", "{plus}",
                                                              "{minus}"};
 
@@ -129,7 +88,8 @@ std::optional<std::int64_t> length_by(const PausePattern& entry, std::string_vie
     pattern.remove_prefix(hole.size());
     may_skip = hole == "{*}";
     if (may_skip || hole.empty()) continue;
-    const std::optional<std::int64_t> part = take_pause_length(text, entry.default_unit);
+    text.remove_prefix(std::min(text.find_first_not_of(" \""), text.size()));
+    const std::optional<std::int64_t> part = take_length(text, entry.default_unit);
     if (!part) return std::nullopt;
     length += hole == "{minus}" ? -*part : *part;
   }

@@ -26,8 +26,8 @@ struct PausePattern {
   std::string_view pattern;
   std::string_view logged;  ///< Which pauses the program logs.
   PauseReporting reporting = PauseReporting::once;
-  Unit default_unit = kMilliseconds;  ///< The unit of a number that has none.
-  std::string_view unless{};          ///< A line with this text reports no pause.
+  Duration default_unit = milliseconds(1);  ///< The unit of a number that has none.
+  std::string_view unless{};                ///< A line with this text reports no pause.
 
   [[nodiscard]] bool is_pause() const { return reporting < PauseReporting::start; }
 };

@@ -15,17 +15,6 @@ const WordList kBlankCells("cell missing"), kSuccessCells("cell success");
 const WordList kFailureCells("cell failure"), kFailureEnds("cell failure within");
 const WordList kBadResults("cell bad result");
 
-std::optional<std::int64_t> times_unit(std::string_view number, NumberStyle style, Duration unit) {
-  Unit power;
-  std::int64_t factor = unit.ns;
-  for (; factor % 10 == 0; factor /= 10) ++power.power;
-  NumberRoom room;
-  const Decimal read = read_decimal(plain_number(number, style, room), power);
-  if (read.status != DecimalStatus::good || read.ns < 0 || read.ns > kLongestTime.ns / factor)
-    return std::nullopt;
-  return read.ns * factor;
-}
-
 // "0:05:42.5", or "05:42" if the unit of its last part is known.
 std::optional<std::int64_t> length_of_clock(std::string_view clock, const LengthField& field) {
   const auto colons = std::count(clock.begin(), clock.end(), ':');

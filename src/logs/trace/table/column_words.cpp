@@ -13,10 +13,10 @@ namespace {
 
 // In the order of Meaning.
 const WordList kColumnNames[] = {
-    "column arrival", "column number",  "column sender", "column node",
-    "column begin",   "column end",     "column length", "column state",
-    "column zone",    "column reason",  "column text",   "column result",
-    "column success", "column failure", "column error",  "column round trip"};
+    "column arrival",    "column number", "column sender",  "column node",    "column begin",
+    "column end",        "column length", "column state",   "column zone",    "column reason",
+    "column text",       "column result", "column success", "column failure", "column error",
+    "column round trip", "column remark"};
 const WordList kArrivalWords("column arrival word"), kOtherTimes("column other time word");
 const WordList kWeakNumbers("column weak number"), kWeakLengths("column weak length");
 const WordList kUnitFillers("unit filler"), kIdentifiers("column identifier word");

@@ -26,7 +26,8 @@ enum class Meaning : unsigned char {
   success,
   failure,
   error,
-  round_trip
+  round_trip,
+  remark
 };
 
 /// How surely this name shows the meaning; 0 is surest. Nothing if the name does not show it.

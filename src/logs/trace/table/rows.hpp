@@ -52,6 +52,8 @@ class FieldRows {
   [[nodiscard]] Problem no_heartbeats(const std::string& reason) const;
   /// How many lines were passed over that are none of these rows.
   [[nodiscard]] virtual std::int64_t left_out() const { return left_out_; }
+  /// Sentences on those that look like rows, but break the syntax; empty if there are none.
+  [[nodiscard]] virtual std::string syntax_doubt() const { return ""; }
   /// Of those, the ones that tell of a heartbeat in other words than the first lines.
   [[nodiscard]] const OtherWords& other_words() const { return other_words_; }
   /// Of those, the ones that tell of a failure.

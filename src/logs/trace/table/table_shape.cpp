@@ -10,7 +10,6 @@
 
 #include "base/formula_guard.hpp"
 #include "trace/table/column_words.hpp"
-#include "trace/text/encoding.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/decimal.hpp"
 #include "trace/time/stamps.hpp"
@@ -360,9 +359,7 @@ std::vector<std::string> names_in(std::string_view line, const TableShape& shape
   std::vector<std::string_view> names;
   FieldStore store;
   split_fields(line, shape.delimiter, false, names, &store);
-  std::vector<std::string> out(names.size());
-  std::transform(names.begin(), names.end(), out.begin(), as_utf8);
-  return out;
+  return {names.begin(), names.end()};
 }
 
 // Takes the column names from above the rows. A line of units may stand in between.

@@ -6,7 +6,7 @@
 
 #include "trace/forms.hpp"
 #include "trace/heartbeats/packets.hpp"
-#include "trace/text/encoding.hpp"
+#include "trace/text/text_reader.hpp"
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {

@@ -5,21 +5,51 @@
 #include <limits>
 
 #include "flatline/base/check.hpp"
-#include "trace/text/encoding.hpp"
 #include "trace/text/feed.hpp"
+#include "trace/text/text_reader.hpp"
 #include "trace/text/wrappers.hpp"
+#include "trace/time/decimal.hpp"
+#include "trace/time/month_names.hpp"
 
 namespace flatline::trace {
 namespace {
 
-constexpr std::size_t kChunk = std::size_t{1} << 18;
+constexpr std::size_t kChunk = std::size_t{1} << 19;
 constexpr std::size_t kRoom = LineReader::kLongestLine + kChunk;
-constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
+
+// Each of several files that were joined may have brought its byte-order mark along.
+std::string_view bare_line(std::string_view line) {
+  if (line.ends_with('\r')) line.remove_suffix(1);
+  if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
+  return line;
+}
+
+// Whether a byte that is not UTF-8 may be the "µ" of a unit, the accent of a month, or a no-break
+// space within a number or a time.
+bool has_invalid_time(std::string_view line) {
+  for (std::size_t at = 0; (at = first_invalid_byte(line)) != std::string_view::npos;) {
+    const std::string_view before = line.substr(0, at);
+    line.remove_prefix(at + 1);
+    const std::string head(std::find_if_not(before.rbegin(), before.rend(), is_letter_byte).base(),
+                           before.end());
+    const std::string tail(line.begin(),
+                           std::find_if_not(line.begin(), line.end(), is_letter_byte));
+    const bool is_group = line.size() >= 3 && std::all_of(&line[0], &line[0] + 3, is_digit);
+    if (at > 0 && is_digit(before.back()) &&
+        (is_group || unit_word(tail) || tail == "AM" || tail == "PM"))
+      return true;
+    if (head.empty() && tail == "s") return true;
+    for (const char* const letter : {"ä", "é", "û"}) {
+      if (head.size() < 3 && month_of(std::string(head).append(letter).append(tail))) return true;
+    }
+  }
+  return false;
+}
 
 }  // namespace
 
 struct LineReader::State {
-  State(std::string file, ByteReader bytes) : path(std::move(file)), text(std::move(bytes)) {}
+  State(std::string file, ByteReader bytes) : path(std::move(file)), text(std::move(bytes), path) {}
 
   // Moves what is left to the front of the buffer and reads behind it.
   void fill();
@@ -44,6 +74,7 @@ struct LineReader::State {
   std::size_t unwrapped = 0;  // up to here
   std::string plain;
   std::function<void(std::string_view)> listener;
+  std::int64_t invalid_time_line = 0;
   std::int64_t told = 0;  // the last line that the listener got
 };
 
@@ -51,19 +82,16 @@ void LineReader::State::unwrap_new_lines() {
   if (!unwraps) return;
   char* const bytes = buffer.get();
   std::size_t from = unwrapped;
-  if (line <= 1 && from == 0 && std::string_view(bytes, end).starts_with(kByteOrderMark))
-    from = unwrapped = kByteOrderMark.size();
   while (from < end) {
     const std::string_view rest(bytes + from, end - from);
     const std::size_t length = rest.find('\n', scanned - std::min(scanned, from));
     if (length == std::string_view::npos && !at_end) break;
-    std::string_view text_of_line = rest.substr(0, length);
-    const std::size_t next = std::min(end, from + text_of_line.size() + 1);
-    if (text_of_line.ends_with('\r')) text_of_line.remove_suffix(1);
-    if (unwrap_line(text_of_line, plain) && plain.size() <= text_of_line.size()) {
+    const std::string_view whole = rest.substr(0, length), bare = bare_line(whole);
+    const std::size_t next = std::min(end, from + whole.size() + 1);
+    if (unwrap_line(bare, plain) && plain.size() <= bare.size()) {
       std::memcpy(bytes + unwrapped, plain.data(), plain.size());
       unwrapped += plain.size();
-      from += text_of_line.size();
+      from = static_cast<std::size_t>(bare.data() + bare.size() - bytes);
     }
     if (unwrapped != from) std::memmove(bytes + unwrapped, bytes + from, next - from);
     unwrapped += next - from;
@@ -83,6 +111,8 @@ void LineReader::State::fill() {
   begin = 0;
   if (feed != nullptr) {
     const std::size_t count = feed->read(buffer.get() + end, std::min(kRoom - end, kChunk));
+    text.decoder().text_of(
+        {buffer.get() + end, count});  // A feed is UTF-8, so this only checks it.
     end += count;
     at_end = count == 0;
     return;
@@ -127,17 +157,15 @@ std::vector<std::string_view> LineReader::ahead(std::size_t most) {
     s.unwrap_new_lines();
   }
   std::string_view text = read();
-  if (s.line == 0 && text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
   std::vector<std::string_view> lines;
   for (std::size_t taken = 0; !text.empty() && (taken < most || lines.empty());) {
     const std::size_t end = text.find('\n');
     // The rest of a line that is not read yet tells nothing, unless it is the first.
     if (end == std::string_view::npos && !s.at_end && !lines.empty()) break;
-    std::string_view line = text.substr(0, end);
+    const std::string_view line = text.substr(0, end);
     text.remove_prefix(std::min(text.size(), line.size() + 1));
     taken += line.size() + 1;
-    if (line.ends_with('\r')) line.remove_suffix(1);
-    lines.push_back(line);
+    lines.push_back(bare_line(line));
   }
   return lines;
 }
@@ -173,9 +201,9 @@ Result<std::optional<std::string_view>> LineReader::next() {
       s.last_begin = s.begin;
       s.begin += text.size() + (ended ? 1 : 0);
       s.scanned = s.begin;
-      if (text.ends_with('\r')) text.remove_suffix(1);
-      if (s.line == 1 && text.starts_with(kByteOrderMark))
-        text.remove_prefix(kByteOrderMark.size());
+      text = bare_line(text);
+      if (s.text.decoder().has_other_bytes() && s.invalid_time_line == 0 && has_invalid_time(text))
+        s.invalid_time_line = s.line;
       s.last_ended = ended;
       if (s.listener && s.line > s.told) s.listener(text);
       s.told = std::max(s.told, s.line);
@@ -231,6 +259,12 @@ bool LineReader::failed() const {
 
 bool LineReader::cut_short() const {
   return x_->failed && x_->text.bytes().cut_short();
+}
+
+std::string LineReader::encoding_doubt() const {
+  if (x_->invalid_time_line == 0) return "";
+  return "Line " + std::to_string(x_->invalid_time_line) + " of " + x_->path +
+         " has a time or a unit that is not UTF-8, so it may be misread. Save the file as UTF-8.";
 }
 
 std::int64_t LineReader::line() const {

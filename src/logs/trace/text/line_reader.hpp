@@ -35,8 +35,8 @@ class LineReader {
   ~LineReader();
 
   /// The next line without its end ("\n", "\r\n", or "\r" in a file that has no other; the last
-  /// line may have none), or nothing after the last. The view holds until the next call. UTF-16
-  /// becomes UTF-8, and a byte order mark at the start of the file is dropped. Fails, with file and
+  /// line may have none), or nothing after the last. The view holds until the next call. The text
+  /// has passed base/utf8.hpp, and no line begins with a byte-order mark. Fails, with file and
   /// line, on: a read error, a gzip stream that is cut or damaged (the line that the cut leaves
   /// unfinished is not given), a line longer than kLongestLine. REQUIRES: no earlier call failed.
   Result<std::optional<std::string_view>> next();
@@ -77,6 +77,9 @@ class LineReader {
   [[nodiscard]] bool failed() const;
   /// Whether next() failed because a gzip stream stops before its end.
   [[nodiscard]] bool cut_short() const;
+
+  /// Sentences on the first line so far whose time or unit is not UTF-8; empty if there is none.
+  [[nodiscard]] std::string encoding_doubt() const;
 
   /// The number of the line that next() gave last, from 1; 0 before the first call.
   [[nodiscard]] std::int64_t line() const;

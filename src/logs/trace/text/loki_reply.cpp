@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "trace/text/encoding.hpp"
 #include "trace/text/labels.hpp"
+#include "trace/text/text_reader.hpp"
 #include "trace/time/instants.hpp"
 
 namespace flatline::trace {

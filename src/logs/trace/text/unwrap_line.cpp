@@ -5,133 +5,71 @@
 #include <initializer_list>
 #include <vector>
 
+#include "trace/text/json_object.hpp"
 #include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {
 namespace {
 
 constexpr std::size_t kNoPlace = std::string_view::npos;
-constexpr std::size_t kLongestNumber = 32, kMostEntries = 200;
 
-// The keys of one line of JSON, at any depth, with their values as they are written.
+// The members of a collector's object, at any depth.
 class Envelope {
  public:
-  explicit Envelope(std::string_view line) {
-    std::size_t depth = 0;
-    for (std::size_t at = 0; at < line.size(); ++at) {
-      if (line[at] == '{') ++depth;
-      if (line[at] == '}' && depth > 0) --depth;
-      if (line[at] != '"') continue;
-      const std::string_view key = text_at(line, at);
-      at += key.size() - 1;
-      const std::size_t colon = line.find_first_not_of(' ', at + 1);
-      if (colon == kNoPlace || line[colon] != ':') continue;
-      const std::size_t begin = line.find_first_not_of(' ', colon + 1);
-      if (begin == kNoPlace) break;
-      // Only a string, or journald's list of bytes, may be long.
-      const std::string_view rest =
-          line.substr(begin, key == "\"MESSAGE\"" && depth == 1 && entries_.size() < kMostEntries
-                                 ? kNoPlace
-                                 : kLongestNumber);
-      const std::string_view value = rest[0] == '"'   ? text_at(line, begin)
-                                     : rest[0] == '[' ? rest.substr(0, rest.find(']'))
-                                                      : rest.substr(0, rest.find_first_of(",}"));
-      entries_.push_back({key.substr(1, key.size() - 2), value, depth == 1});
-      if (rest[0] == '"') at = begin + value.size() - 1;
-    }
+  using Keys = std::initializer_list<std::string_view>;
+
+  bool read(std::string_view line) {
+    members_.clear();
+    bytes_.clear();
+    const auto take = [this](const JsonValue& value) {
+      if (!value.is_in_list) {
+        members_.push_back(value);
+      } else if (value.path == "MESSAGE") {
+        add_byte(value.text);
+      }
+    };
+    return read_json_object(line, store_, take).error == nullptr;
   }
 
-  /// The value of the first of these keys that the object has; empty if it has none.
-  [[nodiscard]] std::string_view raw(std::initializer_list<std::string_view> keys,
-                                     bool at_top = true) const {
-    for (const std::string_view key : keys) {
-      for (const Entry& entry : entries_) {
-        if (entry.key == key && (entry.is_at_top || !at_top)) return entry.value;
-      }
-    }
-    return {};
+  /// The text of the first of these keys that the object has; empty if it has none.
+  [[nodiscard]] std::string_view plain(Keys keys, bool at_top = true) const {
+    const JsonValue* const found = find(keys, at_top);
+    return found == nullptr ? std::string_view() : found->text;
   }
-  /// The same without its quotes.
-  [[nodiscard]] std::string_view plain(std::initializer_list<std::string_view> keys,
-                                       bool at_top = true) const {
-    const std::string_view value = raw(keys, at_top);
-    if (value.starts_with('{') || value.starts_with('[') || value == "null") return {};
-    return value.size() > 1 && value[0] == '"' ? value.substr(1, value.size() - 2) : value;
+
+  /// Nothing if the object is a program's own line.
+  [[nodiscard]] std::optional<std::string_view> wrapped_text() const {
+    if (!bytes_.empty()) return bytes_;
+    const JsonValue* text = find({"MESSAGE", "textPayload"}, true);
+    const bool is_collected =
+        members_.size() <= 2 || find({"stream", "kubernetes", "file", "source", "date", "tag",
+                                      "container_name", "labels", "_p"},
+                                     true) != nullptr;
+    if (text == nullptr && is_collected) text = find({"log", "line"}, true);
+    if (text == nullptr || text->kind != JsonValue::Kind::string) return std::nullopt;
+    return text->text;
   }
-  [[nodiscard]] std::size_t size() const { return entries_.size(); }
 
  private:
-  struct Entry {
-    std::string_view key, value;
-    bool is_at_top = false;
-  };
-
-  // The text that begins with the quote at `begin`, with both quotes.
-  static std::string_view text_at(std::string_view line, std::size_t begin) {
-    std::size_t end = begin + 1;
-    while (end < line.size() && line[end] != '"') end += line[end] == '\\' ? 2U : 1U;
-    return line.substr(begin, end + 1 - begin);
-  }
-
-  std::vector<Entry> entries_;
-};
-
-// A line break within the text must not make a second line.
-void put_code(unsigned code, std::string& out) {
-  if (code < 0x80) {
-    out += code == '\n' || code == '\r' ? ' ' : static_cast<char>(code);
-    return;
-  }
-  if (code >= 0x800) out += static_cast<char>(0xe0 | code >> 12);
-  out += static_cast<char>(code >= 0x800 ? 0x80 | (code >> 6 & 0x3f) : 0xc0 | code >> 6);
-  out += static_cast<char>(0x80 | (code & 0x3f));
-}
-
-// journald writes a text with colours as a list of its bytes.
-void put_bytes(std::string_view list, std::string& out) {
-  for (std::size_t at = 0; (at = list.find_first_of("0123456789", at)) != kNoPlace;) {
-    unsigned code = 0;
-    const char* const end = std::from_chars(&list[at], list.end(), code).ptr;
-    out += code == '\n' || code == '\r' ? ' ' : static_cast<char>(code);
-    at = static_cast<std::size_t>(end - list.data());
-  }
-}
-
-void put_text(std::string_view value, std::string& out) {
-  if (value.starts_with('[')) return put_bytes(value, out);
-  value = value.substr(1, value.size() - 2);
-  for (std::size_t at = value.find('\\'); at < value.size() - 1; at = value.find('\\')) {
-    out += value.substr(0, at);
-    const char c = value[at + 1];
-    value.remove_prefix(at + 2);
-    unsigned code = 0;
-    if (c == 'u' && value.size() >= 4) {
-      std::from_chars(value.data(), value.data() + 4, code, 16);
-      value.remove_prefix(4);
-      put_code(code, out);
-    } else if (c == 'n' || c == 'r') {
-      if (!value.empty() && value != "\\n") out += ' ';
-    } else {
-      out += c == 't' ? '\t' : c;
+  [[nodiscard]] const JsonValue* find(Keys keys, bool at_top) const {
+    for (const std::string_view key : keys) {
+      for (const JsonValue& member : members_) {
+        if (member.key == key && (member.is_at_top || !at_top)) return &member;
+      }
     }
+    return nullptr;
   }
-  out += value;
-}
 
-// The text that the object wraps; empty if it is a program's own line.
-std::string_view wrapped_text(const Envelope& object) {
-  if (const std::string_view text = object.raw({"MESSAGE"});
-      text.starts_with('[') || (text.size() > 1 && text[0] == '"'))
-    return text;
-  std::string_view text = object.raw({"textPayload"});
-  const bool is_collected =
-      object.size() <= 2 || !object
-                                 .raw({"stream", "kubernetes", "file", "source", "date", "tag",
-                                       "container_name", "labels", "_p"})
-                                 .empty();
-  if (text.empty() && is_collected) text = object.raw({"log", "line"});
-  return text.size() > 1 && text[0] == '"' ? text : std::string_view();
-}
+  // journald writes a text with colours as a list of its bytes.
+  void add_byte(std::string_view number) {
+    unsigned code = 0;
+    if (std::from_chars(number.data(), number.data() + number.size(), code).ec == std::errc())
+      bytes_ += code == '\n' || code == '\r' ? ' ' : static_cast<char>(code);
+  }
+
+  std::vector<JsonValue> members_;
+  std::string store_, bytes_;
+};
 
 void put_name(std::string_view name, std::string& out) {
   for (const char c : name) out += c == ' ' || c == ':' || c == '@' || c == '|' ? '-' : c;
@@ -141,9 +79,10 @@ void put_name(std::string_view name, std::string& out) {
 bool unwrap_object(std::string_view line, std::string_view stamp, std::string& out) {
   const auto has = [&](std::string_view key) { return line.find(key) != kNoPlace; };
   if (!has("log\"") && !has("MESSAGE\"") && !has("line\"") && !has("Payload\"")) return false;
-  const Envelope object(line);
-  const std::string_view text = wrapped_text(object);
-  if (text.empty()) return false;
+  thread_local Envelope object;  // It keeps its memory from line to line.
+  const std::optional<std::string_view> text =
+      object.read(line) ? object.wrapped_text() : std::nullopt;
+  if (!text) return false;
   const std::string_view container = object.plain(
       {"pod_name", "pod", "container_name", "CONTAINER_NAME", "instance", "host"}, false);
   const std::string_view host = object.plain({"_HOSTNAME"});
@@ -161,7 +100,7 @@ bool unwrap_object(std::string_view line, std::string_view stamp, std::string& o
   } else if (!stamp.empty()) {
     (out += stamp) += " stdout F ";
   }
-  put_text(text, out);
+  out += *text;
   return true;
 }
 

@@ -5,8 +5,10 @@
 #include <limits>
 #include <utility>
 
+#include "base/layout.hpp"
 #include "base/printable.hpp"
-#include "trace/text/encoding.hpp"
+#include "base/utf8.hpp"
+#include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -160,13 +162,20 @@ std::string decimal_problem(std::string_view text, DecimalStatus status) {
 
 std::string shown(std::string_view text) {
   constexpr std::size_t kMost = 40;
-  const std::string all = printable(as_utf8(text));
-  std::size_t end = 0;
-  for (std::size_t letters = 0; end < all.size(); ++end) {
-    const bool begins_one = (static_cast<unsigned char>(all[end]) & 0xc0) != 0x80;
-    if (begins_one && letters++ == kMost) break;
-  }
-  return end < all.size() ? all.substr(0, end) + "..." : all;
+  const std::string_view front = layout::front_within(text, kMost);
+  return printable(front) + (front.size() < text.size() ? "..." : "");
+}
+
+std::string quoted_line(std::string_view line, KeptPart kept) {
+  constexpr std::size_t kLongest = 160;
+  std::string text = valid_utf8(trimmed(line));
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+  if (text.size() <= kLongest) return '"' + text + '"';
+  std::size_t cut = kept == KeptPart::end ? text.size() - kLongest : kLongest;
+  while (is_inside_character(text[cut])) --cut;
+  return kept == KeptPart::end ? "\"..." + text.substr(cut) + '"'
+                               : '"' + text.substr(0, cut) + "...\"";
 }
 
 }  // namespace flatline::trace

@@ -28,6 +28,12 @@ inline constexpr std::string_view kUnitsExpected = "one of ns us ms s";
 std::optional<Unit> unit_of(std::string_view name);
 std::string_view name_of(Unit unit);
 
+/// Whether this byte may belong to a word, in any language.
+inline bool is_letter_byte(char c) {
+  return (small_letter(c) >= 'a' && small_letter(c) <= 'z') ||
+         static_cast<unsigned char>(c) >= 0x80;
+}
+
 /// Any unit of time as people write it, in several languages: "ms", "mins", "Stunden".
 std::optional<Duration> unit_word(std::string_view word);
 
@@ -68,6 +74,9 @@ NumberStyle style_of(std::span<const std::string_view> fields, bool whole, bool 
 using NumberRoom = std::array<char, 48>;
 std::string_view plain_number(std::string_view field, NumberStyle style, NumberRoom& room);
 
+/// So many units, in ns. Nothing if this is no number, or no length from 0 to kLongestTime.
+std::optional<std::int64_t> times_unit(std::string_view number, NumberStyle style, Duration unit);
+
 /// Splits "12.3ms" into the number and the unit's name: letters at the end that follow a digit or a
 /// point. An exponent is no unit. The name is empty if there are no such letters.
 struct NumberWithUnit {
@@ -82,7 +91,11 @@ std::string rounded_problem(std::string_view text);
 /// Why a field is not a usable time, as the message of a problem.
 std::string decimal_problem(std::string_view text, DecimalStatus status);
 
-/// Text from a file as it may stand in a message: at most 40 characters, nothing unprintable.
+/// Text from a file as it may stand in a message: at most 40 columns, nothing unprintable.
 std::string shown(std::string_view text);
+
+enum class KeptPart : unsigned char { beginning, end };
+/// The line in quotes, for a sentence. Of a long line, only one part is kept.
+std::string quoted_line(std::string_view line, KeptPart kept);
 
 }  // namespace flatline::trace

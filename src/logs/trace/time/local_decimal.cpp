@@ -22,4 +22,25 @@ Decimal read_local_decimal(std::string_view text, Unit unit) {
   return read_decimal({copy.data(), text.size()}, unit);
 }
 
+std::optional<std::int64_t> take_length(std::string_view& text, std::optional<Duration> bare) {
+  std::optional<std::int64_t> sum;
+  for (Duration larger = kLongestTime;;) {
+    std::string_view rest = text.substr(sum && text.starts_with(' ') ? 1 : 0);
+    const std::string_view number = take_local_decimal(rest);
+    const std::string_view behind = rest.substr(rest.starts_with(' ') ? 1 : 0);
+    const std::string_view word(behind.begin(),
+                                std::find_if_not(behind.begin(), behind.end(), is_letter_byte));
+    // M is a minute in ISO 8601: "PT1M2.5S".
+    const std::optional<Duration> named = unit_word(word == "M" ? "min" : word);
+    const std::optional<Duration> unit = named || sum ? named : bare;
+    if (number.empty() || !unit || *unit >= larger) return sum;
+    const char point = number.find(',') == std::string_view::npos ? '.' : ',';
+    const std::optional<std::int64_t> part = times_unit(number, {point}, *unit);
+    if (!part || *part > kLongestTime.ns - sum.value_or(0)) return std::nullopt;
+    sum = sum.value_or(0) + *part;
+    text = named ? behind.substr(word.size()) : rest;
+    larger = named.value_or(Duration{});
+  }
+}
+
 }  // namespace flatline::trace

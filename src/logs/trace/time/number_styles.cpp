@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 #include "trace/text/vocabulary.hpp"
 #include "trace/time/decimal.hpp"
 
@@ -115,11 +116,24 @@ std::optional<Duration> unit_word(std::string_view word) {
                                                            {"unit min", minutes(1)},
                                                            {"unit h", hours(1)},
                                                            {"unit d", hours(24)}};
-  if (const auto unit = unit_named(word == "\xb5s" ? "us" : word)) return unit;  // Latin-1
+  if (const auto unit = unit_named(word)) return unit;
+  // In any encoding, only "µs" has such a byte before its "s". LineReader doubts this reading.
+  if (word.size() == 2 && word[1] == 's' && first_invalid_byte(word) == 0) return unit_named("us");
   for (const auto& [words, unit] : kForeign) {
     if (words.has(word)) return unit;
   }
   return std::nullopt;
+}
+
+std::optional<std::int64_t> times_unit(std::string_view number, NumberStyle style, Duration unit) {
+  Unit power;
+  std::int64_t factor = unit.ns;
+  for (; factor % 10 == 0; factor /= 10) ++power.power;
+  NumberRoom room;
+  const Decimal read = read_decimal(plain_number(number, style, room), power);
+  if (read.status != DecimalStatus::good || read.ns < 0 || read.ns > kLongestTime.ns / factor)
+    return std::nullopt;
+  return read.ns * factor;
 }
 
 ColumnName split_column(std::string_view column) {

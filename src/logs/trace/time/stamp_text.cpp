@@ -20,10 +20,6 @@ constexpr std::array<std::pair<std::string_view, int>, 20> kZoneNames{
      {"EET", 2},  {"EEST", 3}, {"MSK", 3},  {"JST", 9},  {"KST", 9},  {"EST", -5}, {"EDT", -4},
      {"CST", -6}, {"CDT", -5}, {"MST", -7}, {"MDT", -6}, {"PST", -8}, {"PDT", -7}}};
 
-bool is_word_letter(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || static_cast<unsigned char>(c) >= 0x80;
-}
-
 struct Day {
   std::int64_t year = 0, month = 0, day = 0;  // 0: no year
   bool swaps = false;                         // day and month could be either way
@@ -46,7 +42,7 @@ class StampReader {
   [[nodiscard]] char front() const { return text_.empty() ? '\0' : text_.front(); }
   [[nodiscard]] std::size_t digits() const;
   [[nodiscard]] bool at_end_of_word() const {
-    return !is_word_letter(front()) && !is_digit(front());
+    return !is_letter_byte(front()) && !is_digit(front());
   }
   void skip(std::size_t count) { text_.remove_prefix(std::min(count, text_.size())); }
   bool take(char c);
@@ -86,7 +82,7 @@ bool StampReader::take_blanks() {
 
 std::string_view StampReader::take_word() {
   std::size_t length = 0;
-  while (length < text_.size() && is_word_letter(text_[length])) ++length;
+  while (length < text_.size() && is_letter_byte(text_[length])) ++length;
   const std::string_view word = text_.substr(0, length);
   skip(length);
   return word;
@@ -205,7 +201,7 @@ std::optional<Day> StampReader::read_day_of_numbers() {
   if (mark != '-' && mark != '/' && mark != '.') return std::nullopt;
   skip(1);
   std::optional<std::int64_t> named;
-  if (is_word_letter(front())) {
+  if (is_letter_byte(front())) {
     named = month_of(take_word());
     if (!named) return std::nullopt;
   }
@@ -247,7 +243,7 @@ std::optional<Day> StampReader::read_day_behind_month(std::int64_t month) {
 std::optional<Day> StampReader::read_day(bool& named) {
   named = false;
   if (is_digit(front())) return read_day_of_numbers();
-  if (!is_word_letter(front())) return std::nullopt;
+  if (!is_letter_byte(front())) return std::nullopt;
   const StampReader before = *this;
   const std::string_view word = take_word();
   if (const auto month = month_of(word)) {
@@ -330,7 +326,7 @@ std::optional<Clock> StampReader::read_clock(bool behind_day) {
   if (first > 23 || third > 60) return std::nullopt;
   clock.ns = (first * 3600 + second * 60 + third) * kSecondNs;
   // "23:54:40:004", but not "23:54:40: text"
-  if (front() == ':' && text_.size() > 1 && (is_digit(text_[1]) || is_word_letter(text_[1]))) {
+  if (front() == ':' && text_.size() > 1 && (is_digit(text_[1]) || is_letter_byte(text_[1]))) {
     const StampReader before = *this;
     skip(1);
     if (digits() == 3) {
@@ -458,11 +454,11 @@ std::optional<StampAt> find_stamp(std::string_view line, std::size_t from, std::
   const std::size_t end = std::min(line.size(), reach);
   for (std::size_t at = from; at < end; ++at) {
     const char before = at == 0 ? ' ' : line[at - 1];
-    if (is_word_letter(before) || is_digit(before) || before == '.' || before == ':' ||
+    if (is_letter_byte(before) || is_digit(before) || before == '.' || before == ':' ||
         before == '-')
       continue;
     const char c = line[at];
-    if (!is_digit(c) && !is_word_letter(c) && c != '[' && c != '(') continue;
+    if (!is_digit(c) && !is_letter_byte(c) && c != '[' && c != '(') continue;
     std::string_view rest = line.substr(at);
     const auto stamp = take_stamp(rest);
     // Within a line, a number of ten digits may be anything, so it is no epoch time.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 
 #include "trace/time/decimal.hpp"
 #include "trace/time/instants.hpp"
@@ -10,22 +11,6 @@ namespace flatline::trace {
 namespace {
 
 constexpr std::int64_t kNsPerSecond = 1'000'000'000;
-
-struct Date {
-  std::int64_t year, month, day;
-};
-
-// Hinnant, civil_from_days.
-Date date_of(std::int64_t days) {
-  days += 719468;
-  const std::int64_t era = (days >= 0 ? days : days - 146096) / 146097;
-  const std::int64_t of_era = days - era * 146097;
-  const std::int64_t year = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365;
-  const std::int64_t of_year = of_era - (365 * year + year / 4 - year / 100);
-  const std::int64_t month = (5 * of_year + 2) / 153;  // from March on
-  return {year + era * 400 + (month >= 10 ? 1 : 0), month < 10 ? month + 3 : month - 9,
-          of_year - (153 * month + 2) / 5 + 1};
-}
 
 std::string digits(std::int64_t number, std::size_t count) {
   std::string text = std::to_string(number);
@@ -38,10 +23,11 @@ std::string in_utc(std::int64_t ns) {
   constexpr std::int64_t kDay = 86400 * kNsPerSecond, kMillisecond = kNsPerSecond / 1000;
   const std::int64_t day = ns / kDay - (ns % kDay < 0 ? 1 : 0);
   const std::int64_t ms = (ns - day * kDay) / kMillisecond;
-  const Date date = date_of(day);
-  return digits(date.year, 4) + "-" + digits(date.month, 2) + "-" + digits(date.day, 2) + "T" +
-         digits(ms / 3'600'000, 2) + ":" + digits(ms / 60'000 % 60, 2) + ":" +
-         digits(ms / 1000 % 60, 2) + "." + digits(ms % 1000, 3) + "Z";
+  const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(day))};
+  return digits(int{date.year()}, 4) + "-" + digits(unsigned{date.month()}, 2) + "-" +
+         digits(unsigned{date.day()}, 2) + "T" + digits(ms / 3'600'000, 2) + ":" +
+         digits(ms / 60'000 % 60, 2) + ":" + digits(ms / 1000 % 60, 2) + "." +
+         digits(ms % 1000, 3) + "Z";
 }
 
 std::string_view take_decimal(std::string_view& text, bool allows_comma) {
@@ -67,15 +53,10 @@ std::optional<std::int64_t> take_date(std::string_view& text) {
   return stamp->ns;
 }
 
-// Hinnant, days_from_civil.
 std::int64_t days_from_1970(std::int64_t year, std::int64_t month, std::int64_t day) {
-  year -= month <= 2 ? 1 : 0;
-  const std::int64_t era = year / 400;
-  const std::int64_t year_of_era = year - era * 400;
-  const std::int64_t day_of_year = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1;
-  const std::int64_t day_of_era =
-      year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year;
-  return era * 146097 + day_of_era - 719468;
+  const std::chrono::sys_days date =
+      std::chrono::year(static_cast<int>(year)) / static_cast<int>(month) / static_cast<int>(day);
+  return date.time_since_epoch().count();
 }
 
 std::optional<Stamp> take_since_start(std::string_view& text) {

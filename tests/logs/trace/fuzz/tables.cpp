@@ -1,11 +1,11 @@
 // Fuzzes the readers of tables of outages, state changes, node states and pauses, with any rows
 // below each kind of header, and with single cells.
 
+#include "base/utf8.hpp"
 #include "support/fuzz.hpp"
 #include "trace/observe.hpp"
 #include "trace/table/cells.hpp"
 #include "trace/table/column_words.hpp"
-#include "trace/text/encoding.hpp"
 
 namespace trace = flatline::trace;
 using flatline::fuzz::expect;
@@ -39,8 +39,8 @@ void read_cell(std::string_view cell) {
       trace::length_in(cell, {0, {',', true}, trace::unit_of_lengths(cell), flatline::minutes(1)});
   expect(length.value_or(0) >= 0 && length.value_or(0) <= flatline::kLongestTime.ns,
          "a length is in range");
-  const std::string text = trace::as_utf8(cell);
-  expect(trace::as_utf8(text) == text, "UTF-8 stays as it is");
+  const std::string text = flatline::valid_utf8(cell);
+  expect(flatline::first_invalid_byte(text) == std::string::npos, "output is UTF-8");
 }
 
 }  // namespace

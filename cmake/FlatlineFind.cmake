@@ -1,0 +1,17 @@
+# flatline_find(NAME HEADER [HEADER_ONLY]): finds a library as NAME::NAME. It is for those whose packages have no
+# usable file for find_package.
+function(flatline_find name header)
+  if(TARGET ${name}::${name})
+    return()
+  endif()
+  string(TOUPPER ${name} prefix)
+  find_path(${prefix}_INCLUDE_DIR ${header} REQUIRED)
+  if(HEADER_ONLY IN_LIST ARGN)
+    add_library(${name}::${name} INTERFACE IMPORTED)
+  else()
+    find_library(${prefix}_LIBRARY ${name} REQUIRED)
+    add_library(${name}::${name} UNKNOWN IMPORTED)
+    set_target_properties(${name}::${name} PROPERTIES IMPORTED_LOCATION ${${prefix}_LIBRARY})
+  endif()
+  set_target_properties(${name}::${name} PROPERTIES INTERFACE_INCLUDE_DIRECTORIES ${${prefix}_INCLUDE_DIR})
+endfunction()

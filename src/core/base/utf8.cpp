@@ -1,0 +1,126 @@
+// Decodes users' text, and steps through UTF-8, both with Boost.Locale's headers.
+#include "base/utf8.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <boost/locale/encoding_utf.hpp>
+#include <cstring>
+
+namespace flatline {
+namespace {
+
+std::atomic<EncodingObserver> encoding_observer{nullptr};
+thread_local int unobserved_depth = 0;
+
+// The number of ASCII bytes at the front. Nearly all bytes of a log are such, so it takes 8 at
+// once.
+std::size_t ascii_length(std::string_view text) {
+  std::size_t at = 0;
+  for (std::uint64_t word = 0; at + sizeof word <= text.size(); at += sizeof word) {
+    std::memcpy(&word, text.data() + at, sizeof word);
+    if ((word & 0x8080808080808080U) != 0) break;
+  }
+  while (at < text.size() && static_cast<unsigned char>(text[at]) < 0x80) ++at;
+  return at;
+}
+
+}  // namespace
+
+std::string_view TextDecoder::text_of(std::string_view bytes) {
+  if (encoding_ == Encoding::unknown) {
+    encoding_ = bytes.starts_with("\xff\xfe")   ? Encoding::utf16_little
+                : bytes.starts_with("\xfe\xff") ? Encoding::utf16_big
+                                                : Encoding::utf8;
+    if (encoding_ != Encoding::utf8) {
+      bytes.remove_prefix(2);
+    } else if (bytes.starts_with(kByteOrderMark)) {
+      bytes.remove_prefix(kByteOrderMark.size());
+    }
+  }
+  if (encoding_ != Encoding::utf8) return from_utf16(bytes);
+  if (!has_other_bytes_) validate(bytes);
+  return bytes;
+}
+
+void TextDecoder::validate(std::string_view bytes) {
+  constexpr std::size_t kLongestCharacter = 4;
+  const std::string_view text = rest_.empty() ? bytes : std::string_view(rest_ += bytes);
+  const std::string_view valid = text.substr(0, first_invalid_byte(text));
+  line_ += std::count(valid.begin(), valid.end(), '\n');
+  // Zero bytes show a file that is no text at all.
+  const bool is_text = valid.size() == text.size() || text.find('\0') == std::string_view::npos;
+  rest_ = std::string(text.substr(valid.size()));
+  has_other_bytes_ = rest_.size() >= kLongestCharacter || rest_.find('\n') != std::string::npos;
+  const EncodingObserver observer = encoding_observer;
+  if (has_other_bytes_ && is_text && observer != nullptr && unobserved_depth == 0 && !path_.empty())
+    observer(path_, line_);
+}
+
+std::string_view TextDecoder::from_utf16(std::string_view bytes) {
+  rest_ += bytes;
+  const std::size_t high = encoding_ == Encoding::utf16_little ? 1 : 0;
+  const auto byte = [&](std::size_t at) { return static_cast<unsigned char>(rest_[at]); };
+  std::u16string units(rest_.size() / 2, u'\0');
+  for (std::size_t i = 0; i < units.size(); ++i)
+    units[i] = static_cast<char16_t>(byte(2 * i + high) << 8U | byte(2 * i + 1 - high));
+  if (!units.empty() && boost::locale::utf::utf_traits<char16_t>::trail_length(units.back()) > 0)
+    units.pop_back();
+  rest_.erase(0, 2 * units.size());
+  return text_ = boost::locale::conv::utf_to_utf<char>(units);
+}
+
+std::string decoded(std::string_view bytes, std::string path) {
+  return std::string(TextDecoder(std::move(path)).text_of(bytes));
+}
+
+void observe_encoding(EncodingObserver observer) {
+  encoding_observer = observer;
+}
+
+UnobservedEncoding::UnobservedEncoding() {
+  ++unobserved_depth;
+}
+
+UnobservedEncoding::~UnobservedEncoding() {
+  --unobserved_depth;
+}
+
+Character first_character(std::string_view text) {
+  namespace utf = boost::locale::utf;
+  const char* at = text.data();
+  const utf::code_point code = utf::utf_traits<char>::decode(at, text.data() + text.size());
+  if (code == utf::illegal || code == utf::incomplete) return {};
+  return {code, static_cast<std::size_t>(at - text.data())};
+}
+
+std::size_t first_invalid_byte(std::string_view text) {
+  for (std::size_t at = 0; (at += ascii_length(text.substr(at))) < text.size();) {
+    const Character one = first_character(text.substr(at));
+    if (one.code == Character::kInvalid) return at;
+    at += one.size;
+  }
+  return std::string_view::npos;
+}
+
+std::string valid_utf8(std::string_view text, bool (*is_unwanted)(char32_t)) {
+  std::string out;
+  std::size_t copied = 0;
+  for (std::size_t at = 0; at < text.size();) {
+    const Character one = first_character(text.substr(at));
+    const bool is_invalid = one.code == Character::kInvalid;
+    if (is_invalid || (is_unwanted != nullptr && is_unwanted(one.code))) {
+      out.append(text, copied, at - copied).append(is_invalid ? "\ufffd" : "?");
+      copied = at + one.size;
+    }
+    at += one.size;
+  }
+  out.append(text, copied);
+  return out;
+}
+
+bool is_unfit_for_yaml(char32_t code) {
+  return (code < ' ' && code != '\t' && code != '\n') || (code >= 0x7f && code <= 0x9f) ||
+         code == 0x2028 || code == 0x2029 || code == 0xfffe || code == 0xffff;
+}
+
+}  // namespace flatline

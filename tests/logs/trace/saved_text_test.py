@@ -1,0 +1,148 @@
+#!/usr/bin/env python3
+"""Text as people and programs save it gives the result of clean UTF-8, or a message that names the cause."""
+
+import json
+import unicodedata
+
+from program import ProgramTest, flowing, main
+
+EPOCH = 1_790_000_000
+INVALID = 3
+MARKED = ("utf-8-sig", "utf-16-le", "utf-16-be")
+SCENARIO = json.dumps({"name": "zürich", "duration": "10m", "nodes": {"a": 2, "b": 1}, "link": {"delay": "1ms"},
+                       "watch": {"push": {"from": "a", "to": "b", "interval": "1s"}},
+                       "detectors": [{"fixed_timeout": {"timeout": "3s"}}]}, indent=1, ensure_ascii=False)
+
+
+def saved(text, encoding):
+    return (text if encoding == "utf-8-sig" else "\ufeff" + text).encode(encoding)
+
+
+def table(*names, header="time,node", cells=lambda n: ""):
+    return header + "\n" + "".join(f"{EPOCH + 5 * n},{name}{cells(n)}\n" for n in range(55) for name in names)
+
+
+def objects(line):
+    return "".join(line(n, EPOCH + 5 * n) + "\n" for n in range(55))
+
+
+def columns(line):
+    return sum(0 if unicodedata.combining(c) else 1 + (unicodedata.east_asian_width(c) in "WF") for c in line)
+
+
+class Files(ProgramTest):
+    def inspected(self, content, *options):
+        return json.loads(self.succeed("inspect", self.write("f", content), *options, "--format", "json").out)
+
+    def arrived(self, content, *options):
+        return {one["name"]: one["arrived"] for one in self.inspected(content, *options)["senders"]}
+
+
+class Encodings(Files):
+    def test_scenarios_with_a_mark(self):
+        for command in ("validate",), ("tune", "--within", "10s"):
+            clean = self.succeed(*command, self.write("s.json", SCENARIO.encode())).out
+            for encoding in MARKED:
+                self.assertEqual(self.succeed(*command, self.write("s.json", saved(SCENARIO, encoding))).out, clean)
+
+    def test_refused_scenarios_name_the_cause(self):
+        for content, cause in ((SCENARIO.encode("cp1252"), "s.json:2:.* not UTF-8.* saved as UTF-8"),
+                               (f"Here it is:\n```json\n{SCENARIO}\n```\n", "s.json:2:.* Markdown fence"),
+                               (SCENARIO[:-2] + ",\n}", "comma before")):
+            for command in ("validate",), ("tune", "--within", "10s"):
+                done = self.flatline(*command, self.write("s.json", content))
+                self.assertEqual(done.code, INVALID, done)
+                self.assertRegex(flowing(done.err), cause)
+
+    def test_tables_with_a_mark(self):
+        for encoding in MARKED:
+            self.assertEqual(self.arrived(saved(table("Œuvre–1", "💓"), encoding)), {"Œuvre–1": 55, "💓": 55})
+
+    def test_names_in_an_older_encoding_stay_apart(self):
+        path = self.write("t.csv", table("plain", "Œuvre", "Šuvre").encode("cp1252"))
+        for form in "table", "csv", "json", "markdown":
+            done = self.succeed("inspect", path, "--format", form)  # This decodes the output strictly.
+            self.assertEqual(done.out.count("\ufffduvre"), 2, done)
+            self.assertEqual(done.err.count("t.csv:3: this line is not UTF-8"), 1, done)
+        self.assertEqual(self.inspected((self.folder / path).read_bytes())["doubts"], [])
+
+    def test_a_late_line_is_named(self):
+        rows = "".join(f"{EPOCH + n},a,{'é' if n == 60_000 else 'e'}\n" for n in range(60_010))
+        done = self.succeed("inspect", self.write("t.csv", ("time,node,note\n" + rows).encode("cp1252")))
+        self.assertIn("t.csv:60002: this line is not UTF-8", done.err)
+
+    def test_a_unit_in_an_older_encoding_is_a_doubt(self):
+        for header, unit in ("time,node,rtt (µs)", ""), ("time,node,rtt", "µs"):
+            text = table("a", header=header, cells=lambda n: f",{900 + n * 7 % 50}{unit}")
+            self.assertEqual(self.inspected(text.encode())["doubts"], [])
+            self.assertRegex(self.inspected(text.encode("cp1252"))["doubts"][0], "unit that is not UTF-8")
+
+    def test_utf16_without_a_mark_is_named(self):
+        done = self.flatline("inspect", self.write("t.csv", table("a").encode("utf-16-le")))
+        self.assertEqual(done.code, INVALID)
+        self.assertIn("UTF-16", done.err)
+
+    def test_a_configuration_in_an_older_encoding(self):
+        text = "sentinel monitor zürich 10.0.0.1 6379 2\nsentinel down-after-milliseconds zürich 5000\n"
+        self.write("etc/sentinel.conf", text.encode("cp1252"))
+        self.write("etc/other.txt", "café\nau lait\n".encode("cp1252"))
+        done = self.succeed("check", "etc", "--within", "1m", "--format", "csv")
+        self.assertIn("z\ufffdrich", done.out)
+        self.assertEqual(done.err.count("not UTF-8"), 1, done)
+
+    def test_columns_line_up(self):
+        out = self.succeed("inspect", self.write("t.csv", table("東京-1", "서울", "zu\u0308rich", "oslo").encode())).out
+        self.assertEqual(len({columns(line.split("55")[0]) for line in out.splitlines() if " 55 " in line}), 1, out)
+
+
+class Json(Files):
+    def test_two_spellings_are_one_sender(self):
+        text = objects(lambda n, at: json.dumps({"time": at, "node": "zürich💓"}, ensure_ascii=n % 3 == 0))
+        self.assertEqual(self.arrived(text.encode(), "--target", "zürich💓"), {"zürich💓": 55})
+
+    def test_dockers_escapes(self):
+        text = objects(lambda n, at: json.dumps({"log": f"{at} heartbeat from web-{n % 2}💓\n", "stream": "stdout"}))
+        self.assertEqual(self.arrived(text), {"web-0💓": 28, "web-1💓": 27})
+
+    def test_what_python_and_people_write(self):
+        text = objects(lambda n, at: f'{{"time": {at}, "node": "a", "load": [NaN, -Infinity], "x": "a\\nb",}}')
+        self.assertEqual(self.arrived(text), {"a": 55})
+
+    def test_a_list_over_many_lines(self):
+        rows = ",\n".join(json.dumps({"time": EPOCH + 5 * n, "node": "a"}) for n in range(55))
+        self.assertEqual(self.arrived('{"events": [\n' + rows + "\n]}\n"), {"a": 55})
+
+    def test_invalid_objects_give_a_doubt(self):
+        text = objects(lambda n, at: f'{{"time": {at}, "node": "a", "path": "C:{"/" if n != 9 else chr(92)}data"}}')
+        self.assertRegex(self.inspected(text)["doubts"][0], r"no valid JSON .*\(1, first in line 10\).* escape")
+        done = self.flatline("inspect", self.write("f", text.replace("/", "\\")))
+        self.assertEqual(done.code, INVALID)
+        self.assertIn("no valid JSON", flowing(done.err))
+
+
+class Cells(Files):
+    def test_a_note_drops_no_row(self):
+        for usual in "heartbeat ok", "":
+            for note in "heartbeat\u00a0ok", "heart\tbeat", "<b>heartbeat ok</b>&nbsp;", "new kernel", "heartbeat, yes":
+                text = table("a", header="time,node,note", cells=lambda n: f',"{note if n % 9 == 4 else usual}"')
+                self.assertEqual(self.arrived(text.encode()), {"a": 55}, note)
+
+    def test_a_note_may_deny_its_heartbeat(self):
+        text = table("a", header="time,node,note", cells=lambda n: ",heartbeat " + ("missed" if n == 9 else "ok"))
+        self.assertEqual(self.arrived(text), {"a": 54})
+
+    def test_markup_in_a_message(self):
+        for form in "<b>{}</b>&nbsp;", "**{}**", "{}\u00a0":
+            text = "time,message\n" + objects(
+                lambda n, at: f"{at}," + (form if n == 9 else "{}").format(f"heartbeat from web-{n % 2}"))
+            self.assertEqual(self.arrived(text.encode()), {"web-0": 28, "web-1": 27}, form)
+
+    def test_any_unit_of_a_pause(self):
+        for length, seconds in (("600 millis", 0.6), ("6000 us", 0.006), ("600 milliseconds", 0.6), ("600", 0.6),
+                                ("1m2.5s", 62.5), ("2 minutes", 120), ("1,5 sec.", 1.5)):
+            log = "".join(f"2026-11-03 0{n}:00:00 WARN Possible too long JVM pause: {length}\n" for n in range(5))
+            self.assertAlmostEqual(self.inspected(log)["longest_s"], seconds, 9, length)
+
+
+if __name__ == "__main__":
+    main()
