@@ -42,7 +42,8 @@ class Questions(program.ProgramTest):
 
     def test_a_member_that_is_cut_off_marks_the_others(self):
         def marks(fault):
-            return self.rows("akka", "--set", "duration=1h", "--set", "/faults=" + json.dumps([fault]))[0]["mistakes"]
+            return self.rows("akka", "--set", "duration=1h", "--set", "/faults=" + json.dumps([fault]),
+                             "--down-to", "none")[0]["mistakes"]
         self.assertEqual(marks(CUT), 6 * (9 + 9))
         self.assertEqual(marks({"partition": {**CUT["partition"], "a": "observer/0"}}), 6 * 10)
 

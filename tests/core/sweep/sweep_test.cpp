@@ -27,6 +27,7 @@ std::string scenario_text(const std::string& sweep, const std::string& more = ""
   ],
   "faults": [{"crash": {"nodes": "worker", "mean_time_between": "20s", "down": "2s"}}],
   "duration": "60s",
+  "down_to": "none",
   "replications": 2)" +
          more + (sweep.empty() ? "" : ",\n  \"sweep\": " + sweep) + "\n}\n";
 }

@@ -37,6 +37,7 @@ const Json kBursts = {
 
 sweep::Plan plan_of(Json scenario, int seed) {
   scenario["seed"] = seed;
+  scenario["down_to"] = "none";  // compare tests the counts.
   const auto document = scenario::Document::parse(scenario.dump(), "test.json");
   REQUIRE(document.ok());
   const auto read = scenario::read_scenario(document.value(), ".");
@@ -177,7 +178,8 @@ TEST_CASE("equal settings are rarely called different where troubles last or are
   check_equal_settings(24, 0.07, 0.17);
 }
 
-TEST_CASE("of a thousand pairs of equal settings at most 7 % are called different", "[exhaustive]") {
+TEST_CASE("of a thousand pairs of equal settings at most 7 % are called different",
+          "[exhaustive]") {
   check_equal_settings(200, 0.07, 0.09);
 }
 

@@ -83,8 +83,9 @@ class Threads(DigestTest):
     def test_another_seed_gives_other_results(self):
         for scenario in SCENARIOS:
             with self.subTest(scenario=scenario.name):
-                other = results(program.FLATLINE, self.folder / f"{scenario.stem}-seed", scenario, "--seed", "20260")
-                self.assertNotEqual(other["digest"], self.usual(scenario)["digest"])
+                one, other = (results(program.FLATLINE, self.folder / f"{scenario.stem}-seed-{seed}", scenario,
+                                      "--seed", seed, "--down-to", "none") for seed in ("1", "20260"))
+                self.assertNotEqual(one["cells.csv"], other["cells.csv"])
 
     def test_the_scenarios_use_every_detector_and_law(self):
         text = "".join(path.read_text() for path in SCENARIOS)
