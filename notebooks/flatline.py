@@ -461,7 +461,7 @@ class _Results(_Result):
         if self.manifest.get("detection_sha256", "") is None:
             return {}
         curves = {}
-        with _existing(self.folder / "detection.csv").open(encoding="utf-8", newline="") as file:
+        with _existing(self.folder / "detection.csv").open(encoding="utf-8-sig", newline="") as file:
             lines = csv.reader(file)
             place = next(lines).index
             key = itemgetter(*map(place, ("cell", "label", "state")))
@@ -548,7 +548,7 @@ def _by_condition(rows: list[Row], x: str) -> dict[str, list[Row]]:
 
 
 def _each_row(path):
-    with _existing(path).open(encoding="utf-8", newline="") as file:
+    with _existing(path).open(encoding="utf-8-sig", newline="") as file:
         lines = csv.reader(file)
         names = next(lines)
         yield from _with_none_seen(names, (map(_value, names, line) for line in lines))

@@ -125,7 +125,8 @@ void warn_of_encoding(const std::string& path, std::int64_t line) {
   const std::scoped_lock lock(mutex);
   if (!warned.insert(path).second) return;
   print_remark(path + ":" + std::to_string(line) +
-               ": this line is not UTF-8, so some letters show as \ufffd. Save the file as UTF-8.");
+               ": this line is not UTF-8, so some letters are unknown and show as \ufffd. Save the "
+               "file as UTF-8.");
 }
 
 void print_status(std::string_view text) {

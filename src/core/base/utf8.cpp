@@ -5,6 +5,7 @@
 #include <atomic>
 #include <boost/locale/encoding_utf.hpp>
 #include <cstring>
+#include <iterator>
 
 namespace flatline {
 namespace {
@@ -115,6 +116,34 @@ std::string valid_utf8(std::string_view text, bool (*is_unwanted)(char32_t)) {
     at += one.size;
   }
   out.append(text, copied);
+  return out;
+}
+
+// The bytes 0x80 to 0xff become U+F780 to U+F7FF.
+std::string masked(std::string_view text) {
+  std::string out;
+  for (std::size_t at = 0; (at = first_invalid_byte(text)) != std::string_view::npos;) {
+    out += text.substr(0, at);
+    boost::locale::utf::utf_traits<char>::encode(0xf700U + static_cast<unsigned char>(text[at]),
+                                                 std::back_inserter(out));
+    text.remove_prefix(at + 1);
+  }
+  out += text;
+  return out;
+}
+
+std::string unmasked(std::string text) {
+  if (text.find('\xef') == std::string::npos) return text;
+  std::string out;
+  for (std::string_view rest = text; !rest.empty();) {
+    const Character one = first_character(rest);
+    if (one.code >= 0xf780 && one.code <= 0xf7ff) {
+      out += static_cast<char>(one.code - 0xf700);
+    } else {
+      out += rest.substr(0, one.size);
+    }
+    rest.remove_prefix(one.size);
+  }
   return out;
 }
 

@@ -80,6 +80,11 @@ std::size_t first_invalid_byte(std::string_view text);
 /// `text` with U+FFFD for each byte that is not UTF-8, and "?" for each unwanted character.
 std::string valid_utf8(std::string_view text, bool (*is_unwanted)(char32_t) = nullptr);
 
+/// For a parser that refuses bytes that are not UTF-8: each becomes a character for private use,
+/// and unmasked() gives it back.
+std::string masked(std::string_view text);
+std::string unmasked(std::string text);
+
 /// Whether libyaml refuses this character, or counts it as a line break although editors do not.
 bool is_unfit_for_yaml(char32_t code);
 

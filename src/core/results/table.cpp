@@ -146,7 +146,7 @@ class TableReader {
 
   void add(std::string_view piece) {
     if (!problems_.empty()) return;
-    reader_.add(piece);
+    reader_.add(decoder_.text_of(piece));
     take_rows();
   }
 
@@ -234,6 +234,7 @@ class TableReader {
   std::size_t most_;
   Use use_;
   SkipRow skip_;
+  TextDecoder decoder_{""};  // A spreadsheet may have saved the table.
   CsvReader reader_;
   std::vector<Field> fields_;  // of the row in hand
   Table lot_;

@@ -86,7 +86,8 @@ bool is_scenario(const std::string& path) {
   const std::size_t begin = text.find_first_not_of(" \t\r\n");
   if (begin == std::string::npos) return false;
   // The reader refuses a scenario in YAML or in a Markdown fence, and says why.
-  if (text[begin] != '{' && text[begin] != '/' && scenario::fence_line(text) == 0)
+  if (text[begin] != '{' && text[begin] != '/' &&
+      (scenario::fence_line(text) == 0 || text.find("\"watch\"") == std::string::npos))
     return ("\n" + text).find("\nnodes:") != std::string::npos &&
            ("\n" + text).find("\nwatch:") != std::string::npos;
   // Kubernetes has nodes too, and a job of Prometheus may be called so.

@@ -75,7 +75,33 @@ class Encodings(Files):
         for header, unit in ("time,node,rtt (µs)", ""), ("time,node,rtt", "µs"):
             text = table("a", header=header, cells=lambda n: f",{900 + n * 7 % 50}{unit}")
             self.assertEqual(self.inspected(text.encode())["doubts"], [])
-            self.assertRegex(self.inspected(text.encode("cp1252"))["doubts"][0], "unit that is not UTF-8")
+            self.assertRegex(self.inspected(text.encode("cp1252"))["doubts"][0], "unit or a keyword that is not UTF-8")
+
+    def test_a_keyword_in_an_older_encoding_is_a_doubt(self):
+        for cell, doubts in ("échec", 1), ("1920×1080 for node 2’s job", 0):
+            text = table("a", header="time,node,status", cells=lambda n: "," + (cell if n == 9 else "ok"))
+            self.assertEqual(" ".join(self.inspected(text.encode("cp1252"))["doubts"]).count("not UTF-8"), doubts)
+
+    def test_nodes_of_documents_stay_apart(self):
+        series = [{"metric": {"__name__": "up", "instance": name},
+                   "values": [[EPOCH + 15 * n, str(int(n % 40 != 9))] for n in range(200)]}
+                  for name in ("zürich", "zärich")]
+        reply = {"status": "success", "data": {"resultType": "matrix", "result": series}}
+        for encoding in "utf-8", "cp1252":
+            self.assertEqual(self.inspected(json.dumps(reply, ensure_ascii=False).encode(encoding))["nodes"], 2)
+
+    def test_targets_of_fping_stay_apart(self):
+        for names, encoding in (("zürich", "zärich"), "cp1252"), (("東" * 45 + "1", "東" * 45 + "2"), "utf-8"):
+            text = objects(lambda n, at: "\n".join(f"[{at}.1] {name} : [{n}], 64 bytes, 1.5 ms" for name in names))
+            self.assertEqual([one["arrived"] for one in self.inspected(text.encode(encoding))["senders"]], [55, 55])
+
+    def test_results_that_a_spreadsheet_has_saved(self):
+        self.succeed("run", self.write("s.json", SCENARIO.encode()), "--out", "r")
+        clean = self.succeed("report", "r", "--summary").out
+        cells = (self.folder / "r/cells.csv").read_text("utf-8")
+        for encoding in MARKED:
+            self.write("r/cells.csv", saved(cells, encoding))
+            self.assertEqual(self.succeed("report", "r", "--summary").out, clean)
 
     def test_utf16_without_a_mark_is_named(self):
         done = self.flatline("inspect", self.write("t.csv", table("a").encode("utf-16-le")))
@@ -104,6 +130,15 @@ class Json(Files):
         text = objects(lambda n, at: json.dumps({"log": f"{at} heartbeat from web-{n % 2}💓\n", "stream": "stdout"}))
         self.assertEqual(self.arrived(text), {"web-0💓": 28, "web-1💓": 27})
 
+    def test_fpings_escapes(self):
+        text = objects(lambda n, at: json.dumps({"resp": {"host": "zürich", "seq": n, "size": 64, "rtt": 1.5}},
+                                                ensure_ascii=n % 2 == 0))
+        self.assertEqual(self.arrived(text.encode()), {"zürich": 55})
+
+    def test_an_invalid_object_spares_the_rest_of_its_line(self):
+        rows = [{"time": EPOCH + 5 * n, "node": "a", "x": n == 9, "y": {"z": 1}} for n in range(55)]
+        self.assertEqual(self.arrived(json.dumps(rows).replace("true", "True") + "\n"), {"a": 54})
+
     def test_what_python_and_people_write(self):
         text = objects(lambda n, at: f'{{"time": {at}, "node": "a", "load": [NaN, -Infinity], "x": "a\\nb",}}')
         self.assertEqual(self.arrived(text), {"a": 55})
@@ -123,7 +158,8 @@ class Json(Files):
 class Cells(Files):
     def test_a_note_drops_no_row(self):
         for usual in "heartbeat ok", "":
-            for note in "heartbeat\u00a0ok", "heart\tbeat", "<b>heartbeat ok</b>&nbsp;", "new kernel", "heartbeat, yes":
+            for note in "heartbeat\u00a0ok", "heart\tbeat", "<b>heartbeat ok</b>&nbsp;", "new kernel", \
+                    "heartbeat interval changed to 1 s":
                 text = table("a", header="time,node,note", cells=lambda n: f',"{note if n % 9 == 4 else usual}"')
                 self.assertEqual(self.arrived(text.encode()), {"a": 55}, note)
 
@@ -139,9 +175,9 @@ class Cells(Files):
 
     def test_any_unit_of_a_pause(self):
         for length, seconds in (("600 millis", 0.6), ("6000 us", 0.006), ("600 milliseconds", 0.6), ("600", 0.6),
-                                ("1m2.5s", 62.5), ("2 minutes", 120), ("1,5 sec.", 1.5)):
+                                ("1m2.5s", 62.5), ("2 minutes", 120), ("1,5 sec.", 1.5), ("2s。", 2)):
             log = "".join(f"2026-11-03 0{n}:00:00 WARN Possible too long JVM pause: {length}\n" for n in range(5))
-            self.assertAlmostEqual(self.inspected(log)["longest_s"], seconds, 9, length)
+            self.assertAlmostEqual(self.inspected(log.encode())["longest_s"], seconds, 9, length)
 
 
 if __name__ == "__main__":

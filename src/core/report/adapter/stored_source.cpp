@@ -86,7 +86,7 @@ void read_world(const Json& scenario, Source& out) {
 Result<Source> read_source(const std::string& folder) {
   const Result<results::Manifest> manifest = results::read_manifest(folder);
   if (!manifest) return manifest.problems();
-  const Result<std::string> scenario = results::read_file(folder + "/scenario.json");
+  const Result<std::string> scenario = results::read_text(folder + "/scenario.json");
   if (!scenario) return scenario.problems();
   return read_source(manifest.value(), scenario.value());
 }

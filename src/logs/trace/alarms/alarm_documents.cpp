@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -64,6 +65,17 @@ class DocumentBytes {
  private:
   static constexpr std::size_t kNowhere = std::string_view::npos;
 
+  // Holds back the last character, which the next piece may go on with.
+  std::string whole_characters(std::string_view piece) {
+    std::string all = std::exchange(held_, {}).append(piece);
+    std::size_t end = all.size();
+    while (end > 0 && all.size() - end < 3 && is_inside_character(all[end - 1])) --end;
+    if (end < 2 || static_cast<unsigned char>(all[end - 1]) < 0xc0) return all;
+    held_ = all.substr(end - 1);
+    all.resize(end - 1);
+    return all;
+  }
+
   bool fill() {
     constexpr std::int64_t kLongestToken = std::int64_t{8} << 20;
     if (!error_ && at_ - token_begin_ > kLongestToken)
@@ -72,7 +84,7 @@ class DocumentBytes {
     if (error_) return false;
     const Result<std::string_view> piece = lines_.piece();
     if (piece) {
-      piece_ = piece.value();
+      piece_ = text_ = masked(whole_characters(piece.value()));
     } else {
       error_ = document_problem(lines_.path(), line_, piece.problems().front().message, "");
     }
@@ -83,6 +95,7 @@ class DocumentBytes {
   std::string_view piece_;
   std::int64_t line_;
   std::int64_t at_ = 0, line_begin_ = 0, token_begin_ = 0;
+  std::string text_, held_;
   bool owes_brace_ = false;
   std::optional<Problem> error_;
 };
@@ -120,6 +133,7 @@ class DocumentBuilder {
   bool number_unsigned(std::uint64_t value) { return number(value); }
   bool number_float(double value, const std::string& /*text*/) { return number(value); }
   bool string(std::string& text) {
+    text = unmasked(std::move(text));
     if (rows_ != nullptr) return pack(sample_value(text));
     held_ += text.size();
     return put(text);

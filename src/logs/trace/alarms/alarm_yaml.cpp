@@ -114,7 +114,7 @@ class YamlEventReader {
     // An empty line takes the place of foreign text, so that the line numbers stay right.
     if (!is_outside_yaml(text) &&
         (has_begun_ || !is_indented(text) || text.find(": ") != std::string::npos))
-      line_ = valid_utf8(text, is_unfit_for_yaml);  // Messages quote other programs.
+      line_ = valid_utf8(masked(text), is_unfit_for_yaml);  // Messages quote other programs.
     has_begun_ = has_begun_ || (!line_.empty() && !line_.starts_with('#'));
     if (line_.find("apiVersion:") != std::string::npos) last_object_line_ = lines_.line();
     line_ += '\n';
@@ -185,7 +185,7 @@ class YamlObjectBuilder {
   void add_scalar(const yaml_event_t& event, std::int64_t line) {
     if (open_.empty()) return;
     const auto& scalar = event.data.scalar;
-    const std::string_view text(reinterpret_cast<const char*>(scalar.value), scalar.length);
+    const std::string text = unmasked({reinterpret_cast<const char*>(scalar.value), scalar.length});
     if (open_.back().value.is_object() && !open_.back().key) {
       add_key(text, line);
     } else {

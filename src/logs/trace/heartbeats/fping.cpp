@@ -14,6 +14,7 @@
 
 #include "base/text.hpp"
 #include "trace/heartbeats/echo_parser.hpp"
+#include "trace/text/json_object.hpp"
 #include "trace/text/predicates.hpp"
 #include "trace/time/decimal.hpp"
 #include "trace/time/stamps.hpp"
@@ -30,23 +31,17 @@ struct FpingLine {
   bool is_json = false;
 };
 
-// The value of a key in a line of JSON that holds no other such key.
-std::string_view json_value(std::string_view line, std::string_view key) {
-  const std::size_t at = line.find(key);
-  if (at == std::string_view::npos) return {};
-  std::string_view rest = trimmed(line.substr(at + key.size()));
-  if (!rest.starts_with(':')) return {};
-  rest = trimmed(rest.substr(1));
-  if (rest.starts_with('"')) return rest.substr(1, rest.substr(1).find('"'));
-  return rest.substr(0, rest.find_first_of(",} "));
-}
-
+// The views hold until the next call.
 std::optional<FpingLine> split_json(std::string_view text, FpingLine line) {
   if (!text.starts_with("{\"resp\"") && !text.starts_with("{\"timeout\"")) return std::nullopt;
   line.is_json = true;
-  line.target = json_value(text, "\"host\"");
-  line.number = json_value(text, "\"seq\"");
-  line.result = text.starts_with("{\"resp\"") ? json_value(text, "\"rtt\"") : "timed out";
+  if (text.starts_with("{\"timeout\"")) line.result = "timed out";
+  thread_local std::string store;
+  read_json_object(text, store, [&](const JsonValue& value) {
+    if (value.key == "host") line.target = value.text;
+    if (value.key == "seq") line.number = value.text;
+    if (value.path == "resp.rtt") line.result = value.text;
+  });
   if (line.target.empty() || line.number.empty()) return std::nullopt;
   return line;
 }
@@ -136,7 +131,7 @@ std::optional<Problem> Fping::take(std::string_view text, const std::optional<St
     run = found->second;
   } else {
     EchoRun one;
-    one.target = shown(line->target);
+    one.target = line->target;
     one.interval = period_;
     // The file may begin in the middle of a run.
     if (number && number.value() > 64) one.numbers_from = number.value();

@@ -22,6 +22,11 @@ class HeartbeatRows : public FieldRows {
     if (phrase_) columns_.insert(columns_.end(), phrase_->names().begin(), phrase_->names().end());
     width_ = columns_.size();
     first_line_ = rows_->first_line();
+    const auto reports = [&](const auto& row) {
+      return !phrase_ && tells_of_heartbeat(row[text_]);
+    };
+    do_remarks_report_ =
+        std::ranges::count_if(rows_->sample(), reports) * 2 > std::ssize(rows_->sample());
     for (const std::vector<std::string>& row : rows_->sample()) {
       fields_.clear();
       if (!is_heartbeat(row[text_])) continue;
@@ -66,13 +71,16 @@ class HeartbeatRows : public FieldRows {
   // Appends the variable parts of the phrase to the fields.
   bool is_heartbeat(std::string_view text) {
     if (phrase_) return phrase_->match(text, fields_);
-    return !is_bad_result(text) && (!speaks_of_heartbeats(text) || tells_of_heartbeat(text));
+    if (is_bad_result(text)) return false;
+    if (!speaks_of_heartbeats(text) || tells_of_heartbeat(text)) return true;
+    // Longer prose is about something else, unless most remarks report their heartbeat.
+    return std::ranges::count(text, ' ') > 2 && !(do_remarks_report_ && tells_of_failure(text));
   }
 
   std::unique_ptr<FieldRows> rows_;
   std::size_t text_;
   std::optional<Phrase> phrase_;
-  bool keeps_failures_ = false;
+  bool keeps_failures_ = false, do_remarks_report_ = false;
   std::vector<std::string_view> fields_;
 };
 

@@ -131,8 +131,8 @@ std::optional<Problem> Mtr::take(std::string_view text, const std::optional<Stam
   }
   EchoRun& run = runs_[line->host];
   names_.resize(runs_.size());
-  if (line->letter == 'h') run.target = shown(line->text);
-  if (line->letter == 'd') names_[line->host] = shown(line->text);
+  if (line->letter == 'h') run.target = line->text;
+  if (line->letter == 'd') names_[line->host] = line->text;
   if (line->letter == 'x') {
     // The number in the last line may be cut off, but the ping was sent.
     pending_[line->numbers[0]] = {line->host, ++run.highest};

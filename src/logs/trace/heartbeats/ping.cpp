@@ -124,7 +124,7 @@ std::optional<Problem> PingParser::start(const PingLine& line) {
   const auto [known, is_new] = by_address_.try_emplace(std::string(line.address));
   EchoRun run;
   run.target = has_title || is_new ? line.target : runs_[known->second.run].target;
-  if (!has_title && is_new && !runs_.empty()) run.target = shown(line.address);
+  if (!has_title && is_new && !runs_.empty()) run.target = line.address;
   run.numbers_from = !has_title ? line.number : line.from_zero ? 0 : 1;
   run.interval = std::exchange(asked_, std::nullopt);
   now_ = &known->second;

@@ -104,13 +104,13 @@ PingLine read_start(std::string_view text, PingLine line) {
   line.kind = PingLine::Kind::start;
   if (text.starts_with("PING6") || text.starts_with("PING(")) {
     const std::size_t arrow = text.find("--> ");
-    if (arrow != std::string_view::npos) line.target = shown(text.substr(arrow + 4));
+    if (arrow != std::string_view::npos) line.target = text.substr(arrow + 4);
     line.from_zero = true;
     return line;
   }
   text = trimmed(text.substr(5));
   line.address = address_in(text);
-  line.target = shown(text.substr(0, text.find_first_of(" (")));
+  line.target = text.substr(0, text.find_first_of(" ("));
   // Linux's ping counts from 1. Others count from 0, and their title has a colon before the size.
   const std::size_t colon = text.find(": ");
   const bool named = text.find('(') == std::string_view::npos || text.find("): ") == colon - 1;
@@ -149,7 +149,7 @@ PingLine read_ping_line(std::string_view text) {
     if (english && contains(text, " time="))
       return wrong("icmp_seq", "the reply has no number", "icmp_seq=0 to 65535");
     const bool title = text.starts_with("--- ") && text.ends_with(" ---");
-    if (title) line.target = shown(text.substr(4, text.find(' ', 4) - 4));
+    if (title) line.target = text.substr(4, text.find(' ', 4) - 4);
     const bool own =
         english || text.empty() ||
         begins_with_any(text, {"rtt ", "round-trip ", "pipe ", "ipg/ewma ",

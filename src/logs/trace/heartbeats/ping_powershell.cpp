@@ -119,7 +119,7 @@ std::optional<Problem> TestConnection::take(std::string_view line,
     facts_.numbered_by_rows = next_number_ == 0;
     return std::nullopt;
   }
-  if (words.front() == "Destination:" && words.size() > 1) target_ = shown(words[1]);
+  if (words.front() == "Destination:" && words.size() > 1) target_ = words[1];
   // "Test-Connection : Testing connection to computer 'db.example' failed: ..."
   if (contains(line, "Testing connection to computer")) {
     facts_.numbered_by_rows = false;
@@ -129,7 +129,7 @@ std::optional<Problem> TestConnection::take(std::string_view line,
   const bool is_row = is_of_5_ && words.size() >= 4 && all_digits(words[words.size() - 2]);
   const auto time = is_row ? milliseconds_in(words.back()) : std::nullopt;
   if (time) {
-    if (target_.empty()) target_ = shown(words[1]);
+    if (target_.empty()) target_ = words[1];
     return answer(*time, stamp);
   }
   const bool is_header = words.back() == "Status" || words.back() == "(B)";

@@ -72,14 +72,14 @@ std::string target_of(std::string_view title) {
   for (std::string_view rest = title; !rest.empty();) {
     const std::size_t length = std::min(rest.find(' '), rest.size());
     const std::string_view word = rest.substr(0, length);
-    if (word.starts_with('[')) return shown(before);
+    if (word.starts_with('[')) return std::string(before);
     const bool is_address = word.find_first_of("0123456789") != std::string_view::npos &&
                             word.find_first_of(".:") < word.size() - 1;
     if (is_address && address.empty()) address = word;
     if (!word.empty()) before = word;
     rest.remove_prefix(std::min(length + 1, rest.size()));
   }
-  return shown(address);
+  return std::string(address);
 }
 
 // Three whole numbers, of which the first is the sum of the others: sent, received, lost.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/utf8.hpp"
 #include "trace/text/labels.hpp"
 
 namespace flatline::trace {
@@ -24,8 +25,12 @@ std::string_view RowSenders::called(RowLayout::Pair pair) const {
 }
 
 bool RowSenders::is_wanted(RowLayout::Pair pair) const {
-  return target_.empty() || called(pair.first) == target_ ||
-         (layout_.receiver && called(pair) == target_);
+  // Users can type a name only as it is shown.
+  const auto is = [&](std::string_view name) {
+    return name == target_ ||
+           (first_invalid_byte(name) != std::string_view::npos && valid_utf8(name) == target_);
+  };
+  return target_.empty() || is(called(pair.first)) || (layout_.receiver && is(called(pair)));
 }
 
 std::optional<std::size_t> RowSenders::sender_of(std::span<const std::string_view> row) {

@@ -110,8 +110,14 @@ void JsonLines::skip_invalid(std::string_view text, const JsonEnd& end) {
     invalid_.first_line = line_;
     first_error_ = end.error;
   }
-  const bool is_listed = in_front_.ends_with(',') || in_front_.ends_with('[');
-  taken_ += has_key && !is_listed ? end_of_line : end.at;
+  // The next object of this line follows a closing brace. Others are parts of this one.
+  std::size_t next = end.at;
+  while (has_key && next < end_of_line) {
+    next = std::min(text.find('}', next), end_of_line);
+    if (next < end_of_line) next = text.find_first_not_of(", ", next + 1);
+    if (text[next] == '{') break;
+  }
+  taken_ += next;
   ++left_out_;
 }
 

@@ -6,10 +6,9 @@
 
 #include "flatline/base/check.hpp"
 #include "trace/text/feed.hpp"
+#include "trace/text/lost_words.hpp"
 #include "trace/text/text_reader.hpp"
 #include "trace/text/wrappers.hpp"
-#include "trace/time/decimal.hpp"
-#include "trace/time/month_names.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -22,28 +21,6 @@ std::string_view bare_line(std::string_view line) {
   if (line.ends_with('\r')) line.remove_suffix(1);
   if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
   return line;
-}
-
-// Whether a byte that is not UTF-8 may be the "µ" of a unit, the accent of a month, or a no-break
-// space within a number or a time.
-bool has_invalid_time(std::string_view line) {
-  for (std::size_t at = 0; (at = first_invalid_byte(line)) != std::string_view::npos;) {
-    const std::string_view before = line.substr(0, at);
-    line.remove_prefix(at + 1);
-    const std::string head(std::find_if_not(before.rbegin(), before.rend(), is_letter_byte).base(),
-                           before.end());
-    const std::string tail(line.begin(),
-                           std::find_if_not(line.begin(), line.end(), is_letter_byte));
-    const bool is_group = line.size() >= 3 && std::all_of(&line[0], &line[0] + 3, is_digit);
-    if (at > 0 && is_digit(before.back()) &&
-        (is_group || unit_word(tail) || tail == "AM" || tail == "PM"))
-      return true;
-    if (head.empty() && tail == "s") return true;
-    for (const char* const letter : {"ä", "é", "û"}) {
-      if (head.size() < 3 && month_of(std::string(head).append(letter).append(tail))) return true;
-    }
-  }
-  return false;
 }
 
 }  // namespace
@@ -74,7 +51,7 @@ struct LineReader::State {
   std::size_t unwrapped = 0;  // up to here
   std::string plain;
   std::function<void(std::string_view)> listener;
-  std::int64_t invalid_time_line = 0;
+  std::int64_t lost_word_line = 0;
   std::int64_t told = 0;  // the last line that the listener got
 };
 
@@ -202,8 +179,8 @@ Result<std::optional<std::string_view>> LineReader::next() {
       s.begin += text.size() + (ended ? 1 : 0);
       s.scanned = s.begin;
       text = bare_line(text);
-      if (s.text.decoder().has_other_bytes() && s.invalid_time_line == 0 && has_invalid_time(text))
-        s.invalid_time_line = s.line;
+      if (s.text.decoder().has_other_bytes() && s.lost_word_line == 0 && has_lost_word(text))
+        s.lost_word_line = s.line;
       s.last_ended = ended;
       if (s.listener && s.line > s.told) s.listener(text);
       s.told = std::max(s.told, s.line);
@@ -262,9 +239,10 @@ bool LineReader::cut_short() const {
 }
 
 std::string LineReader::encoding_doubt() const {
-  if (x_->invalid_time_line == 0) return "";
-  return "Line " + std::to_string(x_->invalid_time_line) + " of " + x_->path +
-         " has a time or a unit that is not UTF-8, so it may be misread. Save the file as UTF-8.";
+  if (x_->lost_word_line == 0) return "";
+  return "Line " + std::to_string(x_->lost_word_line) + " of " + x_->path +
+         " has a time, a unit or a keyword that is not UTF-8, so it may be misread. Save the file "
+         "as UTF-8.";
 }
 
 std::int64_t LineReader::line() const {

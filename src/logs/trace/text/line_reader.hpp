@@ -78,7 +78,7 @@ class LineReader {
   /// Whether next() failed because a gzip stream stops before its end.
   [[nodiscard]] bool cut_short() const;
 
-  /// Sentences on the first line so far whose time or unit is not UTF-8; empty if there is none.
+  /// Sentences on the first line so far with a word of lost_words.hpp; empty if there is none.
   [[nodiscard]] std::string encoding_doubt() const;
 
   /// The number of the line that next() gave last, from 1; 0 before the first call.

@@ -34,8 +34,8 @@ std::size_t TextReader::read(char* to, std::size_t room) {
 void TextReader::read_streams(char* buffer, std::size_t count, std::size_t room) {
   std::string document(buffer, count);
   while (!ended_) document.append(buffer, decode(buffer, room));
-  auto lines = lines_of_loki(document);
-  lines_ = lines && !lines->empty() ? *std::move(lines) : std::move(document);
+  auto lines = lines_of_loki(masked(document));
+  lines_ = lines && !lines->empty() ? unmasked(*std::move(lines)) : std::move(document);
   lone_returns_ = false;
 }
 

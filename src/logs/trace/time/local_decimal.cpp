@@ -8,6 +8,17 @@
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
+namespace {
+
+// The letters at the front. Outside ASCII, punctuation looks like letters: "2s。".
+std::string_view unit_in_front(std::string_view text) {
+  std::string_view word(text.begin(), std::find_if_not(text.begin(), text.end(), is_letter_byte));
+  if (unit_word(word)) return word;
+  while (!word.empty() && static_cast<unsigned char>(word.back()) >= 0x80) word.remove_suffix(1);
+  return word;
+}
+
+}  // namespace
 
 std::string_view take_local_decimal(std::string_view& text) {
   return take_decimal(text, /*allows_comma=*/true);
@@ -28,8 +39,7 @@ std::optional<std::int64_t> take_length(std::string_view& text, std::optional<Du
     std::string_view rest = text.substr(sum && text.starts_with(' ') ? 1 : 0);
     const std::string_view number = take_local_decimal(rest);
     const std::string_view behind = rest.substr(rest.starts_with(' ') ? 1 : 0);
-    const std::string_view word(behind.begin(),
-                                std::find_if_not(behind.begin(), behind.end(), is_letter_byte));
+    const std::string_view word = unit_in_front(behind);
     // M is a minute in ISO 8601: "PT1M2.5S".
     const std::optional<Duration> named = unit_word(word == "M" ? "min" : word);
     const std::optional<Duration> unit = named || sum ? named : bare;
