@@ -112,16 +112,23 @@ std::vector<std::string> write_pictures(const std::string& folder, const results
 
 std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
                                     bool quiet, unsigned jobs, bool required) {
-  // A picture takes longer than many a sweep. Unless somebody has asked, only the main chart gets
-  // one, about 1,100 pixels wide.
-  results::Written charts = page;
-  std::erase_if(charts.paths, [](const std::string& path) { return !path.ends_with(".svg"); });
-  std::ranges::stable_sort(charts.paths, {}, [](const std::string& path) {
+  // Unless somebody has asked, a picture is about 1,100 pixels wide.
+  return write_pictures(folder, page, {"png", required ? "2" : "1.5", "pictures"}, quiet, jobs,
+                        required);
+}
+
+results::Written main_charts(results::Written page) {
+  std::erase_if(page.paths, [](const std::string& path) { return !path.ends_with(".svg"); });
+  std::ranges::stable_sort(page.paths, {}, [](const std::string& path) {
     return !path.ends_with("/latency_mistakes.svg");
   });
-  if (!required && !charts.paths.empty()) charts.paths.resize(1);
-  return write_pictures(folder, charts, {"png", required ? "2" : "1.5", "pictures"}, quiet, jobs,
-                        required);
+  const std::string main = page.paths.empty() ? "" : page.paths.front();
+  std::erase_if(page.paths, [&](const std::string& path) {
+    std::error_code error;
+    return path != main &&
+           !std::filesystem::exists(std::filesystem::path(path).replace_extension("png"), error);
+  });
+  return page;
 }
 
 std::vector<std::string> write_figure_pictures(const std::string& folder,

@@ -15,7 +15,11 @@ namespace flatline::cli {
 std::vector<std::string> write_pngs(const std::string& folder, const results::Written& page,
                                     bool quiet, unsigned jobs = 1, bool required = false);
 
-/// The same for the files of `flatline figure`, as "png" or "pdf". The page's pictures stay.
+/// The charts of a sweep that get a PNG unasked, because a picture takes longer than many a sweep:
+/// the main one, and those that have one already.
+results::Written main_charts(results::Written page);
+
+/// As write_pngs() for the files of `flatline figure`, as "png" or "pdf". The page's pictures stay.
 std::vector<std::string> write_figure_pictures(const std::string& folder,
                                                const results::Written& figure,
                                                const std::string& format, bool quiet,

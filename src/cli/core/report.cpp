@@ -102,8 +102,12 @@ int report_command(const Command& command, const Arguments& arguments) {
   const std::vector<scenario::Target> targets = targets_of(values);
   const std::string folder = folder_of(values, command);
   const bool quiet = values.contains("quiet");
-  View view{"table",     quiet, first_given(values, {"summary", "why"}) || (is_terminal(Stream::out) && !quiet),
-            jobs_of(values), preference_of(values), !values.contains("no-margins")};
+  View view{"table",
+            quiet,
+            first_given(values, {"summary", "why"}) || (is_terminal(Stream::out) && !quiet),
+            jobs_of(values),
+            preference_of(values),
+            !values.contains("no-margins")};
   view.tells_why = values.contains("why");
   study::Judging judging = study::judging_in(folder, targets);
   take_headroom(option_or(values, "headroom"), judging.headroom);
@@ -116,8 +120,8 @@ int report_command(const Command& command, const Arguments& arguments) {
   const report::WrittenPage written = write_page(folder, conclusion, view);
   tell_of(written.files, quiet);
   const bool wants_png = values.contains("png");
-  const std::vector<std::string> pictures =
-      write_pngs(folder, written.files, quiet, view.jobs, wants_png);
+  const std::vector<std::string> pictures = write_pngs(
+      folder, wants_png ? written.files : main_charts(written.files), quiet, view.jobs, wants_png);
   const std::string remark = study::remark_on_edition(folder);
   if (!remark.empty() && !quiet) print_remark(remark);
   if (view.summary) {

@@ -34,6 +34,8 @@ class Pictures(ProgramTest):
         for view in ([], ["--summary"]):
             out = self.succeed("report", "r", "--png", *view, PATH=tools).out
             self.assertEqual(out.count(".png\n"), len(list(self.folder.glob("r/*.svg"))))
+        self.succeed("report", "r", PATH=tools)
+        self.assertEqual(*({path.stem for path in self.folder.glob(f"r/*.{kind}")} for kind in ("png", "svg")))
 
     def test_other_ways_to_ask_lead_to_the_option(self):
         self.write("s.json", small())
