@@ -46,7 +46,7 @@ class Told(ProgramTest):
         dear = self.tuned("--seen", "600/3000d", "--now", "timeout=10s", "--at-most", "0.06/month",
                           scenario=stalling(every="1h"), code=10)
         self.assertRegex(" ".join(dear["sentences"]), r"price: a crash goes undetected [34](\.\d)? times as long as "
-                                                      r"today\.")
+                                                      r"with the current setting\.")
         between = [one for one in dear["neighbours"] if 12 < one["detection_time_mean_s"] < 25]
         self.assertTrue(between, "a compromise is listed")
         near = self.tuned("--seen", "600/100d", "--now", "timeout=10s", "--at-most", "90/month", code=10)["sentences"]

@@ -20,9 +20,9 @@ class Tables(ProgramTest):
     def inspect(self, content, name="t.csv"):
         return json.loads(self.succeed("inspect", self.write(name, content), "--format", "json", "-q").out)
 
-    def lengths(self, content):
+    def lengths(self, content, doubts=0):
         found = self.inspect(content)
-        self.assertEqual((found["kind"], found["crashes"], found["doubts"]), ("alarms", 0, []))
+        self.assertEqual((found["kind"], found["crashes"], len(found["doubts"])), ("alarms", 0, doubts), found)
         return found["lengths_s"]
 
     @slow
@@ -65,7 +65,9 @@ class Tables(ProgramTest):
             text = header + "\n" + "".join(row(s) + "\n" for s in begins)
             for encoding in ("utf-8", "latin-1"):
                 with self.subTest(header, encoding=encoding):
-                    self.assertEqual(self.lengths(text.encode(encoding)), [1013.5] * 4)
+                    # "Gerät" is not recognised in an older encoding.
+                    doubts = int(encoding == "latin-1" and not header.isascii())
+                    self.assertEqual(self.lengths(text.encode(encoding), doubts=doubts), [1013.5] * 4)
 
     def test_quotes(self):
         text = f'node,down,up\n"a ""b""",{at(0)},{at(60)}\n"c\nd",{at(900)},{at(930)}\n'
