@@ -55,7 +55,7 @@ std::string printable_json(std::string_view json) {
     const auto* const other =
         std::find_if(json.begin(), json.end(), [](unsigned char c) { return c >= 0x7f; });
     out.append(json.begin(), other);
-    json = {other, json.end()};
+    json.remove_prefix(static_cast<std::size_t>(other - json.begin()));
     if (json.empty()) break;
     const Character one = first_character(json);
     if (is_control(one.code)) {

@@ -17,8 +17,8 @@ namespace {
 std::string_view take_letters(std::string_view& text) {
   const auto* const begin = std::find_if(text.begin(), text.end(), is_letter_byte);
   const auto* const end = std::find_if_not(begin, text.end(), is_letter_byte);
-  text = {end, text.end()};
-  return {begin, end};
+  text.remove_prefix(static_cast<std::size_t>(end - text.begin()));
+  return {begin, static_cast<std::size_t>(end - begin)};
 }
 
 // "Échec" is "?chec" in UTF-8 and in any encoding with one byte a letter.
@@ -28,8 +28,7 @@ std::string without_accents(std::string_view word) {
 
 // A word without any Latin letter would match every word of its length.
 std::set<std::string> accented_words() {
-  std::set<std::string> out{"?s",    "m?r",  "m?rz", "f?v", "f?vr",    "f?vrier",
-                            "mar?o", "ao?t", "ao?",  "d?c", "d?cembre"};
+  std::set<std::string> out;
   std::string_view text = built_in_bytes(embedded_files(), "words.txt");
   while (!text.empty()) {
     const std::string word = without_accents(take_letters(text));
@@ -43,14 +42,21 @@ std::set<std::string> accented_words() {
 
 bool has_lost_word(std::string_view line) {
   constexpr std::size_t kLongestWord = 24;
-  static const std::set<std::string> known = accented_words();
+  static const std::set<std::string> keywords = accented_words();
+  static const std::set<std::string> of_times{"?s",    "m?r",  "m?rz", "f?v", "f?vr",    "f?vrier",
+                                              "mar?o", "ao?t", "ao?",  "d?c", "d?cembre"};
+  // In prose, a keyword such as "état" means nothing.
+  const bool is_row = line.find_first_of(",;\t|") < line.size() && line.find(": ") > line.size();
   for (std::string_view rest = line; !rest.empty();) {
     const std::string_view word = take_letters(rest);
     if (word.size() > kLongestWord || first_invalid_byte(word) == std::string_view::npos) continue;
-    const bool follows_digit = word.data() != line.data() && is_digit(*(word.data() - 1));
-    if (follows_digit && word.front() == '\xa0') return true;
+    const char before = word.data() == line.data() ? '\n' : *(word.data() - 1);
+    if (is_digit(before) && word.front() == '\xa0') return true;
     // 0x92 is the apostrophe of Windows: "node 2's".
-    if (word.front() != '\x92' && known.contains(without_accents(word))) return true;
+    if (word.front() == '\x92') continue;
+    const std::string plain = without_accents(word);
+    if (of_times.contains(plain) || ((is_row || before == '"') && keywords.contains(plain)))
+      return true;
   }
   return false;
 }

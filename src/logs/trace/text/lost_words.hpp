@@ -5,8 +5,8 @@
 
 namespace flatline::trace {
 
-/// Whether a byte that is not UTF-8 may be the "µ" of a unit, the accent of a month or of a word of
-/// embedded/words.txt, or a no-break space within a number or a time.
+/// Whether a byte that is not UTF-8 may be the "µ" of a unit, the accent of a month or of a keyword
+/// in a cell (embedded/words.txt), or a no-break space within a number or a time.
 bool has_lost_word(std::string_view line);
 
 }  // namespace flatline::trace
