@@ -5,7 +5,7 @@ import json
 import math
 
 import random_teams
-from program import FLATLINE, ProgramTest, digest, flowing, main
+from program import FLATLINE, SOURCE, ProgramTest, digest, flowing, main
 from tiers import exhaustive, slow
 
 RATE = "false_alarms_per_node_month"
@@ -36,6 +36,15 @@ class Teams(ProgramTest):
         self.assertEqual(row["estimated"], "down to 1/year")
         self.assertLess(row[RATE + "_lo"] / 1.05, truth)
         self.assertGreater(row[RATE + "_hi"] * 1.05, truth)
+
+    @slow
+    def test_an_upper_bound_hides_no_counted_false_alarm(self):
+        done = self.flatline("run", str(SOURCE / "scenarios/election-across-an-ocean.json"), "--at-most", "1/month",
+                             "--set", "duration=2d", "--format", "json", "-q")
+        row = json.loads(done.out)[-1]
+        self.assertGreater(row[RATE + "_hi"], 5 * row[f"counted_{RATE}_hi"])  # The estimate has only a wide bound.
+        self.assertEqual((row[RATE], row[RATE + "_lo"]), (row["counted_" + RATE], row[f"counted_{RATE}_lo"]))
+        self.assertEqual((done.code, row["targets"]), (10, "missed"))
 
     @slow
     def test_a_probe_fails_if_each_of_its_ways_loses_a_message(self):
