@@ -70,8 +70,8 @@ std::string_view TextDecoder::from_utf16(std::string_view bytes) {
   return text_ = boost::locale::conv::utf_to_utf<char>(units);
 }
 
-std::string decoded(std::string_view bytes, std::string path) {
-  return std::string(TextDecoder(std::move(path)).text_of(bytes));
+std::string decoded(std::string_view bytes) {
+  return std::string(TextDecoder("").text_of(bytes));
 }
 
 void observe_encoding(EncodingObserver observer) {

@@ -43,8 +43,8 @@ class TextDecoder {
   bool has_other_bytes_ = false;
 };
 
-/// The same for a whole file, or for its beginning.
-std::string decoded(std::string_view bytes, std::string path = {});
+/// The same for a whole file, or for its beginning. The EncodingObserver hears nothing of it.
+std::string decoded(std::string_view bytes);
 
 /// Gets the first line of a text file that is not UTF-8, each time that the file is read.
 using EncodingObserver = void (*)(const std::string& path, std::int64_t line);

@@ -56,7 +56,7 @@ TEST_CASE("other bytes are kept, and their first line is reported once") {
     CHECK(decoded_in_pieces(bytes, size, "a.csv") == bytes);
     CHECK(decoded_in_pieces("東京\n💓\nzürich\n", size, "b.csv") == "東京\n💓\nzürich\n");
     const flatline::UnobservedEncoding muted;
-    CHECK(flatline::decoded(bytes, "c.csv") == bytes);
+    CHECK(decoded_in_pieces(bytes, size, "c.csv") == bytes);
     CHECK(reported_lines == std::vector<std::int64_t>{3});
   }
   flatline::observe_encoding(nullptr);

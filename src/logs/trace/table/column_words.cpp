@@ -29,8 +29,7 @@ std::vector<std::string_view> words_of_name(std::string_view name) {
   std::size_t begin = 0;
   for (std::size_t i = 0; i <= name.size(); ++i) {
     const char c = i < name.size() ? name[i] : ' ';
-    const bool letter = is_small(c) || is_capital(c) || is_digit(c) || c == '#' ||
-                        static_cast<unsigned char>(c) >= 0x80;
+    const bool letter = is_letter_byte(c) || is_digit(c) || c == '#';
     if (letter && !(is_capital(c) && i > 0 && is_small(name[i - 1]))) continue;
     if (i > begin) out.push_back(name.substr(begin, i - begin));
     begin = letter ? i : i + 1;

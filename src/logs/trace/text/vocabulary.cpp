@@ -10,6 +10,7 @@
 
 #include "base/words.hpp"
 #include "flatline/base/check.hpp"
+#include "trace/time/decimal.hpp"
 
 namespace flatline::trace {
 
@@ -44,8 +45,7 @@ std::string_view key_of_word(std::string_view text, KeyRoom& room) {
 }
 
 bool is_part_of_word(char c) {
-  const char small = small_letter(c);
-  return (small >= 'a' && small <= 'z') || is_digit(c) || static_cast<unsigned char>(c) >= 0x80;
+  return is_letter_byte(c) || is_digit(c);
 }
 
 bool begins_with_entry(std::string_view text, std::string_view entry) {
