@@ -77,6 +77,13 @@ class Encodings(Files):
             self.assertEqual(self.inspected(text.encode())["doubts"], [])
             self.assertRegex(self.inspected(text.encode("cp1252"))["doubts"][0], "unit or a keyword that is not UTF-8")
 
+    def test_a_replay_of_ping_has_that_doubt(self):
+        text = objects(lambda n, at: f"[{at}.1] 64 bytes from a: icmp_seq={n + 1} ttl=64 time=1.5 ms") + "max 1500 µs\n"
+        for encoding, doubts in ("utf-8", 0), ("cp1252", 1):
+            done = self.flatline("replay", self.write("f", text.encode(encoding)), "--detector", "fixed_timeout",
+                                 "--axis", "timeout=6s,8s", "--summary")
+            self.assertEqual(min(1, flowing(done.out + done.err).count("unit or a keyword that is not")), doubts, done)
+
     def test_a_keyword_in_an_older_encoding_is_a_doubt(self):
         for cell, doubts in ("échec", 1), ("1920×1080 for node 2’s job", 0):
             text = table("a", header="time,node,status", cells=lambda n: "," + (cell if n == 9 else "ok"))
@@ -162,6 +169,12 @@ class Cells(Files):
                     "heartbeat interval changed to 1 s":
                 text = table("a", header="time,node,note", cells=lambda n: f',"{note if n % 9 == 4 else usual}"')
                 self.assertEqual(self.arrived(text.encode()), {"a": 55}, note)
+
+    def test_a_mostly_blank_column_holds_notes(self):
+        for name in "description", "reason", "x":
+            for note, arrived in ("heartbeat interval changed to 1 s", 55), ("heartbeat missed", 49):
+                text = table("a", header="time,node," + name, cells=lambda n: "," + (note if n % 9 == 4 else ""))
+                self.assertEqual(self.arrived(text), {"a": arrived}, (name, note))
 
     def test_a_note_may_deny_its_heartbeat(self):
         text = table("a", header="time,node,note", cells=lambda n: ",heartbeat " + ("missed" if n == 9 else "ok"))

@@ -61,14 +61,8 @@ Result<std::unique_ptr<Source>> open_fields(LineReader lines, Format format,
   return known;
 }
 
-}  // namespace
-
-bool names_columns(const ArrivalOptions& options) {
-  return !options.column.empty() || !options.seq_column.empty() || !options.send_column.empty();
-}
-
-Result<std::unique_ptr<Source>> open_source(Opened opened, const ArrivalOptions& options,
-                                            bool keeps) {
+Result<std::unique_ptr<Source>> open_by_format(Opened opened, const ArrivalOptions& options,
+                                               bool keeps) {
   if (const auto skipped = skip_to_form(opened); !skipped) return skipped.problems();
   Format format = opened.format;
   if (format == Format::alarm_table && !options.round_trips.empty()) format = Format::table;
@@ -121,6 +115,26 @@ Result<std::unique_ptr<Source>> open_source(Opened opened, const ArrivalOptions&
     default:
       return open_recording(std::move(opened.lines));
   }
+}
+
+}  // namespace
+
+bool names_columns(const ArrivalOptions& options) {
+  return !options.column.empty() || !options.seq_column.empty() || !options.send_column.empty();
+}
+
+Result<std::unique_ptr<Source>> open_source(Opened opened, const ArrivalOptions& options,
+                                            bool keeps) {
+  LineReader lines = opened.lines.shared();
+  Result<std::unique_ptr<Source>> source = open_by_format(std::move(opened), options, keeps);
+  if (source) source.value()->check_encoding_of(std::move(lines));
+  return source;
+}
+
+void Source::doubt_encoding() {
+  const std::string doubt = text_ ? text_->encoding_doubt() : "";
+  if (!doubt.empty()) facts_.doubts.push_back({doubt, true, true});
+  text_.reset();
 }
 
 void add_repair(std::vector<Repair>& repairs, std::string_view what, std::int64_t line) {

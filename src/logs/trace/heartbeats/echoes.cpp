@@ -133,7 +133,7 @@ class EchoSource : public Source {
   /// Reads the whole file, since its end may tell how to read its beginning.
   std::optional<Problem> open(const std::string& target, std::size_t most_kept);
 
-  Result<std::optional<Arrival>> next() override;
+  Result<std::optional<Arrival>> next_arrival() override;
   [[nodiscard]] std::int64_t line() const override { return line_; }
   [[nodiscard]] TraceFacts facts_of(std::size_t sender) const override {
     TraceFacts out = facts_;
@@ -396,7 +396,7 @@ std::int64_t EchoSource::instant_of(const Echo& echo, std::int64_t seq) {
   return own + plan.shift_ns;
 }
 
-Result<std::optional<Arrival>> EchoSource::next() {
+Result<std::optional<Arrival>> EchoSource::next_arrival() {
   const Echo* echo = replay_->next();
   while (echo != nullptr && (echo->run >= plans_.size() || !plans_[echo->run].sender))
     echo = replay_->next();

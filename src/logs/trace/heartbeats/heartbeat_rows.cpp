@@ -84,6 +84,16 @@ class HeartbeatRows : public FieldRows {
   std::vector<std::string_view> fields_;
 };
 
+// Whether the column is free text that people add to rows. Its name shows that, or that most of its
+// cells are blank. In a log, a blank field rather shows a line of another kind.
+bool holds_remarks(const FieldRows& rows, std::size_t column, bool is_log) {
+  const std::string name = rows.name_of(column);
+  if (rank_of(name, Meaning::remark)) return true;
+  const auto is_blank = [&](const auto& row) { return row[column].empty(); };
+  return !is_log && !rank_of(name, Meaning::text) &&
+         std::ranges::count_if(rows.sample(), is_blank) * 2 > std::ssize(rows.sample());
+}
+
 // The text column that shows which rows are heartbeats: the one that mentions heartbeats most
 // often, else the one with a name such as "message", else remarks that mention them.
 std::optional<std::size_t> column_of_texts(const FieldRows& rows, bool is_log) {
@@ -96,7 +106,7 @@ std::optional<std::size_t> column_of_texts(const FieldRows& rows, bool is_log) {
     std::size_t count = 0;
     for (const std::vector<std::string>& row : rows.sample())
       count += speaks_of_heartbeats(row[i]) ? 1U : 0U;
-    if (rank_of(name, Meaning::remark)) {
+    if (holds_remarks(rows, i, is_log)) {
       if (count > 0) remark = i;
       continue;
     }
@@ -156,7 +166,7 @@ Result<std::unique_ptr<FieldRows>> heartbeats_among(std::unique_ptr<FieldRows> r
   if (texts.empty()) return rows;
   std::optional<Phrase> phrase = Phrase::learn(texts);
   // Remarks choose the rows only if nothing else names the sender.
-  if (rank_of(rows->name_of(*column), Meaning::remark) &&
+  if (holds_remarks(*rows, *column, is_log) &&
       (!phrase || phrase->names().empty() || phrase->count() * 2 < texts.size() ||
        Columns(*rows).named(Meaning::sender, [](std::size_t) { return true; })))
     return std::unique_ptr<FieldRows>(

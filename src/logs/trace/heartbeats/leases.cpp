@@ -34,7 +34,7 @@ class LeaseSource : public Source {
     facts_.since_1970 = beats_.front().at_ms * 1'000'000;
   }
 
-  Result<std::optional<Arrival>> next() override {
+  Result<std::optional<Arrival>> next_arrival() override {
     if (next_ == beats_.size()) return std::optional<Arrival>();
     const LeaseBeat& beat = beats_[next_++];
     Arrival arrival;

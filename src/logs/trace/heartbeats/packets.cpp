@@ -112,7 +112,7 @@ class Packets : public Source {
   }
 
   std::optional<Problems> begin();
-  Result<std::optional<Arrival>> next() override;
+  Result<std::optional<Arrival>> next_arrival() override;
   [[nodiscard]] std::int64_t line() const override { return line_; }
 
  private:
@@ -317,7 +317,7 @@ Result<std::optional<Arrival>> Packets::finish() {
   return packets_->problem("there is no sender \"" + target_ + "\"", "one of " + known);
 }
 
-Result<std::optional<Arrival>> Packets::next() {
+Result<std::optional<Arrival>> Packets::next_arrival() {
   while (true) {
     const Result<std::optional<Packet>> read = next_packet();
     if (!read) return read.problems();

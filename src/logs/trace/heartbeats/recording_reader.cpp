@@ -117,7 +117,7 @@ class Recording : public Source {
   explicit Recording(LineReader lines) : lines_(std::move(lines)) {}
 
   std::optional<Problems> begin();
-  Result<std::optional<Arrival>> next() override;
+  Result<std::optional<Arrival>> next_arrival() override;
   [[nodiscard]] std::int64_t line() const override { return lines_.line(); }
 
  private:
@@ -168,7 +168,7 @@ std::optional<Problems> Recording::begin() {
   return std::nullopt;
 }
 
-Result<std::optional<Arrival>> Recording::next() {
+Result<std::optional<Arrival>> Recording::next_arrival() {
   if (first_) {
     const Row row = first_;
     first_.reset();

@@ -1,6 +1,6 @@
 // Turns the rows of a table or a log into heartbeat arrivals. Each row passes three steps:
-// read_row() parses its cells, next_without_strays() drops outlying times, and next() corrects
-// steps of the clock and assigns a sequence number. Repairs and warnings go into `facts_`.
+// read_row() parses its cells, next_without_strays() drops outlying times, and next_arrival()
+// corrects steps of the clock and assigns a sequence number. Repairs and warnings go into `facts_`.
 
 #include "trace/heartbeats/row_arrivals.hpp"
 
@@ -360,8 +360,7 @@ std::optional<Problem> RowArrivals::finish() {
   if (damaged_.count() > 0) facts_.doubts.push_back({damaged_.doubt(), false, true});
   if (is_guess() || facts_.round_trip || (rows_->width() > 1 && !layout_.sender && !layout_.sent))
     doubts_.judge_guess(passed(), step_ns_, layout_.seq.has_value(), facts_.doubts);
-  for (const std::string& doubt : {rows_->guess().doubt, layout_.doubt, rows_->syntax_doubt(),
-                                   rows_->lines().encoding_doubt()}) {
+  for (const std::string& doubt : {rows_->guess().doubt, layout_.doubt, rows_->syntax_doubt()}) {
     if (!doubt.empty()) facts_.doubts.push_back({doubt, true, true});
   }
   return std::nullopt;
@@ -398,7 +397,7 @@ void RowArrivals::number(const RawRow& raw, std::int64_t ns, Arrival& arrival) {
   doubts_.add_arrival(line_, passed());
 }
 
-Result<std::optional<Arrival>> RowArrivals::next() {
+Result<std::optional<Arrival>> RowArrivals::next_arrival() {
   while (true) {
     if (const auto ready = probes_ ? probes_->take() : std::nullopt) {
       line_ = ready->line;

@@ -27,7 +27,7 @@ class RowArrivals : public Source {
   RowArrivals(std::unique_ptr<FieldRows> rows, RowLayout layout, Format format,
               const ArrivalOptions& options);
 
-  Result<std::optional<Arrival>> next() override;
+  Result<std::optional<Arrival>> next_arrival() override;
   [[nodiscard]] std::int64_t line() const override { return line_; }
   [[nodiscard]] TraceFacts facts_of(std::size_t sender) const override {
     TraceFacts out = facts_;

@@ -29,7 +29,13 @@ class Source {
   virtual ~Source() = default;
 
   /// As ArrivalReader::next().
-  virtual Result<std::optional<Arrival>> next() = 0;
+  Result<std::optional<Arrival>> next() {
+    Result<std::optional<Arrival>> out = next_arrival();
+    if (out && !out.value()) doubt_encoding();
+    return out;
+  }
+  /// At the end of the file, the facts get the doubt of these lines about their encoding.
+  void check_encoding_of(LineReader lines) { text_ = std::move(lines); }
   /// After next() has failed: whether it can go on with the next row.
   [[nodiscard]] virtual bool can_go_on() const { return false; }
   /// From now on next() fails on a damaged row, and does not leave it out.
@@ -48,6 +54,12 @@ class Source {
 
   TraceFacts facts_;
   std::vector<std::string> senders_{""};
+
+ private:
+  virtual Result<std::optional<Arrival>> next_arrival() = 0;
+  void doubt_encoding();
+
+  std::optional<LineReader> text_;
 };
 
 /// Whether the user names a column, so that the file is read as it stands.
