@@ -12,7 +12,7 @@ from pathlib import Path
 
 import program
 from program import SOURCE
-from tiers import exhaustive
+from tiers import exhaustive, slow
 
 SCENARIOS = sorted((Path(__file__).parent / "scenarios").glob("*.json"))
 FILES = ("cells.csv", "detection.csv", "mistakes.csv", "timeline.csv", "scenario.json")
@@ -54,31 +54,47 @@ class DigestTest(unittest.TestCase):
 
 
 class Threads(DigestTest):
-    known = {}  # With one thread and nothing else said: all tests compare with it.
+    known = {}  # With one thread: all tests compare with it.
 
-    def usual(self, scenario):
-        if scenario not in self.known:
-            self.known[scenario] = results(program.FLATLINE, self.folder / f"{scenario.stem}-usual", scenario,
-                                           "--jobs", "1")
-        return self.known[scenario]
+    def usual(self, scenario, options):
+        if (scenario, options) not in self.known:
+            self.known[scenario, options] = results(program.FLATLINE, self.folder / f"{scenario.stem}-usual", scenario,
+                                                    "--jobs", "1", *options)
+        return self.known[scenario, options]
 
-    def test_the_number_of_threads_changes_nothing(self):
+    def compare_threads(self, *options):
         for scenario in SCENARIOS:
             with self.subTest(scenario=scenario.name):
-                one = self.usual(scenario)
+                one = self.usual(scenario, options)
                 for jobs in ("2", "7"):
-                    other = results(program.FLATLINE, self.folder / f"{scenario.stem}-{jobs}", scenario, "--jobs", jobs)
-                    self.same(one, other, f"{scenario.name} with {jobs} threads")
+                    folder = self.folder / f"{scenario.stem}-{jobs}"
+                    self.same(one, results(program.FLATLINE, folder, scenario, "--jobs", jobs, *options),
+                              f"{scenario.name} with {jobs} threads")
 
-    def test_the_engine_changes_nothing(self):
+    def compare_engines(self, *options):
         for scenario in SCENARIOS:
             with self.subTest(scenario=scenario.name):
+                one = self.usual(scenario, options)
                 for engine in ("event", "stream"):
                     folder = self.folder / f"{scenario.stem}-{engine}"
-                    self.same(self.usual(scenario), results(program.FLATLINE, folder, scenario, "--engine", engine),
+                    self.same(one, results(program.FLATLINE, folder, scenario, "--engine", engine, *options),
                               f"{scenario.name} on {engine}")
                     self.assertEqual(json.loads((folder / "manifest.json").read_text())["engine"], engine)
-                self.assertEqual(self.usual(scenario)["engine"], "stream")
+                self.assertEqual(one["engine"], "stream")
+
+    def test_the_number_of_threads_changes_no_count(self):
+        self.compare_threads("--down-to", "none")
+
+    def test_the_engine_changes_no_count(self):
+        self.compare_engines("--down-to", "none")
+
+    @slow
+    def test_the_number_of_threads_changes_no_estimate(self):
+        self.compare_threads()
+
+    @slow
+    def test_the_engine_changes_no_estimate(self):
+        self.compare_engines()
 
     def test_another_seed_gives_other_results(self):
         for scenario in SCENARIOS:
