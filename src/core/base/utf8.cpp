@@ -25,6 +25,12 @@ std::size_t ascii_length(std::string_view text) {
   return at;
 }
 
+// Whether the text begins with exactly three digits, which are no part of an IP address.
+bool begins_with_group(std::string_view text) {
+  return text.size() >= 3 && std::min(text.find_first_not_of("0123456789."), text.size()) == 3 &&
+         text.substr(0, 3).find('.') == std::string_view::npos;
+}
+
 }  // namespace
 
 std::string_view TextDecoder::text_of(std::string_view bytes) {
@@ -145,6 +151,37 @@ std::string unmasked(std::string text) {
     rest.remove_prefix(one.size);
   }
   return out;
+}
+
+std::size_t make_blanks_plain(std::span<char> text) {
+  const std::string_view all(text.data(), text.size());
+  std::size_t size = 0, copied = 0;
+  const auto keep_up_to = [&](std::size_t end) {
+    if (size != copied) std::memmove(text.data() + size, text.data() + copied, end - copied);
+    size += end - copied;
+  };
+  for (std::size_t at = 0; (at += ascii_length(all.substr(at))) < all.size();) {
+    const Character one = first_character(all.substr(at));
+    const bool follows_digit = at > copied && all[at - 1] >= '0' && all[at - 1] <= '9';
+    const bool is_blank = (one.code == 0xa0 || one.code == 0x202f) &&
+                          !(follows_digit && begins_with_group(all.substr(at + one.size, 4)));
+    if (is_blank || one.code == 0x200b || one.code == 0xfeff) {
+      keep_up_to(at);
+      if (is_blank) text[size++] = ' ';
+      copied = at + one.size;
+    }
+    at += one.size;
+  }
+  keep_up_to(all.size());
+  return size;
+}
+
+bool looks_like_utf16(std::string_view bytes) {
+  constexpr std::size_t kFewest = 8;
+  const auto are_alike = [](char a, char b) { return (a == '\0') == (b == '\0'); };
+  bytes = bytes.substr(0, 2 * kFewest);
+  return bytes.size() >= kFewest &&
+         std::adjacent_find(bytes.begin(), bytes.end(), are_alike) == bytes.end();
 }
 
 bool is_unfit_for_yaml(char32_t code) {

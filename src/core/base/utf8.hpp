@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -84,6 +85,13 @@ std::string valid_utf8(std::string_view text, bool (*is_unwanted)(char32_t) = nu
 /// and unmasked() gives it back.
 std::string masked(std::string_view text);
 std::string unmasked(std::string text);
+
+/// Turns no-break spaces into blanks, except where they group digits, and removes zero-width spaces
+/// and byte-order marks. Returns the new size of `text`.
+std::size_t make_blanks_plain(std::span<char> text);
+
+/// Whether every second of the first bytes is zero, as in UTF-16.
+bool looks_like_utf16(std::string_view bytes);
 
 /// Whether libyaml refuses this character, or counts it as a line break although editors do not.
 bool is_unfit_for_yaml(char32_t code);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/utf8.hpp"
 #include "flatline/base/check.hpp"
 #include "trace/alarms/alarm_forms.hpp"
 #include "trace/heartbeats/heartbeat_rows.hpp"
@@ -111,8 +112,7 @@ Format recognised(std::span<const std::string_view> lines) {
     return found > 0 && found * 2 >= texts;
   };
   // An object, or a list of them, printed over many lines.
-  const auto first =
-      std::ranges::find_if(lines, [](std::string_view line) { return !trimmed(line).empty(); });
+  const auto first = std::find_if_not(lines.begin(), lines.end(), is_decoration);
   const bool is_document =
       first != lines.end() && (trimmed(*first) == "[" || trimmed(*first) == "{");
   return is_document || mostly(is_json_line)             ? Format::json_lines
@@ -148,13 +148,6 @@ bool is_table_of_pings(std::span<const std::string_view> lines, bool names_colum
   return names_columns || std::ranges::none_of(shape.sample, [&](const auto& row) {
            return std::ranges::any_of(row, is_line);
          });
-}
-
-bool has_zeros_between_letters(std::string_view front) {
-  for (std::size_t i = 1; i < front.size(); ++i) {
-    if ((front[i] == '\0') == (front[i - 1] == '\0')) return false;
-  }
-  return front.size() >= 8;
 }
 
 // A matrix has as many rows as columns.
@@ -205,7 +198,7 @@ Result<Opened> open_trace(LineReader lines, bool unwraps) {
     out.format = *capture;
     return out;
   }
-  if (has_zeros_between_letters(out.lines.first_bytes()))
+  if (looks_like_utf16(out.lines.first_bytes()))
     return problem_at_next(out.lines,
                            "every second byte is zero, as in UTF-16 without a byte-order mark",
                            "the file saved as UTF-8");

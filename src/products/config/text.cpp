@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "base/utf8.hpp"
 #include "base/words.hpp"
 #include "config/scanner.hpp"
 #include "config/template_branches.hpp"
@@ -51,8 +52,7 @@ Result<Text> Text::read(std::string_view content, const std::string& file) {
     return file_problem(file, "is no text", "the file that configures the product, saved as UTF-8");
   // Editors and web pages leave no-break spaces, which look like blanks.
   std::string plain(content);
-  for (std::size_t at = 0; (at = plain.find("\xc2\xa0", at)) != std::string::npos;)
-    plain[at] = plain[at + 1] = ' ';
+  plain.resize(make_blanks_plain(plain));
   const Tree tree = parse_tree(plain, file);
   TreeWords converted = tree.is_read() ? tree_to_words(tree, plain) : TreeWords{};
   if (tree.too_large_at > 0 || converted.too_large_at > 0)
@@ -71,7 +71,9 @@ Result<Text> Text::read(std::string_view content, const std::string& file) {
   const bool is_broken = text.is_yaml_ ? !tree.error.empty()
                                        : converted.scanned.is_cut_off && has_ending(file, {"json"});
   if (is_broken && !is_template(plain)) {
-    text.flaw_ = text.is_yaml_ ? "the file is no valid YAML: " + tree.error
+    const bool is_fenced = plain.starts_with("```") || plain.find("\n```") != std::string::npos;
+    text.flaw_ = text.is_yaml_ ? "the file is no valid YAML: " +
+                                     (is_fenced ? "it has a Markdown fence (```)" : tree.error)
                                : "the file ends before its brackets are closed";
     text.flaw_line_ = std::max(1, tree.error_line);
   }

@@ -115,6 +115,16 @@ class Encodings(Files):
         self.assertEqual(done.code, INVALID)
         self.assertIn("UTF-16", done.err)
 
+    def test_appended_utf16_is_named(self):
+        lines = table("a").splitlines(True)
+        content = "".join(lines[:30]).encode() + "".join(lines[30:]).encode("utf-16-le")
+        done = self.flatline("inspect", self.write("t.csv", content))
+        self.assertEqual(done.code, INVALID)
+        self.assertIn("t.csv:31: this line is UTF-16", flowing(done.err))
+
+    def test_doubled_carriage_returns(self):
+        self.assertEqual(self.arrived(table("a").replace("\n", "\r\r\n").encode()), {"a": 55})
+
     def test_a_configuration_in_an_older_encoding(self):
         text = "sentinel monitor zürich 10.0.0.1 6379 2\nsentinel down-after-milliseconds zürich 5000\n"
         self.write("etc/sentinel.conf", text.encode("cp1252"))
@@ -128,7 +138,48 @@ class Encodings(Files):
         self.assertEqual(len({columns(line.split("55")[0]) for line in out.splitlines() if " 55 " in line}), 1, out)
 
 
+class Blanks(Files):
+    def test_unseen_characters_split_no_sender(self):
+        for unseen in "\u00a0", "\u202f", "\u200b", "\ufeff":
+            def name(n):
+                return "a" + unseen * (n % 9 == 4)
+            for text in (f"time{unseen},node{unseen}\n" + objects(lambda n, at: f"{at}{unseen},{name(n)}"),
+                         objects(lambda n, at: json.dumps({"time": at, "node": name(n)}))):
+                self.assertEqual(self.arrived(text.encode()), {"a": 55}, text)
+
+    def test_a_log_with_no_break_spaces(self):
+        def line(n, at):
+            return f"2026-12-01 09:00:{n:02} heartbeat from web-1".replace(" ", " \u00a0"[n % 9 == 0])
+        self.assertEqual(self.arrived(objects(line).encode()), {"web-1": 55})
+
+    def test_the_ends_of_pieces_change_nothing(self):
+        name = "a" + "\u200b" * 30 + "\u00a0b"
+        rows = "".join(f"{EPOCH + n},{name}\n" for n in range(30_000))
+        self.assertEqual(self.arrived(("time,node\n" + rows).encode()), {"a b": 30_000})
+
+    def test_they_still_group_digits(self):
+        for mark in "\u00a0", "\u202f":
+            text = "rx_ms\n" + objects(lambda n, at: f"{5000 * n:,}".replace(",", mark))
+            self.assertEqual(self.arrived(text.encode()), {"f": 55})
+
+    def test_configurations(self):
+        text = "sentinel monitor db 10.0.0.1 6379 2\nsentinel down-after-milliseconds db 5000\n"
+        pod = ("apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: web\n"
+               "    livenessProbe:\n      httpGet: {port: 80}\n      periodSeconds: 7\n")
+        for name, clean, pasted in (("sentinel.conf", text, text.replace("sentinel", "\u200bsentinel")),
+                                    ("pod.yaml", pod, pod.replace("  ", " \u00a0").replace("- ", "-\u00a0"))):
+            wanted = self.succeed("check", self.write(name, clean), "--within", "5m").out
+            self.assertEqual(self.succeed("check", self.write(name, pasted.encode()), "--within", "5m").out, wanted)
+        done = self.flatline("check", self.write("pod.yaml", f"```yaml\n{pod}```\n"), "--within", "1m")
+        self.assertIn("Markdown fence", flowing(done.out + done.err))
+
+
 class Json(Files):
+    def test_a_markdown_fence(self):
+        rows = [{"time": EPOCH + 5 * n, "node": "a"} for n in range(55)]
+        for document in rows, {"events": rows}:
+            self.assertEqual(self.arrived(f"```json\n{json.dumps(document, indent=2)}\n```\n"), {"a": 55})
+
     def test_two_spellings_are_one_sender(self):
         text = objects(lambda n, at: json.dumps({"time": at, "node": "zürich💓"}, ensure_ascii=n % 3 == 0))
         self.assertEqual(self.arrived(text.encode(), "--target", "zürich💓"), {"zürich💓": 55})
@@ -175,6 +226,48 @@ class Cells(Files):
             for note, arrived in ("heartbeat interval changed to 1 s", 55), ("heartbeat missed", 49):
                 text = table("a", header="time,node," + name, cells=lambda n: "," + (note if n % 9 == 4 else ""))
                 self.assertEqual(self.arrived(text), {"a": arrived}, (name, note))
+
+    def test_other_cells_do_not_make_notes_choose_the_rows(self):
+        for usual in "-", "NULL", "routine":
+            def note(n):
+                return "heartbeat config" if n % 9 == 4 else usual
+            text = table("a", header="time,node,description", cells=lambda n: "," + note(n))
+            self.assertEqual(self.arrived(text), {"a": 55}, usual)
+        text = objects(lambda n, at: json.dumps({"time": at, "node": "a", "x": None if n % 9 else "heartbeat config"}))
+        self.assertEqual(self.arrived(text), {"a": 55})
+
+    def test_a_mostly_blank_column_may_mark_the_heartbeats(self):
+        text = table("a", header="time,node,tag,cpu", cells=lambda n: ",,3" if n % 3 else ",heartbeat,")
+        self.assertEqual(self.arrived(text), {"a": 19})
+        self.assertIn("because tag is blank", self.inspected(text)["doubts"][0])
+
+    def test_a_mostly_blank_description_marks_nothing(self):
+        text = table("a", header="time,node,description", cells=lambda n: "," + "ping Bob" * (n % 9 == 4))
+        self.assertEqual(self.arrived(text), {"a": 55})
+
+    def test_a_second_column_of_notes_hides_no_loss(self):
+        text = table("a", header="time,node,note,x",
+                     cells=lambda n: f",{'heartbeat missed' * (n % 9 == 4)},{'heartbeat config' * (n == 2)}")
+        self.assertEqual(self.arrived(text), {"a": 49})
+
+    def test_one_failure_makes_no_table_of_alarms(self):
+        text = table("a", header="time,node,note", cells=lambda n: "," + "failed" * (n == 9))
+        self.assertEqual(self.arrived(text), {"a": 54})
+
+    def test_a_stray_quote_swallows_no_rows(self):
+        notes = {20: '"big disk', 30: '19" rack', 40: '"two\nlines"'}
+        text = table("a", header="time,node,note", cells=lambda n: "," + notes.get(n, ""))
+        self.assertEqual(self.arrived(text), {"a": 55})
+
+    def test_a_first_cell_may_have_two_lines(self):
+        text = "note,time,node\n" + objects(lambda n, at: '"x\ny"' * (n % 9 == 4) + f",{at},a")
+        self.assertEqual(self.arrived(text), {"a": 55})
+
+    def test_rows_may_end_before_their_notes(self):
+        for name in "note", "x":
+            text = table("a", header="time,node," + name, cells=lambda n: ",new kernel" * (n == 20))
+            self.assertEqual(self.arrived(text), {"a": 55})
+        self.assertEqual(self.flatline("inspect", self.write("f", table("a", header="time,seq,node"))).code, INVALID)
 
     def test_a_note_may_deny_its_heartbeat(self):
         text = table("a", header="time,node,note", cells=lambda n: ",heartbeat " + ("missed" if n == 9 else "ok"))

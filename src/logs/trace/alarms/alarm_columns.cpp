@@ -158,7 +158,9 @@ bool AlarmColumnFinder::find_changes(std::size_t time) {
     for (std::size_t i = 0; i < all_.size(); ++i) {
       if (has_numbers(i) && i != flag) return false;
     }
-    out_.state = all_.only([&](std::size_t i) { return is_other(i) && holds_state_words(i); });
+    out_.state = all_.only([&](std::size_t i) {
+      return is_other(i) && holds_state_words(i) && all_[i].given() * 2 >= rows();
+    });
     if (!out_.state) out_.state = flag;
   }
   if (!out_.state) return false;

@@ -230,11 +230,10 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
   if (!turned.empty()) lines = turned;
   Sentences downs, ups;
   std::size_t state_lines = 0, heartbeats = 0;
-  std::string buffer;
   std::vector<double> times;
   std::optional<double> last;
   for (std::size_t i = 0; i < lines.size() && state_lines < kMostLines; ++i) {
-    const std::string_view line = with_plain_blanks(lines[i], buffer);
+    const std::string_view line = lines[i];
     auto stamp = find_log_stamp(line);
     if (!stamp && line.find(' ') != line.rfind(' ')) stamp = stamp_of_event(line);
     const std::optional<double> now = stamp ? static_cast<double>(stamp->stamp.ns) : last;

@@ -87,6 +87,10 @@ bool has_state_columns(const Columns& all) {
         (states * 2 < all[i].given() && all[i].half(all.count(i, says_success))))
       return false;
     if (!is_state_column(all, i) || (states == 0 && !is_alert_series(all.name(i)))) continue;
+    // A word such as "failed" in a few rows is a note.
+    if (states > 0 && all[i].numbers == 0 && states * 2 < all[*time].given() &&
+        !is_alert_series(all.name(i)))
+      continue;
     // All nodes may be up for long. But a single column of ones counts only if its name shows a
     // state.
     is_sure =

@@ -83,7 +83,6 @@ void LogScanner::take(std::string_view line, std::int64_t number) {
     }
     return;
   }
-  line = with_plain_blanks(line, buffer_);
   const std::vector<SignFinder::Found>& found = finder_.find(line);
   const bool is_failure = !found.empty() && found.back().product == of_failures_;
   std::size_t message_at = 0;

@@ -82,7 +82,6 @@ class LogScanner {
   Names& names_;
   std::map<std::string, std::string> zones_;
   std::size_t signs_ = 0;
-  std::string buffer_;
 
   ScannedLog log_;
   std::uint32_t file_ = 0;

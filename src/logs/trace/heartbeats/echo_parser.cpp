@@ -57,7 +57,7 @@ std::optional<Stamp> take_front_of_echo(std::string_view& text) {
 
 std::optional<Problem> EchoParser::read(std::string_view line) {
   found_.clear();
-  std::string_view text = with_plain_blanks(line, buffer_);
+  std::string_view text = line;
   if (is_note_of_journal(text)) return std::nullopt;
   const std::optional<Stamp> stamp = take_front_of_echo(text);
   if (stamp && stamp->ns < kLatestStamp && trimmed(text).empty()) date_ns_ = date_clock_.at(*stamp);

@@ -86,7 +86,6 @@ class EchoParser {
   std::vector<Echo> found_;
   StampClock clock_, date_clock_;
   std::optional<std::int64_t> date_ns_;  // from the latest line of `date` since the last run began
-  std::string buffer_;
   bool assumes_times_ = false;
 };
 

@@ -7,6 +7,7 @@
 #include "trace/alarms/alarm_guess.hpp"
 #include "trace/heartbeats/phrase.hpp"
 #include "trace/heartbeats/source.hpp"
+#include "trace/table/cells.hpp"
 #include "trace/table/columns.hpp"
 
 namespace flatline::trace {
@@ -72,9 +73,11 @@ class HeartbeatRows : public FieldRows {
   bool is_heartbeat(std::string_view text) {
     if (phrase_) return phrase_->match(text, fields_);
     if (is_bad_result(text)) return false;
-    if (!speaks_of_heartbeats(text) || tells_of_heartbeat(text)) return true;
+    if (!speaks_of_heartbeats(text)) return true;
     // Longer prose is about something else, unless most remarks report their heartbeat.
-    return std::ranges::count(text, ' ') > 2 && !(do_remarks_report_ && tells_of_failure(text));
+    const bool is_prose = std::ranges::count(text, ' ') > 2;
+    if (tells_of_failure(text)) return is_prose && !do_remarks_report_;
+    return is_prose || !tells_of_other_heartbeat(text);
   }
 
   std::unique_ptr<FieldRows> rows_;
@@ -84,37 +87,53 @@ class HeartbeatRows : public FieldRows {
   std::vector<std::string_view> fields_;
 };
 
-// Whether the column is free text that people add to rows. Its name shows that, or that most of its
-// cells are blank. In a log, a blank field rather shows a line of another kind.
+// So few cells do not decide what a table is.
+constexpr std::size_t kFewCells = 2;
+
+std::size_t cells_with(const FieldRows& rows, std::size_t column, bool (*holds)(std::string_view)) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(rows.sample(), [&](const auto& row) { return holds(row[column]); }));
+}
+
+bool is_mostly_blank(const FieldRows& rows, std::size_t column) {
+  return cells_with(rows, column, is_blank_cell) * 2 > rows.sample().size();
+}
+
+// Whether the column is free text that people add to rows. Its name shows that, or that it seldom
+// mentions heartbeats and does not mark rows as such. In a log, other texts are other messages.
 bool holds_remarks(const FieldRows& rows, std::size_t column, bool is_log) {
   const std::string name = rows.name_of(column);
   if (rank_of(name, Meaning::remark)) return true;
-  const auto is_blank = [&](const auto& row) { return row[column].empty(); };
-  return !is_log && !rank_of(name, Meaning::text) &&
-         std::ranges::count_if(rows.sample(), is_blank) * 2 > std::ssize(rows.sample());
+  const auto marks = [](std::string_view text) {
+    return tells_of_heartbeat(text) || tells_of_other_heartbeat(text);
+  };
+  if (rank_of(name, Meaning::text)) return false;
+  const bool is_sparse = is_mostly_blank(rows, column);
+  if (is_sparse && rank_of(name, Meaning::reason)) return true;
+  return (!is_log || is_sparse) &&
+         cells_with(rows, column, speaks_of_heartbeats) * 2 < rows.sample().size() &&
+         cells_with(rows, column, marks) <= kFewCells;
 }
 
 // The text column that shows which rows are heartbeats: the one that mentions heartbeats most
 // often, else the one with a name such as "message", else remarks that mention them.
 std::optional<std::size_t> column_of_texts(const FieldRows& rows, bool is_log) {
   std::optional<std::size_t> best, remark;
-  std::size_t most = 0;
+  std::size_t most = 0, most_remarks = 0;
   for (std::size_t i = 0; i < rows.width(); ++i) {
     // Skip senders and times: "hb-3" may be the name of a host.
     const std::string name = i < rows.columns().size() ? rows.columns()[i] : "";
     if (rank_of(name, Meaning::sender) || rank_of(name, Meaning::arrival)) continue;
-    std::size_t count = 0;
-    for (const std::vector<std::string>& row : rows.sample())
-      count += speaks_of_heartbeats(row[i]) ? 1U : 0U;
-    if (holds_remarks(rows, i, is_log)) {
-      if (count > 0) remark = i;
+    const std::size_t count = cells_with(rows, i, speaks_of_heartbeats);
+    if (count > 0 && holds_remarks(rows, i, is_log)) {
+      if (count > most_remarks) remark = i;
+      most_remarks = std::max(most_remarks, count);
       continue;
     }
     if (count > most) best = i;
     most = std::max(most, count);
   }
-  // A word in a row or two does not decide what a table is.
-  if (most <= 2 && most * 10 < rows.sample().size()) best.reset();
+  if (most <= kFewCells && most * 10 < rows.sample().size()) best.reset();
   if (!best && is_log) best = Columns(rows).named(Meaning::text, [](std::size_t) { return true; });
   return best ? best : remark;
 }
@@ -186,6 +205,11 @@ Result<std::unique_ptr<FieldRows>> heartbeats_among(std::unique_ptr<FieldRows> r
   if (guess.doubt.empty()) guess.doubt = rows->guess().doubt;
   // The rows of a table need not be as regular as the lines of a log.
   if (!is_log) guess.why.clear();
+  if (const std::string name = rows->name_of(*column);
+      !is_log && !rank_of(name, Meaning::text) && is_mostly_blank(*rows, *column)) {
+    guess.doubt = "Most rows are left out because " + name +
+                  " is blank there. If they are heartbeats too, name that column \"note\".";
+  }
   std::unique_ptr<FieldRows> chosen =
       std::make_unique<HeartbeatRows>(std::move(rows), *column, std::move(phrase));
   chosen->set_guess(std::move(guess));

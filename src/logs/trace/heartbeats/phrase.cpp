@@ -19,8 +19,8 @@ namespace {
 constexpr std::size_t kHeartbeatWeight = 20;
 const WordList kLevels("log level"), kTelling("log telling");
 const WordList kSpeaks("heartbeat within"), kSpeakingWords("heartbeat word");
-const WordList kFailed("heartbeat failed within"), kOwnHeartbeats("heartbeat other within");
-const WordList kAlive("alive within");
+const WordList kFailed("heartbeat failed within"), kOtherNews("heartbeat other within");
+const WordList kAlive("alive within"), kNotReceived("heartbeat not received within");
 
 bool equals(std::string_view text, std::string_view lower) {
   return std::equal(text.begin(), text.end(), lower.begin(), lower.end(),
@@ -54,12 +54,10 @@ bool is_filling(std::string_view word) {
 // `buffer` if there is any.
 std::string_view without_markup(std::string_view text, std::string& buffer) {
   using namespace std::string_view_literals;
-  constexpr std::array kMarks{"\u00a0"sv, "&nbsp;"sv, "\0"sv,    "**"sv,       "<b>"sv,
-                              "</b>"sv,   "<i>"sv,    "</i>"sv,  "<p>"sv,      "</p>"sv,
-                              "<br>"sv,   "<em>"sv,   "</em>"sv, "<strong>"sv, "</strong>"sv};
-  const auto may_begin_one = [](char c) {
-    return c == '<' || c == '&' || c == '*' || c == '\0' || c == '\xc2';
-  };
+  constexpr std::array kMarks{"&nbsp;"sv, "\0"sv,    "**"sv,       "<b>"sv,      "</b>"sv,
+                              "<i>"sv,    "</i>"sv,  "<p>"sv,      "</p>"sv,     "<br>"sv,
+                              "<em>"sv,   "</em>"sv, "<strong>"sv, "</strong>"sv};
+  const auto may_begin_one = [](char c) { return c == '<' || c == '&' || c == '*' || c == '\0'; };
   if (std::none_of(text.begin(), text.end(), may_begin_one)) return text;
   buffer = text;
   for (const std::string_view mark : kMarks) {
@@ -241,8 +239,13 @@ bool tells_of_failure(std::string_view text) {
   return kFailed.is_within(text);
 }
 
+bool tells_of_other_heartbeat(std::string_view text) {
+  return speaks_of_heartbeats(text) && kNotReceived.is_within(text);
+}
+
 bool tells_of_heartbeat(std::string_view text) {
-  return speaks_of_heartbeats(text) && !tells_of_failure(text) && !kOwnHeartbeats.is_within(text);
+  return speaks_of_heartbeats(text) && !tells_of_failure(text) && !kNotReceived.is_within(text) &&
+         !kOtherNews.is_within(text);
 }
 
 bool tells_of_life(std::string_view text) {

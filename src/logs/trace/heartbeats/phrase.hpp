@@ -20,6 +20,8 @@ void split_words(std::string_view text, std::vector<Word>& out);
 
 /// Whether a text reports a received heartbeat, not a missed or a sent one.
 bool tells_of_heartbeat(std::string_view text);
+/// Whether it reports one that was sent, skipped or is still awaited.
+bool tells_of_other_heartbeat(std::string_view text);
 bool tells_of_failure(std::string_view text);
 /// Whether a text says that something works, as the line of a shell loop does.
 bool tells_of_life(std::string_view text);

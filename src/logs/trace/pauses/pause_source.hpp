@@ -140,7 +140,7 @@ class PauseScan {
   PauseScan(const LineReader& lines, Format format);
 
   /// Whether the line told of a pause.
-  bool take(std::string_view line);
+  bool take(std::string_view text);
   /// The gzip stream of the file stops before its end.
   void cut_off() { out_.repaired("last line cut off"); }
   /// Whether any line was about a pause, even a damaged one.
@@ -156,7 +156,7 @@ class PauseScan {
   std::unique_ptr<PauseParser> parser_;
   LineTimes times_;
   std::optional<Moment> written_;
-  std::string buffer_, container_;
+  std::string container_;
   bool has_begun_ = false;
   std::optional<Problem> problem_;
 };

@@ -73,8 +73,7 @@ std::optional<Problem> too_little(const PauseLog& log, std::size_t fewest) {
 PauseScan::PauseScan(const LineReader& lines, Format format)
     : lines_(lines), format_(format), out_(lines), parser_(parser_of(format, lines, out_)) {}
 
-bool PauseScan::take(std::string_view line) {
-  const std::string_view text = with_plain_blanks(line, buffer_);
+bool PauseScan::take(std::string_view text) {
   if (problem_ || trimmed(text).empty()) return false;
   // A collector's entry may go on in lines that its form does not claim.
   const bool stands_alone = format_ == Format::pause_lines;

@@ -18,6 +18,10 @@ constexpr std::size_t kMostKeys = 500;
 // object has no time of its own.
 constexpr std::string_view kTimeInFront = "line time";
 
+bool is_fence(std::string_view line) {
+  return line.starts_with("```");
+}
+
 JsonEnd end_of_object(std::string_view text) {
   std::string store;
   return read_json_object(text, store, [](const JsonValue&) {});
@@ -60,7 +64,7 @@ class JsonLines : public FieldRows {
 // Whether the whole file is one object around a list of others: {"events":[{...},{...}]}.
 bool is_around_list(std::span<const std::string_view> lines) {
   std::string text;
-  for (const std::string_view line : lines) (text += line) += '\n';
+  for (const std::string_view line : lines) (text += is_fence(line) ? "" : line) += '\n';
   const std::size_t begin = text.find_first_not_of(" \t\n");
   if (begin == std::string::npos || text[begin] != '{') return false;
   const JsonEnd end = end_of_object(text);
@@ -68,6 +72,7 @@ bool is_around_list(std::span<const std::string_view> lines) {
 }
 
 void JsonLines::add_line(std::string_view line, std::int64_t number) {
+  if (is_fence(line)) return;
   // If an object is never closed, it is dropped when the next one begins.
   const bool begins = !seeks_list_ && trimmed(line).starts_with("{\"");
   if (taken_ < text_.size() && (begins || text_.size() - taken_ > LineReader::kLongestLine)) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "trace/table/column_words.hpp"
 #include "trace/text/wrappers.hpp"
 
 namespace flatline::trace {
@@ -11,6 +12,19 @@ namespace {
 bool is_control(char c) {
   const auto code = static_cast<unsigned char>(c);
   return (code < ' ' && c != '\t') || code == 0x7f;
+}
+
+// People and spreadsheets omit blank cells at the end of a row. That is harmless in a column of
+// notes. Any other column that no row reaches rather shows a wrong header.
+std::size_t fewest_fields(const TableShape& shape) {
+  std::size_t count = shape.columns.size();
+  for (; count > 1; --count) {
+    const auto filled = std::ranges::count_if(
+        shape.sample, [&](const auto& row) { return !row[count - 1].empty(); });
+    const bool is_sparse = filled > 0 && filled * 2 < std::ssize(shape.sample);
+    if (!is_sparse && !rank_of(shape.columns[count - 1], Meaning::remark)) break;
+  }
+  return shape.columns.empty() ? shape.width : count;
 }
 
 // Why a field is no time, with what is likely meant.
@@ -108,6 +122,7 @@ Result<RowReader> RowReader::open(LineReader lines, std::string_view what) {
   rows.delimiter_ = shape.delimiter;
   rows.comma_seconds_ = shape.comma_seconds;
   rows.width_ = shape.width;
+  rows.fewest_fields_ = fewest_fields(shape);
   rows.columns_ = shape.columns;
   const std::int64_t begin = rows.lines_.line();
   const std::size_t first = shape.header > 0 ? shape.header : shape.first_row;
@@ -154,10 +169,21 @@ std::optional<Problem> RowReader::split_whole(std::string_view line) {
   joined_ = line;
   // The last line may have been cut off within quotes.
   if (is_ragged_ && !lines_.ended()) return std::nullopt;
+  const auto first_number = std::ranges::find_if(fields_, is_like_a_number);
+  const std::size_t number = first_number == fields_.end()
+                                 ? width_
+                                 : static_cast<std::size_t>(first_number - fields_.begin());
   for (std::size_t count = 1; count < kMostLinesOfRow; ++count) {
     const Result<std::optional<std::string_view>> more = lines_.next();
     if (!more) return more.problems().front();
     if (!more.value()) break;
+    // If an ordinary row follows, the quote was only the first character of a text.
+    if (count == 1 && split(*more.value()) && fields_.size() == width_ && number < width_ &&
+        is_like_a_number(fields_[number]) && !more.value()->ends_with('"')) {
+      lines_.put_back();
+      split(joined_);
+      return std::nullopt;
+    }
     joined_.append(" ").append(*more.value());
     if (joined_.size() > LineReader::kLongestLine) break;
     if (split(joined_)) return std::nullopt;
@@ -180,7 +206,8 @@ Result<std::span<const std::string_view>> RowReader::next_row() {
       break;
     }
   }
-  if (is_ragged_) fields_.resize(width_);
+  const bool lacks_notes = fields_.size() >= fewest_fields_ && fields_.size() < width_;
+  if (is_ragged_ || (lacks_notes && lines_.ended())) fields_.resize(width_);
   // A delimiter at the end of the rows only is harmless.
   while (fields_.size() > width_ && fields_.back().empty()) fields_.pop_back();
   if (fields_.size() != width_) {

@@ -112,7 +112,7 @@ class RowReader : public FieldRows {
   static Result<RowReader> open(LineReader lines, std::string_view what);
 
   /// Passes over empty rows and lines that repeat the header. Fails on a row shorter or longer than
-  /// the first line.
+  /// the first line, unless it only lacks notes at its end.
   Result<std::span<const std::string_view>> next_row() override;
   /// From now on a row may lack its last fields, or have more.
   void allow_ragged_rows() { is_ragged_ = true; }
@@ -126,6 +126,7 @@ class RowReader : public FieldRows {
   LineReader lines_;
   char delimiter_ = ',';
   bool comma_seconds_ = false, is_ragged_ = false;
+  std::size_t fewest_fields_ = 0;
   std::string header_;  // the whole line, trimmed
   std::string joined_;  // lines of a row with a line end within quotes
   FieldStore store_;

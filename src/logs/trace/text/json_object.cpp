@@ -9,6 +9,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/utf8.hpp"
+
 namespace flatline::trace {
 namespace {
 
@@ -65,6 +67,7 @@ class Flattener : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Flatten
     while (!text.empty() && is_break(text.back())) text.remove_suffix(1);
     const std::size_t begin = store_.size();
     store_ += text;
+    store_.resize(begin + make_blanks_plain({store_.data() + begin, text.size()}));
     std::replace_if(store_.data() + begin, store_.data() + store_.size(), is_break, ' ');
     return std::string_view(store_).substr(begin);
   }

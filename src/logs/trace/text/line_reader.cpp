@@ -16,10 +16,9 @@ namespace {
 constexpr std::size_t kChunk = std::size_t{1} << 19;
 constexpr std::size_t kRoom = LineReader::kLongestLine + kChunk;
 
-// Each of several files that were joined may have brought its byte-order mark along.
+// On Windows, Python's csv module ends lines with "\r\r\n" unless it is told otherwise.
 std::string_view bare_line(std::string_view line) {
-  if (line.ends_with('\r')) line.remove_suffix(1);
-  if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
+  while (line.ends_with('\r')) line.remove_suffix(1);
   return line;
 }
 
@@ -86,17 +85,21 @@ void LineReader::State::fill() {
   scanned -= begin;
   unwrapped -= std::min(unwrapped, begin);
   begin = 0;
+  // The last piece may have ended within a character.
+  const std::size_t fresh = end - std::min<std::size_t>(end, 2);
   if (feed != nullptr) {
     const std::size_t count = feed->read(buffer.get() + end, std::min(kRoom - end, kChunk));
     text.decoder().text_of(
         {buffer.get() + end, count});  // A feed is UTF-8, so this only checks it.
     end += count;
     at_end = count == 0;
-    return;
+  } else {
+    end += text.read(buffer.get() + end, std::min(kRoom - end, kChunk));
+    at_end = text.ended();
+    broken = at_end && !text.bytes().error().empty();
   }
-  end += text.read(buffer.get() + end, std::min(kRoom - end, kChunk));
-  at_end = text.ended();
-  broken = at_end && !text.bytes().error().empty();
+  end = fresh + make_blanks_plain({buffer.get() + fresh, end - fresh});
+  scanned = std::min(scanned, fresh);
 }
 
 LineReader::LineReader(std::shared_ptr<State> state) : x_(std::move(state)) {}
@@ -165,6 +168,11 @@ Result<std::optional<std::string_view>> LineReader::next() {
     if (text.starts_with("\x1f\x8b\x08")) {
       s.failed = true;
       return problem("", "a gzip stream begins within the text", "the two as files of their own");
+    }
+    if (looks_like_utf16(text)) {
+      s.failed = true;
+      return problem("", "this line is UTF-16, as PowerShell's >> writes it, but the file is not",
+                     "the whole file in UTF-8");
     }
     if (!ended && s.broken) {
       s.failed = true;

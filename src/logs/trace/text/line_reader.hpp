@@ -36,9 +36,10 @@ class LineReader {
 
   /// The next line without its end ("\n", "\r\n", or "\r" in a file that has no other; the last
   /// line may have none), or nothing after the last. The view holds until the next call. The text
-  /// has passed base/utf8.hpp, and no line begins with a byte-order mark. Fails, with file and
-  /// line, on: a read error, a gzip stream that is cut or damaged (the line that the cut leaves
-  /// unfinished is not given), a line longer than kLongestLine. REQUIRES: no earlier call failed.
+  /// has passed TextDecoder and make_blanks_plain(). Fails, with file and line, on: a read error, a
+  /// gzip stream that is cut or damaged (the line that the cut leaves unfinished is not given), a
+  /// line in UTF-16 among others, a line longer than kLongestLine. REQUIRES: no earlier call
+  /// failed.
   Result<std::optional<std::string_view>> next();
 
   /// The next bytes as they come, for documents whose lines may be of any length. Empty at the end.
@@ -50,7 +51,7 @@ class LineReader {
   /// failed, and `most` is at most kLongestLine.
   std::vector<std::string_view> ahead(std::size_t most = std::size_t{1} << 16);
 
-  /// The first bytes of the file, as they stand in it: a few, or all if there are fewer. REQUIRES:
+  /// The first bytes of the file: a few, or all if there are fewer. REQUIRES:
   /// next() was not called.
   std::string_view first_bytes();
 

@@ -95,17 +95,6 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(first, text.find_last_not_of(" \t") - first + 1);
 }
 
-std::string_view with_plain_blanks(std::string_view line, std::string& buffer) {
-  constexpr std::string_view kBlank = "\xc2\xa0";
-  if (line.find(kBlank) == kNotThere) return line;
-  buffer.clear();
-  for (std::size_t at = line.find(kBlank); at != kNotThere; at = line.find(kBlank)) {
-    (buffer += line.substr(0, at)) += ' ';
-    line.remove_prefix(at + kBlank.size());
-  }
-  return buffer += line;
-}
-
 std::string_view container_of(std::string_view line) {
   return take_container(line);
 }

@@ -11,9 +11,6 @@ namespace flatline::trace {
 /// The time and the writer that the JSON knew become a prefix. False if the line has neither.
 bool unwrap_line(std::string_view line, std::string& out);
 
-/// The line with ordinary blanks in place of non-breaking ones. Uses `buffer` if there are any.
-std::string_view with_plain_blanks(std::string_view line, std::string& buffer);
-
 /// What stands in front of a program's own text:
 ///
 ///   2026-12-01T06:00:00.005312456Z [0.005s][info][gc] Using G1       kubectl, docker --timestamps
