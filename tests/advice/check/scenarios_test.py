@@ -8,6 +8,7 @@ import subprocess
 import program
 from checking import BROKEN, CANNOT_TELL, HELD, CheckTest
 from program import flowing, main
+from tiers import slow
 
 SOON = ["--within", "5s"]
 QUIET = ["--at-most", "1/month"]
@@ -141,6 +142,7 @@ class Against(ScenarioTest):
 
 
 class Command(ScenarioTest):
+    @slow
     def test_the_worst_file_decides_and_a_folder_names_no_scenario(self):
         self.write("d/etcd.yml", "election-timeout: 1000\n")
         self.scenario("9s", "d/slow.json")

@@ -35,6 +35,7 @@ class FreeValues(ProgramTest):
         self.assertEqual(done.code, code, done)
         return answer
 
+    @slow
     def test_the_time_is_within_the_limit_and_the_value_is_round(self):
         answer = self.tuned(estimated(link=LINK, faults=[PAUSES]), "--within", "5s")
         self.assertEqual(seconds_of(answer), 4.9)
@@ -45,10 +46,12 @@ class FreeValues(ProgramTest):
         self.assertTrue(31 <= seconds_of(answer) <= 32, answer["setting"])
         self.assertIn("This setting outlasts the stall at 10 min, but", answer["sentences"][1])
 
+    @slow
     def test_the_chosen_value_outlasts_a_slow_start_that_comes_once(self):
         restart = {"crash": {"nodes": "worker/0", "at": "10m", "recover_after": "2s", "slow_start": "8s"}}
         self.assertGreater(seconds_of(self.tuned(estimated(link=LINK, faults=[restart, PAUSES]), *MONTHLY)), 10)
 
+    @slow
     def test_a_restart_that_trips_every_value_in_time_is_named(self):
         restart = {"crash": {"nodes": "worker/0", "at": "10m", "recover_after": "2s", "slow_start": "20s"}}
         answer = self.tuned(estimated(link=LINK, faults=[restart, PAUSES]), *MONTHLY, "--within", "8s", code=10)
@@ -59,6 +62,7 @@ class FreeValues(ProgramTest):
         answer = self.data(self.write("s.json", scenario), *MONTHLY, "--within", "40s", code=10)
         self.assertRegex(" ".join(answer["sentences"]), r"With timeout (5|10) s, it detects")
 
+    @slow
     def test_a_one_off_fault_that_no_value_in_time_outlasts_comes_first(self):
         scenario = estimated(link=LINK, faults=[STALL_ONCE, PAUSES])
         answer = self.tuned(scenario, *MONTHLY, "--within", "10s", code=10)

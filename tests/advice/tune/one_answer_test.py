@@ -213,6 +213,7 @@ class OneAnswer(ProgramTest):
         self.assertEqual(self.tuned(*MONTHLY, "--survives", "1s")[1]["sentences"][0],
                          "Set timeout to 6 s and fall to 1.")
 
+    @slow
     def test_spelling_out_the_default_preference_changes_nothing(self):
         self.write("s.json", grid(sweep={"interval": ["250ms", "1s"], "timeout": ["4900ms", "8s", "9s"]}))
         for asked, usual in ((["--within", "10s"], "quiet"), (["--within", "10s", *MONTHLY], "quiet"),

@@ -125,6 +125,7 @@ class Tune(Asking):
     def test_a_product_that_cannot_work_is_a_no_without_targets_too(self):
         self.assertEqual(self.flatline("tune", "haproxy", "--set", "loss=1").code, 10)
 
+    @slow
     def test_a_dead_link_misses_the_targets_and_names_its_nodes(self):
         dead = self.scenario(link={"delay": "1ms", "loss": 1})
         done = self.flatline("tune", dead, "--within", "5s", "--format", "table")

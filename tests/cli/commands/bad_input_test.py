@@ -55,6 +55,7 @@ class Scenario(ProgramTest):
         self.refuse_scenario(text.encode().replace(b"small", b"sm\xffll"), "s.json:")
         self.refuse_scenario(b"\0" * 100, "s.json:")
 
+    @slow
     def test_nesting_of_a_hundred_levels(self):
         deep = "[" * 100 + "]" * 100
         self.refuse_scenario(json.dumps(small(), indent=1).replace("0.02", deep), "/link/loss", "nested")

@@ -138,6 +138,7 @@ class EveryCommand(Formats):
                     # The help of watch says that its JSON is an object on one line for each minute.
                     self.assert_format("ndjson" if (command, name) == ("watch", "json") else name, out)
 
+    @slow
     def test_both_sides_of_record(self):
         for name in self.formats()["record"]:
             listen = [program.FLATLINE, "record", "--listen", "127.0.0.1:0", "--out", f"{name}.csv", "--format", name]

@@ -95,6 +95,7 @@ class Terminal(ProgramTest):
         self.assert_fits(shown, 50)
         self.assertEqual(flowing(shown), line)
 
+    @slow
     def test_silent_work_shows_a_line_that_makes_way_for_the_answer(self):
         running, terminal = self.start_on_terminal(30, "inspect", "-")
         first = os.read(terminal, 65536).decode()  # it waits for its input until then

@@ -5,6 +5,7 @@ import json
 import re
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 PUSH = {"name": "push", "duration": "1h", "nodes": {"w": 2, "m": 1}, "link": {"delay": "5ms", "loss": 0.05},
         "watch": {"push": {"from": "w", "to": "m", "interval": "1s"}},
@@ -38,6 +39,7 @@ class ReadAgain(ProgramTest):
         self.write("f/cells.csv", "".join((self.folder / "f/cells.csv").read_text().splitlines(True)[:-1]))
         self.assertRegex(flowing(self.succeed("report", "f").err), "cells.csv was changed.*delays.txt was changed")
 
+    @slow
     def test_every_command_refuses_what_cannot_fit_into_memory(self):
         self.write("huge.json", HUGE)
         for command in (["timeline"], ["tune"], ["explain", "causes"], ["compare", "huge.json"]):

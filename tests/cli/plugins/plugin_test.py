@@ -10,6 +10,7 @@ from pathlib import Path
 
 import program
 from program import SOURCE, WIDE, ProgramTest, build_folder, build_setting, small
+from tiers import slow
 
 
 FAULTS = [{"crash": {"nodes": "worker", "mean_time_between": "20m", "down": "1m"}},
@@ -77,6 +78,7 @@ class Works(PluginTest):
         self.assertGreater(rows[0]["mistakes"], 100)
         self.assertGreater(rows[1]["mistakes"], 5)
 
+    @slow
     def test_engine_and_threads_change_nothing(self):
         scenario = busy([{"k_missed": {}, "dead_after": "2s"}, {"label": "wide", "widest_gap": {"window": 20}},
                          {"fixed_timeout": {"timeout": "2s"}}],

@@ -72,12 +72,14 @@ class Failures(WithPrograms):
         self.refuse(1, [*SWEEP, "--program", "mine=yes never"], "more lines than it got heartbeats")
         self.refuse(1, [*SWEEP, "--program", "mine=sed -n 's/^beat.*/3.5/p'"], "not lengths of time")
 
+    @slow
     def test_a_program_that_hangs_is_ended_with_its_children(self):
         self.refuse(1, [*SWEEP, *mine("timeout", "hang", "5000"), "--program-timeout", "1500ms", "-j2"],
                     "it hangs", "--program-timeout", "line 5002 of its input", "words")
         self.assertTrue(self.pids())
         self.assertEqual([pid for pid in self.pids() if Path(f"/proc/{pid}").exists()], [])
 
+    @slow
     def test_so_is_one_that_has_left_its_process_group(self):
         command = f"mine=timeout 500 {DETECTORS} timeout hang 10; true"
         self.refuse(1, [*SWEEP, "--program", command, "--program-timeout", "1500ms"], "it hangs")

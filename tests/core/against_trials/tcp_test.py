@@ -53,6 +53,7 @@ class RealConnections(ProgramTest):
                 ratio = (seen / hours) / (count / (WORKERS * 2 * interval))
                 self.assertTrue(0.5 < ratio < 2, (way, interval, loss, time, ratio))
 
+    @slow
     def test_the_median_silence_around_a_cut_agrees_within_a_tenth(self):
         for way, interval, length, median in AROUND_CUTS:
             cut = {"a": "worker", "b": "monitor", "at": "30s", "every": "60.37s", "times": CUTS, "length": f"{length}s"}

@@ -5,6 +5,7 @@ import json
 import re
 
 from program import ProgramTest, estimated, flowing, main
+from tiers import slow
 
 PAUSES = {"stall": {"nodes": "worker", "mean_time_between": "1h", "length": {"exponential": {"mean": "700ms"}}}}
 LIMITS = ("--within", "12s", "--at-most", "1/week")
@@ -66,6 +67,7 @@ class Current(Answer):
         self.assertIn("--within 7s", self.read("summary.md"))
         self.assertNotIn("--within 12s", self.read("summary.md"))
 
+    @slow
     def test_a_chosen_grid_varies_each_wait_that_there_is(self):
         two = ["detection_time p99 <= 3s of suspected", "detection_time p99 <= 15s of dead",
                "false_alarms <= 1 per node-month of dead"]

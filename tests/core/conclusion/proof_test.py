@@ -5,6 +5,7 @@ import json
 import re
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 P99 = "detection_time_p99_s"
 
@@ -53,6 +54,7 @@ class Proof(ProgramTest):
             for state, wait in (("first", 1), ("majority", 2), ("all", 3)):
                 self.assertAlmostEqual(rows[state]["detection_time_mean_s"], 4.5 + wait, delta=0.08)
 
+    @slow
     def test_the_interval_allows_for_the_phases_of_several_monitors_that_ping(self):
         pull = {"from": "monitor", "to": "node", "interval": "4s", "timeout": "1s", "fall": 1}
         self.write("s.json", {"name": "pings", "nodes": {"node": 1, "monitor": 3}, "watch": {"pull": pull},

@@ -230,6 +230,7 @@ class DownTo(ProgramTest):
         row, = json.loads(self.succeed("run", "s.json", "--format", "json", "-q").out)
         self.assertEqual((row["tripped_by"], row["mistakes"], row[RATE]), ("stall at 1h (5 times)", 5, None))
 
+    @slow
     def test_what_cannot_be_estimated_is_counted_with_its_reason(self):
         for reason, changes in {
             "more than 2000 members": {"nodes": {"node": 2001}, "watch": {"swim": {"members": "node"}},

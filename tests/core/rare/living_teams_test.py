@@ -103,6 +103,7 @@ class Estimates(TeamTest):
         self.assertEqual(counted["mistakes_by_overload"], counted["mistakes"])
         self.assertAlmostEqual(self.estimate(lease(overload), "acted")[RATE] / counted[RATE], 1, delta=0.2)
 
+    @slow
     def test_a_rate_is_per_time_in_which_the_node_is_up(self):
         # Every pause of a node that is up outlasts the wait, whatever share of the time the node is down.
         watch = {"session": {"clients": "app", "servers": "zk", "timeout": "4s", "tick": "1s"}}

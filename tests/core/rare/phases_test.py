@@ -69,6 +69,7 @@ class Phases(ProgramTest):
             done = self.succeed("run", self.write("s.json", scenario), "--format", "json")
             self.assertEqual("estimated" in json.loads(done.out)[0], is_kept, done)
 
+    @slow
     def test_an_estimate_finds_the_few_phases_that_carry_the_rate(self):
         # One lost heartbeat is overdue for a sixth of the jitter, on average. That is 77 % of the rate.
         truth = MONTH_S * 1e-4 * (JITTER_S / 6 + 1e-4)

@@ -6,6 +6,7 @@ import re
 
 from grids import grid
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 # Pauses of 10 to 30 s: a wait of 40 s outlasts all of them, and one of 5 s does not.
 PAUSES = {"stall": {"nodes": "worker", "mean_time_between": "20m", "length": {"uniform": ["10s", "30s"]}}}
@@ -125,6 +126,7 @@ class Transport(Answering):
     def page_text(self):
         return re.sub("<[^>]*>", "", (self.folder / self.out / "report.html").read_text())
 
+    @slow
     def test_it_is_named_where_messages_are_lost_or_cut_off(self):
         cut = {"partition": {"a": "worker", "b": "monitor", "mean_time_between": "1h", "length": "5s"}}
         lossy = {"from": "worker/0", "to": "monitor", "loss": 0.1}

@@ -157,6 +157,7 @@ class Events(ProgramTest):
                         self.check_world(protocol, transport, seed, seen)
         return seen
 
+    @slow
     def test_one_world_of_each_protocol_and_transport(self):
         self.assertGreater(sum(self.check_seeds([1]).values()), 1000)
 

@@ -4,6 +4,7 @@
 import json
 
 from program import ProgramTest, main
+from tiers import slow
 
 BARE = {"nodes": {"worker": 4, "monitor": 1}, "link": {"round_trip": "20ms", "jitter": "5ms", "loss": 0.01},
         "watch": {"push": {"from": "worker", "to": "monitor", "interval": "1s"}}}
@@ -31,6 +32,7 @@ class Completion(ProgramTest):
         self.succeed("sweep", "first/scenario.json", "--out", "second")
         self.assertEqual(*((self.folder / out / "cells.csv").read_text() for out in ("first", "second")))
 
+    @slow
     def test_the_grid_reaches_a_limit_that_is_far_from_the_interval(self):
         pings = {"pull": {"from": "monitor", "to": "worker", "interval": "30s", "timeout": "10s", "fall": 1}}
         for scenario, limit in ((BARE, "800ms"), (BARE, "2m"),

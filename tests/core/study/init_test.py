@@ -128,6 +128,7 @@ class Init(ProgramTest):
         self.assertEqual(self.succeed("init", "-", "--interval", "5s").out,
                          self.succeed("init", "-", "--timeout", "15s").out)
 
+    @slow
     def test_a_timeout_that_is_too_short_is_taken_as_the_current_setting(self):
         self.assertIn("--ping", self.succeed("init", "--interval", "25s", "--timeout", "20s", "--nodes", "3").out)
         self.assertRegex(self.succeed("sweep", "scenario.json", "--summary", "--no-margins").out, "current, m")

@@ -80,6 +80,7 @@ class HiddenFailures(ProgramTest):
         self.assertEqual({state: row["never_trusted_nodes"] for state, row in rows.items()},
                          {"suspected": 1, "first": 1, "majority": 0, "all": 0})
 
+    @slow
     def test_an_outage_that_fills_a_short_run_is_no_such_case(self):
         bursts = {"gilbert_elliott": {"good_mean": "1s", "bad_mean": "30d"}}
         rows = self.rows({**PUSH, "links": [{"from": "node/0", "to": "monitor", "loss": bursts}]})

@@ -5,6 +5,7 @@ import json
 
 from decisions import TARGETS, world
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 LINK = {"round_trip": "4ms", "jitter": "1ms", "loss": 0.01}
 FIRST = world(link=LINK, duration="10d")
@@ -30,6 +31,7 @@ class TwoSweeps(ProgramTest):
         self.sweep(FIRST, "--out", "a", "--prefer", "cheap")
         self.assertIn("A and B differ in their preference", flowing(self.succeed("compare", "a", "b").out))
 
+    @slow
     def test_tune_and_figure_follow_the_preference(self):
         headline = self.sweep(world(prefer="quiet", down_to="1/year"), "--out", "r").out.splitlines()[0]
         self.assertEqual(headline, "Recommended: a timeout of 35 s.")

@@ -254,6 +254,7 @@ class Causes(ProgramTest):
             self.assertIn(word, help_text)
         self.assertIn("causes SCENARIO", self.succeed("help", "explain").out)
 
+    @slow
     def test_an_interruption_ends_with_130_and_leaves_nothing(self):
         name = self.write("s.json", troubled(duration="3000d", replications=4))
         before = sorted(self.folder.rglob("*"))

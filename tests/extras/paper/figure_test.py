@@ -128,6 +128,7 @@ class Figure(ProgramTest):
                 self.assert_formula_fits(rows, measure)
         self.assertIn("formula", (self.folder / "out/table.tex").read_text())
 
+    @slow
     def test_the_formula_of_swim(self):
         scenario = {"name": "swim", "nodes": {"m": 20}, "link": {"delay": "1ms", "loss": 0.1}, "duration": "2h",
                     "watch": {"swim": {"members": "m", "suspicion": "auto"}}, "sweep": {"indirect": [1, 3]},

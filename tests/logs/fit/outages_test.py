@@ -46,6 +46,7 @@ class Outages(ProgramTest):
             said = flowing(self.succeed("report", "r", "--summary", *targets).out)
             self.assertIn("It fails on the record's longest silence of 71 s.", said)
 
+    @slow
     def test_long_outages_are_no_bursts_whose_lengths_go_on_for_ever(self):
         for number, count in enumerate((1, 3, 20)):
             outages = [(100 + 170 * n, 8) for n in range(count)]
@@ -53,6 +54,7 @@ class Outages(ProgramTest):
             self.assertEqual(numbers["outages"]["seen"], count)
             self.assertNotIn("gilbert_elliott", (self.folder / f"f{number}/scenario.json").read_text())
 
+    @slow
     def test_tune_and_the_sweep_name_the_same_wait_and_approve_of_none(self):
         self.fit(ping_log(7, 0.003, [(400, 3), (900, 6), (1800, 47), (3000, 14)]))
         for within, wait in ("30s", ""), ("60s", "timeout 59 s"):

@@ -12,7 +12,7 @@ import time
 
 import program
 from program import ProgramTest, main
-from tiers import exhaustive
+from tiers import exhaustive, slow
 
 BEAT, END, ACKNOWLEDGED = 1, 2, 3
 FORMAT = "<8sHHIQqqqqQq"
@@ -163,6 +163,7 @@ class Record(ProgramTest):
         self.assertIn("before any heartbeat", err)
         self.assertEqual(list(self.folder.iterdir()), [])
 
+    @slow
     def test_an_interrupted_sender_says_its_end(self):
         for interval in ("1ms", "1h"):
             with self.subTest(interval=interval):

@@ -5,6 +5,7 @@ import json
 import random
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 EPOCH = 1_790_000_000
 SOURCE = random.Random(3)
@@ -41,6 +42,7 @@ class OddTables(ProgramTest):
             self.assertNotIn("losses in", self.said(table(header, good), *options))
             self.assertEqual(self.arrived(table(header, good), *options), [120])
 
+    @slow
     def test_a_probe_fails_whatever_the_unit_of_the_others(self):
         for name, row in [("delay", "{t},{ms}"), ("elapsed", "{t},{whole}000"), ("ping_avg", "{t},{ms}")]:
             for mark in ("inf", "Infinity", "NaN", "-1"):
@@ -56,6 +58,7 @@ class OddTables(ProgramTest):
         content = "time,seq\n" + "".join(f"{EPOCH + (30 if 20 <= n < 30 else n)},{n}\n" for n in range(60))
         self.assertEqual(self.senders(content)[0]["interval_s"], 1)
 
+    @slow
     def test_a_few_damaged_rows_are_left_out_and_many_are_refused(self):
         for damaged in (",{ms}", "soon,{ms}", "{t}", "{t},{ms},{t},{ms}", "{t},1x2"):
             content = table("time,rtt_ms", "{t},{ms}", {70: damaged})

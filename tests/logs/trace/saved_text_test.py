@@ -5,6 +5,7 @@ import json
 import unicodedata
 
 from program import ProgramTest, flowing, main
+from tiers import slow
 
 EPOCH = 1_790_000_000
 INVALID = 3
@@ -39,6 +40,7 @@ class Files(ProgramTest):
 
 
 class Encodings(Files):
+    @slow
     def test_scenarios_with_a_mark(self):
         for command in ("validate",), ("tune", "--within", "10s"):
             clean = self.succeed(*command, self.write("s.json", SCENARIO.encode())).out

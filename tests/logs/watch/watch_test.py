@@ -257,6 +257,7 @@ class Live(WatchTest):
         self.wait_for(40)
         self.assertEqual(alarms(self.last_object()), [0, 0, 0])
 
+    @slow
     def test_lines_without_a_time_count_when_they_arrive(self):
         self.start("-", "--axis", "timeout=400ms,1m", "--format", "json")
         for count in (10, 20):

@@ -154,6 +154,7 @@ class Chain(ProductTest):
                 last = self.explained(name)["chain"][-1]
                 self.assertTrue(least <= last["over_p50_s"] <= most, last)
 
+    @slow
     def test_kubernetes_evicts_when_its_controller_does(self):
         self.write("k8s.json", {
             "name": "evictions", "duration": "12h", "nodes": {"node": 60, "master": 1}, "link": {"delay": "5ms"},

@@ -5,6 +5,7 @@ import csv
 import json
 
 from program import ProgramTest, main
+from tiers import slow
 
 
 class CheckingProducts(ProgramTest):
@@ -43,6 +44,7 @@ class CheckingProducts(ProgramTest):
             done = self.flatline("check", name, "--within", "3s", "--accept", "tcp", "--accept", "tcpSocket")
             self.assertEqual((done.code, "exchange=connect" in done.out), (10, connects), text)
 
+    @slow
     def test_an_axis_on_a_products_timeout_changes_its_checks(self):
         for product, name in (("aws-alb", "HealthCheckTimeoutSeconds"), ("kubernetes-probes", "timeoutSeconds"),
                               ("consul-checks", "timeout")):

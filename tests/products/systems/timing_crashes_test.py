@@ -4,6 +4,7 @@
 import json
 
 from program import ProgramTest, main
+from tiers import slow
 
 
 class TimingCrashes(ProgramTest):
@@ -17,6 +18,7 @@ class TimingCrashes(ProgramTest):
         # The lease lasts 15 s, and a standby reads it every 4.4 s at most, before and after the crash.
         self.assertLess(row["detection_time_p99_s_hi"], 15 + 2 * 4.4)
 
+    @slow
     def test_a_setting_or_an_axis_makes_the_crashes_happen(self):
         for row in self.rows("run", "--set", "down=5m") + self.rows("sweep", "--axis", "down=1m,5m"):
             self.assertIsNotNone(row["crash_detection_time_mean_s"])

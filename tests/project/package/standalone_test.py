@@ -9,8 +9,8 @@ import unittest
 from pathlib import Path
 
 import program
-import tiers
 from program import SOURCE
+from tiers import skip_all, slow
 
 TRACE = "scenarios/traces/busy-host.csv.gz"
 SENTINEL = b"sentinel monitor main 10.0.0.5 6379 2\nsentinel down-after-milliseconds main 30000\n"
@@ -57,6 +57,7 @@ class EmptyRoot(unittest.TestCase):
         (self.root / "sentinel.conf").write_bytes(SENTINEL)
         self.assertIn("Held", self.inside("check", "sentinel.conf", "--within", "40s"))
 
+    @slow
     def test_stdin(self):
         self.assertIn("Broken", self.same("check", "-", "--within", "20s", given=SENTINEL, code=10))
         scenario = (SOURCE / "scenarios/monitoring.json").read_bytes()
@@ -64,6 +65,7 @@ class EmptyRoot(unittest.TestCase):
             self.assertNotEqual(self.same(command, "-", "--set", "duration=1h", given=scenario), "")
         self.assertIn("59885", self.same("inspect", "-", "--format", "json", given=(SOURCE / TRACE).read_bytes()))
 
+    @slow
     def test_scenarios_and_their_recordings_are_inside(self):
         names = [row["name"] for row in json.loads(self.inside("list", "scenarios", "--format", "json"))]
         self.assertEqual(names, sorted(path.stem for path in (SOURCE / "scenarios").glob("*.json")))
@@ -102,5 +104,5 @@ class EmptyRoot(unittest.TestCase):
 
 if __name__ == "__main__":
     if not shutil.which("unshare") or subprocess.run([*UNSHARE, "--root=/", "true"], check=False).returncode != 0:
-        tiers.skip_all(["unshare, and a system that allows user namespaces"])
+        skip_all(["unshare, and a system that allows user namespaces"])
     program.main()
