@@ -3,7 +3,7 @@
 
 import csv
 import io
-import resource
+import os
 import subprocess
 
 import program
@@ -74,9 +74,13 @@ class Shortcuts(ProgramTest):
     def test_the_page_of_a_very_long_wait_needs_little_memory(self):
         scenario = small(detectors=[{"fixed_timeout": {"timeout": "3s"}, "dead_after": "365d"}], down_to="none",
                          sweep={"timeout": ["3s", "5s"]})
-        subprocess.run([program.FLATLINE, "sweep", self.write("s.json", scenario), "--summary", "--out", "r"],
-                       cwd=self.folder, env=self.environment, capture_output=True, check=True, timeout=120)
-        self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 500_000)  # kB
+        # The address sanitizer would hold back 256 MB of freed memory.
+        environment = {**self.environment, "ASAN_OPTIONS": "quarantine_size_mb=0"}
+        command = [program.FLATLINE, "sweep", self.write("s.json", scenario), "--summary", "--out", "r", "--quiet"]
+        with subprocess.Popen(command, cwd=self.folder, env=environment, stdout=subprocess.DEVNULL) as process:
+            _, status, usage = os.wait4(process.pid, 0)
+        self.assertEqual(status, 0)
+        self.assertLess(usage.ru_maxrss, 500_000)  # kB
         self.assertTrue((self.folder / "r/report.html").is_file())
 
 
