@@ -1,5 +1,8 @@
 # docs/guide/ci.md shows how to use this image.
 FROM debian:12-slim AS build
+# tools/standalone fetches GCC 16 and CMake 4.4 with micromamba.
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/micromamba
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates
 COPY . /flatline
 RUN /flatline/tools/standalone /out/flatline
 

@@ -4,8 +4,8 @@ channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - cxx-compiler
-  - cmake >=3.25
+  - gxx >=16  # On macOS: clangxx >=22
+  - cmake >=4.4
   - ninja
   - python >=3.9
   - libboost-devel

@@ -26,6 +26,14 @@ if(NOT FLATLINE_CORE_ONLY)
   endif()
   flatline_commands(flatline ${other_sources})
   target_link_libraries(flatline PRIVATE flatline_all)
+  if(LINUX AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT FLATLINE_SANITIZE)
+    # The package and the wheel go to systems whose libstdc++ is older than the compiler's, so the program brings its own.
+    # A shared Boost would load the system's as well.
+    flatline_prefer_archive(Boost::program_options has_archive)
+    if(has_archive)
+      target_link_options(flatline PRIVATE -static-libstdc++)
+    endif()
+  endif()
 endif()
 
 if(FLATLINE_TESTS OR FLATLINE_CORE_ONLY)

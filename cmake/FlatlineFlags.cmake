@@ -16,8 +16,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(aarch64|arm64)$")
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # __int128 holds exact sums of squared nanoseconds; -Wpedantic rejects it only in g++.
-  # -Wrestrict misfires on std::string concatenation in g++ 12 (GCC bug 105651).
-  target_compile_options(flatline_build_flags INTERFACE -Wno-pedantic -Wno-restrict)
+  target_compile_options(flatline_build_flags INTERFACE -Wno-pedantic)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD)
   # g++ collects its own garbage less often. That takes a quarter more memory, and makes the same code sooner.
@@ -25,6 +24,17 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD)
 elseif(CMAKE_UNITY_BUILD)
   # clang would hold the local names of one source against the private names of another.
   target_compile_options(flatline_build_flags INTERFACE -Wno-shadow)
+endif()
+find_program(FLATLINE_GCC g++)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND LINUX AND PROJECT_IS_TOP_LEVEL AND FLATLINE_GCC)
+  # clang would take the system's libstdc++, which may be older than that of g++.
+  execute_process(COMMAND ${FLATLINE_GCC} -print-libgcc-file-name OUTPUT_VARIABLE archive)
+  execute_process(COMMAND ${FLATLINE_GCC} -print-file-name=libstdc++.so OUTPUT_VARIABLE shared OUTPUT_STRIP_TRAILING_WHITESPACE)
+  cmake_path(GET archive PARENT_PATH gcc_folder)
+  file(REAL_PATH ${shared} shared)
+  cmake_path(GET shared PARENT_PATH library_folder)
+  add_compile_options(--gcc-install-dir=${gcc_folder})
+  add_link_options(--gcc-install-dir=${gcc_folder} -L${library_folder} LINKER:-rpath,${library_folder})
 endif()
 if(FLATLINE_DEVELOPER)
   target_compile_options(flatline_build_flags INTERFACE -Werror)

@@ -45,8 +45,6 @@ add_library(utf8proc::utf8proc ALIAS web_utf8proc)
 add_library(ZLIB::ZLIB ALIAS web_zlib)
 add_library(Boost::program_options ALIAS web_options)
 
-add_compile_options("SHELL:-include ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.hpp")
-
 # flatline_for_the_web(): makes the program one that a page loads, once all targets are there.
 function(flatline_for_the_web)
   # The download should be small, so only the modules in which a question spends its time are made fast.
@@ -72,8 +70,7 @@ function(flatline_for_the_web)
   list(REMOVE_ITEM modules live watch evidence paper)
   list(TRANSFORM modules PREPEND flatline_)
   set_property(TARGET flatline_all PROPERTY INTERFACE_LINK_LIBRARIES flatline_add_ons ${modules})
-  target_sources(flatline PRIVATE ${PROJECT_SOURCE_DIR}/cmake/web/library_gaps.cpp)
   target_link_options(flatline PRIVATE -Os -sMODULARIZE=1 -sEXPORT_NAME=newFlatline -sINVOKE_RUN=0
     -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=ENV,FS,callMain
-    -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sTOTAL_STACK=8MB -sINITIAL_MEMORY=32MB)
+    -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=8MB -sINITIAL_MEMORY=32MB)
 endfunction()

@@ -50,6 +50,3 @@ foreach(group IN LISTS groups)
 endforeach()
 
 set_tests_properties(sweep.cost_estimate.slow PROPERTIES RUN_SERIAL ON)  # It compares times.
-if(TARGET test_web_library)
-  target_include_directories(test_web_library PRIVATE ${PROJECT_SOURCE_DIR}/cmake)
-endif()

@@ -10,7 +10,7 @@ die() {
 
 # Debian 12, Debian 13 and Ubuntu 24.04 have these packages under these names; others that use apt probably too.
 # A command that is there counts, wherever it came from; of libraries only the package is known.
-needed_commands=(cmake:cmake ninja:ninja-build python3:python3)
+needed_commands=(ninja:ninja-build python3:python3)
 optional_commands=(ccache:ccache) # They are installed only where apt can be used.
 needed_libraries=(libboost-program-options-dev libboost-dev libeigen3-dev nlohmann-json3-dev libfmt-dev catch2 zlib1g-dev
   libyaml-dev rapidjson-dev libutf8proc-dev)
@@ -19,9 +19,9 @@ slurm_packages=(slurm-wlm munge)
 product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-server frr galera-4 haproxy iproute2
   keepalived mariadb-server nats-server patroni postgresql procps prometheus python3-etcd rabbitmq-server redis-server
   serf zookeeper)
-lint_commands=(clang-tidy:clang-tidy flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
+lint_commands=(clang-tidy-22:clang-tidy-22 flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
   eslint:eslint tsc:node-typescript)
-playground_commands=(emcmake:emscripten node:nodejs xz:xz-utils bzip2:bzip2)
+playground_commands=(xz:xz-utils bzip2:bzip2)
 conda_prefix= # The environment that the build uses, if any.
 
 has() { command -v "$1" >/dev/null; }
@@ -66,6 +66,17 @@ conda_program() {
   done
 }
 
+# is_at_least VERSION LEAST: compares the first two numbers of each.
+is_at_least() {
+  local major minor least_major least_minor
+  IFS=. read -r major minor _ <<<"$1"
+  IFS=. read -r least_major least_minor _ <<<"$2"
+  ((1000 * ${major:-0} + ${minor:-0} >= 1000 * least_major + ${least_minor:-0}))
+}
+
+has_new_gcc() { has g++ && is_at_least "$(g++ -dumpversion)" 16; }
+has_new_cmake() { has cmake && is_at_least "$(cmake --version | sed -n 's/^cmake[0-9]* version //p')" 4.4; }
+
 # has_libraries PREFIX: whether a conda environment has the libraries of environment.yml.
 has_libraries() {
   local name
@@ -87,13 +98,39 @@ make_environment() {
   say "$*" >"$folder/flatline-packages"
 }
 
+# Puts GCC 16 and CMake 4.4 on the PATH. Where the system's are older, conda-forge's build with the system's libraries.
+use_toolchain() {
+  local folder=$root/build/toolchain machine name
+  if has_new_gcc && has_new_cmake; then return; fi
+  [ -e "$folder/flatline-packages" ] || conda_program >/dev/null ||
+    die "flatline needs GCC 16 and CMake 4.4, or later; g++ or cmake is older, or missing.
+Install them, or put micromamba, mamba or conda on the PATH to fetch them."
+  is_installed libc6-dev || install libc6-dev || die "apt-get could not install: libc6-dev"
+  machine=$(uname -m)
+  make_environment "$folder" "gxx_impl_linux-${machine/x86_/}>=16" 'cmake>=4.4'
+  if [ ! -x "$folder/commands/g++" ]; then
+    mkdir -p "$folder/commands"
+    ln -sf ../bin/cmake ../bin/ctest ../bin/cpack "$folder/commands"
+    for name in ar ranlib strip gcov; do ln -sf "../bin/$machine-conda-linux-gnu-$name" "$folder/commands/$name"; done
+    for name in cc c++ gcc g++; do
+      printf '#!/usr/bin/env bash\nexec %q --sysroot=/ -B/usr/lib/%s -idirafter /usr/include/%s "$@"\n' \
+        "$folder/bin/$machine-conda-linux-gnu-$name" "$machine-linux-gnu"{,} >"$folder/commands/$name"
+      chmod +x "$folder/commands/$name"
+    done
+  fi
+  export PATH=$folder/commands:$PATH
+}
+
 # Takes the active environment if it has what the build needs. Otherwise makes one, and leaves the active one alone.
 use_conda() {
   conda_prefix=${CONDA_PREFIX:-}
   if ! has_active_environment; then
+    local packages
     conda_prefix=$root/build/conda
-    # shellcheck disable=SC2046
-    make_environment "$conda_prefix" $(sed '1,/^dependencies:/d; s/^ *- //; s/ //g' "$root/environment.yml")
+    packages=$(sed '1,/^dependencies:/d; s/^ *- //; s/#.*//; s/ //g' "$root/environment.yml")
+    [[ $OSTYPE != darwin* ]] || packages=${packages/gxx>=16/clangxx>=22}
+    # shellcheck disable=SC2086
+    make_environment "$conda_prefix" $packages
     unset CXX CXXFLAGS LDFLAGS
   fi
   export PATH=$conda_prefix/bin:$PATH CMAKE_PREFIX_PATH=$conda_prefix
@@ -101,7 +138,7 @@ use_conda() {
 
 has_active_environment() {
   local PATH=${CONDA_PREFIX:-}/bin:$PATH
-  [ -n "${CONDA_PREFIX:-}" ] && has_libraries "$CONDA_PREFIX" && has cmake && has ninja && has python3 &&
+  [ -n "${CONDA_PREFIX:-}" ] && has_libraries "$CONDA_PREFIX" && has_new_cmake && has ninja && has python3 &&
     has "${CXX:-c++}"
 }
 
@@ -116,14 +153,14 @@ packages_for() {
 
 # prepare COMPILER [WISH]: makes sure that everything is there to build with COMPILER. The wish "notebooks" adds what
 # executes the notebooks, "slurm" a Slurm to test with, "products" the products that judge the lines to paste, "lint"
-# the linters, "playground" what builds the page, "browser" Chromium, "debian" what makes the package, and "arm64" a
-# cross compiler and qemu. Only apt has these.
+# the linters, "playground" what builds the page, "browser" Chromium, "debian" what makes the package, and "arm64"
+# qemu. Only apt has these.
 # FLATLINE_PACKAGES=apt or conda says where the packages of a plain build come from.
 prepare() {
   local compiler=$1 wish=${2:-} source=${FLATLINE_PACKAGES:-} missing optional name installer=install
   case $compiler in
-    g++*) needed_commands+=("$compiler:g++") ;;
-    clang++*) needed_commands+=("$compiler:clang") ;;
+    g++) ;;
+    clang++*) needed_commands+=("$compiler:${compiler/++/}") ;;
     *) needed_commands+=("$compiler:$compiler") ;;
   esac
   case $wish in
@@ -137,7 +174,7 @@ prepare() {
     browser) needed_commands+=(chromium:chromium) ;;
     debian) needed_commands+=(dpkg-shlibdeps:dpkg-dev file:file) ;;
     lint) needed_commands+=("${lint_commands[@]}") ;;
-    arm64) needed_commands+=(aarch64-linux-gnu-g++:g++-aarch64-linux-gnu qemu-aarch64:qemu-user) ;;
+    arm64) needed_commands+=(qemu-aarch64:qemu-user) ;;
   esac
   missing=$(packages_for "${needed_commands[@]}")
   for name in "${needed_libraries[@]}"; do
@@ -170,6 +207,7 @@ Install them$([ -n "$wish" ] || printf ', or put micromamba, mamba or conda on t
     elif [ -n "$optional" ] && has_root; then
       install $optional || say "going on without: $optional"
     fi
+    use_toolchain
   fi
 }
 
@@ -190,7 +228,7 @@ configure() {
   # name for that compiler.
   local cache=$build_folder/CMakeCache.txt
   if [ ! -e "$cache" ] || [ "$(sed -n 's/^FLATLINE_CONDA:[A-Z]*=//p' "$cache")" != "$conda_prefix" ]; then
-    options+=(--fresh --no-warn-unused-cli "-DCMAKE_CXX_COMPILER=$compiler" "-DFLATLINE_CONDA=$conda_prefix")
+    options+=(--fresh -Wno-unused-cli "-DCMAKE_CXX_COMPILER=$compiler" "-DFLATLINE_CONDA=$conda_prefix")
   fi
   cmake -S "$root" --preset "$preset" -B "$build_folder" "${options[@]}" >/dev/null
 }

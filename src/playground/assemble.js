@@ -1,7 +1,6 @@
 // Puts the pages together, with the program's own first scenario and first answers.
 //   node assemble.js FOLDER_OF_THE_PROGRAM SITE
 
-import { Blob } from "node:buffer";
 import fs from "node:fs";
 import path from "node:path";
 import url from "node:url";

@@ -11,12 +11,6 @@
 #include "base/lanes.hpp"
 #include "flatline/random/distribution.hpp"
 
-// g++ 12 takes the undefined operands of its own intrinsics for a mistake of ours (GCC bug 105593).
-#if defined(__GNUC__) && !defined(__clang__)
-#pragma GCC diagnostic ignored "-Wmaybe-uninitialized"
-#pragma GCC diagnostic ignored "-Wuninitialized"
-#endif
-
 #define FLATLINE_V4_PART FLATLINE_V4 __attribute__((always_inline)) inline
 
 namespace flatline::random {

@@ -249,9 +249,9 @@ BeatGrid FaultSources::beats_in(std::uint32_t replication) const {
 
 void FaultSources::add_fault(const std::string& stream, const void* entry,
                              const world::Process& process, Placement placement, bool is_common) {
-  const ForcedFault& forced = find_or_add(forced_faults_, {entry, placement, is_common}, process,
-                                          placement, episodes_, rarest_, proposals.faults);
-  faults.push_back({stream, &forced, 1});
+  const ForcedFault* forced = &find_or_add(forced_faults_, {entry, placement, is_common}, process,
+                                           placement, episodes_, rarest_, proposals.faults);
+  faults.push_back({stream, forced, 1});
 }
 
 void FaultSources::add_link(NodeId from, NodeId to, std::size_t all_links,

@@ -7,7 +7,7 @@
 #include "kit.hpp"
 #include "support/catch.hpp"
 
-// Where new and delete below are inlined, g++ 12 sees free() meet what it takes for the library's new.
+// Where new and delete below are inlined, g++ sees free() meet what it takes for the library's new.
 #if defined(__GNUC__) && !defined(__clang__)
 #pragma GCC diagnostic ignored "-Wmismatched-new-delete"
 #endif

@@ -111,7 +111,5 @@ TEST_CASE("a log of pauses or a matrix is no file of arrivals or durations") {
   ArrivalOptions options;
   options.column = "2";
   options.unit = std::string("ms");
-  CHECK(text_of(ArrivalReader::open(matrix, options).value().next().ok() ? Problems{}
-                                                                         : Problems{Problem{}})
-            .empty());
+  CHECK(ArrivalReader::open(matrix, options).value().next().ok());
 }

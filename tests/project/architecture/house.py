@@ -100,11 +100,6 @@ LOADER_HEADERS = re.compile(r"dlfcn\.h|link\.h")
 PURE_USES = {("stamps.cpp", "chrono"), ("capture.cpp", "arpa/inet.h")}
 SOCKET_HEADERS = re.compile(r"sys/socket\.h|netinet/.*|arpa/.*|netdb\.h|sys/epoll\.h|poll\.h|linux/.*")
 
-# The browser's program is built with a library that lacks std::ranges, and no ordinary test builds it.
-RANGE_ALGORITHMS = "cmake/web/range_algorithms.hpp"
-RANGE_DEFINITION = re.compile(r"^(?:FLATLINE_WITH_\w+\((\w+)\)|\w+ (\w+)\()", re.MULTILINE)
-RANGE_USE = re.compile(r"\b(?:ranges|views)::(\w+)")
-
 # A type that two files define under one name gives the linker two bodies for one function, and it keeps either.
 NAMESPACE_OR_TYPE = re.compile(
     r"^namespace\b\s*(?P<namespace>[\w:]*)\s*\{"
@@ -152,8 +147,6 @@ class House:
         self.found = []
         self.rooms = {}
         self.types = {}
-        definitions = RANGE_DEFINITION.findall((self.root / RANGE_ALGORITHMS).read_text(encoding="utf-8"))
-        self.range_algorithms = {by_macro or by_hand for by_macro, by_hand in definitions}
 
     def report(self, path, line, rule, what):
         where = path.relative_to(self.root) if path.is_absolute() or path.is_relative_to(self.root) else path
@@ -233,10 +226,6 @@ class House:
             first = self.types.setdefault(name, path)
             if first != path:
                 self.report(path, line, "one-name", f"{first.relative_to(self.root)} defines {name} too")
-        for use in RANGE_USE.finditer(code):
-            if use.group(1) not in self.range_algorithms:
-                self.report(path, code.count("\n", 0, use.start()) + 1, "browser",
-                            f"the playground cannot use {use.group()}; add it to {RANGE_ALGORITHMS}")
         if room == "cli":
             return
         words = INCLUDE.sub(lambda m: " " * len(m.group()), code)

@@ -16,7 +16,7 @@ from tiers import exhaustive, slow
 
 SCENARIOS = sorted((Path(__file__).parent / "scenarios").glob("*.json"))
 FILES = ("cells.csv", "detection.csv", "mistakes.csv", "timeline.csv", "scenario.json")
-COMPILERS = ("g++", "clang++")
+COMPILERS = ("g++", "clang++-22")
 BUILD_TYPES = ("Debug", "Release")
 
 

@@ -10,7 +10,7 @@ import repository
 from program import SOURCE
 from repository import RepositoryTest
 
-LISTS = f"""cmake_minimum_required(VERSION 3.25)
+LISTS = f"""cmake_minimum_required(VERSION 4.4)
 project(room LANGUAGES CXX)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 include("{SOURCE}/cmake/FlatlineQuick.cmake")

@@ -6,7 +6,6 @@ import subprocess
 
 from program import SOURCE, ProgramTest, main
 
-BUILD_TOOLS = ("cmake", "ninja", "python3", "g++")
 
 
 class WithoutRoot(ProgramTest):
@@ -18,11 +17,17 @@ class WithoutRoot(ProgramTest):
         self.mock("apt-get", 'echo apt >>"$HOME/calls"')
         self.mock("dpkg-query", "printf installed")
         self.write("calls", "")
-        for name in ("bash", "cat", "dirname", "fold", "mkdir", "rm", "sed"):
+        for name in ("bash", "cat", "dirname", "fold", "mkdir", "rm", "sed", "chmod", "ln", "uname"):
             (self.folder / "bin" / name).symlink_to(shutil.which(name))
 
     def mock(self, name, script=""):
         (self.folder / self.write(f"bin/{name}", f"#!/bin/sh\n{script}\n")).chmod(0o755)
+
+    def build_tools(self, gcc="16.1.0", cmake="4.10.0"):
+        self.mock("ninja")
+        self.mock("python3")
+        self.mock("g++", f"echo {gcc}")
+        self.mock("cmake", f"echo cmake version {cmake}")
 
     def prepare(self):
         """The exit code, the output with the chosen environment at its end, and the calls of installers."""
@@ -32,14 +37,29 @@ class WithoutRoot(ProgramTest):
         return done.returncode, done.stdout, (self.folder / "calls").read_text().splitlines()
 
     def test_ccache_is_optional(self):
-        for name in BUILD_TOOLS:
-            self.mock(name)
+        self.build_tools()
         self.assertEqual(self.prepare(), (0, "[]\n", []))
+
+    def test_an_old_compiler_or_cmake_is_named(self):
+        for versions in ({"gcc": "12"}, {"cmake": "3.25.1"}, {"cmake": "4.3.9"}):
+            self.build_tools(**versions)
+            code, said, calls = self.prepare()
+            self.assertEqual((code, calls), (1, []), versions)
+            self.assertIn("needs GCC 16 and CMake 4.4", said)
+
+    def test_conda_brings_a_newer_compiler_once(self):
+        self.build_tools(gcc="12")
+        self.mock("conda", 'echo "$*" >>"$HOME/calls"; mkdir -p "$5"')
+        for _ in range(2):
+            code, said, calls = self.prepare()
+            self.assertEqual((code, len(calls)), (0, 1), said)
+            self.assertRegex(said, r"\[\]\n$")
+        self.assertRegex(calls[0], r"build/toolchain .* gxx_impl_linux-\w+>=16 cmake>=4.4$")
 
     def test_without_conda_it_names_the_packages(self):
         code, said, calls = self.prepare()
         self.assertEqual((code, calls), (1, []))
-        self.assertRegex(said, r"cmake ninja-build python3 g\+\+\n.*conda needs no root")
+        self.assertRegex(said, r"ninja-build python3\n.*conda needs no root")
 
     def test_conda_makes_the_environment_once(self):
         self.mock("conda", 'echo "$*" >>"$HOME/calls"; mkdir -p "$5"')

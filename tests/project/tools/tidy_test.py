@@ -39,7 +39,7 @@ class Tidy(unittest.TestCase):
             path.write_text(text)
             target = (targets or {}).get(name, "room")
             if name.endswith(".cpp") and target:
-                words = ["c++", f"-I{self.top}", "-std=c++20", "-o", f"CMakeFiles/{target}.dir/{name}.o", "-c", path]
+                words = ["c++", f"-I{self.top}", "-std=c++23", "-o", f"CMakeFiles/{target}.dir/{name}.o", "-c", path]
                 commands.append({"directory": str(self.top / "build"), "file": str(path),
                                  "command": shlex.join(map(str, words))})
         (self.top / "build/compile_commands.json").write_text(json.dumps(commands))
@@ -109,5 +109,5 @@ class Tidy(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    skip_all([] if shutil.which("clang-tidy") else ["clang-tidy"])
+    skip_all([] if shutil.which("clang-tidy-22") else ["clang-tidy-22"])
     main()
