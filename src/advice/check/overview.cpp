@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
@@ -188,7 +187,7 @@ class Overview {
   }
 
   void close(const std::string& sentence, bool is_spare) {
-    if (holds(page_.closing, sentence)) return;
+    if (std::ranges::contains(page_.closing, sentence)) return;
     page_.closing.push_back(sentence);
     if (is_spare) spare_.insert(spare_.begin(), sentence);
   }
@@ -271,7 +270,8 @@ class Overview {
     std::vector<const Setup*> fronts;
     for (const JudgedStack& stack : gate_.stacks) {
       const bool is_shown = has_all_steps_ && &stack == &gate_.stacks.front();
-      if (!is_shown && stack.recovery.unknown.empty() && !holds(fronts, stack.front)) {
+      if (!is_shown && stack.recovery.unknown.empty() &&
+          !std::ranges::contains(fronts, stack.front)) {
         report::PageTable& table = page_.tables.emplace_back(table_of_steps(stack.recovery, true));
         const config::Block& block = stack.front->block;
         table.heading =

@@ -7,7 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "check/inherited_defaults.hpp"
 #include "check/spellings.hpp"
@@ -229,7 +228,7 @@ class ProductDetector {
     const config::Switches switches(text);
     for (const auto& [scope, key] : switches.all()) {
       const std::string note = switches.note_on(key);
-      if (!holds(notes, note) || holds(out_.off, note)) continue;
+      if (!std::ranges::contains(notes, note) || std::ranges::contains(out_.off, note)) continue;
       out_.off.push_back(note);
       out_.with_off.push_back(places_[file]);
       is_used_[file] = true;

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "check/gate.hpp"
@@ -149,7 +148,7 @@ void add_what_vanished(const CheckRequest& request, const Survey& from, Survey& 
       if (known != nullptr && (is_pair || std::ranges::any_of(known->readings, reads_it))) continue;
       if (!is_pair && (!has_defaults || file == to.walked.files.end())) continue;
       // What is switched off has no defaults either.
-      if (is_pair ? !to.with_off.empty() : holds(to.with_off, place)) continue;
+      if (is_pair ? !to.with_off.empty() : std::ranges::contains(to.with_off, place)) continue;
       if (known == nullptr) to.products.push_back({detected.product, {}});
       const auto at =
           static_cast<std::size_t>(find_product(to, detected.product) - to.products.data());

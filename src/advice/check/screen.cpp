@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "build_info.hpp"
 #include "check/words.hpp"
@@ -141,7 +140,7 @@ class Screen {
                         "--set {0}=N gives the number.",
                         one.name, one.value));
       } else if (one.source == ShownSetting::Source::given && one.is_known &&
-                 !holds(named_settings(finding_), one.name)) {
+                 !std::ranges::contains(named_settings(finding_), one.name)) {
         read.push_back(fmt::format("{} {} ({})", one.name, one.value, one.from));
       }
     }
@@ -150,7 +149,7 @@ class Screen {
       say(fmt::format("Not in the file, so judged with the default{}: {}.",
                       system_.release().empty() ? "" : " of releases " + system_.release(),
                       joined(defaults, " and ")),
-          holds(defaults, system_.dial().name) ? Need::always : Need::much);
+          std::ranges::contains(defaults, system_.dial().name) ? Need::always : Need::much);
     for (const std::string& note : configuration.notes) say(note);
     for (const std::string& remark : remarks_on(setup_)) {
       if (finding_.key == nullptr || remark != unread_text(*finding_.key)) say(remark);
@@ -194,7 +193,7 @@ class Screen {
     }
     const std::vector<std::string> aside = record.observed().left_aside(record.kind());
     for (const std::string& note : record.notes())
-      say(note, holds(aside, note) ? Need::some : Need::always);
+      say(note, std::ranges::contains(aside, note) ? Need::some : Need::always);
   }
 
   void close_on_next_step() {
@@ -232,7 +231,7 @@ class Screen {
 
  private:
   void say(const std::string& sentence, Need need = Need::always, bool leads = false) {
-    if (holds(page_.closing, sentence)) return;
+    if (std::ranges::contains(page_.closing, sentence)) return;
     (leads ? page_.summary : page_.closing).push_back(sentence);
     spare_.add(sentence, need);
   }

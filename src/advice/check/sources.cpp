@@ -10,7 +10,6 @@
 #include <iterator>
 #include <set>
 
-#include "base/holds.hpp"
 #include "base/open_input.hpp"
 #include "base/printable.hpp"
 #include "base/utf8.hpp"
@@ -77,8 +76,8 @@ bool is_passed_over(const fs::path& path) {
       ".rej", ".old",      ".swp",     ".dpkg-old", ".dpkg-dist", ".rpmsave", ".rpmnew"};
   const fs::path name = lower_case(path.filename().string());
   const bool is_log = trace::without_rotation(name.string()).ends_with(".log");
-  if (is_log || holds(kEndings, name.extension().string()) || name.string().ends_with('~') ||
-      name.stem() == "readme" || name.stem() == "changelog")
+  if (is_log || std::ranges::contains(kEndings, name.extension().string()) ||
+      name.string().ends_with('~') || name.stem() == "readme" || name.stem() == "changelog")
     return true;
   constexpr std::size_t kFront = 4096;
   const std::string front = decoded(beginning_of_file(path.string(), kFront));

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cctype>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "config/switches.hpp"
 #include "config/word_kinds.hpp"
@@ -87,8 +86,8 @@ SettingNames::SettingNames(const systems::System& product, const std::vector<con
         if (way.under[u].size() > 1)
           add(setting, std::string(way.under[u]).append(".").append(name), true, false);
       }
-      const bool is_common =
-          holds(way.common, setting) || holds(way.common, std::string("/").append(name));
+      const bool is_common = std::ranges::contains(way.common, setting) ||
+                             std::ranges::contains(way.common, std::string("/").append(name));
       add(setting, name, !is_common && is_long_compound(name), !is_free);
     }
   }

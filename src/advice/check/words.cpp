@@ -8,7 +8,6 @@
 #include <array>
 #include <cmath>
 
-#include "base/holds.hpp"
 #include "base/shell.hpp"
 #include "base/words.hpp"
 #include "report/text/rates.hpp"
@@ -111,7 +110,7 @@ std::string setting_text(const CheckRequest& request, const Finding& finding,
   }
   if (setup.is_connection) {
     const bool is_cited = std::ranges::any_of(setup.block.settings, [&](const config::Given& one) {
-      return one.file == setup.block.file && holds(names, one.name);
+      return one.file == setup.block.file && std::ranges::contains(names, one.name);
     });
     return joined(parts, " and ") +
            (is_cited || setup.block.name.empty() ? "" : " for " + setup.block.name);
@@ -119,7 +118,7 @@ std::string setting_text(const CheckRequest& request, const Finding& finding,
   // The line is cited only if it has one of the settings that are named.
   const config::Given at = line_of(finding);
   return joined(parts, " and ") + (setup.block.name.empty() ? "" : " in " + setup.block.name) +
-         (holds(names, at.name) ? fmt::format(" ({}:{})", at.file, at.line) : "");
+         (std::ranges::contains(names, at.name) ? fmt::format(" ({}:{})", at.file, at.line) : "");
 }
 
 std::string reason_of(const CheckRequest& request, const Finding& finding) {
@@ -248,7 +247,8 @@ std::vector<std::string> named_settings(const Finding& finding) {
         setup.block.find(names.front()) == nullptr &&
         (one.value == asked_value(setup, names.front()).brief || matters()))
       return {one.name};
-    if (holds(turned, one.name) || (((is_beside && !setup.cases.empty()) || may_cut) && matters()))
+    if (std::ranges::contains(turned, one.name) ||
+        (((is_beside && !setup.cases.empty()) || may_cut) && matters()))
       names.push_back(one.name);
   }
   return names;

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "conclusion/judging.hpp"
 #include "product_study/store_outage.hpp"
 #include "random/kept_laws.hpp"
@@ -172,13 +171,13 @@ class Adviser {
     Ladder ladder{{}, 0, true};
     for (const Choice& choice : request_.choices) {
       const SettingEvaluator::Id id = add_choice(choice, turned, today);
-      if (!holds(rows_, Row{id, 0})) rows_.emplace_back(id, 0);
+      if (!std::ranges::contains(rows_, Row{id, 0})) rows_.emplace_back(id, 0);
       if (!knows_today && !is_off() && choice.whose == "default") base_ = id;
       if (!choice.is_asked) continue;
       asked_.push_back(id);
-      if (!holds(ladder.steps, id)) ladder.steps.push_back(id);
+      if (!std::ranges::contains(ladder.steps, id)) ladder.steps.push_back(id);
     }
-    if (base_ && (has_alarms() || request_.seen) && !holds(ladder.steps, *base_))
+    if (base_ && (has_alarms() || request_.seen) && !std::ranges::contains(ladder.steps, *base_))
       ladder.steps.push_back(*base_);
     if (!has_wish && !has_alarms()) advice_.form = Advice::Form::choices;
     // Nobody chooses the size of a cluster, its release or its machines by these figures.
@@ -186,7 +185,7 @@ class Adviser {
     evaluator_.simulate(ladder.steps);
     std::ranges::stable_sort(ladder.steps, {},
                              [&](SettingEvaluator::Id id) { return evaluator_.detection_s(id); });
-    if (base_ && holds(ladder.steps, *base_))
+    if (base_ && std::ranges::contains(ladder.steps, *base_))
       ladder.start =
           static_cast<std::size_t>(std::ranges::find(ladder.steps, *base_) - ladder.steps.begin());
     if (advice_.form == Advice::Form::choices) return choose_without_limit(ladder);
@@ -365,7 +364,7 @@ class Adviser {
     }
     std::vector<const TrialSetting*> settings;
     for (const auto& [id, rank] : rows_) {
-      if (holds(settings, &evaluator_.setting(id))) continue;
+      if (std::ranges::contains(settings, &evaluator_.setting(id))) continue;
       if (id == chosen_) advice_.chosen = settings.size();
       if (id == base_) advice_.base = settings.size();
       if (id == other_end_) advice_.other_end = settings.size();

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "cli/advice/advice_options.hpp"
 #include "cli/advice/rules_file.hpp"
@@ -152,8 +151,8 @@ void remark_on_axes(const Texts& axes, study::TuneRequest& request) {
     for (const std::string& value : axis.values) {
       const auto one = request.system->with(axis.name, value);
       for (const std::string& remark : one ? one.value().remarks() : Texts{}) {
-        if (remarks.size() < kMostRemarks && !holds(remarks, remark) &&
-            !holds(request.system->remarks(), remark))
+        if (remarks.size() < kMostRemarks && !std::ranges::contains(remarks, remark) &&
+            !std::ranges::contains(request.system->remarks(), remark))
           remarks.push_back(remark);
       }
     }

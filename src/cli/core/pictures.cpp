@@ -12,7 +12,6 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
@@ -94,7 +93,7 @@ std::vector<std::string> write_pictures(const std::string& folder, const results
     if (problems[i].empty() && !png) problems[i] = "rsvg-convert made no picture of " + svg;
     if (problems[i].empty())
       pictures[i] = {fs::path(svg).stem().string() + "." + kind.format, std::move(png).value(),
-                     true, holds(page.set_aside, svg)};
+                     true, std::ranges::contains(page.set_aside, svg)};
   });
   std::erase_if(pictures, [](const results::OwnFile& one) { return one.name.empty(); });
   std::erase(problems, "");

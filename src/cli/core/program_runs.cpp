@@ -1,9 +1,9 @@
 // Identifies each --program by its answers to a sample, so that a folder never mixes two programs.
 #include "cli/core/program_runs.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
-#include "base/holds.hpp"
 #include "base/open_input.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/programs.hpp"
@@ -49,7 +49,7 @@ std::vector<study::ProgramRecord> sample_programs(const sweep::Plan& plan, doubl
     const sweep::World world = plan.world(w);
     std::vector<sim::JudgedSetting> settings;
     for (const sweep::Cell& cell : world.cells) {
-      if (holds(open, cell.judged.info)) settings.push_back(cell.judged);
+      if (std::ranges::contains(open, cell.judged.info)) settings.push_back(cell.judged);
     }
     if (!settings.empty()) ask_for_sample(world, settings);
     if (interrupted()) fail(kInterrupted, "interrupted; nothing is kept");

@@ -3,7 +3,6 @@
 #include <iostream>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "build_info.hpp"

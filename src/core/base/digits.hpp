@@ -25,8 +25,7 @@ inline char* write_whole(char* out, __int128 number) {
   };
   const auto put = [&](std::uint64_t digits, int skipped) {
     std::uint64_t characters = (digits | 0x3030'3030'3030'3030) >> 8 * skipped;
-    if constexpr (std::endian::native == std::endian::big)
-      characters = __builtin_bswap64(characters);
+    if constexpr (std::endian::native == std::endian::big) characters = std::byteswap(characters);
     std::memcpy(out, &characters, sizeof characters);
     out += 8 - skipped;
   };

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <memory>
 
-#include "base/holds.hpp"
 #include "base/printable.hpp"
 #include "base/text.hpp"
 #include "conclusion/conclusion_world.hpp"
@@ -44,7 +43,8 @@ namespace {
 void describe_faults(const scenario::Scenario& world, report::Source& source) {
   for (const auto& fault : list_of(world.world.faults)) {
     const std::string kind = scenario::facts_of_kind(fault.kind).stored.many;
-    if (!fault.is_timing_only && !holds(source.faults, kind)) source.faults.push_back(kind);
+    if (!fault.is_timing_only && !std::ranges::contains(source.faults, kind))
+      source.faults.push_back(kind);
   }
   for (const rare::ScriptedFaults& faults : rare::one_offs_in(world)) {
     report::OneOffs& out = source.one_offs.emplace_back();

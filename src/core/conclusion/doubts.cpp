@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "conclusion/findings.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
@@ -55,14 +54,16 @@ void add_examples(const std::vector<sweep::World>& worlds, report::Doubts& doubt
   doubts.examples = examples_in(worlds.front().scenario);
   for (std::size_t w = 1; w < worlds.size(); ++w) {
     const std::vector<std::string> own = examples_in(worlds[w].scenario);
-    std::erase_if(doubts.examples, [&](const std::string& name) { return !holds(own, name); });
+    std::erase_if(doubts.examples,
+                  [&](const std::string& name) { return !std::ranges::contains(own, name); });
   }
   constexpr std::size_t kAllExamples = 3;
   const std::vector<Worsening> all = worsenings_of(worlds.front().scenario);
   const auto is_example = [&](const Worsening& one) {
     // Every scenario has crashes, so they are no sign of the user's own faults.
-    return one.aspect != report::Margin::Aspect::rate || holds(doubts.examples, one.name) ||
-           holds(one.causes, qos::Cause::restart);
+    return one.aspect != report::Margin::Aspect::rate ||
+           std::ranges::contains(doubts.examples, one.name) ||
+           std::ranges::contains(one.causes, qos::Cause::restart);
   };
   doubts.has_only_examples =
       doubts.examples.size() == kAllExamples && std::ranges::all_of(all, is_example);

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "conclusion/node_groups.hpp"
 #include "conclusion/rerun.hpp"
 #include "conclusion/worsening.hpp"
@@ -69,10 +68,10 @@ void keep_alarms_of(const std::vector<qos::Cause>& causes, Duration near,
                     std::vector<qos::Mistake>& alarms) {
   std::set<SimInstant> own;
   for (const qos::Mistake& alarm : alarms) {
-    if (holds(causes, alarm.cause)) own.insert(alarm.start);
+    if (std::ranges::contains(causes, alarm.cause)) own.insert(alarm.start);
   }
   std::erase_if(alarms, [&](const qos::Mistake& alarm) {
-    if (alarm.cause != qos::Cause::combination) return !holds(causes, alarm.cause);
+    if (alarm.cause != qos::Cause::combination) return !std::ranges::contains(causes, alarm.cause);
     const auto next = own.lower_bound(alarm.start - near);
     return next == own.end() || *next > alarm.start + near;
   });

@@ -5,7 +5,6 @@
 #include <cmath>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "conclusion/node_groups.hpp"
 #include "qos/measures.hpp"
@@ -90,7 +89,8 @@ bool is_memoryless_in(const sweep::World& world) {
     return false;
   const std::vector<NodeId>& monitors = world.scenario.push.to;
   const auto has_monitor = [&](const std::vector<NodeId>& nodes) {
-    return std::ranges::any_of(nodes, [&](NodeId node) { return holds(monitors, node); });
+    return std::ranges::any_of(nodes,
+                               [&](NodeId node) { return std::ranges::contains(monitors, node); });
   };
   for (const auto& fault : list_of(world.scenario.world.faults)) {
     if (fault.kind == world::FaultKind::crash || fault.kind == world::FaultKind::gray_failure)

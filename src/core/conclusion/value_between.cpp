@@ -8,7 +8,6 @@
 #include <map>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "base/plain_math.hpp"
 #include "conclusion/grid_robustness.hpp"
 #include "conclusion/headroom.hpp"
@@ -88,8 +87,9 @@ struct Prospect {
         return next != line->points.end() && (std::isnan(most) || seems_to_keep(next->at, most));
       };
       const auto is_listed = [&](const auto& one) { return one.is_listed && one.value == value; };
-      if (!holds(values, value) && value >= all.front().value && value <= all.back().value &&
-          std::ranges::none_of(all, is_listed) && std::ranges::all_of(lines, is_quiet))
+      if (!std::ranges::contains(values, value) && value >= all.front().value &&
+          value <= all.back().value && std::ranges::none_of(all, is_listed) &&
+          std::ranges::all_of(lines, is_quiet))
         values.push_back(value);
     }
   }
@@ -183,7 +183,9 @@ void keep_with_headroom(CandidateBatch& batch, double factor, const Judging& jud
 // Whether one-off faults trip the world's only setting in trials. A restart has no trials, so it
 // counts if it trips any setting of the grid.
 bool may_be_tripped(const sweep::World& world, const report::Grid& grid) {
-  const auto restarts = [](const auto& all) { return holds(all, std::string(report::kRestarts)); };
+  const auto restarts = [](const auto& all) {
+    return std::ranges::contains(all, std::string(report::kRestarts));
+  };
   const auto trips = rare::tripped_by(world.scenario, settings_in(world.cells), world.warm_up);
   const auto state_of = [](const sim::JudgedRow& row) { return name_of(row.state); };
   return !trips[row_in_state(judged_rows(world), grid.state, state_of).tallied].empty() ||
@@ -319,7 +321,7 @@ class ValueSearch {
     const bool has_where = column.axis != nullptr && !where_of(plan_).empty();
     for (std::size_t i = 0; i < prospect.values.size(); ++i) {
       const double value = prospect.values[i];
-      if ((i < kNearest || holds(spread, i)) &&
+      if ((i < kNearest || std::ranges::contains(spread, i)) &&
           !(has_where && worlds_at(prospect.setting(), column, value).empty()))
         own.candidates.push_back({&prospect, value, prospect.time_at(value)});
     }

@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 
-#include "base/holds.hpp"
 #include "conclusion/conclusion_world.hpp"
 #include "random/exponential_times.hpp"
 #include "rare/scripted.hpp"
@@ -222,14 +221,14 @@ std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario) {
   scenario::Scenario copy = scenario;
   std::vector<Worsening> out;
   for (const Scaler& scaler : scalers_of(copy)) {
-    if (!holds(out, scaler.what)) out.push_back(scaler.what);
+    if (!std::ranges::contains(out, scaler.what)) out.push_back(scaler.what);
   }
   return out;
 }
 
 void add_unchangeable(const scenario::Scenario& scenario, std::vector<std::string>& names) {
   const auto add = [&](const std::string& name) {
-    if (!holds(names, name)) names.push_back(name);
+    if (!std::ranges::contains(names, name)) names.push_back(name);
   };
   world::Model model = scenario.world;
   for (const ListedFault& fault : list_of(model.faults)) {

@@ -21,10 +21,6 @@ const std::vector<std::string>& names_of_settings() {
   return kNames;
 }
 
-bool contains(std::span<const std::string> names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
 bool is_name(const char* name) {
   if (name == nullptr || name[0] < 'a' || name[0] > 'z') return false;
   const std::string text(name);
@@ -121,7 +117,7 @@ class Description {
     ParameterInfo made;
     made.name = given.name;
     const std::string what = "its parameter " + made.name;
-    if (contains(names_of_settings(), made.name)) {
+    if (std::ranges::contains(names_of_settings(), made.name)) {
       return wrong(what + " has a name that every detector has a setting of", "another name");
     }
     for (const ParameterInfo& other : info.parameters) {
@@ -215,7 +211,7 @@ Result<const DetectorInfo*> add_plugin(const flatline_plugin* plugin, const std:
   auto info = description.info();
   if (!info.ok()) return info.problems();
   const std::string name = info.value().name;
-  if (contains(names_of_settings(), name) || contains(reserved, name)) {
+  if (std::ranges::contains(names_of_settings(), name) || std::ranges::contains(reserved, name)) {
     return description.wrong("scenarios have another meaning for its name \"" + name + "\"",
                              "another name");
   }

@@ -6,7 +6,6 @@
 #include <map>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/time_units.hpp"
 #include "flatline/sim/run.hpp"
 #include "rare/model_queries.hpp"

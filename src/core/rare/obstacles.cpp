@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "random/part.hpp"
 #include "rare/doubts.hpp"
 #include "rare/groups.hpp"
@@ -97,7 +96,8 @@ std::string detector_obstacle(const scenario::Scenario& scenario,
   if (name == "sfd")
     return "the detector sfd tunes itself by its own false alarms, which forced faults would "
            "mislead";
-  if (name == "session" && holds(entry.setting, {detect::Value(std::string("closed"))}))
+  if (name == "session" &&
+      std::ranges::contains(entry.setting, std::optional<detect::Value>("closed")))
     return "a session that stays closed has no further false alarm until its node restarts, so it "
            "has no rate";
   const bool trusts_clocks = name == "nfd_s" || name == "nfd_u";

@@ -11,7 +11,6 @@
 #include <set>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "flatline/sim/run.hpp"
@@ -70,11 +69,12 @@ void keep_only(world::Faults& faults, const Keeps& keeps) {
 }
 
 bool strikes(const Fault& fault, NodeId node) {
-  if (fault.together != nullptr) return holds(*fault.together, node);
+  if (fault.together != nullptr) return std::ranges::contains(*fault.together, node);
   if (fault.target == nullptr) return false;
-  return holds(fault.target->nodes, node) ||
-         std::any_of(fault.target->places.begin(), fault.target->places.end(),
-                     [&](const world::Place& place) { return holds(place.nodes, node); });
+  return std::ranges::contains(fault.target->nodes, node) ||
+         std::any_of(
+             fault.target->places.begin(), fault.target->places.end(),
+             [&](const world::Place& place) { return std::ranges::contains(place.nodes, node); });
 }
 
 // A sample of the senders that the fault strikes directly, and of those that it affects through a
@@ -86,7 +86,8 @@ std::vector<std::size_t> senders_for(const Fault& fault, const protocol::PushSet
     const std::vector<NodeId> monitors = push.monitors_of(s);
     const auto any = [&](const auto& is) { return std::ranges::any_of(monitors, is); };
     const auto cuts = [&](const std::vector<NodeId>& own, const std::vector<NodeId>& other) {
-      return holds(own, sender) && any([&](NodeId monitor) { return holds(other, monitor); });
+      return std::ranges::contains(own, sender) &&
+             any([&](NodeId monitor) { return std::ranges::contains(other, monitor); });
     };
     if (fault.sides != nullptr ? cuts(fault.sides->a, fault.sides->b)
                                : strikes(fault, sender) && !monitors.empty())
@@ -298,7 +299,7 @@ std::vector<std::vector<std::string>> names_by_row(const Scenario& scenario,
     const std::vector<std::string>& names = trial.names;
     Scenario alone = scenario;
     keep_only(alone.world.faults,
-              [&](std::size_t f, const Fault&) { return holds(trial.places, f); });
+              [&](std::size_t f, const Fault&) { return std::ranges::contains(trial.places, f); });
     const std::vector<bool> tripped =
         rows_tripped(std::move(alone), settings, warm_up, patience, longest);
     for (std::size_t row = 0; row < std::min(tripped.size(), out.size()); ++row) {
@@ -332,7 +333,7 @@ std::vector<ScriptedFaults> one_offs_in(const Scenario& scenario) {
     const std::pair span(fault.at->seconds(),
                          (*fault.at + longest_of(fault, scenario.push.interval)).seconds());
     // One fault of several places has an entry for each.
-    if (!holds(own.spans, span)) own.spans.push_back(span);
+    if (!std::ranges::contains(own.spans, span)) own.spans.push_back(span);
     if (own.spans.size() > 1)
       own.name =
           std::to_string(own.spans.size()) + " one-off " + facts_of_kind(fault.kind).stored.many;

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/plain_math.hpp"
 #include "base/time_units.hpp"
 #include "rare/episodes.hpp"
@@ -57,7 +56,7 @@ bool may_share_past(const scenario::Scenario& steady, double memory_s, bool is_p
       return tails.above(least).share;
     };
   };
-  const auto is_monitor = [&](NodeId node) { return holds(steady.push.to, node); };
+  const auto is_monitor = [&](NodeId node) { return std::ranges::contains(steady.push.to, node); };
   for (const world::RandomStalls& stall : model.faults.random_stalls) {
     add(stall.mean_time_between,
         stall.on_wake == world::OnWake::burst || !stall.target.places.empty() ||

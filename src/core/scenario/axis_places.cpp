@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "scenario/key_suggestions.hpp"
 #include "scenario/reader.hpp"
 
@@ -56,7 +55,9 @@ std::vector<Pointers> places_by_way(const Document& plain, const std::vector<Doc
     return out;
   }
   // A key that one protocol has is not added to protocols of other kinds, which may refuse it.
-  const auto has_key = [&](const Document& way) { return holds(way.names(), name); };
+  const auto has_key = [&](const Document& way) {
+    return std::ranges::contains(way.names(), name);
+  };
   const bool is_written = std::ranges::any_of(ways, has_key);
   const auto offer = [&](const Document& model) {
     if (is_written && !has_key(model)) return;
@@ -89,7 +90,7 @@ Problem in_no_way(const std::vector<Document>& ways, const std::string& name, Pr
   }
   const std::string meant = name_meant(name.substr(name.find_last_of("./") + 1), known);
   if (!meant.empty() && meant != name &&
-      (problem.suggestion.empty() || !holds(ways.front().names(), meant)))
+      (problem.suggestion.empty() || !std::ranges::contains(ways.front().names(), meant)))
     problem.suggestion = meant;
   return problem;
 }
@@ -134,7 +135,7 @@ Result<AxisPlaces> axis_places(const Document& document, const std::string& name
   AxisPlaces out{{}, places_by_way(plain, ways, name)};
   for (const Pointers& places : out.by_way) {
     for (const std::string& place : places) {
-      if (!holds(out.places, place)) out.places.push_back(place);
+      if (!std::ranges::contains(out.places, place)) out.places.push_back(place);
     }
   }
   if (out.places.empty()) {

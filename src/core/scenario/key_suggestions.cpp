@@ -4,7 +4,6 @@
 #include <array>
 #include <sstream>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "scenario/keys.hpp"
@@ -152,16 +151,16 @@ std::string_view key_meant_by(std::string_view word) {
 
 std::string name_meant(std::string_view word, const std::vector<std::string>& known) {
   const std::string small = lower_case(word);
-  std::string nearest = holds(known, small) ? small : nearest_name(word, known);
+  std::string nearest = std::ranges::contains(known, small) ? small : nearest_name(word, known);
   const std::size_t distance = edit_distance(small, lower_case(nearest));
   if (distance <= 1) return nearest;
   for (const std::string_view group : kSynonyms) {
     std::istringstream names(is_among(group, small) ? std::string(group) : "");
     for (std::string name; names >> name;) {
-      if (holds(known, name)) return name;
+      if (std::ranges::contains(known, name)) return name;
     }
   }
-  if (std::string key(key_meant_by(small)); holds(known, key)) return key;
+  if (std::string key(key_meant_by(small)); std::ranges::contains(known, key)) return key;
   // With most letters changed it is another word: "phi" is no slip for "why".
   return 2 * distance <= word.size() || nearest.find(word) != std::string::npos ? nearest : "";
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "detect/ping_counter.hpp"
 #include "detect/program.hpp"
@@ -95,7 +94,8 @@ const detect::DetectorInfo* named_kind(Context& context, const Fields& fields) {
   for (const auto& info : detect::detectors()) {
     if (spot.node->find(info.name) != nullptr) named.push_back(info.name);
   }
-  if (spot.node->find(detect::kProgram) != nullptr && !holds(named, std::string(detect::kProgram)))
+  if (spot.node->find(detect::kProgram) != nullptr &&
+      !std::ranges::contains(named, std::string(detect::kProgram)))
     named.emplace_back(detect::kProgram);
   if (named.size() == 1) return detect::find_detector(named.front());
   if (named.empty()) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "detect/names.hpp"
 #include "flatline/random/distribution.hpp"
@@ -193,7 +192,7 @@ std::string Fields::only_one(int choice, const char* both, const char* none, std
 }
 
 void Fields::missing(std::string_view name, std::string expected) {
-  if (holds(meant_, in_quotes(name))) return;  // It is there, under a wrong name.
+  if (std::ranges::contains(meant_, in_quotes(name))) return;  // It is there, under a wrong name.
   context_.refuse(spot_, "missing key " + in_quotes(name), std::move(expected));
   meant_.push_back(in_quotes(name));  // A key that is read twice is reported once.
 }

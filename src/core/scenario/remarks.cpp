@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
@@ -45,7 +44,8 @@ std::string unread_clock_step(const Scenario& scenario) {
     std::vector<NodeId> nodes = step.target.nodes;
     for (const world::Place& place : step.target.places)
       nodes.insert(nodes.end(), place.nodes.begin(), place.nodes.end());
-    if (std::ranges::any_of(nodes, [&](NodeId node) { return holds(scenario.push.from, node); }))
+    if (std::ranges::any_of(
+            nodes, [&](NodeId node) { return std::ranges::contains(scenario.push.from, node); }))
       return "The clock_step has no effect on a sender's time stamps, because only a monitor's "
              "wall clock is simulated. For a sender that is behind, set the monitor's clock "
              "forward.";

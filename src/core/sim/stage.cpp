@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "detect/ping_counter.hpp"
 #include "flatline/base/draws.hpp"
 #include "sim/check_exchange.hpp"
@@ -319,11 +318,11 @@ world::Link Stage::open_link(NodeId from, NodeId to) {
     // A monitor of a team asks on its own connection, and gets its answers there.
     const auto& team = world->scenario().team;
     if (team && parts.law.tcp.redial_after &&
-        holds(team->watched, from) != holds(team->watched, to)) {
+        std::ranges::contains(team->watched, from) != std::ranges::contains(team->watched, to)) {
       auto& connected = connected_[std::minmax(from, to)];
       if (!connected) connected = std::make_shared<SimInstant>(SimInstant::before_all());
       back->connected = connected;
-      back->only_answers = holds(team->watched, from);
+      back->only_answers = std::ranges::contains(team->watched, from);
     }
   }
   return {std::move(parts.law),        streams,       parts.name,

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <set>
 
-#include "base/holds.hpp"
 #include "report/text/units.hpp"
 #include "story/leaders.hpp"
 #include "story/words.hpp"
@@ -67,7 +66,8 @@ class ChapterWriter {
       for (std::size_t s = 0; s < retelling_.settings.size(); ++s) {
         const std::vector<State>& states = retelling_.settings[s].states;
         const auto own = static_cast<State>(state);
-        if (holds(states, own) && (has_any || (even_if_none && own == states.front())))
+        if (std::ranges::contains(states, own) &&
+            (has_any || (even_if_none && own == states.front())))
           add_alarms_of(s, own, outcome_in(outcomes, s, own), start);
       }
     }
@@ -80,7 +80,7 @@ class ChapterWriter {
       const auto tracks = retelling_.tracks_of(setting.world, incident);
       for (const world::FaultTrack* track : tracks) {
         if (has_leaders(retelling_.scenario_of(setting)) &&
-            !holds(leaders_at(setting, incident.start), *track->node))
+            !std::ranges::contains(leaders_at(setting, incident.start), *track->node))
           continue;
         for (const NodeId monitor : retelling_.monitors_of(setting.world, *track->node))
           witnesses +=

@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "report/text/text.hpp"
 #include "story/chapters.hpp"
 #include "story/gauge.hpp"
@@ -65,7 +64,7 @@ class LaneChooser {
     std::vector<NodeId> chosen = shown;
     if (shown.size() > kMostLanes) {
       chosen = featured(setting);
-      std::erase_if(suspected, [&](NodeId node) { return holds(chosen, node); });
+      std::erase_if(suspected, [&](NodeId node) { return std::ranges::contains(chosen, node); });
       for (const std::size_t i : evenly(suspected.size(), kMostLanes - 1 - chosen.size()))
         chosen.push_back(suspected[i]);
       std::sort(chosen.begin(), chosen.end());
@@ -91,7 +90,8 @@ class LaneChooser {
   [[nodiscard]] std::vector<NodeId> featured(const Setting& setting) const {
     std::vector<NodeId> nodes;
     const auto add = [&](NodeId node) {
-      if (nodes.size() < kMostLanes * 2 / 3 && retelling_.shows(node) && !holds(nodes, node))
+      if (nodes.size() < kMostLanes * 2 / 3 && retelling_.shows(node) &&
+          !std::ranges::contains(nodes, node))
         nodes.push_back(node);
     };
     for (const Incident& incident : notable_) {
@@ -175,14 +175,14 @@ class LaneChooser {
         const bool is_alone =
             retelling_.scenario_of(setting).team && few.size() == 1 && a.size() != b.size();
         if (is_alone && few.front() != node) continue;
-        if (!is_alone && track.kind == FaultKind::partition && !holds(few, node))
+        if (!is_alone && track.kind == FaultKind::partition && !std::ranges::contains(few, node))
           what = "partition_other_side";
       }
       for (const world::Occurrence& one : track.occurrences) {
         if (!window_.meets(one.start, one.end)) continue;
         const Incident incident{one.start, track.kind, one.end};
         if (one.end >= one.start + column() / 2 || retelling_.outcomes.contains(incident) ||
-            holds(notable_, incident)) {
+            std::ranges::contains(notable_, incident)) {
           add_shade(one.start, one.end, what, lane);
         } else {
           hides_faults_ = true;

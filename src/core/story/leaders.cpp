@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <set>
 
-#include "base/holds.hpp"
 #include "report/text/units.hpp"
 #include "story/words.hpp"
 
@@ -30,8 +29,9 @@ bool is_cut_from_most(const scenario::Scenario& scenario, const world::FaultHist
   std::vector<std::uint32_t> cuts = under_way(faults, world::FaultKind::partition, leader, at);
   std::erase_if(cuts, [&](std::uint32_t cut) {
     const world::PartitionSides& sides = *faults.tracks()[cut].sides;
-    return !needs_answers && sides.direction == (holds(sides.a, leader) ? world::Direction::b_to_a
-                                                                        : world::Direction::a_to_b);
+    return !needs_answers &&
+           sides.direction == (std::ranges::contains(sides.a, leader) ? world::Direction::b_to_a
+                                                                      : world::Direction::a_to_b);
   });
   const auto is_beyond = [&](NodeId other) {
     return std::ranges::any_of(
@@ -112,7 +112,8 @@ bool is_pause_of_leader(const Setting& setting, SimInstant first, SimInstant las
 std::string format_return(const Retelling& retelling, const Setting& setting,
                           const Incident& incident, NodeId old, SimInstant until) {
   const auto strikes = [&](const world::FaultTrack* track) {
-    return holds(track->struck(), old) || (!track->node && holds(track->sides->b, old));
+    return std::ranges::contains(track->struck(), old) ||
+           (!track->node && std::ranges::contains(track->sides->b, old));
   };
   if (incident.end >= retelling.to ||
       std::ranges::none_of(retelling.tracks_of(setting.world, incident), strikes) ||

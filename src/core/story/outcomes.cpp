@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "base/holds.hpp"
 #include "story/retelling.hpp"
 #include "world/link_rules.hpp"
 #include "world/stand_ins.hpp"
@@ -124,8 +123,9 @@ std::optional<Incident> Retelling::culprit_of(const StorySuspicion& one, SimInst
     nodes.push_back(stand_ins->peer(alarm.node, alarm.by).value_or(alarm.by));
   // The fault may have struck the members that the node needs: voters, grantors or servers.
   if (world.team && world.team->whom() != protocol::TeamSettings::Watched::each_other) {
-    std::ranges::copy_if(world.team->members, std::back_inserter(nodes),
-                         [&](NodeId node) { return !holds(world.team->watched, node); });
+    std::ranges::copy_if(world.team->members, std::back_inserter(nodes), [&](NodeId node) {
+      return !std::ranges::contains(world.team->watched, node);
+    });
   }
   for (const NodeId node : nodes) {
     for (const std::uint32_t number : history.tracks_of(node)) {
@@ -238,7 +238,7 @@ void Retelling::add(std::size_t world, std::vector<StorySuspicion> suspicions) {
   for (StorySuspicion& one : suspicions) {
     const sim::Suspicion& suspicion = one.suspicion;
     if (one.state == State::suspected) suspected = &suspicion;
-    const bool is_event = holds(settings[one.setting].states, one.state);
+    const bool is_event = std::ranges::contains(settings[one.setting].states, one.state);
     if (is_event) add_detections(one);
     if (is_event && suspicion.merit == sim::Merit::mistaken) add_alarm(one, suspected);
     add_to_close_ups(world, one);

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <mutex>
 
-#include "base/holds.hpp"
 #include "study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cores.hpp"
@@ -34,8 +33,8 @@ constexpr std::uint32_t kNoSender = UINT32_MAX;
 std::vector<State> states_with_events(const std::vector<sim::JudgedRow>& rows, std::size_t cell) {
   std::vector<State> states;
   for (const sim::JudgedRow& row : rows) {
-    const bool follows_from_pairs =
-        row.state > State::dead && row.state < State::replaced && holds(states, State::suspected);
+    const bool follows_from_pairs = row.state > State::dead && row.state < State::replaced &&
+                                    std::ranges::contains(states, State::suspected);
     if (row.setting == cell && !follows_from_pairs) states.push_back(row.state);
   }
   return states;
@@ -207,10 +206,10 @@ std::optional<sim::CloseUp> Retelling::close_up_subject(std::size_t world,
                             (node == struck ? track->kind != FaultKind::clock_step
                                             : monitor == struck && track->kind != FaultKind::crash);
         // A partition in one direction may leave this pair's heartbeats alone.
-        const bool passes =
-            is_cut && !worlds[world].scenario.push.asks &&
-            track->sides->direction == (holds(track->sides->a, node) ? world::Direction::b_to_a
-                                                                     : world::Direction::a_to_b);
+        const bool passes = is_cut && !worlds[world].scenario.push.asks &&
+                            track->sides->direction == (std::ranges::contains(track->sides->a, node)
+                                                            ? world::Direction::b_to_a
+                                                            : world::Direction::a_to_b);
         const SimInstant before = incident.start - nanoseconds(1);
         if (((is_cut && !passes) || is_hit) && is_up(world, node, before, before) &&
             is_up(world, monitor, incident.start, incident.start))

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "random/kept_laws.hpp"
@@ -186,8 +185,8 @@ world::LinkRule first_link(const scenario::Scenario& scenario) {
   link.to = {to};
   for (const world::LinkRule& rule : scenario.world.links) {
     const auto fits = [&](NodeId one, NodeId other) {
-      return (rule.from.empty() || holds(rule.from, one)) &&
-             (rule.to.empty() || holds(rule.to, other));
+      return (rule.from.empty() || std::ranges::contains(rule.from, one)) &&
+             (rule.to.empty() || std::ranges::contains(rule.to, other));
     };
     if (!fits(from, to) && !(rule.both_ways && fits(to, from))) continue;
     if (rule.delay) link.delay = rule.delay;
@@ -406,7 +405,7 @@ std::string merged_sentences(const std::vector<sweep::World>& worlds,
     });
     if (sentence == sentences.end()) sentence = sentences.emplace(sentences.end(), pieces.size());
     for (std::size_t i = 0; i < pieces.size(); ++i) {
-      if (!holds((*sentence)[i], pieces[i])) (*sentence)[i].push_back(pieces[i]);
+      if (!std::ranges::contains((*sentence)[i], pieces[i])) (*sentence)[i].push_back(pieces[i]);
     }
   }
   std::string out;

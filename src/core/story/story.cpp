@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/shell_path.hpp"
 #include "base/text.hpp"
 #include "detect/program.hpp"
@@ -86,7 +85,7 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
     const sweep::World& world = retelling.worlds[retelling.settings[s].world];
     for (const std::string& note : {real_behaviour(retelling, s), left_out_fault(world),
                                     scenario::lost_majority(world.scenario)}) {
-      if (!note.empty() && !holds(notes, note)) notes.insert(notes.begin(), note);
+      if (!note.empty() && !std::ranges::contains(notes, note)) notes.insert(notes.begin(), note);
     }
   }
   return notes;

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "report/story/story_view.hpp"
@@ -84,9 +83,10 @@ std::string format_sides(const scenario::Scenario& scenario, const std::vector<N
                          const world::PartitionSides& sides) {
   auto names_a = node_names(scenario, a), names_b = node_names(scenario, sides.b);
   std::vector<std::string>& larger = a.size() > sides.b.size() ? names_a : names_b;
-  const bool has_leader = holds(a, kTheLeader) || holds(sides.b, kTheLeader);
+  const bool has_leader =
+      std::ranges::contains(a, kTheLeader) || std::ranges::contains(sides.b, kTheLeader);
   if (has_leader && a.size() + sides.b.size() >= scenario.world.cluster.size())
-    (holds(a, kTheLeader) ? names_b : names_a) = {"all other nodes"};
+    (std::ranges::contains(a, kTheLeader) ? names_b : names_a) = {"all other nodes"};
   else if (sides.b.size() == scenario.world.cluster.size())
     names_b = {"all other nodes"};
   else if (a.size() + sides.b.size() == scenario.world.cluster.size() && larger.size() > 1)

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <variant>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "scenario/node.hpp"
@@ -100,7 +99,9 @@ class Axes {
 
   bool add(const std::string& name, const std::string& values) {
     const auto places = document_.places(name);
-    const auto is_taken = [&](const std::string& place) { return holds(taken_, place); };
+    const auto is_taken = [&](const std::string& place) {
+      return std::ranges::contains(taken_, place);
+    };
     if (!places || std::ranges::any_of(places.value(), is_taken)) return false;
     put(name, values);
     return true;

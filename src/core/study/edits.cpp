@@ -5,7 +5,6 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "qos/fault_kinds.hpp"
@@ -105,7 +104,7 @@ class Edits {
     return keys;
   }
   static void add_once(std::vector<std::string>& all, const std::string& one) {
-    if (!holds(all, one)) all.push_back(one);
+    if (!std::ranges::contains(all, one)) all.push_back(one);
   }
 
   void compare(const Json& old, const Json& now, const Place& place, const std::string& key) {

@@ -8,7 +8,6 @@
 #include <variant>
 #include <vector>
 
-#include "base/holds.hpp"
 #include "study/small_cluster.hpp"
 #include "world/fault_list.hpp"
 
@@ -111,7 +110,8 @@ void keep_few_senders(scenario::Scenario& scenario, std::size_t most) {
   protocol::PushSettings& push = scenario.push;
   if (scenario.team || push.gossips || !push.hearers.empty() || push.from.size() <= most) return;
   const Nodes all = push.from;
-  if (std::ranges::any_of(all, [&](NodeId node) { return holds(push.to, node); })) return;
+  if (std::ranges::any_of(all, [&](NodeId node) { return std::ranges::contains(push.to, node); }))
+    return;
   if (keep_first_nodes(scenario.world, all, most)) push.from.resize(most);
 }
 

@@ -5,7 +5,6 @@
 #include <cctype>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/node.hpp"
 #include "scenario/places.hpp"
@@ -139,7 +138,8 @@ std::optional<scenario::Document> with_setting_in_axis(const scenario::Document&
     }
     has_key = has_key || changed;
     // Values that differed only in this key are now one.
-    if (!changed || !holds(values, *changed)) values.push_back(changed.value_or(json));
+    if (!changed || !std::ranges::contains(values, *changed))
+      values.push_back(changed.value_or(json));
   }
   if (!has_key) return std::nullopt;
   return with_axis_values(document, axis, values, "--set " + set);

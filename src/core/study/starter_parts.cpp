@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/holds.hpp"
 #include "base/layout.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
@@ -112,7 +111,7 @@ Times axis_between(Duration least, Duration most, const Times& kept, std::size_t
   std::sort(out.begin(), out.end());
   while (out.size() > most_values) {
     const auto gap_without = [&](std::size_t i) {
-      return holds(kept, out[i]) ? HUGE_VAL : ratio_between(out[i - 1], out[i + 1]);
+      return std::ranges::contains(kept, out[i]) ? HUGE_VAL : ratio_between(out[i - 1], out[i + 1]);
     };
     std::size_t closest = 1;
     for (std::size_t i = 2; i + 1 < out.size(); ++i) {

@@ -9,7 +9,6 @@
 #include <cmath>
 #include <vector>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "study/failure.hpp"
@@ -251,7 +250,7 @@ std::string grid_lines(const StartedWays& ways) {
   std::vector<std::string> names, lines, where;
   const auto add = [&](std::string_view axis, const Times& times) {
     const std::string name(axis);
-    if (holds(names, name)) return;
+    if (std::ranges::contains(names, name)) return;
     names.push_back(name);
     lines.push_back(axis_lines(name, times, "]"));
   };

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/connected.hpp"
 #include "scenario/node_sample.hpp"
@@ -32,7 +31,7 @@ bool PlacedAxis::sets(std::size_t detector, std::string_view name) const {
 }
 
 bool PlacedAxis::sets_in_pull(const std::string& name) const {
-  return holds(places, "/watch/pull/" + name);
+  return std::ranges::contains(places, "/watch/pull/" + name);
 }
 
 // A holder counts from its last granted request, or in client-go from the next one. Its successor

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "detect/program.hpp"
 #include "flatline/world/link.hpp"
 #include "rare/node_kinds.hpp"
@@ -98,7 +97,8 @@ std::vector<NodeId> unheard_members(const scenario::Scenario& scenario) {
       const world::LinkLaw link = links.law(node, monitor);
       return monitor == node || (!link.bursts && link.loss >= 1);
     };
-    if ((scenario.team || holds(push.to, node)) && std::ranges::all_of(push.to, is_deaf))
+    if ((scenario.team || std::ranges::contains(push.to, node)) &&
+        std::ranges::all_of(push.to, is_deaf))
       out.push_back(node);
   }
   return out;

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <numeric>
 
-#include "base/holds.hpp"
 #include "detect/program.hpp"
 #include "results/one_off_columns.hpp"
 #include "sweep/axes.hpp"
@@ -92,7 +91,8 @@ void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& m
   if (!measured_.trips.empty() && !is_program_[row]) names = measured_.trips[row];
   const bool is_named = !names.empty();
   for (const std::string& name : tripped_in_run(row)) {
-    if (!holds(names, name) && (!is_named || name == results::kRestart)) names.push_back(name);
+    if (!std::ranges::contains(names, name) && (!is_named || name == results::kRestart))
+      names.push_back(name);
   }
   if (estimated)
     names.insert(names.end(), estimated->tripped_by(row).begin(), estimated->tripped_by(row).end());

@@ -7,7 +7,6 @@
 #include <tuple>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "report/print/figure.hpp"
 
@@ -108,7 +107,8 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
   for (const PaperPoint& point : all.points) {
     for (const auto& [name, value] : point.columns) {
       if (places.try_emplace(name, out.columns.size()).second)
-        out.columns.push_back(holds(out.columns, name) ? "parameter_" + name : name);
+        out.columns.push_back(std::ranges::contains(out.columns, name) ? "parameter_" + name
+                                                                       : name);
     }
   }
   for (const PaperPoint& point : all.points) {

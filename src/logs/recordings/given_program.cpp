@@ -1,7 +1,8 @@
 // A program as a detector of a replay. It is asked once, and each pass reads its answers.
 // Nothing is rehearsed, because a replay knows no crash experiment beforehand.
 
-#include "base/holds.hpp"
+#include <algorithm>
+
 #include "recordings/given_detector.hpp"
 #include "sim/external/programs.hpp"
 #include "study/failure.hpp"
@@ -46,7 +47,7 @@ std::vector<std::shared_ptr<GivenDetector>> programs_of(const sweep::World& worl
   std::vector<std::shared_ptr<GivenDetector>> all;
   for (const scenario::DetectorEntry& entry : world.scenario.detectors) {
     if (!detect::is_program(*entry.info)) continue;
-    if (!holds(sim::named_programs(), entry.info))
+    if (!std::ranges::contains(sim::named_programs(), entry.info))
       fail(kUsage, detect::missing_program(*entry.info));
     std::vector<double> settings;
     for (const sweep::Cell& cell : world.cells) {

@@ -5,7 +5,6 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "product_study/load.hpp"
 #include "recordings/given_detector.hpp"
@@ -158,7 +157,7 @@ Duration interval_of(const std::string& value, const std::string& unit, const st
 ReplayRequest with_named_programs(ReplayRequest request) {
   for (const detect::DetectorInfo* program : sim::named_programs()) {
     const std::string detector = detect::label_of(*program) + "=" + program->name;
-    if (!holds(request.detectors, detector)) request.detectors.push_back(detector);
+    if (!std::ranges::contains(request.detectors, detector)) request.detectors.push_back(detector);
   }
   return request;
 }

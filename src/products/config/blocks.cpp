@@ -6,7 +6,6 @@
 #include <span>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "config/hidden_settings.hpp"
 #include "config/shared_settings.hpp"
@@ -133,7 +132,7 @@ bool is_global(const Way& way, const Hit& hit) {
 
 // Whether a block copies this setting when it is read, so that a line below it comes too late.
 bool is_copied(const Way& way, const Hit& hit) {
-  return holds(way.unset, std::pair(hit.given.name, std::string("below")));
+  return std::ranges::contains(way.unset, std::pair(hit.given.name, std::string("below")));
 }
 
 // The settings that words at the top of a file imply for all blocks. The last word counts, and
@@ -234,7 +233,8 @@ void follow_sections(const HiddenSettings& hidden, const Text& text, const Way& 
           return one.scope == in && words[one.word].name == words[hit.word].name;
         };
         std::erase_if(own, [&](const Hit& one) {
-          return is_its(one) && holds(way.defaults, std::pair(one.given.name, one.given.value));
+          return is_its(one) &&
+                 std::ranges::contains(way.defaults, std::pair(one.given.name, one.given.value));
         });
         if (std::ranges::none_of(own, [&](const Hit& one) { return is_its(one) && one.arm == 0; }))
           own.insert(own.begin(), hit);

@@ -8,7 +8,6 @@
 #include <map>
 #include <set>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "config/hidden_settings.hpp"
@@ -227,7 +226,7 @@ class Search {
   void add(const std::vector<Block>& blocks) {
     for (const Block& block : blocks) {
       for (const Given& given : block.settings)
-        found_.has_own = found_.has_own || !holds(way_.common, given.name);
+        found_.has_own = found_.has_own || !std::ranges::contains(way_.common, given.name);
       found_.blocks.push_back(block);
     }
   }
@@ -348,7 +347,7 @@ class Search {
   void note(const std::string& sentence) {
     constexpr std::size_t kMost = 20;
     std::vector<std::string>& notes = found_.notes;
-    if (notes.size() < kMost && !holds(notes, sentence)) notes.push_back(sentence);
+    if (notes.size() < kMost && !std::ranges::contains(notes, sentence)) notes.push_back(sentence);
   }
 
   void read_places(const Text& text, const std::vector<Hit>& hits) {
@@ -373,7 +372,7 @@ class Search {
 
   [[nodiscard]] bool is_unset(const Given& given) const {
     if (way_.by_line && given.value.empty() && !given.is_variable) return true;
-    return holds(way_.unset, std::pair(given.name, given.value));
+    return std::ranges::contains(way_.unset, std::pair(given.name, given.value));
   }
 
   // Reads the number of nodes and the release. They are no settings, but affect the verdict.

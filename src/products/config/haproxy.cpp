@@ -9,7 +9,6 @@
 #include <string_view>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "config/haproxy_lines.hpp"
@@ -136,7 +135,8 @@ class Assignments {
     for (auto one = lines->second.rbegin(); one != lines->second.rend() && !is_decided; ++one) {
       if (exclude_each_other(one->branches, branches)) continue;
       is_decided = lies_within(branches, one->branches);
-      if (!holds(values, one->given.value)) values.insert(values.begin(), one->given.value);
+      if (!std::ranges::contains(values, one->given.value))
+        values.insert(values.begin(), one->given.value);
       if (!out || out->value.empty()) out = one->given;
     }
     if (!out || out->value.empty()) return std::nullopt;

@@ -9,7 +9,6 @@
 #include <set>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "config/calls.hpp"
@@ -73,7 +72,7 @@ class Finder {
       take(setting, way_.under[i] + "." + name, true);
     for (std::size_t i = first; i < hits_.size(); ++i) {
       Hit& hit = hits_[i];
-      if (holds(way_.common, "/" + name)) hit.is_own = false;
+      if (std::ranges::contains(way_.common, "/" + name)) hit.is_own = false;
       const Word& key = words_[hit.word];
       const bool is_line = key.begins && lower_case(key.text) == lower_case(setting.name) &&
                            key.holds == Holds::unparsed &&
@@ -202,7 +201,7 @@ class Finder {
     if (key.joined && !way_.not_behind.empty() && words_[match.word - 1].name == way_.not_behind)
       return;
     KeyValue value = value_behind(text_, match.word, setting, way_.same);
-    const bool is_common = holds(way_.common, setting.name);
+    const bool is_common = std::ranges::contains(way_.common, setting.name);
     // Everyday words such as "interval" and "quorum" are often only mentioned.
     const bool is_word = setting.name.find_first_of(".-_") == std::string::npos || is_common;
     if (!value.given || (value.is_vague && is_word && !key.assigns &&
@@ -250,8 +249,8 @@ class Finder {
       if (hits_.size() > before) hits_.back().is_own = true;
       return;
     }
-    const bool is_common =
-        holds(way_.common, setting.name) || holds(way_.common, "/" + setting.name);
+    const bool is_common = std::ranges::contains(way_.common, setting.name) ||
+                           std::ranges::contains(way_.common, "/" + setting.name);
     if (own.size() < kShortestDistinct || (is_common && !has_role && !front.empty()) ||
         !setting.words.empty() || is_unlike(front))
       return;
@@ -268,7 +267,8 @@ class Finder {
     const std::string own = letters_of(setting.name);
     const Word& word = words_[at];
     if (own.size() < kShortestDistinct || letters.find(own) == std::string::npos ||
-        taken_.contains(at) || holds(way_.common, setting.name) || is_unlike(letters))
+        taken_.contains(at) || std::ranges::contains(way_.common, setting.name) ||
+        is_unlike(letters))
       return;
     const Given given{
         setting.name, word.text, text_.file(), word.line,

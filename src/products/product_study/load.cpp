@@ -5,7 +5,6 @@
 #include <map>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "product_study/product.hpp"
 #include "scenario/node.hpp"
@@ -107,7 +106,7 @@ systems::System with_remark_on_rounding(const systems::System& system, const std
   if (!axis || !system.has(axis.value().name)) return system;
   for (const std::string& value : axis.value().values) {
     for (const std::string& remark : system.with(axis.value().name, value).value().remarks()) {
-      if (!holds(system.remarks(), remark)) return system.with_remark(remark);
+      if (!std::ranges::contains(system.remarks(), remark)) return system.with_remark(remark);
     }
   }
   return system;

@@ -9,7 +9,6 @@
 #include <system_error>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/open_input.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
@@ -345,7 +344,8 @@ std::string scenario_axis(const systems::System& system, const std::string& text
   for (const std::string& value : values) {
     // The product may round several values to one.
     const std::string granted = places_at(value).front().value;
-    if (!holds(taken, granted)) out += (out.empty() ? "=" : ",") + taken.emplace_back(granted);
+    if (!std::ranges::contains(taken, granted))
+      out += (out.empty() ? "=" : ",") + taken.emplace_back(granted);
   }
   return (is_clear ? word : pointer) + out;
 }

@@ -7,7 +7,6 @@
 #include <cmath>
 #include <variant>
 
-#include "base/holds.hpp"
 #include "random/part.hpp"
 #include "results/consequence.hpp"
 #include "sim/outset.hpp"
@@ -43,7 +42,7 @@ T in_turn(const std::vector<T>& all, std::size_t turn) {
 }
 
 std::vector<NodeId> all_but(std::vector<NodeId> nodes, const std::vector<NodeId>& left_out) {
-  std::erase_if(nodes, [&](NodeId node) { return holds(left_out, node); });
+  std::erase_if(nodes, [&](NodeId node) { return std::ranges::contains(left_out, node); });
   return nodes;
 }
 

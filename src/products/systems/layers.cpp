@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <limits>
 
-#include "base/holds.hpp"
 #include "systems/relation_evaluation.hpp"
 
 namespace flatline::systems {
@@ -59,7 +58,7 @@ RoleLayers nearest_in_role(const Role& role, const Layer& to, const std::vector<
                            const std::vector<std::string>& same) {
   RoleLayers out;
   for (const Layer& layer : layers) {
-    if (!holds(role.products, layer.product)) continue;
+    if (!std::ranges::contains(role.products, layer.product)) continue;
     if (same.empty() && layer.product == to.product) return {&to};
     if (!same.empty() && are_peers(layer, to, same) == Peers::no) continue;
     if (!out.empty() && nearness(layer, to) > nearness(*out.front(), to)) out.clear();
@@ -76,7 +75,7 @@ RoleLayers without_duplicates(const RoleLayers& all) {
     std::string key = layer->system.scenario();
     for (const Parameter& one : layer->system.parameters()) key += " " + one.asked;
     for (const config::Given& given : layer->block.settings) key += " " + given.value;
-    if (!holds(seen, key)) out.push_back(layer);
+    if (!std::ranges::contains(seen, key)) out.push_back(layer);
     seen.push_back(std::move(key));
   }
   return out;
@@ -152,7 +151,7 @@ bool apply_relation(const Relation& relation, const RoleLayers& assigned, std::s
   // Among rules of one name, only the first broken one is reported.
   std::vector<std::string> named;
   for (const ConflictRule& rule : relation.conflicts) {
-    if (holds(named, rule.name)) continue;
+    if (std::ranges::contains(named, rule.name)) continue;
     std::optional<Conflict> conflict = conflict_of(context, rule, rule.text, doubts);
     if (!conflict) continue;
     named.push_back(rule.name);
@@ -171,13 +170,13 @@ bool apply_relation(const Relation& relation, const RoleLayers& assigned, std::s
 Relations relations_of(const std::vector<Layer>& layers) {
   std::vector<std::string> products;
   for (const Layer& layer : layers) {
-    if (!holds(products, layer.product)) products.push_back(layer.product);
+    if (!std::ranges::contains(products, layer.product)) products.push_back(layer.product);
   }
   Relations out;
   for (const Relation& relation : relations_with(products)) {
     bool has_both = false, has_applied = false;
     for (std::size_t first = 0; first < layers.size(); ++first) {
-      if (!holds(relation.roles[0].products, layers[first].product)) continue;
+      if (!std::ranges::contains(relation.roles[0].products, layers[first].product)) continue;
       for (const RoleLayers& assigned : role_assignments(relation, layers[first], layers)) {
         has_both = has_both || assigned[1] != nullptr;
         has_applied = apply_relation(relation, assigned, first, out) || has_applied;
@@ -193,7 +192,8 @@ std::vector<Conflict> conflicts_with_usual_neighbours(const System& system) {
   const Layer layer{system, system.name()};
   std::vector<Conflict> out;
   for (const Relation& relation : relations_with({system.name()})) {
-    const std::size_t role = holds(relation.roles[0].products, system.name()) ? 0 : 1;
+    const std::size_t role =
+        std::ranges::contains(relation.roles[0].products, system.name()) ? 0 : 1;
     RoleLayers assigned(relation.roles.size(), nullptr);
     assigned[role] = &layer;
     RelationContext context(relation, assigned);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "flatline/base/check.hpp"
 #include "systems/embedded.hpp"
@@ -59,7 +58,8 @@ class RelationReader {
   }
 
   [[nodiscard]] bool concerns(const std::string& product) const {
-    return holds(out_.roles[0].products, product) || holds(out_.roles[1].products, product);
+    return std::ranges::contains(out_.roles[0].products, product) ||
+           std::ranges::contains(out_.roles[1].products, product);
   }
 
   Relation read() && {

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "config/word_kinds.hpp"
 #include "systems/product.hpp"
@@ -106,7 +105,7 @@ const RelationContext::FactValue& RelationContext::read(std::size_t place) const
   } else if (!fact.trait.empty()) {
     const auto trait = std::ranges::find(layer->block.traits, fact.trait, &config::Given::name);
     if (trait == layer->block.traits.end()) return out;
-    out = {holds(fact.is, trait->value) ? 1 : 0, *trait};
+    out = {std::ranges::contains(fact.is, trait->value) ? 1 : 0, *trait};
     if (trait->is_variable) out.amount.reset();
   } else if (!fact.mentions.empty()) {
     const SharedTexts& texts = fact.is_beside ? layer->beside : layer->own;

@@ -5,7 +5,6 @@
 #include <iterator>
 #include <mutex>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "flatline/base/check.hpp"
@@ -52,7 +51,8 @@ std::optional<std::size_t> file_with(const std::string& name) {
     // A product's own text names it.
     if (embedded_systems()[i].text.find(in_quotes) == std::string_view::npos) continue;
     const auto& product = known_at(i);
-    if (product->name == name || holds(product->also, name) || holds(product->variants, name))
+    if (product->name == name || std::ranges::contains(product->also, name) ||
+        std::ranges::contains(product->variants, name))
       return i;
   }
   return std::nullopt;
@@ -61,7 +61,8 @@ std::optional<std::size_t> file_with(const std::string& name) {
 std::shared_ptr<const Product> known_as(const std::string& name) {
   const std::optional<std::size_t> number = file_with(name);
   if (!number) return nullptr;
-  return holds(known_at(*number)->variants, name) ? read_own(*number, name) : known_at(*number);
+  return std::ranges::contains(known_at(*number)->variants, name) ? read_own(*number, name)
+                                                                  : known_at(*number);
 }
 
 Problem problem_of(std::string message, std::string expected, std::string suggestion = {}) {
@@ -166,7 +167,7 @@ Result<System> System::find(const std::string& name) {
   }
   System found(std::move(product));
   found.called_ = name;
-  if (holds(found.product_->variants, name)) found.file_ = name;
+  if (std::ranges::contains(found.product_->variants, name)) found.file_ = name;
   return found;
 }
 
@@ -258,8 +259,8 @@ const std::vector<std::string>& System::simulated() const {
 std::string System::gaps_sentence(bool has_loss, bool has_cuts) const {
   std::string out;
   for (std::size_t gap = 0; gap < product_->not_simulated.size(); ++gap) {
-    if ((has_loss && holds(product_->gaps_with_loss, gap)) ||
-        (has_cuts && holds(product_->gaps_with_cuts, gap)))
+    if ((has_loss && std::ranges::contains(product_->gaps_with_loss, gap)) ||
+        (has_cuts && std::ranges::contains(product_->gaps_with_cuts, gap)))
       out += " " + product_->not_simulated[gap];
   }
   return out.empty() ? out : "Not simulated:" + out;

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "product_study/product.hpp"
 #include "product_study/store_outage.hpp"
@@ -41,7 +40,7 @@ std::string world_text(const TuneRequest& request, const Advice& advice) {
   std::vector<std::string> parts{"a heartbeat every " + said(detect::Value(interval))};
   for (const auto& fault : list_of(scenario.world.faults)) {
     const std::string kind = fault.kind == world::FaultKind::stall ? "pauses" : "outages";
-    if (fault.silences() && !holds(parts, kind)) parts.push_back(kind);
+    if (fault.silences() && !std::ranges::contains(parts, kind)) parts.push_back(kind);
   }
   const auto& loss = scenario.world.default_link.loss;
   if (loss && loss->bursts) {
@@ -171,7 +170,7 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
     for (const Candidate& one : advice.candidates) {
       if (one.rank > 0) continue;
       for (const std::string& remark : one.system->remarks()) {
-        if (!holds(advice.cautions, remark)) advice.cautions.push_back(remark);
+        if (!std::ranges::contains(advice.cautions, remark)) advice.cautions.push_back(remark);
       }
     }
   }

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "study/dial.hpp"
 #include "tune/settings/setting_rules.hpp"
@@ -256,7 +255,7 @@ class Picker {
     for (std::size_t i = from + 1; i < size(); ++i) {
       const std::vector<systems::Parameter> now = system(i)->parameters();
       for (std::size_t p = 0; p < now.size(); ++p) {
-        if (holds(turned, now[p].name) && now[p].value == now[p].usual &&
+        if (std::ranges::contains(turned, now[p].name) && now[p].value == now[p].usual &&
             before[p].value != before[p].usual)
           return i;
       }
@@ -295,7 +294,8 @@ class Picker {
     for (TrialSetting& setting :
          ladder_.between(evaluator_.setting(id(slow - 1)), evaluator_.setting(id(slow)))) {
       const SettingEvaluator::Id fine = evaluator_.add(std::move(setting));
-      if (!holds(ladder_.steps, fine)) ladder_.steps.insert(at(slow + added++), fine);
+      if (!std::ranges::contains(ladder_.steps, fine))
+        ladder_.steps.insert(at(slow + added++), fine);
     }
     const std::size_t end = first_where(slow, slow + added, slow + added / 2,
                                         [&](std::size_t i) { return !is_quick(i); });

@@ -7,7 +7,6 @@
 #include <cmath>
 #include <map>
 
-#include "base/holds.hpp"
 #include "base/round_numbers.hpp"
 #include "study/dial.hpp"
 #include "systems/gaps.hpp"
@@ -85,7 +84,8 @@ class Ranking {
     std::vector<std::ptrdiff_t> out;
     for (auto i = chosen_ + direction; i >= 0 && i < std::ssize(ladder_.steps); i += direction) {
       const bool is_new = at(i).dial != at(i - direction).dial;
-      if (!at(i).default_of.empty() || (values && is_new && holds(values->values, *at(i).dial)))
+      if (!at(i).default_of.empty() ||
+          (values && is_new && std::ranges::contains(values->values, *at(i).dial)))
         out.push_back(i);
     }
     return out;
@@ -182,7 +182,8 @@ Ladder ladder_of_product(const TuneRequest& request,
     const auto dial =
         std::ranges::find(parameters, system.dial().parameter, &detect::ParameterInfo::name);
     std::vector<TrialSetting> finer;
-    if (dial == parameters.end() || !holds(turned, system.dial().name)) return finer;
+    if (dial == parameters.end() || !std::ranges::contains(turned, system.dial().name))
+      return finer;
     for (const detect::Value& value : values_within(*dial, below, above)) {
       if (const auto one = system.dialled(value)) finer.push_back(make_step(*one));
     }

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/holds.hpp"
 #include "base/round_numbers.hpp"
 #include "base/text.hpp"
 #include "report/text/units.hpp"
@@ -28,8 +27,8 @@ std::vector<systems::Parameter> paces_of(const systems::System& system) {
   std::vector<systems::Parameter> out;
   for (const char* pointer : {"/detectors/0/check_every", "/watch/push/interval"}) {
     for (const systems::Parameter& one : system.parameters()) {
-      if (one.is_setting && one.time > Duration{} && !holds(system.turned(), one.name) &&
-          one.name != system.dial().name &&
+      if (one.is_setting && one.time > Duration{} &&
+          !std::ranges::contains(system.turned(), one.name) && one.name != system.dial().name &&
           std::ranges::count(system.places(one.name), pointer, &systems::Place::pointer) > 0)
         out.push_back(one);
     }

@@ -11,7 +11,6 @@
 #include <numeric>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "study/dial.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
@@ -211,7 +210,9 @@ std::vector<detect::Value> Narrower::finer_values(const Bracket& bracket) const 
     std::vector<detect::Value> out =
         range.allowed(even_values(range.judged.info->parameters[*range.dial], range.values[from],
                                   range.values[bracket.last], kFinerValues));
-    std::erase_if(out, [&](const detect::Value& value) { return holds(range.values, value); });
+    std::erase_if(out, [&](const detect::Value& value) {
+      return std::ranges::contains(range.values, value);
+    });
     return out;
   };
   const std::vector<detect::Value> whole = new_from(bracket.first);
@@ -299,7 +300,8 @@ Place Narrower::add_slider_values(Place place) {
   const detect::Value value = range.values[place.value];
   range.values = slider_stops(range, value);
   const std::vector<detect::Value>& known = found_.ranges[place.line].values;
-  std::erase_if(range.values, [&](const detect::Value& stop) { return holds(known, stop); });
+  std::erase_if(range.values,
+                [&](const detect::Value& stop) { return std::ranges::contains(known, stop); });
   if (!range.values.empty()) look_at({place.line}, {range});
   return {place.line, static_cast<std::size_t>(std::ranges::find(known, value) - known.begin())};
 }
@@ -360,7 +362,8 @@ std::optional<Place> Narrower::nearest() const {
 }
 
 bool Narrower::is_coarse(Place place) const {
-  return holds(space_.lines[place.line].values, found_.ranges[place.line].values[place.value]);
+  return std::ranges::contains(space_.lines[place.line].values,
+                               found_.ranges[place.line].values[place.value]);
 }
 
 }  // namespace flatline::study

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "conclusion/headroom.hpp"
 #include "conclusion/incidents.hpp"
@@ -109,7 +108,7 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
     return worlds_at(request, narrower.setup_of(places[some.front()].line), settings, options);
   };
   contest.best_of = [&](const Contest::Numbers& some) {
-    if (holds(some, std::size_t{0})) return Contest::Numbers{0};
+    if (std::ranges::contains(some, std::size_t{0})) return Contest::Numbers{0};
     std::vector<Question::Rival> rivals;
     rivals.reserve(some.size());
     for (const std::size_t s : some) rivals.push_back(found.rival(places[s]));

@@ -7,7 +7,6 @@
 #include <utility>
 #include <variant>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "study/failure.hpp"
 
@@ -78,8 +77,8 @@ GridAxes::GridAxes(const sweep::Plan& plan)
     : axes_(sweep::axes_of(plan)), where_(sweep::where_of(plan)) {}
 
 std::string GridAxes::name_at(const std::string& place) const {
-  const auto axis =
-      std::ranges::find_if(axes_, [&](const auto& one) { return holds(one.places, place); });
+  const auto axis = std::ranges::find_if(
+      axes_, [&](const auto& one) { return std::ranges::contains(one.places, place); });
   return axis == axes_.end() ? "" : axis->axis.name;
 }
 
@@ -108,8 +107,9 @@ bool GridAxes::allows(const std::vector<std::string>& world_values,
   for (const auto& axis : axes_) {
     axes.push_back(axis.axis);
     taken.emplace_back();
-    const auto key = std::ranges::find_if(
-        keys, [&](const DetectorKey& one) { return holds(axis.places, one.place); });
+    const auto key = std::ranges::find_if(keys, [&](const DetectorKey& one) {
+      return std::ranges::contains(axis.places, one.place);
+    });
     if (axis.of_detectors && key == keys.end()) continue;
     const std::string value = axis.of_detectors ? detect::format_value(key->value) : *world_value++;
     if (value.empty()) continue;  // The protocol lacks the key.

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/holds.hpp"
 #include "conclusion/worsening.hpp"
 #include "random/part.hpp"
 #include "report/text/units.hpp"
@@ -64,7 +63,8 @@ void select_by_lengths(const Seen& seen, const scenario::Scenario& scenario, con
   for (std::size_t f = 0; f < faults.size(); ++f) {
     out.more_often.push_back(monthly[f] >= kNotable * most);
     for (const qos::Cause cause : faults[f].causes) {
-      if (out.more_often.back() && !holds(out.causes, cause)) out.causes.push_back(cause);
+      if (out.more_often.back() && !std::ranges::contains(out.causes, cause))
+        out.causes.push_back(cause);
     }
   }
 }

@@ -8,7 +8,6 @@
 #include <numeric>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "base/words.hpp"
 #include "flatline/sim/run.hpp"
 #include "random/part.hpp"
@@ -274,7 +273,7 @@ std::vector<std::string> tripping_one_offs(const ClusterSetup& setup,
       for (const sim::JudgedRow& row : judged_rows(world)) {
         for (const std::string& fault : tripped[row.tallied]) {
           const std::string name = report::format_triggering_fault(fault);
-          if (name_of(row.state) == state && !holds(names[row.setting], name))
+          if (name_of(row.state) == state && !std::ranges::contains(names[row.setting], name))
             names[row.setting].push_back(name);
         }
       }

@@ -10,7 +10,6 @@
 #include <utility>
 #include <variant>
 
-#include "base/holds.hpp"
 #include "random/kept_laws.hpp"
 #include "rare/episodes.hpp"
 #include "rare/model_queries.hpp"
@@ -44,8 +43,9 @@ struct Victims {
 std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faults) {
   std::vector<Victims> plan;
   const auto add = [&](Victims one) {
-    std::erase_if(one.nodes, [&](NodeId node) { return !holds(team.members, node); });
-    const auto is_watched = [&](NodeId node) { return holds(team.watched, node); };
+    std::erase_if(one.nodes,
+                  [&](NodeId node) { return !std::ranges::contains(team.members, node); });
+    const auto is_watched = [&](NodeId node) { return std::ranges::contains(team.watched, node); };
     if ((one.with_leader || std::ranges::any_of(one.nodes, is_watched)) &&
         one.nodes.size() < team.members.size())
       plan.push_back(std::move(one));
@@ -63,7 +63,7 @@ std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faul
     std::vector<NodeId>& nodes = by_instant[fault.at];
     if (fault.leader != world::Side::none) {
       of_leader.insert(fault.at);
-    } else if (!holds(nodes, fault.node)) {
+    } else if (!std::ranges::contains(nodes, fault.node)) {
       nodes.push_back(fault.node);
     }
   }
@@ -263,7 +263,8 @@ class CrashExperiments {
     double sum = 0;
     for (const Victims& one : plan_) {
       const bool counts =
-          !team_.has_leader() || (leader && (one.with_leader || holds(one.nodes, *leader)));
+          !team_.has_leader() ||
+          (leader && (one.with_leader || std::ranges::contains(one.nodes, *leader)));
       sum += weights.emplace_back(counts ? one.weight : 0);
     }
     return sum > 0 ? &plan_[draws.pick(weights, sum)] : nullptr;
@@ -277,18 +278,20 @@ class CrashExperiments {
     const Victims* const picked = slot.is_timed ? pick(run, draws) : nullptr;
     // A leader that the scenario's crashes spare makes way for another.
     std::vector<NodeId> victims = picked != nullptr ? picked->nodes : std::vector<NodeId>();
-    if (run.leader() && !holds(victims, *run.leader())) victims.push_back(*run.leader());
+    if (run.leader() && !std::ranges::contains(victims, *run.leader()))
+      victims.push_back(*run.leader());
     // Each further victim meets the team as if it were the only one.
     const std::size_t own = victims.size();
     for (std::size_t i = 1; picked != nullptr && i < at_once_; ++i) {
       const NodeId node = pick(run, draws)->nodes.front();
-      if (!holds(victims, node)) victims.push_back(node);
+      if (!std::ranges::contains(victims, node)) victims.push_back(node);
     }
     const auto further = static_cast<std::uint32_t>(victims.size() - own);
     std::erase_if(victims, [&](NodeId node) { return !run.is_up(node); });
     std::vector<NodeId> awaited = victims;
     std::erase_if(awaited, [&](NodeId node) {
-      return team_.has_leader() ? node != run.leader() : !holds(team_.watched, node);
+      return team_.has_leader() ? node != run.leader()
+                                : !std::ranges::contains(team_.watched, node);
     });
     if (awaited.empty()) return slot.crash;
     for (const NodeId node : victims) run.crash(node, picked != nullptr);

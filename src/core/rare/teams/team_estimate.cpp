@@ -8,7 +8,6 @@
 #include <tuple>
 #include <variant>
 
-#include "base/holds.hpp"
 #include "base/plain_math.hpp"
 #include "base/time_units.hpp"
 #include "qos/scaled.hpp"
@@ -92,8 +91,9 @@ class TeamEstimate {
     is_harmful_.resize(bands.size());
     std::vector<NodeId> monitors = team.members;
     if (team.scenario.team)
-      std::erase_if(monitors,
-                    [&](NodeId node) { return holds(team.scenario.team->watched, node); });
+      std::erase_if(monitors, [&](NodeId node) {
+        return std::ranges::contains(team.scenario.team->watched, node);
+      });
     watched_up_ = share_up(struck_.scenario.world, team.watched);
     monitors_up_ = share_up(struck_.scenario.world, monitors);
   }

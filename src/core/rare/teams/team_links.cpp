@@ -5,7 +5,6 @@
 #include <map>
 #include <tuple>
 
-#include "base/holds.hpp"
 #include "rare/model_queries.hpp"
 #include "world/network.hpp"
 
@@ -54,7 +53,7 @@ void TeamLinks::add(const TeamWorld& team, const world::LinkLaw& given) {
     const double share = link.delays.above(late).share;
     if (share > kNever && (given.correlation_time.ns > 0 || (keeps_order && late >= team.pace)))
       has_lasting_delays_ = true;
-    if (share > std::max(kNever, kOfLoss * link.loss) && !holds(late_after_, late))
+    if (share > std::max(kNever, kOfLoss * link.loss) && !std::ranges::contains(late_after_, late))
       late_after_.push_back(late);
   }
 }

@@ -8,7 +8,6 @@
 #include <tuple>
 #include <variant>
 
-#include "base/holds.hpp"
 #include "rare/groups.hpp"
 #include "rare/node_kinds.hpp"
 #include "world/link_rules.hpp"
@@ -84,8 +83,9 @@ std::vector<double> watch_sample(scenario::Scenario& scenario, std::size_t setti
   std::vector<NodeId> sample;
   for (std::vector<NodeId> kind : kinds_of_watched(scenario)) {
     // The others hear of a seed sooner, so it would look too quiet.
-    std::stable_partition(kind.begin(), kind.end(),
-                          [&](NodeId node) { return !holds(push.gossips->seeds, node); });
+    std::stable_partition(kind.begin(), kind.end(), [&](NodeId node) {
+      return !std::ranges::contains(push.gossips->seeds, node);
+    });
     const auto size = static_cast<double>(kind.size());
     const double count = std::max(1.0, std::round(share * size));
     kind.resize(static_cast<std::size_t>(count));
@@ -107,7 +107,8 @@ TeamWorld::TeamWorld(const scenario::Scenario& given,
       watched(given.push.from),
       weight_of(given.world.cluster.size(), 1) {
   if (given.team && given.team->whom() == Watched::some)
-    std::erase_if(watched, [&](NodeId node) { return !holds(given.team->watched, node); });
+    std::erase_if(watched,
+                  [&](NodeId node) { return !std::ranges::contains(given.team->watched, node); });
   class_of = classes_in(*this);
   forgets = !given.team &&
             std::ranges::all_of(judged, [&](const auto& one) { return can_forget(given, one); });

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/holds.hpp"
 #include "report/charts/curves.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/scene.hpp"
@@ -26,7 +25,8 @@ std::vector<double> round_times() {
 std::string short_rate(double per_second) {
   const std::vector<double> once_a_unit{1,          1.0 / 60,    kOnceAnHour, kOnceADay,
                                         kOnceAWeek, kOnceAMonth, kOnceAYear};
-  return holds(once_a_unit, per_second) ? limit_said(per_second) : count_said({per_second});
+  return std::ranges::contains(once_a_unit, per_second) ? limit_said(per_second)
+                                                        : count_said({per_second});
 }
 
 constexpr double kAxisLine = 16;

@@ -5,7 +5,6 @@
 #include <tuple>
 #include <utility>
 
-#include "base/holds.hpp"
 #include "report/charts/curve_paths.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/label_placer.hpp"
@@ -189,8 +188,9 @@ class PanelPainter {
 
   // The record makes all lines of a fitted scenario unsure in the same way, so one band serves.
   void add_backed_band() {
-    const auto chosen = std::ranges::find_if(
-        panel_.lines, [&](const ShownLine& line) { return holds(line.points, panel_.choice); });
+    const auto chosen = std::ranges::find_if(panel_.lines, [&](const ShownLine& line) {
+      return std::ranges::contains(line.points, panel_.choice);
+    });
     if (chosen == panel_.lines.end()) return;
     for (std::vector<const GridPoint*> run : paths_.runs_of(*chosen)) {
       std::erase_if(run, [](const GridPoint* point) { return point->is_assumed; });
@@ -220,7 +220,7 @@ class PanelPainter {
       if (one.line != &line) continue;
       const bool is_later = !end || one.at.x >= end->x;
       if (!curves_.is_below(*one.point)) {
-        if (is_later && !holds(line.apart, one.point)) end = one.at;
+        if (is_later && !std::ranges::contains(line.apart, one.point)) end = one.at;
       } else if (end && is_later) {
         // The last piece is upright, so that it crosses no label of the strip.
         const Pixel corner{one.at.x, strip_.top};
@@ -263,7 +263,8 @@ class PanelPainter {
   }
 
   [[nodiscard]] std::vector<const GridPoint*> worse_points(const ShownLine& line) const {
-    if (curves_.with_worse_line == nullptr || !holds(line.points, panel_.choice)) return {};
+    if (curves_.with_worse_line == nullptr || !std::ranges::contains(line.points, panel_.choice))
+      return {};
     std::vector<const GridPoint*> worse;
     for (const GridPoint& point : curves_.with_worse_line->worse_line) {
       if (point.condition == panel_.condition && curves_.is_drawn(point)) worse.push_back(&point);

@@ -6,7 +6,6 @@
 #include <optional>
 #include <vector>
 
-#include "base/holds.hpp"
 #include "report/charts/curves.hpp"
 
 namespace flatline::report {
@@ -28,7 +27,7 @@ class CurvePaths {
     for (const DialPoint& point : line.curve) all.push_back(&point.at);
     std::vector<std::vector<const GridPoint*>> runs(1);
     for (const GridPoint* point : all) {
-      if (holds(line.apart, point)) continue;
+      if (std::ranges::contains(line.apart, point)) continue;
       if (curves_.is_drawn(*point) &&
           (point->rate.has_mean() || (!line.curve.empty() && point->rate.hi < curves_.rate_lo))) {
         runs.back().push_back(point);

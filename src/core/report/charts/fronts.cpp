@@ -7,7 +7,6 @@
 #include <set>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "qos/pareto.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
@@ -102,7 +101,8 @@ Curves fronts_in_one_panel(const Curves& whole, std::vector<ShownLine> lines,
   panel.has_fronts = true;
   panel.choice = choice;
   for (std::size_t l = 0; l < lines.size(); ++l) {
-    if (!holds(kept, l) && !holds(lines[l].points, choice)) continue;
+    if (!std::ranges::contains(kept, l) && !std::ranges::contains(lines[l].points, choice))
+      continue;
     lines[l].series = static_cast<int>(panel.lines.size());
     panel.lines.push_back(std::move(lines[l]));
   }

@@ -6,7 +6,6 @@
 #include <map>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/conclusion.hpp"
 #include "report/grid/grid_counter.hpp"
@@ -96,7 +95,8 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
   std::size_t number = 0;
   for (const auto& [value, points] : by_value) {
     const bool is_named = std::ranges::any_of(points, [&](const GridPoint* point) {
-      return point != nullptr && (point == panel.choice || holds(panel.named, point));
+      return point != nullptr &&
+             (point == panel.choice || std::ranges::contains(panel.named, point));
     });
     if (!std::binary_search(kept.begin(), kept.end(), number++) && !is_named) continue;
     std::vector<GridCell>& row = table.rows.emplace_back(1 + points.size());

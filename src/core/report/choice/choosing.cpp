@@ -9,7 +9,6 @@
 #include <limits>
 #include <tuple>
 
-#include "base/holds.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/rates.hpp"
 
@@ -222,7 +221,8 @@ double lowest_limit(const Grid& grid, const Asked& asked, bool is_rate) {
 
 const Limit* limit_without_state(const Grid& grid, const Asked& asked) {
   for (const Limit& limit : asked.limits) {
-    if (!limit.state.empty() && !holds(grid.table.states, limit.state)) return &limit;
+    if (!limit.state.empty() && !std::ranges::contains(grid.table.states, limit.state))
+      return &limit;
   }
   return nullptr;
 }
@@ -262,8 +262,8 @@ const GridPoint* pick(const Grid& grid, Preference prefer, const Candidates& can
   // A fixed timeout wins if it is nearly as fast, because the grid's step size alone can cause so
   // small a difference. Where false alarms decide, a tie in those is enough.
   const GridPoint* const simple = fastest_of(grid, finalists_of(grid, prefer, fixed));
-  const bool ties =
-      prefer == Preference::quiet && holds(finalists, simple) && simple->time.has_hi();
+  const bool ties = prefer == Preference::quiet && std::ranges::contains(finalists, simple) &&
+                    simple->time.has_hi();
   const bool wins = (ties || simple->time.mean <= kNearlyAsFast * best->time.mean) &&
                     !is_cheaper(*best, *simple) &&
                     !(prefer == Preference::quiet && is_quieter(*best, *simple));

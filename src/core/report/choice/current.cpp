@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "report/adapter/stored_facts.hpp"
 #include "report/choice/choosing.hpp"
@@ -36,7 +35,7 @@ Grid grid_of_current(const Grid& whole, GridPoint listed) {
       value = whole.facts.columns[p].today.value();
       if (!std::isnan(value.number)) value.text = format_number(value.number);
       value.said = parameter_value(grid.table.parameters[p], value.text);
-      if (!holds(named, p)) named.push_back(p);
+      if (!std::ranges::contains(named, p)) named.push_back(p);
     }
     grid.values.push_back({value});
     grid.value_ids.push_back(0);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "base/holds.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
 #include "report/choice/current.hpp"
@@ -64,7 +63,7 @@ std::optional<GridPoint> undecided_rival(const Conclusion& c, Candidates all) {
 }  // namespace
 
 bool ShortRow::has(Role role) const {
-  return holds(roles, role);
+  return std::ranges::contains(roles, role);
 }
 
 const char* name_of(Role role) {

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "base/evenly.hpp"
-#include "base/holds.hpp"
 #include "report/adapter/one_offs.hpp"
 #include "report/choice/shortlist.hpp"
 #include "report/grid/dial_lines.hpp"
@@ -102,7 +101,8 @@ Result<std::monostate> read_judged_states(Report& report) {
     const Result<Grid> grid = read_grid(conclusion.input, own);
     if (!grid) return grid.problems();
     const std::string& name = grid.value().state;
-    if (name == conclusion.grid.state || !holds(grid.value().table.states, name)) continue;
+    if (name == conclusion.grid.state || !std::ranges::contains(grid.value().table.states, name))
+      continue;
     report.judged_states.push_back(curves_chart(curves_of(grid.value(), conclusion),
                                                 "limits_of_" + name + ".svg", "The state " + name));
   }

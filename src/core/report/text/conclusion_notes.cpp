@@ -4,7 +4,6 @@
 #include <cmath>
 #include <map>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "report/choice/choosing.hpp"
@@ -201,7 +200,8 @@ std::string busiest_sentence(const Conclusion& c) {
   for (const Contender& one : contenders_of(c)) points.push_back(one.best);
   std::vector<std::string> protocols, parts;
   for (const GridPoint& point : points) {
-    if (std::isnan(point.busiest) || holds(protocols, protocol_of(c.grid, point))) continue;
+    if (std::isnan(point.busiest) || std::ranges::contains(protocols, protocol_of(c.grid, point)))
+      continue;
     protocols.push_back(protocol_of(c.grid, point));
     parts.push_back(plain_number(in_digits(point.busiest, 2)) +
                     (parts.empty() ? " messages a second with " : " with ") + protocols.back());

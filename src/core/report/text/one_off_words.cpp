@@ -1,9 +1,9 @@
 #include "report/text/one_off_words.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <map>
 
-#include "base/holds.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "report/adapter/one_offs.hpp"
@@ -27,7 +27,8 @@ std::string format_faults(const std::vector<std::string>& names) {
 std::vector<std::string> one_off_names(const Conclusion& c) {
   std::vector<std::string> names;
   for (const OneOffs& faults : c.input.source.one_offs) {
-    if (!holds(faults.causes, std::string(results::kRestart))) names.push_back(faults.name);
+    if (!std::ranges::contains(faults.causes, std::string(results::kRestart)))
+      names.push_back(faults.name);
   }
   // An estimate also leaves out faults that repeat a few times.
   for (std::size_t i = 0; names.empty() && i < c.grid.trips.size(); ++i) {
@@ -72,7 +73,7 @@ void add_one_offs_in_time(const Conclusion& c, ConclusionWords& out) {
   for (const OneOffs& faults : c.input.source.one_offs) {
     double touched = 0;
     for (const auto& [from, to] : faults.spans) touched += to - from + c.choice.best->time.mean;
-    if (!holds(faults.causes, std::string(results::kRestart)) &&
+    if (!std::ranges::contains(faults.causes, std::string(results::kRestart)) &&
         (faults.spans.empty() || touched > notable * duration.value().seconds()))
       names.push_back(faults.name);
   }

@@ -9,7 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include "base/holds.hpp"
 #include "flatline/world/extra_delay.hpp"
 #include "flatline/world/timeline.hpp"
 #include "world/link_rules.hpp"
@@ -78,8 +77,11 @@ class RecentFaults {
   [[nodiscard]] double drains_in(NodeId node) const {
     double most = 0;
     for (const world::Overload& fault : model_->faults.overloads) {
-      const auto has_node = [&](const world::Place& place) { return holds(place.nodes, node); };
-      if (holds(fault.target.nodes, node) || std::ranges::any_of(fault.target.places, has_node))
+      const auto has_node = [&](const world::Place& place) {
+        return std::ranges::contains(place.nodes, node);
+      };
+      if (std::ranges::contains(fault.target.nodes, node) ||
+          std::ranges::any_of(fault.target.places, has_node))
         most = std::max(most, fault.growth / fault.drain);
     }
     return most;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "base/holds.hpp"
-
 namespace flatline::sim {
 namespace {
 
@@ -40,7 +38,8 @@ Judge::Judge(const Panel& panel, const Monitor& monitor, world::TimelineView& st
   for (std::size_t row = 0; row < panel.rows().size(); ++row) {
     auto& guard = own_->guards.emplace_back();
     if (!panel.rows()[row].guard) continue;
-    const CheckGrid looks = holds(monitor.rows_without_checks, row) ? CheckGrid{} : grid_of(row);
+    const CheckGrid looks =
+        std::ranges::contains(monitor.rows_without_checks, row) ? CheckGrid{} : grid_of(row);
     guard.emplace(monitor.stalls(), *panel.rows()[row].guard, looks, monitor.last_stall);
   }
 }
