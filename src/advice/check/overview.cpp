@@ -47,6 +47,7 @@ const JudgedStack* timed_stack(const Gate& gate) {
 
 std::vector<std::string> names_in(const Gate& gate) {
   std::vector<std::string> names;
+  names.reserve(gate.products.size() + gate.scenarios.size());
   for (const JudgedProduct& one : gate.products) names.push_back(one.now.product.name());
   for (const JudgedScenario& one : gate.scenarios) names.push_back(one.complaint.file);
   return names;

@@ -240,6 +240,7 @@ std::optional<std::size_t> writer_of(const TraceInput& file, const AlarmInput& i
 
 void share_evidence(const EvidenceInput& all, Gate& gate) {
   std::vector<std::optional<std::size_t>> writers;
+  writers.reserve(all.files.size());
   for (const TraceInput& file : all.files) writers.push_back(writer_of(file, all.alarms, gate));
   const auto is_host = [&](const std::optional<std::size_t>& one) {
     return one && !stands_beside(gate.products[*one].now.product);

@@ -103,6 +103,7 @@ class Screen {
     for (const std::string& reason : advice.reasons) say(reason, Need::always, true);
     if (one.lost) say(lost_heartbeats_sentence(one), Need::always, true);
     std::vector<std::string> cases;
+    cases.reserve(finding_.now.by_case.size());
     for (const auto& [title, seconds] : finding_.now.by_case)
       cases.push_back(fmt::format("{} if {}", time_text(advice, seconds), title));
     if (!cases.empty() && one.defect != Defect::no_trust)

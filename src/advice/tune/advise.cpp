@@ -293,6 +293,7 @@ class Adviser {
         std::max(longest_time(request_, {}), longest_time(request_, question_));
     const Space space = space_of(request_, longest, longest_time(request_, question_));
     std::vector<std::shared_ptr<const ClusterSetup>> setups;
+    setups.reserve(space.sites.size());
     for (const ClusterSetup& setup : space.sites)
       setups.push_back(std::make_shared<const ClusterSetup>(setup));
     std::vector<std::pair<Ladder, Pick>> picks;
@@ -351,6 +352,7 @@ class Adviser {
   // Turns the rows into candidates, and gives their settings.
   std::vector<const TrialSetting*> finish() {
     std::vector<SettingEvaluator::Id> ids;
+    ids.reserve(rows_.size() + 1);
     for (const auto& [id, rank] : rows_) ids.push_back(id);
     if (base_) ids.push_back(*base_);
     evaluator_.simulate(ids);

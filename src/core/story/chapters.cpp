@@ -375,6 +375,7 @@ std::vector<report::Chapter> chapters_of(const Retelling& retelling,
                                          const std::vector<Incident>& notable) {
   std::vector<report::Chapter> chapters;
   std::vector<TimeSpans> told(retelling.settings.size());
+  chapters.reserve(notable.size());
   for (std::size_t i = 0; i < notable.size(); ++i)
     chapters.push_back(incident_chapter(
         retelling, notable[i], i + 1 < notable.size() ? notable[i + 1].start : retelling.to, told));

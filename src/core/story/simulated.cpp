@@ -299,6 +299,7 @@ std::string format_targets(const scenario::Scenario& scenario,
                     format_nodes(scenario, by_role(target.nodes)));
   constexpr std::size_t kMostPlaces = 3;
   std::vector<std::string> places;
+  places.reserve(target.places.size());
   for (const world::Place& place : target.places) places.push_back(place.name);
   if (places.size() > kMostPlaces)
     places = {report::plural(places.size(), "place") + " such as " + places.front()};

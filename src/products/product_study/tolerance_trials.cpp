@@ -31,6 +31,7 @@ template <typename T>
 std::vector<T> evenly_from(const std::vector<T>& all, std::size_t most) {
   std::vector<T> few;
   const std::size_t count = std::min(most, all.size());
+  few.reserve(count);
   for (std::size_t i = 0; i < count; ++i) few.push_back(all[i * all.size() / count]);
   return few;
 }

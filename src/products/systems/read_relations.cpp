@@ -51,6 +51,7 @@ class RelationReader {
                             "crash", "steps", "variants", "conflicts", "source", "same"});
     for (const char* key : {"between", "with"}) {
       const Spot roles = reader_.get(whole_, key);
+      if (!roles) continue;
       for (const auto& member : members_of(roles))
         out_.roles.push_back({member.first, reader_.texts(roles, member.first)});
     }

@@ -7,7 +7,6 @@ import subprocess
 from program import SOURCE, ProgramTest, main
 
 
-
 class WithoutRoot(ProgramTest):
     def setUp(self):
         super().setUp()

@@ -92,6 +92,7 @@ class Ranking {
   }
   [[nodiscard]] std::vector<Row> rows() const {
     std::vector<Row> out;
+    out.reserve(ranks_.size());
     for (const auto& [place, rank] : ranks_)
       out.emplace_back(ladder_.steps[static_cast<std::size_t>(place)], rank);
     return out;
