@@ -1,12 +1,12 @@
 #pragma once
 // Infers from a Prometheus series' name and labels what it says of a node, such as up or down.
 
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <vector>
 
 #include "trace/heartbeats/arrivals.hpp"
@@ -38,11 +38,7 @@ struct SeriesKey {
   SampleMeaning meaning{};
   /// Series with the same metric come from the same query. For a marker: its label `shows`.
   std::string metric;
-  // The library of Debian's emscripten has no <=> for strings.
-  bool operator<(const SeriesKey& other) const {
-    return std::tie(node, who, meaning, metric) <
-           std::tie(other.node, other.who, other.meaning, other.metric);
-  }
+  auto operator<=>(const SeriesKey&) const = default;
 };
 
 inline constexpr std::string_view kNodeConditions = "kube_node_status_condition";
