@@ -61,7 +61,7 @@ install_stopped() (
 
 conda_program() {
   local name
-  for name in "${MAMBA_EXE:-micromamba}" micromamba mamba "${CONDA_EXE:-conda}" conda; do
+  for name in "${MAMBA_EXE:-micromamba}" micromamba mamba "${CONDA_EXE:-conda}" conda "${CONDA:+$CONDA/bin/conda}"; do
     command -v "$name" && return
   done
 }
@@ -98,9 +98,28 @@ make_environment() {
   say "$*" >"$folder/flatline-packages"
 }
 
+# write_commands FOLDER MACHINE: the tools of that conda environment under their usual names, in FOLDER/commands.
+write_commands() {
+  local name
+  mkdir -p "$1/commands"
+  ln -sf ../bin/cmake ../bin/ctest ../bin/cpack "$1/commands"
+  for name in ar ranlib strip gcov; do ln -sf "../bin/$2-conda-linux-gnu-$name" "$1/commands/$name"; done
+  # conda's compiler makes every program search its folder. One with a static libstdc++ is passed on, and must not.
+  sed -i 's/-rpath [^}]*//' "$1"/lib/gcc/*/*/specs
+  for name in cc c++ gcc g++; do
+    cat >"$1/commands/$name" <<TEXT
+#!/usr/bin/env bash
+top=$(printf %q "$1")
+[[ " \$* " == *" -static"* ]] || set -- "\$@" "-Wl,-rpath,\$top/lib"
+exec "\$top/bin/$2-conda-linux-gnu-$name" --sysroot=/ -B/usr/lib/$2-linux-gnu -idirafter /usr/include/$2-linux-gnu "\$@"
+TEXT
+    chmod +x "$1/commands/$name"
+  done
+}
+
 # Puts GCC 16 and CMake 4.4 on the PATH. Where the system's are older, conda-forge's build with the system's libraries.
 use_toolchain() {
-  local folder=$root/build/toolchain machine name
+  local folder=$root/build/toolchain machine
   if has_new_gcc && has_new_cmake; then return; fi
   [ -e "$folder/flatline-packages" ] || conda_program >/dev/null ||
     die "flatline needs GCC 16 and CMake 4.4, or later; g++ or cmake is older, or missing.
@@ -108,16 +127,7 @@ Install them, or put micromamba, mamba or conda on the PATH to fetch them."
   is_installed libc6-dev || install libc6-dev || die "apt-get could not install: libc6-dev"
   machine=$(uname -m)
   make_environment "$folder" "gxx_impl_linux-${machine/x86_/}>=16" 'cmake>=4.4'
-  if [ ! -x "$folder/commands/g++" ]; then
-    mkdir -p "$folder/commands"
-    ln -sf ../bin/cmake ../bin/ctest ../bin/cpack "$folder/commands"
-    for name in ar ranlib strip gcov; do ln -sf "../bin/$machine-conda-linux-gnu-$name" "$folder/commands/$name"; done
-    for name in cc c++ gcc g++; do
-      printf '#!/usr/bin/env bash\nexec %q --sysroot=/ -B/usr/lib/%s -idirafter /usr/include/%s "$@"\n' \
-        "$folder/bin/$machine-conda-linux-gnu-$name" "$machine-linux-gnu"{,} >"$folder/commands/$name"
-      chmod +x "$folder/commands/$name"
-    done
-  fi
+  [ -x "$folder/commands/g++" ] || write_commands "$folder" "$machine"
   export PATH=$folder/commands:$PATH
 }
 
@@ -139,7 +149,7 @@ use_conda() {
 has_active_environment() {
   local PATH=${CONDA_PREFIX:-}/bin:$PATH
   [ -n "${CONDA_PREFIX:-}" ] && has_libraries "$CONDA_PREFIX" && has_new_cmake && has ninja && has python3 &&
-    has "${CXX:-c++}"
+    has "${CXX:-c++}" && is_at_least "$("${CXX:-c++}" -dumpversion)" 16
 }
 
 has_apt() { has apt-get && has dpkg-query; }
@@ -198,8 +208,9 @@ prepare() {
     die "These packages are missing, by their Debian names: ${missing% }
 Install them$([ -n "$wish" ] || printf ', or put micromamba, mamba or conda on the PATH: conda needs no root')."
   elif ! has_apt; then
-    say "There is no apt and no conda, so the libraries of environment.yml must be there."
+    say "There is no apt and no conda, so all that environment.yml lists must be there."
   else
+    use_toolchain
     optional=$(packages_for "${optional_commands[@]}")
     # shellcheck disable=SC2086
     if [ -n "$missing" ]; then
@@ -207,7 +218,6 @@ Install them$([ -n "$wish" ] || printf ', or put micromamba, mamba or conda on t
     elif [ -n "$optional" ] && has_root; then
       install $optional || say "going on without: $optional"
     fi
-    use_toolchain
   fi
 }
 
@@ -226,9 +236,10 @@ configure() {
   say "building into ${build_folder#"$root"/} ($preset, $(basename "$compiler")${conda_prefix:+, with conda})"
   # CMake keeps the compiler and the libraries that it found first. It would forget the other options if it got another
   # name for that compiler.
-  local cache=$build_folder/CMakeCache.txt
-  if [ ! -e "$cache" ] || [ "$(sed -n 's/^FLATLINE_CONDA:[A-Z]*=//p' "$cache")" != "$conda_prefix" ]; then
-    options+=(--fresh -Wno-unused-cli "-DCMAKE_CXX_COMPILER=$compiler" "-DFLATLINE_CONDA=$conda_prefix")
+  local cache=$build_folder/CMakeCache.txt toolchain
+  toolchain=$conda_prefix:$(command -v "$compiler"):$("$compiler" -dumpversion)
+  if [ ! -e "$cache" ] || [ "$(sed -n 's/^FLATLINE_TOOLCHAIN:[A-Z]*=//p' "$cache")" != "$toolchain" ]; then
+    options+=(--fresh -Wno-unused-cli "-DCMAKE_CXX_COMPILER=$compiler" "-DFLATLINE_TOOLCHAIN=$toolchain")
   fi
   cmake -S "$root" --preset "$preset" -B "$build_folder" "${options[@]}" >/dev/null
 }

@@ -87,8 +87,9 @@ class Shipped(unittest.TestCase):
         self.assertEqual(list((tree / "usr").rglob("*.a")), [])  # libraries are for those who build
         fields = dict(re.findall(r"^ ?([A-Za-z-]+): (.*)$", run(["dpkg-deb", "--field", package]), re.MULTILINE))
         self.assertEqual(fields["Package"], "flatline")
-        for library in ("libc6", "libboost-program-options", "zlib1g"):
+        for library in ("libc6", "libyaml", "libutf8proc", "zlib1g"):
             self.assertIn(library, fields["Depends"])
+        self.assertNotIn("libstdc++", fields["Depends"])  # Debian's may be older than the compiler's.
         version = run([tree / "usr/bin/flatline", "version"]).split()[1]
         self.assertEqual(fields["Version"], version)
         citation = (SOURCE / "CITATION.cff").read_text()

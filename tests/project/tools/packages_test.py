@@ -48,7 +48,7 @@ class WithoutRoot(ProgramTest):
 
     def test_conda_brings_a_newer_compiler_once(self):
         self.build_tools(gcc="12")
-        self.mock("conda", 'echo "$*" >>"$HOME/calls"; mkdir -p "$5"')
+        self.mock("conda", 'echo "$*" >>"$HOME/calls"; mkdir -p "$5/lib/gcc/a/16"; echo >"$5/lib/gcc/a/16/specs"')
         for _ in range(2):
             code, said, calls = self.prepare()
             self.assertEqual((code, len(calls)), (0, 1), said)
