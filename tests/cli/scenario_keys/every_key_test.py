@@ -429,7 +429,7 @@ def rows(document, folder, number):
     """The measures of every row, without the columns that repeat what was set."""
     path = f"{folder}/{number}.json"
     with open(path, "w", encoding="utf-8") as file:
-        json.dump(document, file)
+        json.dump({"down_to": "none", **document}, file)  # Counts show a change too, and far sooner than estimates.
     done = subprocess.run([program.FLATLINE, "sweep", path, "--out", f"{folder}/{number}", "--format", "json",
                            "--quiet"], capture_output=True, text=True, check=False)
     if done.returncode != 0:
