@@ -14,6 +14,8 @@ foreach(library IN ITEMS Boost::headers Eigen3::Eigen nlohmann_json::nlohmann_js
   target_include_directories(${library} INTERFACE ${linked_headers})
 endforeach()
 target_compile_definitions(fmt::fmt-header-only INTERFACE FMT_HEADER_ONLY)
+# Boost 1.74 does not know that libc++ has dropped std::unary_function.
+target_compile_definitions(Boost::headers INTERFACE BOOST_NO_CXX98_FUNCTION_BASE)
 add_library(Threads::Threads INTERFACE IMPORTED)
 
 # Boost.Math adds its series in the same order as on x86-64 only with SSE2, which Eigen would take for an x86.

@@ -39,8 +39,7 @@ declare global {
     stdin(): null;
     stdout(byte: number): void;
     stderr(byte: number): void;
-    quit(status: number, error: Error): void;
-  }): Promise<{ FS: any; callMain(words: string[]): void }>;
+  }): Promise<{ FS: any; callMain(words: string[]): number }>;
   function importScripts(file: string): void;
   /** The script of the program's own pages, in report.js. */
   function enlivenReport(): void;

@@ -52,7 +52,6 @@ async function run(job) {
   /** @type {(path: string) => string | undefined} */
   const textOf = path => FS.analyzePath(path).exists ? FS.readFile(path, { encoding: "utf8" }) : undefined;
   const printed = new Console(step => postMessage({ step }));
-  let code = 1;
   const program = await newFlatline({
     instantiateWasm(imports, ready) {
       ready(new WebAssembly.Instance(job.module, imports));
@@ -63,10 +62,6 @@ async function run(job) {
     stdin: () => null,
     stdout: byte => printed.out.push(byte),
     stderr: byte => printed.writeError(byte),
-    quit(status, error) {
-      if (error.name !== "ExitStatus") throw error;
-      code = status;
-    },
   });
   const { FS } = program;
   FS.getStream(2).tty = {}; // The program shows its progress often only on a terminal.
@@ -80,8 +75,9 @@ async function run(job) {
     FS.writeFile(path, new Uint8Array(bytes), { canOwn: true });
     if (changed) FS.utime(path, changed, changed);
   }
+  let code;
   try {
-    program.callMain([...job.arguments, "--color", "never"]);
+    code = program.callMain([...job.arguments, "--color", "never"]);
   } catch (error) {
     throw new Error(`The browser could not finish this question (${error}). The command for the terminal can.`);
   }

@@ -17,7 +17,7 @@ bool is_control(char32_t code) {
 // "::error::x" or "::error file=a::x", but not an address such as "::1" or "::ffff:10.0.0.1".
 bool is_workflow_command(std::string_view line) {
   if (!line.starts_with("::")) return false;
-  const auto* const end = std::find_if(line.begin() + 2, line.end(), [](char c) {
+  const auto end = std::find_if(line.begin() + 2, line.end(), [](char c) {
     return (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && c != '-';
   });
   const auto after = static_cast<std::size_t>(end - line.begin());
@@ -52,7 +52,7 @@ std::string printable_json(std::string_view json) {
   std::string out;
   out.reserve(json.size());
   while (!json.empty()) {
-    const auto* const other =
+    const auto other =
         std::find_if(json.begin(), json.end(), [](unsigned char c) { return c >= 0x7f; });
     out.append(json.begin(), other);
     json.remove_prefix(static_cast<std::size_t>(other - json.begin()));

@@ -144,8 +144,8 @@ std::string example_of(std::string_view shape) {
 }
 
 std::string_view key_meant_by(std::string_view word) {
-  const auto* const found = std::find_if(kGuesses.begin(), kGuesses.end(),
-                                         [&](const Guess& guess) { return guess.word == word; });
+  const auto found = std::find_if(kGuesses.begin(), kGuesses.end(),
+                                  [&](const Guess& guess) { return guess.word == word; });
   return found == kGuesses.end() ? std::string_view() : found->key;
 }
 

@@ -116,13 +116,13 @@ StartedWays ways_named(const std::string& watch) {
   for (std::size_t first = 0, last = 0; first <= watch.size(); first = last + 1) {
     last = std::min(watch.find(',', first), watch.size());
     const std::string name = watch.substr(first, last - first);
-    const auto* const form = std::ranges::find(kWayForms, name, &WayForm::name);
+    const auto form = std::ranges::find(kWayForms, name, &WayForm::name);
     if (name == "ping") refuse(name, "is called \"pull\" here");
     if (form == kWayForms.end())
       refuse(name, "is no protocol that init writes; expected one of " + joined(known, ", "));
-    if (std::ranges::count(out, form, &StartedWay::form) > 0)
+    if (std::ranges::count(out, &*form, &StartedWay::form) > 0)
       refuse(name, "is given twice; expected each protocol once");
-    out.push_back({form});
+    out.push_back({&*form});
   }
   return out;
 }

@@ -99,7 +99,7 @@ Format recognised(std::span<const std::string_view> lines) {
   }
   const auto most = std::max_element(claimed.begin(), claimed.end());
   if (*most > 0) return kForms[static_cast<std::size_t>(most - claimed.begin())].format;
-  const auto* const whole = std::ranges::find_if(
+  const auto whole = std::ranges::find_if(
       kForms, [&](const Form& form) { return form.fits != nullptr && form.fits(lines); });
   if (whole != kForms.end()) return whole->format;
   // Without other evidence, each line of a log is taken for a heartbeat.
@@ -165,7 +165,7 @@ bool is_matrix(std::span<const std::string_view> lines) {
 }  // namespace
 
 const Form& form_of(Format format) {
-  const auto* const found = std::ranges::find(kForms, format, &Form::format);
+  const auto found = std::ranges::find(kForms, format, &Form::format);
   FLATLINE_CHECK(found != kForms.end(), "each format stands in the list");
   return *found;
 }

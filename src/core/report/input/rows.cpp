@@ -274,8 +274,7 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
   for (std::size_t m = 0; m < places.size(); ++m) row.measures[m] = measure_at(places[m]);
   for (const int column : more.causes) row.causes.push_back(number_at(column));
   for (const int column : more.shares) row.shares.push_back(number_at(column));
-  if (const double count = number_at(more.one_off_mistakes);
-      count >= 0) {
+  if (const double count = number_at(more.one_off_mistakes); count >= 0) {
     Row::Recurring& own = row.recurring.emplace(Row::Recurring{count, {}, {}});
     for (const auto& [measure, place] : more.recurring)
       own.measures.emplace_back(measure, measure_at(place));
@@ -316,13 +315,15 @@ void mark_alone(Rows& rows) {
 }  // namespace
 
 Measure measure_named(std::string_view column) {
-  const auto* const found = std::find(kMeasureColumns.begin(), kMeasureColumns.end(), column);
+  const auto found = std::find(kMeasureColumns.begin(), kMeasureColumns.end(), column);
   FLATLINE_CHECK(found != kMeasureColumns.end(), "the column is that of a measure");
   return static_cast<Measure>(found - kMeasureColumns.begin());
 }
 
 qos::Estimate known_parts(const Estimate& figure, double times) {
-  const auto known = [&](double x) { return std::isnan(x) ? std::nullopt : std::optional(times * x); };
+  const auto known = [&](double x) {
+    return std::isnan(x) ? std::nullopt : std::optional(times * x);
+  };
   return {known(figure.mean), known(figure.lo), known(figure.hi)};
 }
 

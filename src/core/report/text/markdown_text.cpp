@@ -15,8 +15,8 @@ bool is_word_character(char c) {
 
 // Whether `rest` follows the "&" of "&amp;" or "&#60;".
 bool continues_entity(std::string_view rest) {
-  const auto* const end = std::find_if(rest.begin(), rest.end(),
-                                       [](char c) { return !is_word_character(c) && c != '#'; });
+  const auto end = std::find_if(rest.begin(), rest.end(),
+                                [](char c) { return !is_word_character(c) && c != '#'; });
   return end != rest.begin() && end != rest.end() && *end == ';';
 }
 

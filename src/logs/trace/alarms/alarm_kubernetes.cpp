@@ -177,8 +177,8 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
   if (reason == "NodeNotReady") ++not_ready_events_;
   signs_.extend_span(last_ns);
   kept_from_ns_ = std::min(kept_from_ns_, last_ns);
-  const auto* const found = std::find_if(kReasons.begin(), kReasons.end(),
-                                         [&](const auto& one) { return one.first == reason; });
+  const auto found = std::find_if(kReasons.begin(), kReasons.end(),
+                                  [&](const auto& one) { return one.first == reason; });
   // kube-proxy also sends "Starting".
   const bool is_other =
       reason == "Starting" && (component == "kube-proxy" || !contains(message, "kubelet"));

@@ -179,7 +179,8 @@ void RecordingWriter::add(const RecordedBeat& beat) {
   row.clear();
   const auto put = [&](std::int64_t number) {
     std::array<char, 24> digits;
-    row.append(digits.data(), std::to_chars(digits.begin(), digits.end(), number).ptr);
+    row.append(digits.data(),
+               std::to_chars(digits.data(), digits.data() + digits.size(), number).ptr);
     row += ',';
   };
   put(beat.seq);

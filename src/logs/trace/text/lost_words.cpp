@@ -15,10 +15,10 @@ namespace {
 
 // Takes the next run of letters off the front; empty if there is none.
 std::string_view take_letters(std::string_view& text) {
-  const auto* const begin = std::find_if(text.begin(), text.end(), is_letter_byte);
-  const auto* const end = std::find_if_not(begin, text.end(), is_letter_byte);
+  const auto begin = std::find_if(text.begin(), text.end(), is_letter_byte);
+  const auto end = std::find_if_not(begin, text.end(), is_letter_byte);
   text.remove_prefix(static_cast<std::size_t>(end - text.begin()));
-  return {begin, static_cast<std::size_t>(end - begin)};
+  return {begin, end};
 }
 
 // "Échec" is "?chec" in UTF-8 and in any encoding with one byte a letter.

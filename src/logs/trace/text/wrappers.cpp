@@ -22,7 +22,7 @@ bool is_in_name(char c) {
 }
 
 std::string_view name_in_front(std::string_view text) {
-  const auto* const end = std::find_if_not(text.begin(), text.end(), is_in_name);
+  const auto end = std::find_if_not(text.begin(), text.end(), is_in_name);
   return text.substr(0, static_cast<std::size_t>(end - text.begin()));
 }
 

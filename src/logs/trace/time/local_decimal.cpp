@@ -12,7 +12,7 @@ namespace {
 
 // The letters at the front. Outside ASCII, punctuation looks like letters: "2s。".
 std::string_view unit_in_front(std::string_view text) {
-  const auto* const end = std::find_if_not(text.begin(), text.end(), is_letter_byte);
+  const auto end = std::find_if_not(text.begin(), text.end(), is_letter_byte);
   std::string_view word = text.substr(0, static_cast<std::size_t>(end - text.begin()));
   if (unit_word(word)) return word;
   while (!word.empty() && static_cast<unsigned char>(word.back()) >= 0x80) word.remove_suffix(1);
