@@ -119,7 +119,7 @@ class Notebooks(unittest.TestCase):
     def test_curves_of_a_given_folder(self):
         (self.folder / "s.json").write_text(json.dumps(SCENARIO))
         results = self.folder / "results"
-        flatline("sweep", self.folder / "s.json", "--out", results, "--quiet")
+        flatline("sweep", self.folder / "s.json", "--out", results, "--quiet", "--down-to", "none")
         with open(results / "cells.csv", newline="", encoding="utf-8") as file:
             cells = list(csv.DictReader(file))
         few = [row for row in cells if float(row["detection_time_p99_s"]) <= 10
