@@ -24,6 +24,7 @@ PRINTED_BY = {
 }
 CONDENSED_BY = {SCENARIO: condense.scenario, COMMANDS: condense.commands, DETECTORS: condense.detectors}
 REFERRAL = re.compile(r"^- (?:As in )?\[.*?\]\(#([\w-]+)\): (`.*(?:\n  .*)*)", re.MULTILINE)
+OWN_SECTION = re.compile(r"^\[`(\w+)`\]\(#([\w-]+)\)", re.MULTILINE)
 
 
 def entries(page: str) -> set[tuple[str, str, str]]:
@@ -39,6 +40,13 @@ def entries(page: str) -> set[tuple[str, str, str]]:
     return found
 
 
+def is_in_own_section(entry: tuple[str, str, str], sections: dict[str, condense.Section]) -> bool:
+    """Whether the key's object links to a section that has the key's meaning."""
+    anchor, key, meaning = entry
+    links = dict(OWN_SECTION.findall(sections[anchor].text())) if anchor in sections else {}
+    return key in links and meaning in sections[links[key]].before
+
+
 def differences(printed: dict[str, str], pages: dict[str, str]) -> Iterator[str]:
     for name in CONDENSED_BY:
         wanted, found = entries(printed[name]), entries(pages[name])
@@ -47,6 +55,8 @@ def differences(printed: dict[str, str], pages: dict[str, str]) -> Iterator[str]
             found |= {(f"the-detector-{anchor}", key, meaning) for anchor, key, meaning in entries(pages[DETECTORS])
                       if anchor in linked}
             wanted = {entry for entry in wanted if not (entry[0].endswith("-of-detectors") and entry[1] in linked)}
+            sections = {section.anchor: section for section in condense.sections_of(pages[name])}
+            found |= {entry for entry in wanted if is_in_own_section(entry, sections)}
         known = {anchor for anchor, _, _ in wanted}
         for anchor, key, _ in sorted(wanted ^ {entry for entry in found if entry[0] in known}):
             yield f"docs/{name}#{anchor}: {key} is not as the program prints it"
