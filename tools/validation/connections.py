@@ -2,6 +2,7 @@
 
 import importlib
 import sys
+from collections.abc import Iterable
 from typing import Any
 
 from lab import TRIALS
@@ -26,14 +27,21 @@ def crashes(page: Any, flatline: str) -> None:
                 for case in real.cases("crash") for end, seen in case["noticed_s"].items()])
 
 
+def shares(values: Iterable[float]) -> str:
+    return ", ".join(f"{100 * value:.0f}" for value in values) + " %"
+
+
 def interruptions(page: Any, flatline: str) -> None:
     page.text("The share of 300 connections that one pause (SIGSTOP) or one partition ends. The real figure counts the "
               "verdicts of both ends, and flatline simulates the rule of one.")
+    groups: dict[tuple[str, str, str], list[Any]] = {}
+    for case in (*real.cases("pause"), *real.cases("cut")):
+        groups.setdefault((label(case), case["trouble"].replace("cut", "partition"), real.judge(case)), []).append(case)
     page.table(["case", "fault", "real", "simulated", "rule of the"],
-               [[label(case), f"{case['trouble'].replace('cut', 'partition')} of {case['amount']} s",
-                 f"{100 * case['disconnects'] / case['connections']:.0f} %",
-                 f"{100 * real.share_lost(flatline, case):.0f} %", real.judge(case)]
-                for case in (*real.cases("pause"), *real.cases("cut"))])
+               [[name, f"{fault} of {', '.join(str(case['amount']) for case in cases)} s",
+                 shares(case["disconnects"] / case["connections"] for case in cases),
+                 shares(real.share_lost(flatline, case) for case in cases), end]
+                for (name, fault, end), cases in groups.items()])
     page.text("One row differs by more than chance. A frozen MQTT.js counts two ticks of half a keepalive until its "
               "ping. If the pause swallows the first, the ping leaves half a keepalive after the pause. flatline "
               "sends at once. The longest safe pause is the same.")

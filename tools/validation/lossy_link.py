@@ -9,11 +9,12 @@ import math
 import pathlib
 import subprocess
 import tempfile
-from typing import Any, Callable
+from typing import Any
 
 from lab import TRIALS
 
 NODES, CUTS = 100, 20
+EXAMPLES = ("2", "5")  # the timeouts of the sample rates, in seconds
 KINDS = {"udp": "UDP", "tcp": "TCP", "tcp-nagle": "TCP with Nagle", "tcp-reno": "TCP with Reno", "ws": "`ws`"}
 
 
@@ -121,15 +122,22 @@ def agreement(link: Link) -> list[str]:
             *(f"{sum(one.agrees() for one in part)} of {len(part)}" for part in parts)]
 
 
-def rate_lines(link: Link, is_shown: Callable[[Rate], bool]) -> list[list[str]]:
-    return [[*sender(link, rate.row), f"{100 * rate.row['loss']:g} %", f"{rate.timeout} s",
-             f"{rate.an_hour()[0]:.3g} ({rate.row['false_alarms'][rate.timeout]})", f"{rate.an_hour()[1]:.3g}"]
-            for rate in link.rates if is_shown(rate)]
+def figures(rate: Rate) -> list[str]:
+    return [f"{rate.an_hour()[0]:.3g} ({rate.row['false_alarms'][rate.timeout]})", f"{rate.an_hour()[1]:.3g}"]
 
 
-def is_example(rate: Rate) -> bool:
-    return (rate.row["kind"] in ("tcp", "ws") and rate.row["interval_s"] == 1 and rate.row["loss"] >= 0.1
-            and rate.timeout in ("2", "5"))
+def examples(link: Link) -> list[list[str]]:
+    """A line for each sender and loss, with the timeouts of EXAMPLES side by side."""
+    rates = {(rate.row["kind"], rate.row["loss"], rate.timeout): rate for rate in link.rates
+             if rate.row["interval_s"] == 1}
+    return [[link.round_trip, KINDS[kind], f"{100 * loss:g} %",
+             *(cell for timeout in EXAMPLES for cell in figures(rates[kind, loss, timeout]))]
+            for loss in (0.1, 0.25) for kind in ("tcp", "ws")]
+
+
+def disagreements(link: Link) -> list[list[str]]:
+    return [[*sender(link, rate.row), f"{100 * rate.row['loss']:g} %", f"{rate.timeout} s", *figures(rate)]
+            for rate in link.rates if not rate.agrees()]
 
 
 def compare(page: Any, lab: Any) -> None:
@@ -146,9 +154,10 @@ def compare(page: Any, lab: Any) -> None:
     page.text("Another trial of 12 min had a round trip of 40 ms and loss in bursts: every 60 to 90 s, 30 to 100 % of "
               f"the packets were lost for 1 to 5 s on average. {sum(rate.agrees() for rate in bursts.rates)} of its "
               f"{len(bursts.rates)} rates agree.")
-    head = ["round trip", "sender", "loss", "timeout", "real (count)", "simulated"]
-    page.text("Some of the rates, in false alarms per connection and hour:")
-    page.table(head, [line for link in links for line in rate_lines(link, is_example)])
+    page.text("Some of the rates with a heartbeat every second, in false alarms per connection and hour, by timeout:")
+    page.table(["round trip", "sender", "loss",
+                *(f"{timeout} s: {side}" for timeout in EXAMPLES for side in ("real (count)", "simulated"))],
+               [line for link in links for line in examples(link)])
     page.text("The silence around a partition, with a heartbeat every second over TCP:")
     page.table(["round trip", "partition", "real: median, 90 %", "simulated"],
                [[link.round_trip, f"{one.row['cut_s']} s",
@@ -158,8 +167,8 @@ def compare(page: Any, lab: Any) -> None:
     page.heading("Where the model stops agreeing", 3)
     page.text("With several heartbeats within one retransmission timeout, flatline has too few short silences: about "
               "half at 25 % loss. It allows two open segments in place of a congestion window.")
-    if apart := [line for link in (*links, bursts) for line in rate_lines(link, lambda rate: not rate.agrees())]:
+    if apart := [line for link in (*links, bursts) for line in disagreements(link)]:
         page.text("These are all rates that do not agree:")
-        page.table(head, apart)
+        page.table(["round trip", "sender", "loss", "timeout", "real (count)", "simulated"], apart)
     page.text("The trials had no steady loss above 25 %, no full queues and no other traffic on the connection. They "
               "say nothing about systems other than Linux, or about rates below one in 70 hours.")

@@ -6,6 +6,8 @@ Its verdicts are written by hand: read them again when a figure changes.
 import re
 from collections.abc import Iterable
 
+from lossy_link import EXAMPLES
+
 HEAD = ["subject", "agrees", "flatline beside the real system or the paper"]
 
 
@@ -45,7 +47,8 @@ def lines(sections: str) -> list[list[str]]:
     survived = ratios(sections, pauses, "real: first with alarms", "`survives_s`")
     in_logs = ratios(sections, logs, "real: first with alarms", "`survives_s`")
     agreeing, compared = map(sum, zip(*map(numbers, column(sections, "TCP", "all"))))
-    rates = ratios(sections, "TCP", "real (count)")
+    rates = [one for timeout in EXAMPLES
+             for one in ratios(sections, "TCP", f"{timeout} s: real (count)", f"{timeout} s: simulated")]
     return [
         line(f"detection times of {products} products", times, "yes",
              f"Means differ by up to {off(ratios(sections, times, means))}."),
