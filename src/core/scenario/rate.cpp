@@ -30,11 +30,6 @@ constexpr std::array kNumberWords{NumberWord{"once", 1}, NumberWord{"one", 1},
                                   NumberWord{"twice", 2}, NumberWord{"two", 2},
                                   NumberWord{"three", 3}};
 
-template <typename List>
-bool is_among(const std::string& word, const List& list) {
-  return std::find(list.begin(), list.end(), word) != list.end();
-}
-
 bool is_letter(char c) {
   return std::isalpha(static_cast<unsigned char>(c)) != 0;
 }
@@ -75,7 +70,8 @@ Problem bad_rate(const std::string& found, const std::string& why, std::string e
 }
 
 std::optional<double> count_of(Words words) {
-  std::erase_if(words, [](const std::string& word) { return is_among(word, kCounted); });
+  std::erase_if(words,
+                [](const std::string& word) { return std::ranges::contains(kCounted, word); });
   const std::string text = joined_words(words);
   for (const NumberWord& known : kNumberWords) {
     if (known.name == text) return known.value;
@@ -111,8 +107,9 @@ Result<double> days_of(const Words& words) {
 
 Result<Rate> parse_rate(std::string_view text) {
   const Words words = words_of_rate(text);
-  const auto between = std::find_if(
-      words.begin(), words.end(), [](const std::string& word) { return is_among(word, kBetween); });
+  const auto between = std::find_if(words.begin(), words.end(), [](const std::string& word) {
+    return std::ranges::contains(kBetween, word);
+  });
   const bool is_every = between == words.begin() && between != words.end() &&
                         (*between == "every" || *between == "each");
   if (between == words.end() || (between == words.begin() && !is_every))
@@ -130,7 +127,7 @@ Result<Rate> parse_rate(std::string_view text) {
         return bad_rate(plain_blanks(text), "says twice whose false alarms are counted",
                         "\"per node\" or \"per cluster\"");
       rate.of_cluster = is_cluster;
-    } else if (!is_among(*word, kLinks)) {
+    } else if (!std::ranges::contains(kLinks, *word)) {
       period.push_back(*word);
     }
   }

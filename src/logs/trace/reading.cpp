@@ -6,12 +6,12 @@
 #include <numeric>
 #include <span>
 
+#include "base/words.hpp"
 #include "trace/alarms/alarm_guess.hpp"
 #include "trace/heartbeats/phrase.hpp"
 #include "trace/heartbeats/source.hpp"
 #include "trace/table/json_lines.hpp"
 #include "trace/table/round_trip_columns.hpp"
-#include "trace/text/predicates.hpp"
 #include "trace/time/log_stamps.hpp"
 
 namespace flatline::trace {
@@ -207,7 +207,7 @@ std::optional<Problem> ReadingPass::read_text(Opened opened, bool is_known, File
     constexpr std::int64_t kLongFile = 100'000;
     if (is_plain && lines.line() > kLongFile &&
         (file.format == Format::table ? line.find(' ') == line.rfind(' ')
-                                      : file.format == Format::ping && contains(line, "icmp_seq=")))
+                                      : file.format == Format::ping && line.contains("icmp_seq=")))
       return;
     scanner_->take(line, lines.line());
     if (pauses.take(line) && options_.lists_lines) file.pause_lines.push_back(lines.line());

@@ -106,7 +106,7 @@ class Planted(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = tempfile.TemporaryDirectory()
         cls.root = Path(cls.folder.name).resolve()
-        for name in ("include", "src", "tests", "bench", "cmake"):
+        for name in ("include", "src", "tests", "bench"):
             shutil.copytree(SOURCE / name, cls.root / name, ignore=shutil.ignore_patterns("node_modules", "*.json"))
         shutil.copy(SOURCE / "CMakeLists.txt", cls.root)
 

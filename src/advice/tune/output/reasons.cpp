@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "base/text.hpp"
 #include "base/words.hpp"
@@ -69,8 +70,7 @@ std::string assumed_phrase(const Advice& advice, const Candidate& one, double mo
 }
 
 std::string no_trust_text(const Advice& advice) {
-  const bool leads =
-      std::ranges::contains(std::vector<std::string>{"raft", "lease", "vrrp"}, advice.protocol);
+  const bool leads = std::ranges::contains(std::array{"raft", "lease", "vrrp"}, advice.protocol);
   return fmt::format(
       "{}, even without faults: messages are lost, or come later than it waits for them",
       leads ? "cannot keep a single leader" : "never trusts some healthy nodes");
@@ -168,8 +168,7 @@ std::string other_causes_text(const Advice& advice, bool is_cycle) {
   const Duration interval = advice.candidates[advice.base.value_or(0)].interval;
   const bool has_peers =
       !advice.protocol.empty() &&
-      !std::ranges::contains(std::vector<std::string>{"lease", "session", "controller"},
-                             advice.protocol);
+      !std::ranges::contains(std::array{"lease", "session", "controller"}, advice.protocol);
   std::string causes = likely_causes(has_peers  ? AlarmSymptom::among_peers
                                      : is_cycle ? AlarmSymptom::back_to_back
                                                 : AlarmSymptom::too_many);

@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "trace/alarms/alarm_documents.hpp"
-#include "trace/text/predicates.hpp"
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
@@ -181,7 +180,7 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
                                   [&](const auto& one) { return one.first == reason; });
   // kube-proxy also sends "Starting".
   const bool is_other =
-      reason == "Starting" && (component == "kube-proxy" || !contains(message, "kubelet"));
+      reason == "Starting" && (component == "kube-proxy" || !message.contains("kubelet"));
   if (found == kReasons.end() || node.empty() || is_other) {
     ++log_.left_out;
     return;
@@ -190,7 +189,7 @@ void KubernetesReader::take_event(std::string_view reason, std::string_view node
                     static_cast<std::uint8_t>(found - kReasons.begin())};
   if (report.news == NodeEvent::given_up && component == "kubelet")
     report.news = NodeEvent::not_ready;
-  if (reason == "Shutdown" && contains(message, "cancellation")) report.news = NodeEvent::stays;
+  if (reason == "Shutdown" && message.contains("cancellation")) report.news = NodeEvent::stays;
   // Only the first time of an alarm extends the record. A kubelet keeps counting its other events
   // for as long as it runs.
   report.is_old = report.news != NodeEvent::given_up && first_ns < last_ns;
@@ -225,7 +224,7 @@ void KubernetesReader::take_node(const json& node) {
     report.boot_id = words(node, {{"status", "nodeInfo", "bootID"}});
     add(name, report);
     report.news = NodeEvent::leaves;
-    if (contains(text_in(condition, "message"), "node is shutting down")) add(name, report);
+    if (text_in(condition, "message").contains("node is shutting down")) add(name, report);
   }
   if (is_full() || !reports_.contains(name)) return;
   signs_.in_zone(

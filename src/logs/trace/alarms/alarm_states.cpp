@@ -1,17 +1,17 @@
 // Tables with a column for each node, as Grafana exports them.
 
+#include "base/words.hpp"
 #include "trace/alarms/alarm_documents.hpp"
 #include "trace/alarms/alarm_rows.hpp"
 #include "trace/table/round_trip_columns.hpp"
 #include "trace/text/labels.hpp"
-#include "trace/text/predicates.hpp"
 
 namespace flatline::trace {
 namespace {
 
 // Whether 1 means that an alert fires: ALERTS{alertname="NodeDown"}.
 bool is_alert_series(std::string_view series) {
-  return contains(series, "ALERTS{") || contains(series, "alertstate=");
+  return series.contains("ALERTS{") || series.contains("alertstate=");
 }
 
 // The node in the name of a column: up{instance="10.0.0.7:9100", job="node"}.
@@ -49,8 +49,8 @@ bool is_state_column(const Columns& all, std::size_t column) {
 SampleMeaning meaning_of_cell(std::string_view series, std::string_view cell) {
   if (is_alert_series(series)) return SampleMeaning::down;
   const bool is_number = !cell.empty() && is_digit(cell.front());
-  const bool says_up = series == "up" || contains(series, "up{") || contains(series, "_success{") ||
-                       contains(series, "\"true\"");
+  const bool says_up = series == "up" || series.contains("up{") || series.contains("_success{") ||
+                       series.contains("\"true\"");
   return is_number && !says_up ? SampleMeaning::either : SampleMeaning::up;
 }
 

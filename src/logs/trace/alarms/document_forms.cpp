@@ -7,14 +7,13 @@
 #include "trace/alarms/alarm_forms.hpp"
 #include "trace/alarms/alarm_kubernetes.hpp"
 #include "trace/alarms/alarm_replies.hpp"
-#include "trace/text/predicates.hpp"
 
 namespace flatline::trace {
 namespace {
 
 // Logs of other programs have the key "errorType" too.
 bool is_error_reply(std::string_view line) {
-  return line.starts_with(R"({"status":"error")") ? contains(line, "\"errorType\"")
+  return line.starts_with(R"({"status":"error")") ? line.contains("\"errorType\"")
                                                   : line.starts_with("\"errorType\": \"");
 }
 
@@ -138,7 +137,7 @@ Problem no_node_in(const std::string& path) {
 }
 
 bool is_kubernetes(std::string_view line) {
-  return contains(line, "\"involvedObject\"") || contains(line, "\"apiVersion\"");
+  return line.contains("\"involvedObject\"") || line.contains("\"apiVersion\"");
 }
 
 bool is_kubernetes_yaml(std::string_view line) {
@@ -146,9 +145,9 @@ bool is_kubernetes_yaml(std::string_view line) {
 }
 
 bool is_samples(std::string_view line) {
-  return contains(line, "\"resultType\"") || is_error_reply(line) ||
-         contains(line, "\"metric\":{") || contains(line, "\"metric\": {") ||
-         (contains(line, "\"frames\"") && contains(line, "\"schema\"")) ||
+  return line.contains("\"resultType\"") || is_error_reply(line) || line.contains("\"metric\":{") ||
+         line.contains("\"metric\": {") ||
+         (line.contains("\"frames\"") && line.contains("\"schema\"")) ||
          is_series_of_promtool(line);
 }
 

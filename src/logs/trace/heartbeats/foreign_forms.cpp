@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "base/words.hpp"
 #include "trace/forms.hpp"
 #include "trace/heartbeats/source.hpp"
-#include "trace/text/predicates.hpp"
 
 namespace flatline::trace {
 namespace {
@@ -25,19 +25,19 @@ bool is_insert(std::string_view line) {
 }
 
 bool is_hping(std::string_view line) {
-  return line.starts_with("HPING ") || (line.starts_with("len=") && contains(line, " rtt="));
+  return line.starts_with("HPING ") || (line.starts_with("len=") && line.contains(" rtt="));
 }
 
 bool is_ping_object(std::string_view line) {
-  return contains(line, "\"seq\":") && contains(line, "\"ttl\":") && contains(line, "\"bytes\":");
+  return line.contains("\"seq\":") && line.contains("\"ttl\":") && line.contains("\"bytes\":");
 }
 
 bool is_description(std::string_view line) {
-  return contains(line, "LastHeartbeatTime") && contains(line, "LastTransitionTime");
+  return line.contains("LastHeartbeatTime") && line.contains("LastTransitionTime");
 }
 
 bool is_webhook(std::string_view line) {
-  return line.starts_with('{') && contains(line, "\"alerts\"") && contains(line, "\"receiver\"");
+  return line.starts_with('{') && line.contains("\"alerts\"") && line.contains("\"receiver\"");
 }
 
 struct KnownForm {

@@ -13,9 +13,9 @@
 #include <utility>
 
 #include "base/text.hpp"
+#include "base/words.hpp"
 #include "trace/heartbeats/echo_parser.hpp"
 #include "trace/text/json_object.hpp"
-#include "trace/text/predicates.hpp"
 #include "trace/time/decimal.hpp"
 #include "trace/time/stamps.hpp"
 
@@ -150,7 +150,7 @@ std::optional<Problem> Fping::take_ping(const FpingLine& line, std::size_t run,
   const Result<std::int64_t> number = parse_count(line.number);
   if (!number || number.value() > hours(1).ns) return bad(line.result);
   // A clock that is set back makes a time negative.
-  const bool is_negative = line.result.starts_with('-') || contains(line.result, " bytes, -");
+  const bool is_negative = line.result.starts_with('-') || line.result.contains(" bytes, -");
   if (is_negative) add_repair(facts_.repairs, "damaged reply left out", lines_.line());
   if (is_negative || line.result.starts_with("timed out")) {
     runs_[run].is_set_back = runs_[run].is_set_back || is_negative;

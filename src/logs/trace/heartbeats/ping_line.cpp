@@ -6,7 +6,7 @@
 #include <initializer_list>
 #include <vector>
 
-#include "trace/text/predicates.hpp"
+#include "base/words.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/local_decimal.hpp"
 
@@ -70,10 +70,10 @@ std::optional<Pair> time_pair(std::string_view text) {
 PingLine read_answer(std::string_view text, const std::optional<Pair>& time, PingLine line) {
   // A clock that is set back makes a time negative. BusyBox then prints 2^32 us more.
   line.is_set_back =
-      time ? time->value.starts_with("429") && time->value.find('.') == 7 : contains(text, "=-");
+      time ? time->value.starts_with("429") && time->value.find('.') == 7 : text.contains("=-");
   // Two programs may have written into one line.
-  if (line.is_set_back || contains(text, "(truncated)") || contains(text, "seq=") ||
-      contains(text, "(BAD CHECKSUM!)")) {
+  if (line.is_set_back || text.contains("(truncated)") || text.contains("seq=") ||
+      text.contains("(BAD CHECKSUM!)")) {
     line.kind = PingLine::Kind::damaged;
     return line;
   }
@@ -122,7 +122,7 @@ PingLine read_start(std::string_view text, PingLine line) {
 bool is_start_of_ping(std::string_view text) {
   // "PING 192.0.2.7 OK" comes from a shell loop. ping's own title has an address or a size.
   return begins_with_any(text, {"PING ", "PING(", "PING6("}) &&
-         (contains(text, "(") || contains(text, " data bytes")) &&
+         (text.contains("(") || text.contains(" data bytes")) &&
          text.find_first_of("0123456789") != std::string_view::npos;
 }
 
@@ -134,8 +134,8 @@ PingLine read_ping_line(std::string_view text) {
   const std::size_t request = text.find("icmp_req=");
   const bool has_request = request != std::string_view::npos;
   const std::size_t equals = std::min(text.find("seq="), has_request ? request + 5 : request);
-  const bool english = contains(text, " bytes from ");
-  const bool icmp = has_request || contains(text, "icmp_seq");
+  const bool english = text.contains(" bytes from ");
+  const bool icmp = has_request || text.contains("icmp_seq");
   if (text.size() > 1 && text[0] == '[' && (is_digit(text[1]) || icmp) && (english || icmp)) {
     return wrong("stamp", "\"" + shown(text) + "\" does not begin with a time stamp",
                  "seconds in brackets, as ping -D prints them");
@@ -146,7 +146,7 @@ PingLine read_ping_line(std::string_view text) {
   const std::size_t at = std::min(equals, with_blank);
   if (at == std::string_view::npos) {
     // Errors of the BSDs have no number: "92 bytes from 10.0.0.1: Destination Host Unreachable".
-    if (english && contains(text, " time="))
+    if (english && text.contains(" time="))
       return wrong("icmp_seq", "the reply has no number", "icmp_seq=0 to 65535");
     const bool title = text.starts_with("--- ") && text.ends_with(" ---");
     if (title) line.target = text.substr(4, text.find(' ', 4) - 4);
@@ -161,14 +161,14 @@ PingLine read_ping_line(std::string_view text) {
   std::string_view rest = text.substr(at + (at == equals ? 4 : 9));
   const std::optional<std::int64_t> number = take_whole(rest);
   const std::optional<Pair> time = time_pair(rest);
-  const bool answer = english || ((time || icmp) && contains(rest, " ttl=")) ||
-                      contains(rest, " hlim=") || (icmp && time && !time->unit.empty());
+  const bool answer = english || ((time || icmp) && rest.contains(" ttl=")) ||
+                      rest.contains(" hlim=") || (icmp && time && !time->unit.empty());
   if (!answer && !icmp) return line;  // other programs also write "seq="
   if (!number || (answer && *number >= kPingNumbers))
     return wrong("icmp_seq", "the reply has no number", "icmp_seq=0 to 65535");
   line.number = *number % kPingNumbers;
   line.address = address_in(text.substr(0, text.rfind(' ', at)));
-  line.is_copy = contains(text, "(DUP!)");
+  line.is_copy = text.contains("(DUP!)");
   if (answer) return read_answer(rest, time, std::move(line));
   line.kind = PingLine::Kind::unanswered;
   return line;

@@ -62,7 +62,7 @@ std::optional<PingRow> row_of_7(const std::vector<std::string_view>& words) {
 }
 
 bool is_header_of_5(std::string_view line) {
-  return contains(line, "IPV4Address") && contains(line, "Time(ms)");
+  return line.contains("IPV4Address") && line.contains("Time(ms)");
 }
 
 class TestConnection : public EchoParser {
@@ -121,7 +121,7 @@ std::optional<Problem> TestConnection::take(std::string_view line,
   }
   if (words.front() == "Destination:" && words.size() > 1) target_ = words[1];
   // "Test-Connection : Testing connection to computer 'db.example' failed: ..."
-  if (contains(line, "Testing connection to computer")) {
+  if (line.contains("Testing connection to computer")) {
     facts_.numbered_by_rows = false;
     lose();
     return std::nullopt;

@@ -15,7 +15,6 @@
 
 #include "trace/heartbeats/source.hpp"
 #include "trace/pauses/pause_source.hpp"
-#include "trace/text/predicates.hpp"
 #include "trace/time/local_decimal.hpp"
 #include "trace/time/stamps.hpp"
 
@@ -120,9 +119,9 @@ class OpenJ9 : public PauseParser {
 }  // namespace
 
 bool is_openj9(std::string_view line) {
-  return contains(line, "<verbosegc") || contains(line, "<exclusive-") ||
-         contains(line, "\\u003cexclusive-") ||
-         (contains(line, "<af ") && contains(line, " intervalms="));
+  return line.contains("<verbosegc") || line.contains("<exclusive-") ||
+         line.contains("\\u003cexclusive-") ||
+         (line.contains("<af ") && line.contains(" intervalms="));
 }
 
 std::unique_ptr<PauseParser> openj9_parser(const LineReader& lines, PauseCollector& out) {

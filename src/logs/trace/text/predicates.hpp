@@ -8,10 +8,6 @@
 
 namespace flatline::trace {
 
-inline bool contains(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
-}
-
 inline bool has_digit(std::string_view text) {
   return std::ranges::any_of(text, is_digit);
 }
