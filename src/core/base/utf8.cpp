@@ -184,6 +184,18 @@ bool looks_like_utf16(std::string_view bytes) {
          std::adjacent_find(bytes.begin(), bytes.end(), are_alike) == bytes.end();
 }
 
+bool looks_like_misread_utf8(std::string_view text) {
+  const auto is_digit_code = [](char32_t code) { return code >= '0' && code <= '9'; };
+  int pairs = 0;
+  for (std::size_t at = 0; (at += ascii_length(text.substr(at))) < text.size();) {
+    const Character one = first_character(text.substr(at));
+    if (is_digit_code(one.code >> 8U) && is_digit_code(one.code & 0xffU) && ++pairs > 2)
+      return true;
+    at += one.size;
+  }
+  return false;
+}
+
 bool is_unfit_for_yaml(char32_t code) {
   return (code < ' ' && code != '\t' && code != '\n') || (code >= 0x7f && code <= 0x9f) ||
          code == 0x2028 || code == 0x2029 || code == 0xfffe || code == 0xffff;

@@ -27,6 +27,7 @@ class TextDecoder {
   /// has the whole mark.
   std::string_view text_of(std::string_view bytes);
 
+  [[nodiscard]] bool is_utf16() const { return encoding_ > Encoding::utf8; }
   /// Whether a byte so far was not UTF-8.
   [[nodiscard]] bool has_other_bytes() const { return has_other_bytes_; }
 
@@ -92,6 +93,10 @@ std::size_t make_blanks_plain(std::span<char> text);
 
 /// Whether every second of the first bytes is zero, as in UTF-16.
 bool looks_like_utf16(std::string_view bytes);
+
+/// Whether text that was decoded as UTF-16 had been UTF-8: several of its characters are made of
+/// two digits, as no common letter is.
+bool looks_like_misread_utf8(std::string_view text);
 
 /// Whether libyaml refuses this character, or counts it as a line break although editors do not.
 bool is_unfit_for_yaml(char32_t code);

@@ -124,6 +124,16 @@ class Encodings(Files):
         self.assertEqual(done.code, INVALID)
         self.assertIn("t.csv:31: this line is UTF-16", flowing(done.err))
 
+    def test_appended_utf8_is_named(self):
+        lines = table("東京のサーバー〰").splitlines(True)
+        for encoding in "utf-16-le", "utf-16-be":
+            self.assertEqual(list(self.arrived(saved("".join(lines), encoding)).values()), [55])
+            for kept in 30, 55:
+                content = saved("".join(lines[:kept]), encoding) + "".join(lines[kept:]).encode()
+                done = self.flatline("inspect", self.write("t.csv", content))
+                self.assertEqual(done.code, INVALID)
+                self.assertIn(f"t.csv:{kept + 1}: this line is UTF-8", flowing(done.err))
+
     def test_doubled_carriage_returns(self):
         self.assertEqual(self.arrived(table("a").replace("\n", "\r\r\n").encode()), {"a": 55})
 
@@ -203,6 +213,11 @@ class Json(Files):
         text = objects(lambda n, at: f'{{"time": {at}, "node": "a", "load": [NaN, -Infinity], "x": "a\\nb",}}')
         self.assertEqual(self.arrived(text), {"a": 55})
 
+    def test_an_unused_text_drops_no_row(self):
+        for note in "a\tb", "cut \\ud83d", "\\ud83d\\ud83d\\u00e9 \\ud83d\\n", "\\udc93":
+            text = objects(lambda n, at: f'{{"time": {at}, "x": "{note * (n % 9 == 4)}", "node": "a"}}')
+            self.assertEqual(self.arrived(text), {"a": 55}, note)
+
     def test_a_list_over_many_lines(self):
         rows = ",\n".join(json.dumps({"time": EPOCH + 5 * n, "node": "a"}) for n in range(55))
         self.assertEqual(self.arrived('{"events": [\n' + rows + "\n]}\n"), {"a": 55})
@@ -261,6 +276,17 @@ class Cells(Files):
         text = table("a", header="time,node,note", cells=lambda n: "," + notes.get(n, ""))
         self.assertEqual(self.arrived(text), {"a": 55})
 
+    def test_a_last_note_needs_no_quotes(self):
+        for name in "note", "description", "x":
+            for note in "new kernel, 2 disks", "racks 1,2,3", ", moved":
+                text = table("a", header="time,node," + name, cells=lambda n: "," + note * (n % 9 == 4))
+                self.assertEqual(self.arrived(text), {"a": 55}, (name, note))
+
+    def test_a_note_hides_no_damage(self):
+        for cells in ",12,5,new kernel", f",12,{EPOCH + 47},a,12,", f",12,new kernel {EPOCH + 47},a,12,":
+            text = table("a", header="time,node,rtt,note", cells=lambda n: cells if n == 9 else ",12,")
+            self.assertIn("fields", " ".join(self.inspected(text)["doubts"]), cells)
+
     def test_a_first_cell_may_have_two_lines(self):
         text = "note,time,node\n" + objects(lambda n, at: '"x\ny"' * (n % 9 == 4) + f",{at},a")
         self.assertEqual(self.arrived(text), {"a": 55})
@@ -274,6 +300,10 @@ class Cells(Files):
     def test_a_note_may_deny_its_heartbeat(self):
         text = table("a", header="time,node,note", cells=lambda n: ",heartbeat " + ("missed" if n == 9 else "ok"))
         self.assertEqual(self.arrived(text), {"a": 54})
+        for note, arrived in (("no heartbeat received", 54), ("this heartbeat was lost", 54),
+                              ("no heartbeat problems", 55), ("no missed heartbeats", 55)):
+            text = table("a", header="time,node,note", cells=lambda n: "," + note * (n == 9))
+            self.assertEqual(self.arrived(text), {"a": arrived}, note)
 
     def test_markup_in_a_message(self):
         for form in "<b>{}</b>&nbsp;", "**{}**", "{}\u00a0":

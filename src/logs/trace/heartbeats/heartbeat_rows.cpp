@@ -9,9 +9,12 @@
 #include "trace/heartbeats/source.hpp"
 #include "trace/table/cells.hpp"
 #include "trace/table/columns.hpp"
+#include "trace/text/vocabulary.hpp"
 
 namespace flatline::trace {
 namespace {
+
+const WordList kFillers("remark filler");
 
 // Without a phrase the text is a remark, and only one that denies the heartbeat leaves its row out.
 class HeartbeatRows : public FieldRows {
@@ -75,7 +78,9 @@ class HeartbeatRows : public FieldRows {
     if (is_bad_result(text)) return false;
     if (!speaks_of_heartbeats(text)) return true;
     // Longer prose is about something else, unless most remarks report their heartbeat.
-    const bool is_prose = std::ranges::count(text, ' ') > 2;
+    split_words(text, words_);
+    const auto counts = [](const Word& word) { return !kFillers.has(word.text); };
+    const bool is_prose = std::ranges::count_if(words_, counts) > 2;
     if (tells_of_failure(text)) return is_prose && !do_remarks_report_;
     return is_prose || !tells_of_other_heartbeat(text);
   }
@@ -85,6 +90,7 @@ class HeartbeatRows : public FieldRows {
   std::optional<Phrase> phrase_;
   bool keeps_failures_ = false, do_remarks_report_ = false;
   std::vector<std::string_view> fields_;
+  std::vector<Word> words_;
 };
 
 // So few cells do not decide what a table is.

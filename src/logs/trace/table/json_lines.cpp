@@ -17,6 +17,9 @@ constexpr std::size_t kMostKeys = 500;
 // The column for the timestamp that kubectl and others put before each line. It is used if the
 // object has no time of its own.
 constexpr std::string_view kTimeInFront = "line time";
+// For half of a surrogate pair. Each one makes the object be parsed again, so there is a limit.
+constexpr std::string_view kReplacement = "\\ufffd";
+constexpr int kMostReplaced = 20;
 
 bool is_fence(std::string_view line) {
   return line.starts_with("```");
@@ -84,6 +87,8 @@ void JsonLines::add_line(std::string_view line, std::int64_t number) {
     ++left_out_;
   may_have_ended_ = text_.empty() || line.find('}') != std::string_view::npos;
   (text_ += line) += '\n';
+  // A script that prints its JSON leaves the tabs in a text unescaped.
+  if (line.contains('\t')) std::replace(text_.end() - std::ssize(line) - 1, text_.end(), '\t', ' ');
   line_ = number;
 }
 
@@ -129,7 +134,7 @@ void JsonLines::skip_invalid(std::string_view text, const JsonEnd& end) {
 // Reads the next whole object of `text_` into the fields. Skips the punctuation between objects.
 bool JsonLines::take_object() {
   if (!may_have_ended_ || (seeks_list_ && !enter_list())) return false;
-  while (true) {
+  for (int replaced = 0;;) {
     const std::size_t begin = std::min(text_.find('{', taken_), text_.size());
     const std::string_view text = std::string_view(text_).substr(begin);
     in_front_ = std::string_view(text_).substr(taken_, begin - taken_);
@@ -145,7 +150,11 @@ bool JsonLines::take_object() {
       break;
     }
     if (end.at == text.size()) return false;
-    skip_invalid(text, end);
+    if (end.lone_surrogate && ++replaced <= kMostReplaced) {
+      text_.replace(begin + *end.lone_surrogate, kReplacement.size(), kReplacement);
+    } else {
+      skip_invalid(text, end);
+    }
   }
   if (const auto stamp = in_front_.size() > 8 ? find_stamp(in_front_) : std::nullopt)
     put(kTimeInFront, in_front_.substr(stamp->begin, stamp->end - stamp->begin));

@@ -27,6 +27,14 @@ std::size_t fewest_fields(const TableShape& shape) {
   return shape.columns.empty() ? shape.width : count;
 }
 
+// Whether the last column is free text: it has such a name, or it is mostly blank.
+bool ends_with_note(const TableShape& shape) {
+  if (shape.columns.size() < 2) return false;
+  const std::string& name = shape.columns.back();
+  return fewest_fields(shape) < shape.width ||
+         (rank_of(name, Meaning::reason) && !rank_of(name, Meaning::text));
+}
+
 // Why a field is no time, with what is likely meant.
 std::string field_problem(std::string_view field, DecimalStatus status, Unit unit) {
   std::string message = decimal_problem(field, status);
@@ -123,6 +131,7 @@ Result<RowReader> RowReader::open(LineReader lines, std::string_view what) {
   rows.comma_seconds_ = shape.comma_seconds;
   rows.width_ = shape.width;
   rows.fewest_fields_ = fewest_fields(shape);
+  rows.ends_with_note_ = ends_with_note(shape);
   rows.columns_ = shape.columns;
   const std::int64_t begin = rows.lines_.line();
   const std::size_t first = shape.header > 0 ? shape.header : shape.first_row;
@@ -192,6 +201,22 @@ std::optional<Problem> RowReader::split_whole(std::string_view line) {
                  "quotes around whole fields");
 }
 
+// People type delimiters in a note without quoting it. If a number stands where the note begins, an
+// earlier cell was split instead. If a time and enough cells follow, two rows have run together.
+void RowReader::join_last_note() {
+  constexpr std::ptrdiff_t kDigitsOfTime = 6;
+  const auto parts = std::span(fields_).subspan(width_ - 1);
+  const auto has_time = [](std::string_view part) {
+    return std::ranges::count_if(part, is_digit) >= kDigitsOfTime;
+  };
+  const bool holds_row = parts.size() + 1 >= width_ && std::ranges::any_of(parts, has_time);
+  if (holds_row || is_like_a_number(parts.front())) return;
+  std::string& note = store_.emplace_back(parts.front());
+  for (const std::string_view part : parts.subspan(1)) (note += delimiter_) += part;
+  fields_.resize(width_);
+  fields_.back() = note;
+}
+
 Result<std::span<const std::string_view>> RowReader::next_row() {
   header_above_ = 0;
   while (true) {
@@ -210,6 +235,7 @@ Result<std::span<const std::string_view>> RowReader::next_row() {
   if (is_ragged_ || (lacks_notes && lines_.ended())) fields_.resize(width_);
   // A delimiter at the end of the rows only is harmless.
   while (fields_.size() > width_ && fields_.back().empty()) fields_.pop_back();
+  if (fields_.size() > width_ && ends_with_note_) join_last_note();
   if (fields_.size() != width_) {
     return problem(std::nullopt,
                    "the row has " + std::to_string(fields_.size()) +

@@ -112,7 +112,7 @@ class RowReader : public FieldRows {
   static Result<RowReader> open(LineReader lines, std::string_view what);
 
   /// Passes over empty rows and lines that repeat the header. Fails on a row shorter or longer than
-  /// the first line, unless it only lacks notes at its end.
+  /// the first line, unless it only lacks notes at its end, or has delimiters in its last note.
   Result<std::span<const std::string_view>> next_row() override;
   /// From now on a row may lack its last fields, or have more.
   void allow_ragged_rows() { is_ragged_ = true; }
@@ -122,10 +122,11 @@ class RowReader : public FieldRows {
  private:
   explicit RowReader(LineReader lines) : lines_(std::move(lines)) {}
   std::optional<Problem> split_whole(std::string_view line);
+  void join_last_note();
 
   LineReader lines_;
   char delimiter_ = ',';
-  bool comma_seconds_ = false, is_ragged_ = false;
+  bool comma_seconds_ = false, is_ragged_ = false, ends_with_note_ = false;
   std::size_t fewest_fields_ = 0;
   std::string header_;  // the whole line, trimmed
   std::string joined_;  // lines of a row with a line end within quotes

@@ -111,6 +111,8 @@ JsonEnd read_json_object(std::string_view text, std::string& store,
   Flattener flattener(stream, store, take, end);
   const rapidjson::ParseResult result = rapidjson::Reader().Parse<kFlags>(stream, flattener);
   end.at = stream.Tell();
+  if (result.Code() == rapidjson::kParseErrorStringUnicodeSurrogateInvalid)
+    end.lone_surrogate = result.Offset();
   if (result.IsError()) {
     end.error = result.Code() == rapidjson::kParseErrorTermination
                     ? "It is nested more than 64 deep."

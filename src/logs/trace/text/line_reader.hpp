@@ -38,7 +38,7 @@ class LineReader {
   /// line may have none), or nothing after the last. The view holds until the next call. The text
   /// has passed TextDecoder and make_blanks_plain(). Fails, with file and line, on: a read error, a
   /// gzip stream that is cut or damaged (the line that the cut leaves unfinished is not given), a
-  /// line in UTF-16 among others, a line longer than kLongestLine. REQUIRES: no earlier call
+  /// line in another encoding, a line longer than kLongestLine. REQUIRES: no earlier call
   /// failed.
   Result<std::optional<std::string_view>> next();
 
