@@ -113,8 +113,12 @@ Real quantile(const Distribution& law, const Real& p, bool upper) {
     case Family::pareto:
       return scale * exp(Real(hazard / Real(law.shape)));
     case Family::gamma:
-      return scale * (upper ? bm::gamma_q_inv(Real(law.shape), p, Policy())
-                            : bm::gamma_p_inv(Real(law.shape), p, Policy()));
+      // reaches() needs no inverse in 50 digits, which would take seconds to compile.
+      if constexpr (std::floating_point<Real>) {
+        return scale * (upper ? bm::gamma_q_inv(Real(law.shape), p, Policy())
+                              : bm::gamma_p_inv(Real(law.shape), p, Policy()));
+      }
+      [[fallthrough]];
     default:
       FLATLINE_CHECK(false, "a closed-form law");
       return Real(0);
