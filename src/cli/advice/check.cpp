@@ -248,8 +248,7 @@ const Command commands::check{
     "  flatline check scenario.json --against old/scenario.json\n"
     "  patronictl show-config | flatline check - --within 40s --at-most 1/month\n",
     check_command,
-    {"  flatline check deploy/ --within 60s --survives vmotion\n"
-     "  flatline check haproxy.cfg --against old/haproxy.cfg --at-most 1/month\n"
+    {"  flatline check haproxy.cfg --against old/haproxy.cfg --at-most 1/month\n"
      "  flatline check cassandra.yaml --evidence *.log --at-most 1/month\n"
      "  flatline check scenario.json\n",
      "within    detect 99 % of crashes within this time: 30s\n"

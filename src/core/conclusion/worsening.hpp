@@ -27,7 +27,7 @@ struct Worsening {
   }
 };
 
-/// Crashes and faults that happen once have no rate of false alarms, and are left out.
+/// Faults that happen once have no rate of false alarms, and are left out. So are harmless crashes.
 std::vector<Worsening> worsenings_of(const scenario::Scenario& scenario);
 
 /// The loss of single messages, on all links.

@@ -44,7 +44,7 @@ Entry akka_entry() {
       "Akka's and Pekko's accrual detector, exactly as in the product: a logistic approximation of "
       "the normal tail.";
   entry.info.notes =
-      "Reads its clock in whole milliseconds and starts from two made-up gaps. A gap that ended a "
+      "Starts from two made-up gaps. A gap that ended a "
       "suspicion is not added to the window. Threshold 8 suspects 5.23 standard deviations after "
       "the mean gap plus the pause.";
   entry.info.source =
@@ -88,7 +88,6 @@ Entry akka_deadline_entry() {
   entry.info.summary =
       "Akka's and Pekko's deadline detector: the node is unavailable when the last heartbeat is "
       "older than interval plus pause.";
-  entry.info.notes = "Reads its clock in whole milliseconds.";
   entry.info.source =
       "Apache Pekko 1.7.0, DeadlineFailureDetector; defaults of "
       "pekko.cluster.multi-data-center.failure-detector";

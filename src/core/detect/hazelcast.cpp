@@ -45,7 +45,7 @@ Entry hazelcast_entry() {
       "Hazelcast's detectors: a deadline of max_no_heartbeat, or its port of Akka's accrual "
       "detector.";
   entry.info.notes =
-      "Reads its clock in whole milliseconds. phi-accrual uses max_no_heartbeat as the acceptable "
+      "phi-accrual uses max_no_heartbeat as the acceptable "
       "pause, so it is slower than the deadline. It stores the new heartbeat before it judges the "
       "old silence, so gaps that ended a suspicion are added to its window, too.";
   entry.info.source =

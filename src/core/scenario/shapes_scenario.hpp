@@ -170,7 +170,7 @@ inline constexpr auto kPlace = shape<ByHand>(
 
 inline constexpr auto kAxis = shape<ByHand>(
     {"axis", "A range: an object behind the name of an axis",
-     "An axis is a list of values or a range. On a log scale points have 4 significant digits.",
+     "An axis is a list of values or a range.",
      R"("sweep": {"timeout": {"from": "1s", "to": "10s", "points": 7, "scale": "log"}})"},
     row("from", Takes::scalar, "The first value.", key::required),
     row("to", Takes::scalar, "The last value, if the steps reach it.", key::required),
@@ -187,8 +187,8 @@ inline constexpr auto kSweep = shape<ByHand>(
      "values or a range. An axis multiplies only the detectors and the protocols "
      "that have its key. An axis has at "
      "most 1 000 000 values, a sweep at most 10 000 000 combinations. A report recommends only "
-     "settings that an operator can change: detectors and their parameters, the transport, and all "
-     "of `watch.push` except who is watched. Every other axis (delay, loss, faults, the number of "
+     "settings that an operator can change: detectors and their parameters, the transport, and the "
+     "protocol's keys except who is watched. Every other axis (delay, loss, faults, the number of "
      "nodes) is a condition: settings are only compared with each other under the same conditions.",
      R"("sweep": {"3x.timeout": ["3s", "5s"], "interval": ["1s", "2s"], "where": "3x.timeout >= 2 * interval"})"},
     row("where", Takes::text,

@@ -16,7 +16,7 @@ namespace {
 
 using Rows = std::vector<std::vector<std::string>>;
 
-constexpr const char* kSmallestScenario = R"({
+constexpr const char* kSmallScenario = R"({
   "name": "standby takes over",
   "nodes": {"primary": 2, "witness": 1},
   "link": {"delay": {"lognormal": {"median": "800us", "sigma": 0.4}},
@@ -293,7 +293,7 @@ Answer explain_scenario(const std::string& object) {
   if (object.empty() || object == "all") {
     Answer answer = empty_answer();
     answer.page.summary = introduction();
-    answer.page.paste = {{"The smallest useful scenario", "", kSmallestScenario}};
+    answer.page.paste = {{"A small scenario", "", kSmallScenario}};
     answer.page.tables = first_tables();
     for (const scenario::ManualSection& section : manual) add_section(section, answer);
     return answer;

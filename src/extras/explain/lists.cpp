@@ -95,7 +95,8 @@ Answer products() {
   std::vector<Entry> entries;
   for (const std::string& name : systems::System::names()) {
     const systems::System system = value_or_fail(systems::System::find(name), kFailed);
-    entries.push_back({name, system.title() + ", by " + system.dial().name});
+    const std::string dial = system.fixed().empty() ? ", by " + system.dial().name : "";
+    entries.push_back({name, system.title() + dial});
   }
   return answer_of("system", entries,
                    "flatline explain system NAME shows its settings and what is simulated.");

@@ -41,7 +41,7 @@ class Recorded(ProgramTest):
                 self.assertEqual([row["mistakes"] for row in json.loads(done.out)], [mistakes], (node, floor))
 
     def test_a_scenario_fitted_from_a_sender_suspects_about_as_often_as_the_trace(self):
-        """The table of docs/guide/RECORDING.md. 100 simulated traces know the least count, 16, to 3 %."""
+        """The table of VALIDATION.md. 100 simulated traces know the least count, 16, to 3 %."""
         data = self.folder_of_data()
         thresholds = (1, 3, 5, 8)
         for node in (0, 5, 9):

@@ -261,8 +261,6 @@ def detectors(page: str) -> str:
     for section in sections:
         for trait in USUAL_TRAITS:
             section.before = re.sub(f" ?{re.escape(trait)}", "", section.before)
-        if "Reads its clock in whole milliseconds" in section.before:
-            section.before = re.sub(r" ?Reads its clock in steps of 1ms\.", "", section.before)
         section.before = re.sub(r"\n\n\s+", "\n\n", section.before)
         if section.heading != "health_check":  # no comparison has its products
             section.after = SILENCES.sub("", section.after)
