@@ -31,6 +31,15 @@ bool begins_with_group(std::string_view text) {
          text.substr(0, 3).find('.') == std::string_view::npos;
 }
 
+// Whether the bytes begin with whole lines of UTF-8. In UTF-16, a line's end has a zero byte. A few
+// Chinese or Japanese characters can look like such a line, so a short one proves nothing.
+bool begins_with_utf8_lines(std::string_view bytes) {
+  constexpr std::size_t kFewest = 10;
+  const std::size_t end = bytes.find('\n', kFewest);
+  return end != std::string_view::npos && !bytes.substr(0, end + 2).contains('\0') &&
+         first_invalid_byte(bytes.substr(0, end)) == std::string_view::npos;
+}
+
 }  // namespace
 
 std::string_view TextDecoder::text_of(std::string_view bytes) {
@@ -68,8 +77,12 @@ std::string_view TextDecoder::from_utf16(std::string_view bytes) {
   const std::size_t high = encoding_ == Encoding::utf16_little ? 1 : 0;
   const auto byte = [&](std::size_t at) { return static_cast<unsigned char>(rest_[at]); };
   std::u16string units(rest_.size() / 2, u'\0');
-  for (std::size_t i = 0; i < units.size(); ++i)
+  for (std::size_t i = 0; i < units.size(); ++i) {
     units[i] = static_cast<char16_t>(byte(2 * i + high) << 8U | byte(2 * i + 1 - high));
+    if (units[i] != u'\n' || appended_line_ > 0) continue;
+    ++line_;
+    if (begins_with_utf8_lines(std::string_view(rest_).substr(2 * i + 2))) appended_line_ = line_;
+  }
   if (!units.empty() && boost::locale::utf::utf_traits<char16_t>::trail_length(units.back()) > 0)
     units.pop_back();
   rest_.erase(0, 2 * units.size());
@@ -182,18 +195,6 @@ bool looks_like_utf16(std::string_view bytes) {
   bytes = bytes.substr(0, 2 * kFewest);
   return bytes.size() >= kFewest &&
          std::adjacent_find(bytes.begin(), bytes.end(), are_alike) == bytes.end();
-}
-
-bool looks_like_misread_utf8(std::string_view text) {
-  const auto is_digit_code = [](char32_t code) { return code >= '0' && code <= '9'; };
-  int pairs = 0;
-  for (std::size_t at = 0; (at += ascii_length(text.substr(at))) < text.size();) {
-    const Character one = first_character(text.substr(at));
-    if (is_digit_code(one.code >> 8U) && is_digit_code(one.code & 0xffU) && ++pairs > 2)
-      return true;
-    at += one.size;
-  }
-  return false;
 }
 
 bool is_unfit_for_yaml(char32_t code) {

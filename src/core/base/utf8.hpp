@@ -27,7 +27,8 @@ class TextDecoder {
   /// has the whole mark.
   std::string_view text_of(std::string_view bytes);
 
-  [[nodiscard]] bool is_utf16() const { return encoding_ > Encoding::utf8; }
+  /// The first line so far at which UTF-8 was appended to a file in UTF-16; 0 if there is none.
+  [[nodiscard]] std::int64_t appended_line() const { return appended_line_; }
   /// Whether a byte so far was not UTF-8.
   [[nodiscard]] bool has_other_bytes() const { return has_other_bytes_; }
 
@@ -41,7 +42,7 @@ class TextDecoder {
   Encoding encoding_ = Encoding::unknown;
   std::string rest_;  // the beginning of a character that the next piece ends
   std::string text_;
-  std::int64_t line_ = 1;
+  std::int64_t line_ = 1, appended_line_ = 0;
   bool has_other_bytes_ = false;
 };
 
@@ -93,10 +94,6 @@ std::size_t make_blanks_plain(std::span<char> text);
 
 /// Whether every second of the first bytes is zero, as in UTF-16.
 bool looks_like_utf16(std::string_view bytes);
-
-/// Whether text that was decoded as UTF-16 had been UTF-8: several of its characters are made of
-/// two digits, as no common letter is.
-bool looks_like_misread_utf8(std::string_view text);
 
 /// Whether libyaml refuses this character, or counts it as a line break although editors do not.
 bool is_unfit_for_yaml(char32_t code);

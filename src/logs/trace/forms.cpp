@@ -130,6 +130,9 @@ bool is_table_of_times(std::span<const std::string_view> lines) {
   if (std::ranges::any_of(shape.columns,
                           [](const std::string& name) { return find_stamp(name).has_value(); }))
     return false;
+  // A last note may be missing, or have tabs of its own.
+  if (shape.delimiter == '\t' && shape.header > 0 && rank_of(shape.columns.back(), Meaning::remark))
+    return true;
   std::vector<std::string_view> fields;
   for (std::size_t i = shape.first_row; i <= lines.size(); ++i) {
     if (is_decoration(lines[i - 1])) continue;

@@ -125,7 +125,7 @@ class Encodings(Files):
         self.assertIn("t.csv:31: this line is UTF-16", flowing(done.err))
 
     def test_appended_utf8_is_named(self):
-        lines = table("東京のサーバー〰").splitlines(True)
+        lines = table("東京のサーバーㄱㄱㄱ").splitlines(True)
         for encoding in "utf-16-le", "utf-16-be":
             self.assertEqual(list(self.arrived(saved("".join(lines), encoding)).values()), [55])
             for kept in 30, 55:
@@ -133,6 +133,17 @@ class Encodings(Files):
                 done = self.flatline("inspect", self.write("t.csv", content))
                 self.assertEqual(done.code, INVALID)
                 self.assertIn(f"t.csv:{kept + 1}: this line is UTF-8", flowing(done.err))
+
+    def test_a_setting_that_was_appended_in_utf8(self):
+        content = saved("sentinel monitor m 10.0.0.1 6379 2\n", "utf-16-le")
+        self.write("sentinel.conf", content + b"sentinel down-after-milliseconds m 60000\n")
+        done = self.flatline("check", "sentinel.conf", "--within", "40s")
+        self.assertNotEqual(done.code, 0, done)
+        self.assertIn("this line is UTF-8", flowing(done.out + done.err))
+
+    def test_lines_may_begin_with_kana(self):
+        text = "note,time,node\n" + objects(lambda n, at: f"ここまでですここまでです,{at},a") + "ここまでですここまでです\n"
+        self.assertEqual(self.arrived(saved(text, "utf-16-le")), {"a": 55})
 
     def test_doubled_carriage_returns(self):
         self.assertEqual(self.arrived(table("a").replace("\n", "\r\r\n").encode()), {"a": 55})
@@ -214,7 +225,7 @@ class Json(Files):
         self.assertEqual(self.arrived(text), {"a": 55})
 
     def test_an_unused_text_drops_no_row(self):
-        for note in "a\tb", "cut \\ud83d", "\\ud83d\\ud83d\\u00e9 \\ud83d\\n", "\\udc93":
+        for note in "a\tb", "cut \\ud83d", "\\ud83d\\ud83d\\u00e9 \\ud83d\\n", "\\udc93", "C:\\users\\data":
             text = objects(lambda n, at: f'{{"time": {at}, "x": "{note * (n % 9 == 4)}", "node": "a"}}')
             self.assertEqual(self.arrived(text), {"a": 55}, note)
 
@@ -223,9 +234,9 @@ class Json(Files):
         self.assertEqual(self.arrived('{"events": [\n' + rows + "\n]}\n"), {"a": 55})
 
     def test_invalid_objects_give_a_doubt(self):
-        text = objects(lambda n, at: f'{{"time": {at}, "node": "a", "path": "C:{"/" if n != 9 else chr(92)}data"}}')
-        self.assertRegex(self.inspected(text)["doubts"][0], r"no valid JSON .*\(1, first in line 10\).* escape")
-        done = self.flatline("inspect", self.write("f", text.replace("/", "\\")))
+        text = objects(lambda n, at: f'{{"time": {at}, "node": "a", "x": {"true" if n != 9 else "True"}}}')
+        self.assertRegex(self.inspected(text)["doubts"][0], r"no valid JSON .*\(1, first in line 10\).* value")
+        done = self.flatline("inspect", self.write("f", text.replace("true", "True")))
         self.assertEqual(done.code, INVALID)
         self.assertIn("no valid JSON", flowing(done.err))
 
@@ -276,16 +287,24 @@ class Cells(Files):
         text = table("a", header="time,node,note", cells=lambda n: "," + notes.get(n, ""))
         self.assertEqual(self.arrived(text), {"a": 55})
 
+    @slow
     def test_a_last_note_needs_no_quotes(self):
         for name in "note", "description", "x":
-            for note in "new kernel, 2 disks", "racks 1,2,3", ", moved":
+            for note in "new kernel, 2 disks", "racks 1,2,3", "patched on 2025-10-09, fine", "1,5 GB free":
                 text = table("a", header="time,node," + name, cells=lambda n: "," + note * (n % 9 == 4))
                 self.assertEqual(self.arrived(text), {"a": 55}, (name, note))
 
+    def test_a_last_note_may_have_tabs(self):
+        text = "time\tnode\tnote\n" + objects(lambda n, at: f"2026-12-01 09:00:{n:02}\ta" + "\tnew\tkernel" * (n == 9))
+        self.assertEqual(self.arrived(text), {"a": 55})
+
+    @slow
     def test_a_note_hides_no_damage(self):
-        for cells in ",12,5,new kernel", f",12,{EPOCH + 47},a,12,", f",12,new kernel {EPOCH + 47},a,12,":
-            text = table("a", header="time,node,rtt,note", cells=lambda n: cells if n == 9 else ",12,")
-            self.assertIn("fields", " ".join(self.inspected(text)["doubts"]), cells)
+        for row in ("a,12,5,new kernel", "a,1,200 ms,new kernel", "a, eu,12,new kernel", "123,a,12,new kernel",
+                    f"a,12,{EPOCH + 47},a,12,", f"a,12,new kernel{EPOCH + 47},a,12,"):
+            text = "time,node,rtt,note\n" + objects(lambda n, at: f"{at}," + (row if n == 9 else "a,12,"))
+            self.assertEqual(self.arrived(text), {"a": 54}, row)
+            self.assertIn("fields", " ".join(self.inspected(text)["doubts"]), row)
 
     def test_a_first_cell_may_have_two_lines(self):
         text = "note,time,node\n" + objects(lambda n, at: '"x\ny"' * (n % 9 == 4) + f",{at},a")

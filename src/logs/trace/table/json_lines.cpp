@@ -17,9 +17,8 @@ constexpr std::size_t kMostKeys = 500;
 // The column for the timestamp that kubectl and others put before each line. It is used if the
 // object has no time of its own.
 constexpr std::string_view kTimeInFront = "line time";
-// For half of a surrogate pair. Each one makes the object be parsed again, so there is a limit.
-constexpr std::string_view kReplacement = "\\ufffd";
-constexpr int kMostReplaced = 20;
+// A bad escape is read as plain text. Each one makes the object be parsed again.
+constexpr int kMostBadEscapes = 20;
 
 bool is_fence(std::string_view line) {
   return line.starts_with("```");
@@ -134,7 +133,7 @@ void JsonLines::skip_invalid(std::string_view text, const JsonEnd& end) {
 // Reads the next whole object of `text_` into the fields. Skips the punctuation between objects.
 bool JsonLines::take_object() {
   if (!may_have_ended_ || (seeks_list_ && !enter_list())) return false;
-  for (int replaced = 0;;) {
+  for (int escapes = 0;;) {
     const std::size_t begin = std::min(text_.find('{', taken_), text_.size());
     const std::string_view text = std::string_view(text_).substr(begin);
     in_front_ = std::string_view(text_).substr(taken_, begin - taken_);
@@ -150,8 +149,8 @@ bool JsonLines::take_object() {
       break;
     }
     if (end.at == text.size()) return false;
-    if (end.lone_surrogate && ++replaced <= kMostReplaced) {
-      text_.replace(begin + *end.lone_surrogate, kReplacement.size(), kReplacement);
+    if (end.bad_escape && ++escapes <= kMostBadEscapes) {
+      text_.insert(begin + *end.bad_escape, 1, '\\');
     } else {
       skip_invalid(text, end);
     }

@@ -27,12 +27,31 @@ std::size_t fewest_fields(const TableShape& shape) {
   return shape.columns.empty() ? shape.width : count;
 }
 
-// Whether the last column is free text: it has such a name, or it is mostly blank.
-bool ends_with_note(const TableShape& shape) {
-  if (shape.columns.size() < 2) return false;
+// The cells with "0" for each run of digits, and a line break behind each cell.
+std::string cell_pattern(const auto& cells) {
+  std::string out;
+  for (const std::string_view cell : cells) {
+    for (const char c : cell) {
+      if (!is_digit(c) || !out.ends_with('0')) out += is_digit(c) ? '0' : c;
+    }
+    out += '\n';
+  }
+  return out;
+}
+
+// The forms of whole rows without their last cell, if that is free text: its column has such a
+// name, or is mostly blank.
+std::set<std::string> forms_before_notes(const TableShape& shape) {
+  std::set<std::string> out;
+  if (shape.columns.size() < 2) return out;
   const std::string& name = shape.columns.back();
-  return fewest_fields(shape) < shape.width ||
-         (rank_of(name, Meaning::reason) && !rank_of(name, Meaning::text));
+  const bool is_reason = rank_of(name, Meaning::reason) && !rank_of(name, Meaning::text);
+  if (!is_reason && fewest_fields(shape) == shape.width) return out;
+  for (std::size_t i = 0; i < shape.sample.size(); ++i) {
+    if (!shape.is_cut[i])
+      out.insert(cell_pattern(std::span(shape.sample[i]).first(shape.width - 1)));
+  }
+  return out;
 }
 
 // Why a field is no time, with what is likely meant.
@@ -131,7 +150,7 @@ Result<RowReader> RowReader::open(LineReader lines, std::string_view what) {
   rows.comma_seconds_ = shape.comma_seconds;
   rows.width_ = shape.width;
   rows.fewest_fields_ = fewest_fields(shape);
-  rows.ends_with_note_ = ends_with_note(shape);
+  rows.before_notes_ = forms_before_notes(shape);
   rows.columns_ = shape.columns;
   const std::int64_t begin = rows.lines_.line();
   const std::size_t first = shape.header > 0 ? shape.header : shape.first_row;
@@ -201,16 +220,17 @@ std::optional<Problem> RowReader::split_whole(std::string_view line) {
                  "quotes around whole fields");
 }
 
-// People type delimiters in a note without quoting it. If a number stands where the note begins, an
-// earlier cell was split instead. If a time and enough cells follow, two rows have run together.
+// People type delimiters in a note without quoting it. The extra fields are taken for that only if
+// the cells before them look like those of whole rows, no number may have been split, and no second
+// row stands in the note.
 void RowReader::join_last_note() {
-  constexpr std::ptrdiff_t kDigitsOfTime = 6;
   const auto parts = std::span(fields_).subspan(width_ - 1);
-  const auto has_time = [](std::string_view part) {
-    return std::ranges::count_if(part, is_digit) >= kDigitsOfTime;
-  };
-  const bool holds_row = parts.size() + 1 >= width_ && std::ranges::any_of(parts, has_time);
-  if (holds_row || is_like_a_number(parts.front())) return;
+  const std::string own = cell_pattern(std::span(fields_).first(width_ - 1)),
+                    rest = cell_pattern(parts);
+  const auto is_in_note = [&](const std::string& form) { return rest.contains(form); };
+  if (!before_notes_.contains(own) || (own.ends_with("0\n") && rest.starts_with('0')) ||
+      std::ranges::any_of(before_notes_, is_in_note))
+    return;
   std::string& note = store_.emplace_back(parts.front());
   for (const std::string_view part : parts.subspan(1)) (note += delimiter_) += part;
   fields_.resize(width_);
@@ -235,7 +255,7 @@ Result<std::span<const std::string_view>> RowReader::next_row() {
   if (is_ragged_ || (lacks_notes && lines_.ended())) fields_.resize(width_);
   // A delimiter at the end of the rows only is harmless.
   while (fields_.size() > width_ && fields_.back().empty()) fields_.pop_back();
-  if (fields_.size() > width_ && ends_with_note_) join_last_note();
+  if (fields_.size() > width_ && !before_notes_.empty()) join_last_note();
   if (fields_.size() != width_) {
     return problem(std::nullopt,
                    "the row has " + std::to_string(fields_.size()) +

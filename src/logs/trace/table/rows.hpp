@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <initializer_list>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -126,10 +127,11 @@ class RowReader : public FieldRows {
 
   LineReader lines_;
   char delimiter_ = ',';
-  bool comma_seconds_ = false, is_ragged_ = false, ends_with_note_ = false;
+  bool comma_seconds_ = false, is_ragged_ = false;
   std::size_t fewest_fields_ = 0;
-  std::string header_;  // the whole line, trimmed
-  std::string joined_;  // lines of a row with a line end within quotes
+  std::set<std::string> before_notes_;  // forms of what precedes a last column of notes
+  std::string header_;                  // the whole line, trimmed
+  std::string joined_;                  // lines of a row with a line end within quotes
   FieldStore store_;
   std::vector<std::string_view> fields_;
 };

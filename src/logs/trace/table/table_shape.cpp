@@ -430,6 +430,8 @@ TableShape shape_of(std::span<const std::string_view> lines) {
         (out.header > 0 && trimmed(row) == trimmed(lines[out.header - 1])))
       continue;
     split_fields(row, out.delimiter, out.comma_seconds, fields, &store);
+    while (!fields.empty() && fields.back().empty()) fields.pop_back();
+    out.is_cut.push_back(fields.size() > out.width);
     fields.resize(out.width);
     out.sample.emplace_back(fields.begin(), fields.end());
   }

@@ -41,6 +41,7 @@ struct TableShape {
   std::size_t header = 0;            ///< Its line, from 1; 0: none.
   std::size_t first_row = 0;         ///< Its line, from 1; 0: there is none.
   TableSample sample;
+  std::vector<bool> is_cut;  ///< For each row of the sample, whether it had more fields.
 };
 
 /// LineReader::ahead(most), but looks as far as possible if that gives only a few lines: a table

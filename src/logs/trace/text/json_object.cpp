@@ -111,8 +111,12 @@ JsonEnd read_json_object(std::string_view text, std::string& store,
   Flattener flattener(stream, store, take, end);
   const rapidjson::ParseResult result = rapidjson::Reader().Parse<kFlags>(stream, flattener);
   end.at = stream.Tell();
-  if (result.Code() == rapidjson::kParseErrorStringUnicodeSurrogateInvalid)
-    end.lone_surrogate = result.Offset();
+  constexpr std::array kOfEscapes{rapidjson::kParseErrorStringEscapeInvalid,
+                                  rapidjson::kParseErrorStringUnicodeEscapeInvalidHex,
+                                  rapidjson::kParseErrorStringUnicodeSurrogateInvalid};
+  if (std::ranges::contains(kOfEscapes, result.Code()) &&
+      text.substr(std::min(result.Offset(), text.size())).starts_with('\\'))
+    end.bad_escape = result.Offset();
   if (result.IsError()) {
     end.error = result.Code() == rapidjson::kParseErrorTermination
                     ? "It is nested more than 64 deep."

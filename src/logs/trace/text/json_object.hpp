@@ -27,9 +27,9 @@ struct JsonValue {
 struct JsonEnd {
   std::size_t at = 0;           ///< Behind the object, or where it is wrong or cut off.
   const char* error = nullptr;  ///< A sentence; null for a whole object.
-  /// Where the escape begins, if the error is half of a surrogate pair. JSON allows that, and
-  /// JavaScript writes it for a text that was cut within an emoji.
-  std::optional<std::size_t> lone_surrogate;
+  /// Where the backslash stands, if the error is an escape: that of a path such as "C:\data", or
+  /// half of a surrogate pair, which JavaScript writes for a text that was cut within an emoji.
+  std::optional<std::size_t> bad_escape;
   /// Where the first object begins that opens a list.
   std::optional<std::size_t> first_listed;
 };

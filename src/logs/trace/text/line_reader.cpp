@@ -174,7 +174,7 @@ Result<std::optional<std::string_view>> LineReader::next() {
       return problem("", "this line is UTF-16, as PowerShell's >> writes it, but the file is not",
                      "the whole file in UTF-8");
     }
-    if (s.text.decoder().is_utf16() && looks_like_misread_utf8(text)) {
+    if (s.line == s.text.decoder().appended_line()) {
       s.failed = true;
       return problem("", "this line is UTF-8, but the file began as UTF-16",
                      "the whole file in UTF-8");
