@@ -122,6 +122,13 @@ target_compile_options(flatline_random PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-fsched
 # Nobody reads errno or the flags of the processor. Without them sqrt and floor work in vector lanes, with the same bits.
 target_compile_options(flatline_world PRIVATE -fno-math-errno -fno-trapping-math)
 target_compile_options(flatline_detect PRIVATE -fno-math-errno)
+if(FLATLINE_QUICK AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # These two leave their inner loops to sim. The passes take a sixth of their time to compile, and gain them nothing.
+  foreach(target IN ITEMS flatline_rare flatline_story)
+    target_compile_options(${target} PRIVATE -fno-inline-functions-called-once -fno-thread-jumps -fno-tree-dominator-opts
+                                             -fno-tree-pta -fno-ivopts -fno-schedule-insns2)
+  endforeach()
+endif()
 
 get_property(flatline_libraries GLOBAL PROPERTY FLATLINE_LIBRARIES)
 add_library(flatline_library INTERFACE)

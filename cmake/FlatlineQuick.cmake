@@ -5,13 +5,9 @@
 function(flatline_cold_level target level)
   if(FLATLINE_QUICK OR (FLATLINE_SANITIZE AND level STREQUAL "-Og"))
     target_compile_options(${target} PRIVATE ${level})
-    if(TARGET flatline_precompiled AND level MATCHES "^-O[g1]$")
+    # At a higher level, g++ would take the header too, and make far slower code.
+    if(TARGET flatline_precompiled AND level STREQUAL "-Og")
       target_precompile_headers(${target} REUSE_FROM flatline_precompiled)
-    endif()
-    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT level STREQUAL "-Og")
-      # These passes take a tenth of the time to compile, and gain little in cold code.
-      target_compile_options(${target} PRIVATE -fno-inline-functions-called-once -fno-thread-jumps -fno-tree-dominator-opts
-                                               -fno-tree-pta -fno-ivopts -fno-schedule-insns2)
     endif()
   endif()
 endfunction()
