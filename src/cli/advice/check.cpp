@@ -174,7 +174,7 @@ void annotate(const study::Checked& checked, const Delivery& delivery) {
     if (has_place)
       out << "file=" << for_github(path_in_repository(one.file), true) << ",line=" << one.line
           << ",";
-    out << "title=flatline check::" << for_github(one.sentence, false) << std::endl;
+    out << "title=flatline check::" << for_github(one.sentence, false) << '\n' << std::flush;
   }
 }
 
