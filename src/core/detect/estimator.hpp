@@ -52,6 +52,7 @@ namespace flatline::detect {
 struct NoRule {
   explicit NoRule(const SettingReader& /*setting*/) {}
   bool operator==(const NoRule&) const = default;
+  bool unused = false;  // With the sanitizers, GCC 16 takes an empty one for uninitialized.
 };
 
 template <typename Estimator>
