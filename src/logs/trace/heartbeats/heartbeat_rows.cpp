@@ -16,6 +16,13 @@ namespace {
 
 const WordList kFillers("remark filler");
 
+bool is_prose(std::string_view remark) {
+  std::vector<Word> words;
+  split_words(remark, words);
+  const auto counts = [](const Word& word) { return !kFillers.has(word.text); };
+  return std::ranges::count_if(words, counts) > 2;
+}
+
 // Without a phrase the text is a remark, and only one that denies the heartbeat leaves its row out.
 class HeartbeatRows : public FieldRows {
  public:
@@ -78,11 +85,8 @@ class HeartbeatRows : public FieldRows {
     if (is_bad_result(text)) return false;
     if (!speaks_of_heartbeats(text)) return true;
     // Longer prose is about something else, unless most remarks report their heartbeat.
-    split_words(text, words_);
-    const auto counts = [](const Word& word) { return !kFillers.has(word.text); };
-    const bool is_prose = std::ranges::count_if(words_, counts) > 2;
-    if (tells_of_failure(text)) return is_prose && !do_remarks_report_;
-    return is_prose || !tells_of_other_heartbeat(text);
+    if (tells_of_failure(text)) return !do_remarks_report_ && is_prose(text);
+    return !tells_of_other_heartbeat(text) || is_prose(text);
   }
 
   std::unique_ptr<FieldRows> rows_;
@@ -90,7 +94,6 @@ class HeartbeatRows : public FieldRows {
   std::optional<Phrase> phrase_;
   bool keeps_failures_ = false, do_remarks_report_ = false;
   std::vector<std::string_view> fields_;
-  std::vector<Word> words_;
 };
 
 // So few cells do not decide what a table is.

@@ -41,12 +41,12 @@ std::string cell_pattern(const auto& cells) {
 
 // The forms of whole rows without their last cell, if that is free text: its column has such a
 // name, or is mostly blank.
-std::set<std::string> forms_before_notes(const TableShape& shape) {
+std::set<std::string> forms_before_notes(const TableShape& shape, std::size_t fewest) {
   std::set<std::string> out;
   if (shape.columns.size() < 2) return out;
   const std::string& name = shape.columns.back();
   const bool is_reason = rank_of(name, Meaning::reason) && !rank_of(name, Meaning::text);
-  if (!is_reason && fewest_fields(shape) == shape.width) return out;
+  if (!is_reason && fewest == shape.width) return out;
   for (std::size_t i = 0; i < shape.sample.size(); ++i) {
     if (!shape.is_cut[i])
       out.insert(cell_pattern(std::span(shape.sample[i]).first(shape.width - 1)));
@@ -150,7 +150,7 @@ Result<RowReader> RowReader::open(LineReader lines, std::string_view what) {
   rows.comma_seconds_ = shape.comma_seconds;
   rows.width_ = shape.width;
   rows.fewest_fields_ = fewest_fields(shape);
-  rows.before_notes_ = forms_before_notes(shape);
+  rows.before_notes_ = forms_before_notes(shape, rows.fewest_fields_);
   rows.columns_ = shape.columns;
   const std::int64_t begin = rows.lines_.line();
   const std::size_t first = shape.header > 0 ? shape.header : shape.first_row;

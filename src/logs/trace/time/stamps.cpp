@@ -61,8 +61,9 @@ std::int64_t days_from_1970(std::int64_t year, std::int64_t month, std::int64_t 
 
 std::optional<Stamp> take_since_start(std::string_view& text) {
   constexpr std::size_t kMostDigits = 9, kFraction = 6, kLongest = 32;
+  if (!text.starts_with('[')) return std::nullopt;
   const std::size_t close = text.substr(0, kLongest).find(']');
-  if (!text.starts_with('[') || close == std::string_view::npos) return std::nullopt;
+  if (close == std::string_view::npos) return std::nullopt;
   std::string_view number = text.substr(1, close - 1);
   number.remove_prefix(std::min(number.find_first_not_of(' '), number.size()));
   const std::size_t point = number.find('.');
