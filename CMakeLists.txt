@@ -108,7 +108,7 @@ flatline_module(core/results    USES base                            PRIVATE ${j
 flatline_module(core/sweep      USES base random detect engine world protocol qos scenario sim rare results
                                 PRIVATE ${json} Threads::Threads COLD -Og)
 flatline_module(core/report     USES base qos results                PRIVATE ${json} COLD -Og)
-flatline_module(core/study      USES base random detect world qos oracle scenario sim results sweep report
+flatline_module(core/study      USES base random detect world qos oracle scenario sim rare results sweep report
                                 PRIVATE ${json} ${fmt} COLD -Og)
 flatline_module(core/story      USES base random detect world protocol qos scenario sim results sweep report study
                                 PRIVATE ${json} Threads::Threads COLD -O1)

@@ -688,8 +688,13 @@ def recurring(rows: Any) -> list[Row]:
 
 def _judged(rows: list[Row]) -> list[Row]:
     """The rows as a limit per node judges them: without one-off faults, and with the rate of the worst group."""
-    return [{**row, **{ALARMS + end: row.get(WORST + end) for end in ("", "_lo", "_hi")}} if WORST in row else row
-            for row in recurring(rows)]
+    def of_worst(row: Row) -> Row:
+        own = {ALARMS + end: row.get(WORST + end) for end in ("", "_lo", "_hi")}
+        # Where the groups were not measured one by one, only the upper bound is safe.
+        is_range = own[ALARMS] is None and own[ALARMS + "_lo"] is not None and row.get(ALARMS)
+        return {**row, **own, **({ALARMS: own[ALARMS + "_hi"]} if is_range else {})}
+
+    return [of_worst(row) if WORST in row else row for row in recurring(rows)]
 
 
 def front(rows, x=NOTICED, y=ALARMS):

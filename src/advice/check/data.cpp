@@ -131,7 +131,8 @@ CheckJson targets_json(const CurrentSetting& setting, const std::string* conditi
     if (worst.contains(one.target) && rank <= worst[one.target]) continue;
     worst[one.target] = rank;
     out[one.target] = {{"target", setting.plan.base.targets[one.target].text}};
-    out[one.target].update(estimate_json(one.measured, finite));
+    const bool is_rate = setting.plan.base.targets[one.target].is_rate();
+    out[one.target].update((is_rate ? rate_json : estimate_json)(one.measured, finite));
     out[one.target].update({{"standing", name_of(one.standing)}, {"rests_on", "simulated"}});
   }
   return out;

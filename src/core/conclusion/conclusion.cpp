@@ -28,6 +28,7 @@
 #include "report/grid/grid.hpp"
 #include "report/text/conclusion_json.hpp"
 #include "scenario/fault_facts.hpp"
+#include "scenario/gray_failures.hpp"
 #include "scenario/lost_majority.hpp"
 #include "study/add_ons.hpp"
 #include "study/answer.hpp"
@@ -102,6 +103,7 @@ report::Conclusion decide(report::GridInput input, const add_on::Survival* survi
   c.choice.set = set_arguments_of(*plan, cell, manifest);
   restore_digits(*plan, cell, c);
   c.lost_majority = scenario::lost_majority(world);
+  c.misses_gray_failures = scenario::misses_gray_failures(world);
   const auto add_set = [&](const report::GridPoint& point) {
     c.sets[point.cell] = set_arguments_of(*plan, static_cast<std::size_t>(point.cell), manifest);
   };

@@ -102,6 +102,7 @@ Judging judging_of_replay(const scenario::Scenario& scenario, const std::string&
 }
 
 Judging for_rows(Judging judging, const report::GridInput& input) {
+  if (input.facts) judging.lost_majority = input.facts->lost_majority;
   if (judging.of_system || !input.facts || !input.facts->entries.is_system) return judging;
   std::map<std::pair<std::string, std::int64_t>, report::Estimate> sums;
   for (const Target& target : judging.targets) {

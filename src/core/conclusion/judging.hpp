@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -48,9 +49,12 @@ struct Judging {
       of_system = {};
   std::string doubt = {};      ///< As Evidence::doubt.
   double nodes_of_system = 0;  ///< The watched nodes of all those entries.
+  /// The cells in which some crash can have no failover.
+  std::set<std::int64_t> lost_majority = {};
 };
 
-/// The same with the sums of these rows, if they are those of such a system. Throws Failure.
+/// The same with what the plan of these rows tells, and with their sums if they are those of such a
+/// system. Throws Failure.
 Judging for_rows(Judging judging, const report::GridInput& input);
 /// By the targets of a scenario; `simulated`: it was, and no trace replayed.
 Judging judging_of(const scenario::Scenario& scenario, bool simulated);

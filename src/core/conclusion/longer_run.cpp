@@ -7,6 +7,7 @@
 #include "conclusion/conclusion_world.hpp"
 #include "conclusion/lot_judge.hpp"
 #include "report/text/units.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 
 namespace flatline::study {
 namespace {
@@ -38,6 +39,12 @@ std::string to_decide(const Judging& judging, std::size_t target, const qos::Est
                            : judging.simulated ? "simulate "
                                                : "take a trace ";
   const double times = std::max(2.0, std::ceil(times_as_long(judging, target, measured)));
+  // More replications would repeat a run that ends too soon for its faults.
+  const Duration fair = judging.scenario ? sim::fair_duration(*judging.scenario) : Duration{};
+  if (judging.targets[target].is_rate() && judging.simulated && fair > *judging.simulated * 2 &&
+      fair.seconds() >= times * judging.simulated->seconds() && !judging.rarest_per_hour)
+    return "simulate a whole period of the faults to know (--set duration=" +
+           format_duration(fair) + ")";
   // No simulation narrows what the record leaves open.
   if (judging.rarest_per_hour && !lacks_crashes) return "record the network for longer to know";
   if (times >= kMuchLonger) return what + "much longer to know";

@@ -8,7 +8,6 @@
 
 #include "report/input/judged_row.hpp"
 #include "report/input/rows.hpp"
-#include "scenario/lost_majority.hpp"
 #include "study/failure.hpp"
 #include "study/months.hpp"
 
@@ -87,21 +86,16 @@ TargetJudged LotJudge::judge(const SettingRows& setting, std::size_t t) const {
   if (row.always_suspects()) return out;
   if (row.of(Measure::no_leader_share).mean > 0.5) return out;
   // The times leave out the crashes that had no failover, however long the node was down.
-  if (!target.is_rate() && results::consequence_of(row.kind, row.state).result != nullptr) {
-    if (!out.measured.mean && row.of(Measure::missed).mean > 0) return out;
-    const auto only_suspects = [&](const report::Row& one) {
-      return one.state == "first" && one.of(Measure::missed).mean < row.of(Measure::missed).mean;
-    };
-    if ((row.of(Measure::censored).mean > 0 || std::ranges::any_of(own, only_suspects)) &&
-        judging_.scenario && !scenario::lost_majority(*judging_.scenario).empty())
-      return out;
-  }
-  out.standing = standing_of(target, out.measured, out.rarest);
+  if (!target.is_rate() && results::consequence_of(row.kind, row.state).result != nullptr &&
+      (judging_.lost_majority.contains(row.cell) ||
+       (!out.measured.mean && row.of(Measure::missed).mean > 0)))
+    return out;
   // A team that has split raises few new alarms too, so its count is only a lower bound. So is
   // that of a record that may hide failures.
-  if (target.is_rate() && ((row.splits() && !row.is_estimated()) || !judging_.doubt.empty()))
-    out.standing = std::max(out.standing, Standing::undecided);
-  out.recurring = out.standing;
+  const bool may_be_more = (row.splits() && !row.is_estimated()) || !judging_.doubt.empty();
+  out.at_best = target.is_rate() && may_be_more ? Standing::undecided : Standing::met;
+  out.recurring = out.standing =
+      std::max(out.at_best, standing_of(target, out.measured, out.rarest));
   if (target.is_rate()) out.standing = std::max(out.standing, standing_to_one_offs(row));
   const auto value = out.measured.mean ? out.measured.mean : out.measured.hi;
   out.excess = value.value_or(kInfinite) / target.most;

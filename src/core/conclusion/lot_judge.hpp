@@ -28,6 +28,7 @@ struct TargetJudged {
   std::optional<double> rarest;  ///< Rate that the record can tell, as the target counts.
   Standing standing = Standing::missed;
   Standing recurring = Standing::missed;  ///< The same if no one-off fault tripped the setting.
+  Standing at_best = Standing::missed;    ///< The verdict that no figure, however good, improves.
   double excess = 0;  ///< How many times the bound is measured.
 };
 

@@ -128,7 +128,8 @@ std::optional<NextStep> estimate(const report::Conclusion& c, const sweep::Plan&
 }
 
 // A longer count bounds a time that has no bound yet, and a rate of which no alarm was seen. It
-// narrows no estimate, and gives a team no further crash experiments.
+// narrows an estimate only where that counts the losses, and gives a team no further crash
+// experiments.
 std::optional<NextStep> longer_run(const report::Conclusion& c, const sweep::Plan& plan,
                                    const Judging& judging) {
   constexpr double kForNoise = 1.2;
@@ -137,6 +138,11 @@ std::optional<NextStep> longer_run(const report::Conclusion& c, const sweep::Pla
   double times = report::kAbsent;
   if (lacks_alarms(c) && !best.rate.has_mean() && !best.is_estimated) {
     times = kForNoise * best.rate.hi / quiet_limit(c.grid, c.asked);
+  } else if (lacks_alarms(c) && !best.rate.has_mean() && c.counts_loss) {
+    const double watched_s = plan.base.duration.seconds() * plan.base.replications *
+                             (c.grid.is_of_cluster ? 1 : best.watched);
+    times = kForNoise * std::max(best.rate.hi, qos::garwood(0, watched_s).hi) /
+            quiet_limit(c.grid, c.asked);
   } else if (c.choice.ground == Ground::open && !best.time.has_hi() && !plan.base.team) {
     times = times_to_bound(&plan.base, judging.targets[best.verdict.limit]);
   }

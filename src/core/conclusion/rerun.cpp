@@ -66,7 +66,7 @@ RowsOfCells measured_rows(const sweep::World& world, const sweep::Measured& meas
     for (std::size_t m = 0; m < row.measures.size(); ++m)
       row.measures[m] = report::figure_of(all[qos::measure_index(report::kMeasureColumns[m])]);
     if (!measured.worst.empty())
-      row.worst = report::figure_of(measured.worst[judged.tallied].monthly);
+      row.set_worst(report::figure_of(measured.worst[judged.tallied].monthly));
     for (const auto count : tally.rows[judged.tallied].causes)
       row.causes.push_back(static_cast<double>(count));
     if (!estimated) continue;

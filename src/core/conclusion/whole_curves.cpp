@@ -147,6 +147,8 @@ bool extend_line(const report::Grid& grid, std::span<const DialPoint> found, Dia
     errors[i].mean_s -= found[i].mean_s;
     errors[i].p99_s -= found[i].p99_s;
   }
+  const bool has_ranges = std::ranges::any_of(
+      errors, [&](const DialPoint& one) { return own_rate(grid, one).is_range(); });
   for (DialPoint point : found.subspan(errors.size())) {
     point.mean_s += interpolated(errors, point.value, std::mem_fn(&DialPoint::mean_s));
     point.p99_s += interpolated(errors, point.value, std::mem_fn(&DialPoint::p99_s));
@@ -156,7 +158,9 @@ bool extend_line(const report::Grid& grid, std::span<const DialPoint> found, Dia
       *figure =
           std::isfinite(*figure) ? report::in_digits(*figure, kPointDigits + 1) : report::kAbsent;
     worst = report::scaled_by(worst, report::kOnceAMonth);
-    if (own_rate(grid, point).has_hi()) more.push_back(point);
+    // A range counts with its upper end, which would be a spike beside measured groups.
+    const report::Estimate rate = own_rate(grid, point);
+    if (rate.has_hi() && (!rate.is_range() || has_ranges)) more.push_back(point);
   }
   const std::size_t tried = found.size() - errors.size(), failed = tried - more.size();
   add_points(grid, std::move(more), line);

@@ -154,6 +154,15 @@ void add_bursts(world::GilbertElliott& bursts, std::vector<Scaler>& out) {
                    return bursts.laws ? stretch(bursts.laws->bad, factor)
                                       : stretch(bursts.bad_mean, factor);
                  }});
+  if (bursts.loss_bad <= 0 || bursts.loss_bad >= 1) return;
+  out.push_back({{.name = "loss within bursts",
+                  .aspect = Aspect::level,
+                  .causes = {Cause::loss},
+                  .is_strength = true},
+                 [&bursts](double factor) {
+                   bursts.loss_bad = std::min(1.0, bursts.loss_bad * factor);
+                   return true;
+                 }});
 }
 
 // A delay that never varies makes no false alarm.
@@ -161,6 +170,41 @@ void add_delay(std::optional<Distribution>& delay, std::vector<Scaler>& out) {
   if (!delay || delay->family == random::Family::constant) return;
   out.push_back({{"delays", Aspect::length, {Cause::delay}, std::nullopt, 0},
                  [&delay](double factor) { return stretch(*delay, factor); }});
+}
+
+// How hard a fault strikes, where that is not its length.
+void add_strengths(scenario::Scenario& scenario, std::vector<Scaler>& out) {
+  const auto add = [&](const char* name, FaultKind kind, auto apply) {
+    out.push_back({{.name = name,
+                    .aspect = Aspect::length,
+                    .causes = worsening_of_kind(kind).causes,
+                    .is_strength = true},
+                   apply});
+  };
+  const auto recurs = [](const world::Strikes& strikes) {
+    return !strikes.at || strikes.repeat.every.ns > 0;
+  };
+  world::Faults& faults = scenario.world.faults;
+  for (world::RandomCrashes& crash : faults.random_crashes) {
+    if (crash.is_timing_only || !crash.slow_start || mean_seconds(*crash.slow_start) == 0) continue;
+    add("slow starts", FaultKind::crash,
+        [&crash](double factor) { return stretch(*crash.slow_start, factor); });
+  }
+  for (world::RouteChange& change : faults.route_changes) {
+    if (!recurs(change.strikes)) continue;
+    add("delays of changed routes", FaultKind::route_change,
+        [&change](double factor) { return stretch(change.extra, factor); });
+  }
+  for (world::ClockStep& step : faults.clock_steps) {
+    if (!recurs(step.strikes)) continue;
+    add("clock steps", FaultKind::clock_step, [&step](double factor) {
+      const bool is_back = step.by.ns < 0;
+      Duration size = is_back ? -step.by : step.by;
+      const bool fits = stretch(size, factor);
+      step.by = is_back ? -size : size;
+      return fits;
+    });
+  }
 }
 
 void add_link(world::LinkRule& rule, std::vector<Scaler>& out) {
@@ -180,6 +224,7 @@ void add_link(world::LinkRule& rule, std::vector<Scaler>& out) {
 std::vector<Scaler> scalers_of(scenario::Scenario& scenario) {
   std::vector<Scaler> out;
   add_faults(scenario, out);
+  add_strengths(scenario, out);
   add_link(scenario.world.default_link, out);
   for (world::LinkRule& rule : scenario.world.links) add_link(rule, out);
   if (scenario.world.zones) add_delay(scenario.world.zones->jitter, out);
@@ -209,10 +254,10 @@ void come_more_often(scenario::Scenario& scenario, double factor,
   if (factor == 1) return;
   std::size_t place = 0;
   for (const Scaler& scaler : scalers_of(scenario)) {
-    const bool is_taken =
-        selected.empty()
-            ? !scaler.is_scheduled && scaler.what.aspect != Aspect::length
-            : is_random_silence(scaler) && place < selected.size() && selected[place++];
+    const bool is_random = !scaler.is_scheduled && !scaler.what.is_strength;
+    const bool is_taken = selected.empty() ? is_random && scaler.what.aspect != Aspect::length
+                                           : is_random_silence(scaler) && place < selected.size() &&
+                                                 selected[place++];
     if (is_taken) scaler.apply(factor);
   }
 }

@@ -17,8 +17,11 @@ struct Worsening {
   report::Margin::Aspect aspect = report::Margin::Aspect::rate;
   std::vector<qos::Cause> causes;  ///< Of the false alarms that it makes alone.
   /// For how long it keeps heartbeats away, if it does.
-  std::optional<random::Distribution> silence;
+  std::optional<random::Distribution> silence = {};
   double monthly = 0;  ///< About how often it strikes one place.
+  /// It is how hard a fault strikes, such as the loss within a burst. Headroom leaves that as it
+  /// is.
+  bool is_strength = false;
 
   /// Whether it is a fault or a burst, not steady loss or delay.
   [[nodiscard]] bool recurs() const { return monthly > 0; }

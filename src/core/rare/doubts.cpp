@@ -7,6 +7,8 @@
 #include "rare/groups.hpp"
 #include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
+#include "rare/teams/team_estimate.hpp"
+#include "rare/timetable.hpp"
 #include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 #include "world/own_cuts.hpp"
@@ -64,6 +66,8 @@ std::size_t count_periodic_faults(const scenario::Scenario& steady) {
     return std::ranges::find_first_of(nodes, target.nodes) != nodes.end();
   };
   std::size_t count = push.phase == protocol::Phase::synchronised ? 1 : 0;
+  const bool has_timetable = can_keep_timetable(steady);
+  std::size_t of_timetable = 0;
   for (const auto& fault : list_of(steady.world.faults)) {
     const bool is_regular =
         fault.at || (fault.variation->between && is_constant(&*fault.variation->between) &&
@@ -74,9 +78,14 @@ std::size_t count_periodic_faults(const scenario::Scenario& steady) {
                               (push.to.size() > 1 || strikes_any(*fault.target, push.from));
     const bool cuts_monitors = cuts_each(steady.world.faults, fault.sides) && push.to.size() > 1 &&
                                strikes_any({fault.sides->a, {}}, push.to);
-    count += strikes_both || cuts_monitors ? 2 : 1;
+    const std::size_t own = strikes_both || cuts_monitors ? 2 : 1;
+    if (has_timetable && fault.at) {
+      of_timetable = std::max(of_timetable, is_coupled(steady) ? own : 1);
+    } else {
+      count += own;
+    }
   }
-  return count;
+  return count + of_timetable;
 }
 
 std::string doubt_about_world(const scenario::Scenario& steady, std::size_t classes) {

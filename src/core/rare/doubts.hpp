@@ -11,7 +11,8 @@
 namespace flatline::rare {
 
 /// Counts the periodic faults of one watched node, and synchronised heartbeats, up to at least 2.
-/// Two of these keep a fixed phase to each other, whereas steering draws each phase anew.
+/// Two of these keep a fixed phase to each other, whereas steering draws each phase anew. The
+/// faults of a timetable that the estimate keeps (timetable.hpp) count as one.
 std::size_t count_periodic_faults(const scenario::Scenario& steady);
 
 /// A doubt about all rows of a scenario with so many classes of senders.

@@ -6,6 +6,8 @@
 #include <numeric>
 #include <utility>
 
+#include "rare/timetable.hpp"
+
 namespace flatline::rare {
 namespace {
 
@@ -30,6 +32,11 @@ FaultProposal::FaultProposal(const FaultSources& sources, const Episodes& episod
     weights_.push_back(fault.share * std::accumulate(tails.begin(), tails.end(), 0.0));
     all_weights_ += weights_.back();
   }
+  std::vector<Duration> periods;
+  periods.reserve(sources.timetable.size());
+  for (const std::size_t t : sources.timetable)
+    periods.push_back(sources.faults[t].forced->recurrence.process.repeat.every);
+  if (!periods.empty()) period_ = common_period(periods).value();
   const Proposals& proposals = sources.proposals;
   chance_of_any_ = all_weights_ / (all_weights_ + proposals.faults[Proposals::kNoFault]);
   for (std::size_t shape = 0; shape < kShapes; ++shape)
@@ -60,6 +67,7 @@ void FaultProposal::begin_episode() {
   span_ = {episodes_->past_begin(episode_), episodes_->end(episode_),
            draws_.within(kLongestTime / 4)};
   is_drawn_.assign(histories_.size(), false);
+  timetable_zero_.reset();
   for (std::size_t t = 0; episodes_->warm_up.ns > 0 && t < histories_.size(); ++t) {
     if (weights_[t] > 0) add_renewal(t);
   }
@@ -87,10 +95,33 @@ Occurrence FaultProposal::force(std::size_t fault, Duration length, Placement pl
   const Occurrence occurrence{forced_start(placement, length, context(), draws_), length};
   histories_[fault].draw_around(span_, occurrence);
   is_drawn_[fault] = true;
+  if (sources_->is_in_timetable(fault)) {
+    const world::Process& process = sources_->faults[fault].forced->recurrence.process;
+    const Duration every = process.repeat.every;
+    const auto number = draws_.below(static_cast<std::size_t>(period_.ns / every.ns));
+    timetable_zero_ = occurrence.start - Duration{process.at.value().ns % every.ns} -
+                      every * static_cast<std::int64_t>(number);
+  }
   return occurrence;
 }
 
+// Each fault of the timetable goes on from its last start before the episode.
+void FaultProposal::follow_timetable() {
+  const SimInstant zero = timetable_zero_ ? *timetable_zero_ : span_.from - draws_.within(period_);
+  for (const std::size_t t : sources_->timetable) {
+    if (is_drawn_[t] || weights_[t] == 0) continue;
+    const ForcedFault& forced = *sources_->faults[t].forced;
+    const world::Process& process = forced.recurrence.process;
+    const std::int64_t every = process.repeat.every.ns;
+    const std::int64_t since = (span_.from - zero).ns % every - process.at.value().ns % every;
+    histories_[t].draw_around(span_, {span_.from - Duration{(since + 2 * every) % every},
+                                      forced.lengths.draw(draws_).time});
+    is_drawn_[t] = true;
+  }
+}
+
 void FaultProposal::draw_others() {
+  if (!sources_->timetable.empty()) follow_timetable();
   for (std::size_t t = 0; t < histories_.size(); ++t) {
     if (!is_drawn_[t] && weights_[t] > 0) histories_[t].draw_unforced(span_);
   }
@@ -114,7 +145,9 @@ FaultProposal::Steered FaultProposal::add_episode() {
     if (out.shape == Shape::pair) {
       const Forced second = pick(draws_.pick(weights_, all_weights_));
       const Placement placement = sources_->faults[second.fault].forced->placement;
-      if (second.fault != first.fault) force(second.fault, length_of(second), placement);
+      const bool is_fixed = timetable_zero_ && sources_->is_in_timetable(second.fault);
+      if (second.fault != first.fault && !is_fixed)
+        force(second.fault, length_of(second), placement);
     }
     draw_others();
     if (out.shape == Shape::chain &&
@@ -171,6 +204,12 @@ double FaultProposal::likelihood_ratio() const {
   if (all_weights_ == 0) return 1;
   std::array<double, kShapes> of_shape{};
   double &single = of_shape[index_of(Shape::single)], &past = of_shape[index_of(Shape::past)];
+  // A fault that is picked twice is forced once.
+  const auto add_fault = [&](double own, double weight) {
+    of_shape[index_of(Shape::pair)] += own * (2 * single + weight / all_weights_);
+    single += own;
+  };
+  double of_timetable = 0, weight_of_timetable = 0;
   std::vector<FaultChain::Member> members;
   for (std::size_t t = 0; t < histories_.size(); ++t) {
     const Placement placement = sources_->faults[t].forced->placement;
@@ -190,10 +229,14 @@ double FaultProposal::likelihood_ratio() const {
       members.push_back(
           {t, i, (kBeginsAsChain * as_in_chain + (1 - kBeginsAsChain) * ratio) * density});
     }
-    // A fault that is picked twice is forced once.
-    of_shape[index_of(Shape::pair)] += own * (2 * single + weights_[t] / all_weights_);
-    single += own;
+    if (sources_->is_in_timetable(t)) {
+      of_timetable += own;
+      weight_of_timetable += weights_[t];
+    } else {
+      add_fault(own, weights_[t]);
+    }
   }
+  add_fault(of_timetable, weight_of_timetable);
   if (members.size() > 1 && chain_.is_possible())
     of_shape[index_of(Shape::chain)] = chain_.likelihood_ratio(histories_, std::move(members));
   return 1 - chance_of_any_ +

@@ -9,6 +9,9 @@
 // Let w_f be the chance to pick fault f, and S_f its ratio (forced_fault.hpp) times w_f. For
 // `single` and `past`, R_s is the sum of the S_f. A `pair` picks twice, which gives the sum of S_f
 // * S_g over all ordered f != g, plus that of w_f * S_f. fault_chain.hpp has R_s for a `chain`.
+//
+// One occurrence of a timetable decides when all its faults strike. So in a `pair` they count as
+// one fault, whose w and S are the sums of theirs.
 
 #include <array>
 #include <cstddef>
@@ -60,6 +63,7 @@ class FaultProposal {
   void begin_episode();
   void add_renewal(std::size_t fault);
   Occurrence force(std::size_t fault, Duration length, Placement placement);
+  void follow_timetable();
   void draw_others();
   [[nodiscard]] double ratio_of(std::size_t fault, const Occurrence& occurrence) const;
   [[nodiscard]] double likelihood_ratio() const;
@@ -72,11 +76,13 @@ class FaultProposal {
   SequentialDraws draws_;
   std::vector<double> weights_;  // by fault
   double all_weights_ = 0, chance_of_any_ = 0;
+  Duration period_{};  // of the timetable
   std::array<double, kShapes> shape_chances_{};
   std::size_t episode_ = SIZE_MAX;
   Span span_;
   std::vector<OccurrenceHistory> histories_;  // by fault, of the episode
   std::vector<bool> is_drawn_;
+  std::optional<SimInstant> timetable_zero_;  // An occurrence that was forced has fixed it.
   std::vector<std::vector<world::Interval>> intervals_;
 };
 

@@ -21,10 +21,6 @@ constexpr double kRarest = 1e-3;
 // kPromised, up to kMostWork (at most about a minute). It seeks ways that it has hardly seen up to
 // kWorkForSeeking.
 constexpr double kWorkForSmooth = 1e8, kWorkForSeeking = 8e8;
-// Effective counts of false alarms at which the ends of an interval differ by a factor of 1.25 and
-// of 1.8.
-constexpr double kSmooth = 400, kPromised = 60;
-constexpr double kFewestToBound = 12;  // Fewer cannot show that a rate lies below the target rate.
 // No interval is trusted before each kind of fault has been forced in many ways. Cheap episodes
 // go on up to kLeastWork, because a fault may have to hit one short moment between heartbeats.
 constexpr double kFewestEpisodes = 3000, kFewestRuns = 24, kLeastWork = 4e7;
@@ -37,8 +33,6 @@ constexpr double kExploring = 2.5, kSafety = 30;
 constexpr double kPartIfFar = 0.5, kFarBelow = 10;
 // Effective counts at which the interval reaches from about 0.6 to 1.5 times the estimate.
 constexpr double kFewestToDecide = 25;
-// An estimate may lie this much below the coincidences, which are rough themselves.
-constexpr double kBelowChance = 3;
 
 scenario::Scenario scenario_for(scenario::Scenario steady, const Group& group) {
   steady.duration = group.episodes.whole_run();
@@ -106,6 +100,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
   can_faults_coincide_ = std::ranges::any_of(sources_, [](const FaultSources& one) {
     return !one.faults.empty() || one.pairs.size() > 1;
   });
+  has_cuts_ = std::ranges::any_of(sources_, [](const auto& one) { return one.backoff.ns > 0; });
   const double work_of_round = work_of_run_ * static_cast<double>(classes.size());
   const double wanted = runs_wanted(classes.size(), group, work_of_run_);
   runs_needed_ = std::min(wanted, kMostWork / 2 / work_of_round);
@@ -119,24 +114,6 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
   for (const RowEstimate& row : rows_) {
     work_ = std::max(work_, row.work);
     runs_ = std::max(runs_, row.next_run);
-  }
-}
-
-// Computes how often short faults in a row trip each row by chance alone. That checks the estimate,
-// whose aimed faults miss heartbeats that jitter or drift. The patience is that of a setting's
-// slowest row, so the result is a lower bound for its other rows.
-void GroupEstimate::add_chance_rates() {
-  for (const auto& [setting, state, row] : judged_rows_) {
-    is_joint_[row] = state == State::majority || state == State::all;
-    if (is_joint_[row]) continue;
-    for (std::size_t c = 0; c < classes_.size(); ++c) {
-      const auto pairs = static_cast<double>(sources_[c].pairs.size());
-      for (const FaultSources::Pair& pair : sources_[c].pairs) {
-        coincidences_[row] += classes_[c].share_of_pairs / pairs *
-                              monthly_runs(pair.struck_briefly, group_.episodes.interval,
-                                           group_.members[setting].patience);
-      }
-    }
   }
 }
 
@@ -210,7 +187,7 @@ VouchedRate GroupEstimate::rate_at_seen_phases(std::size_t row) const {
   if (share_tried() < 1 && !can_end_early())
     return {{}, "trying every kind of fault would take the estimate too long"};
   if (rows_[row].all.heard() <= 0) return {};
-  const Rate found = rows_[row].all.rate();
+  const Rate found = found_in(row);
   if (lies_below_chance(row))
     return {found, "the estimate found fewer false alarms than chance alone would make"};
   if (is_far_below_limit(row) && (share_tried() < 1 || count_of(row) < kFewestToBound))
@@ -274,15 +251,25 @@ void GroupEstimate::add_run(std::size_t of_class, WeightedAlarms& found) {
   }
 }
 
+// Where faults cut a connection, a long silence has many ways, whose weights differ widely. A few
+// false alarms then mostly lack the heavy ones, and understate their own variance.
+Rate GroupEstimate::found_in(std::size_t row) const {
+  Rate found = rows_[row].all.rate();
+  if (has_cuts_ && found.monthly.hi)
+    *found.monthly.hi *=
+        std::sqrt(kPromised / std::clamp(count_of(row), kFewestToBound, kPromised));
+  return found;
+}
+
 // The fewer false alarms an interval rests on, the more it may have missed.
 double GroupEstimate::cautious_bound(std::size_t row) const {
-  return rows_[row].all.rate().monthly.hi.value_or(0) * kSafety / std::max(1.0, count_of(row));
+  return found_in(row).monthly.hi.value_or(0) * kSafety / std::max(1.0, count_of(row));
 }
 
 // Whether the row meets a goal that asks for less than a tight interval.
 bool GroupEstimate::meets_loose_goal(std::size_t row) const {
   const RowGoal& goal = task_.goals[row];
-  const qos::Estimate rate = rows_[row].all.rate().monthly;
+  const qos::Estimate rate = found_in(row).monthly;
   const double alarms = count_of(row);
   const bool is_costly = work_ >= kWorkForSeeking;
   if (goal.precision == Precision::tight_if_cheap && !is_costly) return false;
@@ -384,36 +371,6 @@ void GroupEstimate::adapt() {
   }
 }
 
-// Computes how often independent monitors would agree, and how often monitors may agree at phases
-// that no run has met. Both follow from the setting's last row of pairs.
-void GroupEstimate::update_coincidences() {
-  std::size_t of_pairs = 0;
-  for (const auto& [setting, state, row] : judged_rows_) {
-    if (state == State::suspected || state == State::dead) of_pairs = row;
-    if (!is_joint_[row]) continue;
-    if (may_fail_together_ && fewest_runs() > 0) {
-      Rate of_pair = rows_[of_pairs].all.rate();
-      for (double& share : of_pair.shares) share *= of_pair.monthly.mean.value_or(0);
-      at_unseen_phases_[row] = sim::at_unseen_phases(rows_[row].all.rate().monthly.mean.value_or(0),
-                                                     of_pair.shares, fewest_runs());
-    }
-    coincidences_[row] = 0;
-    for (std::size_t c = 0; c < classes_.size(); ++c) {
-      if (progress_[c].runs == 0) continue;
-      std::vector<Suspicion> monitors = progress_[c].suspicions[of_pairs];
-      if (monitors.empty()) continue;
-      const std::size_t enough = state == State::all ? monitors.size() : monitors.size() / 2 + 1;
-      // Monitors that miss the same heartbeat suspect together, however briefly. If they have to
-      // remember the right past for that, the episodes may never show it.
-      const bool may_hide =
-          group_.episodes.is_remembered && !scenario_.push.asks && count_of(row) < kFewestToBound;
-      const Duration least = may_hide ? group_.episodes.interval : Duration{};
-      for (Suspicion& monitor : monitors) monitor = monitor.mean(progress_[c].runs, least, enough);
-      coincidences_[row] += classes_[c].share_of_nodes * monthly_coincidences(monitors, enough);
-    }
-  }
-}
-
 double GroupEstimate::fewest_runs() const {
   return std::ranges::min_element(progress_, {}, &Progress::runs)->runs;
 }
@@ -437,16 +394,8 @@ double GroupEstimate::share_done() const {
   return least;
 }
 
-// Whether chance alone should give far more false alarms than were found. A precise estimate is
-// trusted anyway, because its monitors may be unable to err together.
-bool GroupEstimate::lies_below_chance(std::size_t row) const {
-  const double most =
-      std::max(rows_[row].all.rate().monthly.hi.value_or(0), kLowest * task_.down_to);
-  return coincidences_[row] > kBelowChance * most && count_of(row) < kPromised;
-}
-
 GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
-  const double most = rows_[row].all.rate().monthly.hi.value_or(0);
+  const double most = found_in(row).monthly.hi.value_or(0);
   const double alarms = count_of(row), lowest = kLowest * task_.down_to;
   const bool may_seek = work_ < kWorkForSeeking;
   const double harmless = std::max({most, lowest, task_.goals[row].limit / 2});
@@ -460,10 +409,10 @@ GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
   }
   if (task_.goals[row].precision >= Precision::side && work_ < kWorkForSmooth)
     return Need::precision;
+  const bool is_bounded =
+      alarms >= (has_cuts_ ? kFewestToDecide : kFewestToBound) && most < task_.down_to;
   const bool is_precise =
-      work_ < kWorkForSmooth
-          ? alarms >= kSmooth
-          : alarms >= kPromised || (alarms >= kFewestToBound && most < task_.down_to);
+      work_ < kWorkForSmooth ? alarms >= kSmooth : alarms >= kPromised || is_bounded;
   return is_precise && !straddles_round_limit(row) ? Need::nothing : Need::precision;
 }
 

@@ -56,6 +56,10 @@ class GroupEstimate {
   [[nodiscard]] const std::vector<bool>& left_open() const { return left_open_; }
 
  private:
+  // Effective counts of false alarms at which the ends of an interval differ by a factor of 1.25
+  // and of 1.8. With fewer than kFewestToBound, no rate is shown to lie below the target rate.
+  static constexpr double kSmooth = 400, kPromised = 60, kFewestToBound = 12;
+
   // What is known of one class of senders.
   struct Progress {
     double runs = 0;
@@ -69,6 +73,7 @@ class GroupEstimate {
   void add_run(std::size_t of_class, WeightedAlarms& found);
   [[nodiscard]] VouchedRate rate_at_seen_phases(std::size_t row) const;
   [[nodiscard]] double count_of(std::size_t row) const { return rows_[row].all.effective_count(); }
+  [[nodiscard]] Rate found_in(std::size_t row) const;
   [[nodiscard]] double cautious_bound(std::size_t row) const;
   [[nodiscard]] bool is_hopeless(std::size_t row) const;
   [[nodiscard]] bool straddles_round_limit(std::size_t row) const;
@@ -106,6 +111,7 @@ class GroupEstimate {
   std::vector<double> alarms_;            // by setting: how many were simulated
   std::vector<bool> is_joint_;            // by row: several monitors have to agree
   bool can_faults_coincide_ = false, is_too_large_ = false;
+  bool has_cuts_ = false;   // Faults cut connections of TCP.
   bool may_fail_together_;  // sim::may_fail_pings_together()
   double work_of_run_;
   double runs_needed_ = 0;  // of each class, before any rate is trusted

@@ -12,6 +12,8 @@
 #include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "rare/tails.hpp"
+#include "rare/teams/team_estimate.hpp"
+#include "rare/timetable.hpp"
 #include "sim/check_exchange.hpp"
 
 namespace flatline::rare {
@@ -77,10 +79,18 @@ bool has_no_rare_part(const random::Distribution& distribution) {
   });
 }
 
-std::string phase_obstacle(const scenario::Scenario& steady) {
-  if (count_periodic_faults(steady) < 2) return {};
-  return "a fault that repeats at set times keeps its place beside another one or beside "
-         "synchronised heartbeats, and the estimate draws each place anew";
+// The restarts of pairs are counted apart, with their own timetable.
+std::string phase_obstacle(const scenario::Scenario& scenario) {
+  const scenario::Scenario own =
+      is_coupled(scenario) ? recurring_part(scenario) : steady_part(scenario);
+  if (count_periodic_faults(own) < 2) return {};
+  if (can_keep_timetable(own))
+    return "a periodic fault keeps its place beside another one or beside synchronised heartbeats, "
+           "and the estimate draws each place anew";
+  return is_coupled(own)
+             ? "faults at set times come close to each other, and the estimate of a "
+               "team takes one at a time"
+             : "the timetable of the faults at set times is too irregular for the estimate";
 }
 
 bool has_wrong_clock(const world::Model& model) {
@@ -128,7 +138,7 @@ std::vector<Obstacle> obstacles_in(const scenario::Scenario& scenario) {
   if (scenario.team && strikes_leader_for_ever(scenario))
     found.push_back({"a fault that recurs names the leader, whom only a whole run knows"});
   const scenario::Scenario steady = steady_part(scenario);
-  found.push_back({phase_obstacle(steady)});
+  found.push_back({phase_obstacle(scenario)});
   // A new kind of fault stops the compiler here. Refuse it if steering cannot force all its rare
   // values. If its effect outlasts it, treat it like overloads or, over TCP, like partitions in
   // groups.cpp and teams/team_faults.cpp, or rates will be too low.

@@ -247,7 +247,12 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
     }
     return out;
   }
-  const std::vector<Marks> marks = marks_of(scenario.world);
+  std::vector<Marks> marks = marks_of(scenario.world);
+  // A crash at set times is an entry for each node, so its values mark the node.
+  for (const world::ScheduledCrash& crash : scenario.world.faults.scheduled_crashes)
+    marks[crash.node.value].insert(
+        marks[crash.node.value].end(),
+        {crash.repeat.every.ns, crash.recover_after.value_or(Duration{}).ns, crash.slow_start.ns});
   std::map<Marks, std::vector<NodeId>> by_entries;
   // The world of one group judges only a part of the nodes that the team watches.
   const std::set<NodeId> judged(scenario.push.from.begin(), scenario.push.from.end());

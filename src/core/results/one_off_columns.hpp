@@ -18,6 +18,8 @@ inline constexpr std::uint64_t kFirstWithMovedDefaults = 12;
 inline constexpr std::uint64_t kFirstWithEstimate = 12;
 /// The first edition whose cells.csv has the estimate that came by itself, and the worst group.
 inline constexpr std::uint64_t kFirstWithOneTable = 15;
+/// The first edition in which a waking monitor trips `first`, and restarts make a group in a team.
+inline constexpr std::uint64_t kFirstWithMomentaryAlarms = 19;
 
 inline constexpr const char* kOneOffMistakes = "one_off_mistakes";
 /// These measures, "mistakes" and its causes stand a second time, from a run without such faults.

@@ -159,6 +159,8 @@ report::Story story_of(const Retelling& retelling, const std::string& name) {
 report::Story story_for_page(const std::string& folder, const sweep::Plan& plan,
                              const report::Conclusion& conclusion, unsigned jobs,
                              const std::atomic<bool>* stop) {
+  // The scenario of a replay only holds its detectors.
+  if (conclusion.input.source.replayed) return {};
   report::Story plain{simulated_in(plan)};
   const std::optional<report::GridPoint>& choice = conclusion.choice.best;
   const bool is_swept = sweep::summary_of(plan).is_swept;

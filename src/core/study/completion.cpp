@@ -5,8 +5,10 @@
 
 #include "base/text.hpp"
 #include "base/words.hpp"
+#include "rare/estimate.hpp"
 #include "scenario/node.hpp"
 #include "scenario/places.hpp"
+#include "sim/uncertainty/knowledge.hpp"
 #include "study/failure.hpp"
 #include "study/loading.hpp"
 #include "study/starter_grid.hpp"
@@ -206,6 +208,16 @@ Duration length_for_faults(const Document& document) {
   return last.ns == 0 ? last : round_above(last * 2);
 }
 
+// Without an estimate, only whole periods give the rate of faults at set times. Empty if there are
+// none, or if they would take far longer than a run of the `usual` length.
+std::optional<Duration> whole_periods(const Scenario& own, Duration usual) {
+  constexpr std::int64_t kMostTimesUsual = 50;
+  const Duration period = sim::period_of_timetable(own);
+  if (period.ns == 0 || period / kMostTimesUsual > usual || rare::obstacle_in(own).empty())
+    return std::nullopt;
+  return period * ((usual.ns - 1) / period.ns + 1);
+}
+
 }  // namespace
 
 Document completed(Document document, const std::string& folder,
@@ -245,7 +257,8 @@ Document completed(Document document, const std::string& folder,
   if (has_key(document, "duration")) return document;
   const Duration length = run_length(load.intervals, static_cast<std::int64_t>(pairs_of(own)),
                                      load.longest_wait, load.heartbeats);
-  return with_key(document, "/duration", json_time(std::max(length, length_for_faults(document))));
+  const Duration usual = std::max(length, length_for_faults(document));
+  return with_key(document, "/duration", json_time(whole_periods(own, usual).value_or(usual)));
 }
 
 }  // namespace flatline::study

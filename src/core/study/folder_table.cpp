@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <memory>
 
+#include "base/evenly.hpp"
+#include "rare/one_offs.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/own_files.hpp"
@@ -13,6 +15,8 @@
 #include "study/input_file.hpp"
 #include "study/plan_facts.hpp"
 #include "sweep/estimated_plan.hpp"
+#include "sweep/groups.hpp"
+#include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
@@ -91,6 +95,43 @@ bool may_tie(const scenario::Scenario& scenario) {
           any_link_rule(model, [&](const auto& rule) { return is_constant(rule.delay); }));
 }
 
+// Whether edition 18 could miss false alarms here: those of one of several monitors that wakes, of
+// a group that it did not measure alone, or of cuts in a row over TCP.
+bool was_too_low(const scenario::Scenario& scenario) {
+  const world::Model& model = scenario.world;
+  const auto pauses_monitor = [&](const auto& fault) {
+    const auto has_monitor = [&](const std::vector<NodeId>& nodes) {
+      return std::ranges::find_first_of(nodes, scenario.push.to) != nodes.end();
+    };
+    return fault.kind == world::FaultKind::stall &&
+           (fault.together != nullptr
+                ? has_monitor(*fault.together)
+                : has_monitor(fault.target->nodes) ||
+                      std::ranges::any_of(fault.target->places, has_monitor, &world::Place::nodes));
+  };
+  if (!sweep::obstacle_to_groups(scenario).empty()) return true;
+  if (scenario.team)
+    return sweep::unlike_groups(scenario) != sweep::unlike_groups(rare::steady_part(scenario));
+  const bool has_cuts =
+      !model.faults.random_partitions.empty() ||
+      any_link_rule(model, [](const auto& rule) { return rule.loss && rule.loss->bursts; });
+  return (scenario.down_to && has_tcp(model) && has_cuts) ||
+         (scenario.push.timers_first && !scenario.push.gossips &&
+          sim::has_several_monitors(scenario.push) &&
+          std::ranges::any_of(list_of(model.faults), pauses_monitor));
+}
+
+// Whether this edition gave the plan lower rates than today's does.
+bool understates(std::uint64_t edition, const sweep::Plan& plan) {
+  constexpr std::size_t kMostWorlds = 20;
+  if (edition >= results::kFirstWithMomentaryAlarms) return false;
+  return std::ranges::any_of(evenly(plan.worlds.size(), kMostWorlds),
+                             [&](std::size_t w) { return was_too_low(plan.world(w).scenario); }) ||
+         (edition < results::kFirstWithOneTable &&
+          (plan.has_groups || may_tie(plan.base) ||
+           (!plan.base.down_to && counts_few_phases(plan))));
+}
+
 }  // namespace
 
 FolderTable table_of_folder(const std::string& folder, std::optional<sweep::Plan> plan) {
@@ -106,9 +147,7 @@ FolderTable table_of_folder(const std::string& folder, std::optional<sweep::Plan
       plan = with_estimate(*std::move(plan), estimate ? std::optional(depth) : std::nullopt);
   }
   report::GridInput input = input_of(folder, plan ? &*plan : nullptr);
-  input.source.understates = manifest.edition < results::kFirstWithOneTable && plan &&
-                             (plan->has_groups || may_tie(plan->base) ||
-                              (!plan->base.down_to && counts_few_phases(*plan)));
+  input.source.understates = plan && understates(manifest.edition, *plan);
   if (estimate) {
     input.source.rows_file = kEstimateFile;
     input.cells = [rows = std::make_shared<Table>(*std::move(estimate))](

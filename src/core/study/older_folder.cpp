@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/evenly.hpp"
+#include "rare/one_offs.hpp"
 #include "results/begun.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/own_files.hpp"
@@ -22,6 +23,7 @@
 #include "sweep/cells_in_memory.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/execute.hpp"
+#include "sweep/groups.hpp"
 #include "sweep/tables.hpp"
 
 namespace flatline::study {
@@ -91,10 +93,17 @@ void require_nobody(const std::string& folder) {
 }
 
 // Up to edition 16, each `fall` and `rise` had a world of its own, and up to edition 3 each wait of
-// pings. The result only outlines the worlds.
+// pings. Up to edition 18, restarts made no group in a team. The result only outlines the worlds.
 sweep::Plan outlined_as_in(std::uint64_t edition, sweep::Plan plan) {
   constexpr std::uint64_t kFirstThatSharesWaits = 4, kFirstThatSharesCounts = 17;
   if (edition < kFirstThatSharesCounts) plan = without_shared_counts(std::move(plan));
+  const auto had_groups = [&](std::size_t w) {
+    const scenario::Scenario scenario = plan.world(w).scenario;
+    return !sweep::unlike_groups(scenario.team ? rare::steady_part(scenario) : scenario).empty();
+  };
+  if (edition < results::kFirstWithMomentaryAlarms && plan.has_groups)
+    plan.has_groups =
+        std::ranges::any_of(evenly(plan.worlds.size(), plan.worlds.size()), had_groups);
   sweep::Plan out = plan;
   if (edition >= kFirstThatSharesWaits) return out;
   out.worlds.clear();

@@ -81,7 +81,9 @@ report::Facts facts_of(const sweep::Plan& plan) {
   out.names_pull = std::ranges::any_of(
       plan.judges, [](const auto& judge) { return !judge.by_protocol && judge.label == "pull"; });
   out.has_roles = all.has_roles;
+  out.misses_gray_failures = all.misses_gray_failures && !all.detects_gray_failures;
   out.two_holders = all.two_holders;
+  out.lost_majority = all.lost_majority;
   out.entries = all.entries;
   out.is_connected = all.has_only_connections;
   if (!all.has_roles) out.idle_interval_s = plan.base.push.interval.seconds();

@@ -6,6 +6,8 @@
 
 #include "rare/scripted.hpp"
 #include "scenario/connected.hpp"
+#include "scenario/gray_failures.hpp"
+#include "scenario/lost_majority.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/planner.hpp"
 #include "world/fault_list.hpp"
@@ -56,6 +58,8 @@ Duration time_to_elect(const scenario::Scenario& scenario) {
 
 void PlanSummary::add(const scenario::Scenario& world, std::size_t first_cell) {
   if (has_two_holders(world)) two_holders.insert(static_cast<std::int64_t>(first_cell));
+  if (!scenario::lost_majority(world).empty())
+    lost_majority.insert(static_cast<std::int64_t>(first_cell));
   const world::Model& model = world.world;
   const auto* pull = std::get_if<protocol::PullSettings>(&world.watch);
   const bool is_all_tcp = scenario::is_connected({world.push.to, world.push.from}, model);
@@ -66,6 +70,8 @@ void PlanSummary::add(const scenario::Scenario& world, std::size_t first_cell) {
   for (const auto& fault : list_of(model.faults))
     strikes_leader = strikes_leader || fault.names_leader();
   loses_or_cuts = loses_or_cuts || world::loses_or_cuts(model);
+  if (scenario::has_gray_failures(world))
+    (scenario::misses_gray_failures(world) ? misses_gray_failures : detects_gray_failures) = true;
   has_only_pings = has_only_pings && pull != nullptr && pull->fall == 1;
   has_only_connections =
       has_only_connections && pull != nullptr && is_all_tcp && !pull->asks.connects_anew();

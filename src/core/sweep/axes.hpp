@@ -44,12 +44,14 @@ struct PlanSummary {
   bool moves_defaults = false;  ///< An axis does, so the stored scenario leaves them out.
   bool strikes_leader = false;
   bool loses_or_cuts = false;
+  bool misses_gray_failures = false, detects_gray_failures = false;  ///< Some world does.
   bool has_only_pings = true;        ///< All worlds have `pull` with `fall` 1.
   bool has_only_connections = true;  ///< All worlds have `pull` over TCP.
   std::set<std::uint64_t> nodes;     ///< The sizes of the clusters.
   /// The watched nodes that are simulated, and those that they stand for.
   std::set<std::pair<std::uint64_t, std::uint64_t>> samples;
-  std::set<std::int64_t> two_holders;  ///< The cells whose timers let two nodes hold a lease.
+  std::set<std::int64_t> two_holders;    ///< The cells whose timers let two nodes hold a lease.
+  std::set<std::int64_t> lost_majority;  ///< The cells in which some crash can have no failover.
   results::WatchEntries entries;
 
   void add(const scenario::Scenario& world, std::size_t first_cell);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <numeric>
 #include <utility>
 
@@ -59,11 +60,6 @@ bool is_too_many(double events, double expected) {
   constexpr double kUnlikely = 1e-4;
   return events > expected &&
          events * (1 + plain_log(expected / events)) - expected < plain_log(kUnlikely);
-}
-
-// The tally of a team has rows that no table shows.
-std::size_t tallied_rows(const std::vector<sim::JudgedRow>& rows) {
-  return std::ranges::max_element(rows, {}, &sim::JudgedRow::tallied)->tallied + 1;
 }
 
 std::vector<rare::RowGoal> goals_of(const std::vector<sim::JudgedRow>& rows, std::size_t tallied,
@@ -158,16 +154,32 @@ void take_shares(rare::VouchedRate& found, const qos::Tally& tally, std::size_t 
     found.rate.shares[c] = static_cast<double>(causes[c]) / all;
 }
 
-// An upper bound alone reads as "none seen". If the ordinary run did see recurring false alarms,
-// its count gives the rate and the lower end.
-bool fill_bound(qos::Estimate& estimate, const Count& count, double down_to) {
+// The ordinary run narrows an estimate that is not tight. So a longer run helps a protocol whose
+// losses are only counted. And an upper bound alone, which reads as "none seen", gets the false
+// alarms that the run did see. Returns whether the rate is now the counted one.
+bool narrow_by_count(qos::Estimate& estimate, const Count& count, double down_to,
+                     const scenario::Scenario& scenario) {
   const qos::Estimate& counted = monthly_of(count.measures);
-  if (estimate.mean || !(estimate.hi > down_to) || !(counted.mean > 0) ||
-      counted.mean > estimate.hi || count.has_few_phases)
+  if (!estimate.hi || rare::is_tight(estimate, down_to) || count.has_few_phases ||
+      counted.mean > estimate.hi)
     return false;
-  estimate.mean = counted.mean;
-  estimate.lo = counted.lo;
-  return true;
+  const bool is_narrower = counted.hi && counted.hi < estimate.hi && counted.hi > estimate.lo &&
+                           !count.may_be_too_low(scenario);
+  if (estimate.mean && !is_narrower) return false;
+  if (is_narrower) estimate.hi = counted.hi;
+  if (counted.mean > 0) estimate.lo = std::max(estimate.lo, counted.lo);
+  if (estimate.mean && estimate.mean >= estimate.lo && estimate.mean < estimate.hi) return false;
+  if (counted.mean > 0 && counted.mean >= estimate.lo) {
+    estimate.mean = counted.mean;
+    return true;
+  }
+  // Neither rate lies in both intervals.
+  if (estimate.lo > 0) {
+    estimate.mean = std::sqrt(*estimate.lo * *estimate.hi);
+  } else {
+    estimate = {{}, {}, estimate.hi};
+  }
+  return false;
 }
 
 // Some settings of a world. Each of their rows has a number of its own, and one in the world.
@@ -279,7 +291,7 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
             ? "restarts that repeat only a few times cause false alarms, and have no rate"
             : disagreement(one.found.rate.monthly, counts[row], !one.tripped_by.empty(), scenario);
     if (one.found.doubt.empty() && one.tripped_by.empty() &&
-        fill_bound(one.found.rate.monthly, counts[row], out.down_to_))
+        narrow_by_count(one.found.rate.monthly, counts[row], out.down_to_, scenario))
       take_shares(one.found, tally, row);
   }
   return out;

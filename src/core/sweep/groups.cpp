@@ -1,6 +1,6 @@
 // Each group is counted and estimated alone, from the smallest to the largest. No group can have
 // more false alarms than all nodes together. That bound spares most large groups their simulation,
-// and stands in where a group cannot be simulated alone.
+// and is all that is known of a group that cannot be simulated alone.
 #include "sweep/groups.hpp"
 
 #include <algorithm>
@@ -22,7 +22,8 @@
 namespace flatline::sweep {
 namespace {
 
-constexpr std::size_t kMostGroups = 12;  // Each group needs an estimate of its own.
+// Each group needs an estimate of its own. More than these get it only if the work suffices.
+constexpr std::size_t kMostGroups = 12;
 
 // What the nodes add to the average of a row of nodes, and to that of a row of pairs.
 struct Weight {
@@ -71,46 +72,69 @@ World world_of_group(World world, const Group& group, double most_count_ns) {
   return world;
 }
 
-// The false alarms of one setting in a group's own world, by state.
-using RatesOfSetting = std::vector<std::pair<State, qos::Estimate>>;
+// The false alarms of a group in one state.
+struct OwnRate {
+  State state = State::suspected;
+  qos::Estimate monthly = {};
+  bool is_vague = true;  // It is not measured, or only counted where that is not enough.
+};
 
 // The group's rate for a row of the whole world. If its nodes have one monitor each, it has no rows
 // of nodes. The last state of that monitor then stands for first, majority and all.
-qos::Estimate rate_for(const World& whole, State state, const RatesOfSetting& rates) {
+OwnRate rate_for(const World& whole, State state, const std::vector<OwnRate>& rates) {
   if (rates.empty()) return {};
   const protocol::PushSettings& push = whole.scenario.push;
   const bool means_first = push.any_monitor.value_or(false) && sim::has_several_monitors(push);
-  const auto same = std::ranges::find(rates, state, &RatesOfSetting::value_type::first);
-  return same == rates.end() || means_first ? rates.back().second : same->second;
+  const auto same = std::ranges::find(rates, state, &OwnRate::state);
+  return same == rates.end() || means_first ? rates.back() : *same;
 }
 
 // A row's worst group so far, and the false alarms that the measured groups surely account for.
 struct Search {
   WorstGroup worst;
   double accounted = 0;
+  // The highest upper end among the groups with a figure, and among the others.
+  double known_hi = 0, vague_hi = 0;
 
   [[nodiscard]] double bound(const qos::Estimate& average, double share) const {
     return (average.hi.value_or(HUGE_VAL) - accounted) / share;
   }
-  void add(const std::string& name, const qos::Estimate& own, double most, double share) {
+  void add(const std::string& name, const OwnRate& own, double most, double share) {
     qos::Estimate& rate = worst.monthly;
-    if (own.mean > rate.mean) {
+    if (own.monthly.mean > rate.mean) {
       worst.name = name;
-      rate.mean = own.mean;
+      rate.mean = own.monthly.mean;
     }
-    rate.lo = std::max(rate.lo, own.lo);
-    const double hi = std::max(
-        {rate.hi.value_or(0), rate.mean.value_or(0), std::min(own.hi.value_or(HUGE_VAL), most)});
+    rate.lo = std::max(rate.lo, own.monthly.lo);
+    most = std::min(own.monthly.hi.value_or(HUGE_VAL), most);
+    double& of_its_kind = own.is_vague ? vague_hi : known_hi;
+    of_its_kind = std::max(of_its_kind, most);
+    const double hi = std::max({rate.hi.value_or(0), rate.mean.value_or(0), most});
     if (rate.hi) rate.hi = std::isinf(hi) ? std::nullopt : std::optional(hi);
-    accounted += share * own.lo.value_or(0);
+    accounted += share * own.monthly.lo.value_or(0);
+  }
+  // The rate so far may be just the average, so it cannot stand for a group that may be far worse.
+  WorstGroup result(double negligible) && {
+    constexpr double kFarWorse = 1.5;
+    if (worst.monthly.mean && worst.monthly.hi &&
+        vague_hi > std::max(kFarWorse * known_hi, negligible))
+      return {"", {{}, worst.monthly.lo, worst.monthly.hi}};
+    return std::move(worst);
   }
 };
+
+// Whether the work suffices for an estimate of each group.
+bool can_estimate_each(const World& world, const std::vector<Group>& groups, double most_ns) {
+  if (!world.scenario.down_to || groups.size() <= kMostGroups) return true;
+  World one = world;
+  watch_only(one.scenario, groups.front().nodes);
+  return static_cast<double>(groups.size()) * estimate_ns(one) <= most_ns;
+}
 
 }  // namespace
 
 std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario) {
-  std::vector<std::vector<NodeId>> groups = rare::kinds_of_watched(
-      scenario.team ? rare::steady_part(scenario) : rare::recurring_part(scenario));
+  std::vector<std::vector<NodeId>> groups = rare::kinds_of_watched(rare::recurring_part(scenario));
   if (groups.size() < 2) groups.clear();
   return groups;
 }
@@ -162,20 +186,22 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
   const std::vector<Group> groups = groups_by_size(scenario);
   const auto count = static_cast<double>(groups.size());
   const bool are_many = groups.size() > kMostGroups;
+  const bool is_estimated = can_estimate_each(world, groups, most_ns);
   // The others would be missing from a shared queue, and a team runs whole for each group.
+  const bool is_team = scenario.team || scenario.push.gossips;
   const bool can_be_alone = !world::has_shared_queue(scenario.world) &&
-                            !(are_many && (scenario.team || scenario.push.gossips));
+                            !(are_many && is_team && !(is_estimated && scenario.down_to));
   const double deepest = scenario.down_to ? scenario::parse_down_to(*scenario.down_to).value() : 0;
   const std::vector<sim::JudgedRow> rows = judged_rows(world);
   std::vector<Search> found(averages.size());
-  for (std::size_t row = 0; row < found.size(); ++row) found[row].worst.monthly = averages[row];
+  for (std::size_t row = 0; row < found.size(); ++row)
+    found[row] = {.worst = {"", averages[row]}, .known_hi = averages[row].hi.value_or(0)};
 
   World common = world;
   common.cells.clear();
-  if (are_many) {
-    common.scenario.down_to.reset();
-    common.scenario.world.links.clear();
-  }
+  if (!is_estimated) common.scenario.down_to.reset();
+  const bool has_own_links = are_many && !is_team;
+  if (has_own_links) common.scenario.world.links.clear();
   const rare::GoOn go_on = work.go_on;
   for (std::size_t g = 0; g < groups.size(); ++g) {
     const auto share_in = [&](const sim::JudgedRow& row) {
@@ -197,9 +223,9 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
       alone.cells.push_back(world.cells[c]);
       settings.push_back(c);
     }
-    std::vector<RatesOfSetting> rates(world.cells.size());
+    std::vector<std::vector<OwnRate>> rates(world.cells.size());
     if (!alone.cells.empty()) {
-      if (are_many) alone.scenario.world.links = links_of(scenario.world, groups[g].nodes);
+      if (has_own_links) alone.scenario.world.links = links_of(scenario.world, groups[g].nodes);
       alone = world_of_group(std::move(alone), groups[g], kMostCountsNs / count);
       work.go_on = [&](double done) { return go_on((static_cast<double>(g) + done) / count); };
       const auto tally = count_world(alone, {{}, work.jobs, work.stop, {}});
@@ -209,9 +235,12 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
                                  : std::nullopt;
       if (!tally || (alone.scenario.down_to && !estimated)) return std::nullopt;
       const WorldMeasurer measurer(alone, *tally);
-      for (const sim::JudgedRow& row : judged_rows(alone))
-        rates[settings[row.setting]].emplace_back(
-            row.state, monthly_of(measurer.measure(row.tallied, 0, estimated).measures));
+      for (const sim::JudgedRow& row : judged_rows(alone)) {
+        const qos::Estimate own = monthly_of(measurer.measure(row.tallied, 0, estimated).measures);
+        const bool lacks_estimate =
+            !is_estimated || (estimated && estimated->is_counted(row.tallied));
+        rates[settings[row.setting]].push_back({row.state, own, lacks_estimate && !own.mean});
+      }
     }
     const std::string name = name_of_group(names_of_group(scenario, groups[g].nodes));
     for (const sim::JudgedRow& row : rows) {
@@ -222,7 +251,7 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
   }
   std::vector<WorstGroup> out;
   out.reserve(found.size());
-  for (Search& one : found) out.push_back(std::move(one.worst));
+  for (Search& one : found) out.push_back(std::move(one).result(deepest));
   return out;
 }
 

@@ -19,12 +19,15 @@ std::vector<std::string> names_of_group(const scenario::Scenario& scenario,
 /// Those names as one, for the column "worst_group".
 std::string name_of_group(const std::vector<std::string>& names);
 
-/// Why the groups cannot be estimated one by one, as a clause. Empty if they can, or are alike.
+/// Why the groups cannot be tried one by one in further worlds, as a clause. Empty if they can, or
+/// are alike.
 std::string obstacle_to_groups(const scenario::Scenario& scenario);
 
 struct WorstGroup {
-  std::string name;       ///< Empty if no group is known to be worse than the average.
-  qos::Estimate monthly;  ///< False alarms of one node. The upper end holds for every group.
+  std::string name;  ///< Empty if no group is known to be worse than the average.
+  /// False alarms of one node. The upper end holds for every group. It has both ends but no mean if
+  /// a group that could not be measured may be far worse than the others.
+  qos::Estimate monthly;
 };
 
 /// The worst group of each row of a tally. `averages` has the rates of all nodes together. Empty if

@@ -72,7 +72,7 @@ class Reports(ProgramTest):
             {"stall": {"nodes": "worker", "mean_time_between": "10m", "length": "4s"}},
             {"gray_failure": {"nodes": "worker", "mean_time_between": "1h", "length": "5m"}}]))
         self.assertIn("% by stalls of the watched node", page)
-        self.assertIn("no setting detected", page)
+        self.assertIn("so this setting misses it", page)
         self.assertIn("share of the false alarms", (self.folder / "r/causes.svg").read_text())
 
     def test_the_timeline_shows_the_first_mistake_or_crash(self):

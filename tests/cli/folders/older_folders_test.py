@@ -11,7 +11,7 @@ from tiers import slow
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 18  # of today's numbers
+EDITION = 19  # of today's numbers
 
 
 def earlier_columns(header):
@@ -263,6 +263,32 @@ class Eleventh(ProgramTest):
         header, *rows = (self.folder / "consul/earlier-11/cells.csv").read_text().splitlines()
         self.assertEqual((header.rpartition(",")[2], len(rows)), ("unforeseen_crashes", 5))
         self.assertTrue((self.folder / "consul/cells.csv").read_text().startswith(header + ",no_leader_share"))
+
+
+class Eighteenth(ProgramTest):
+    """A waking monitor tripped no `first`, and restarts made no group in a team."""
+
+    def setUp(self):
+        super().setUp()
+        with tarfile.open(DATA / "folders-edition-18.tar.gz") as left:
+            left.extractall(self.folder)
+
+    def test_a_rate_that_is_too_low_is_no_longer_met(self):
+        rows = (self.folder / "monitors/cells.csv").read_bytes()
+        done = self.flatline("sweep", "monitors.json", "--out", "monitors", "--summary")
+        self.assertEqual(done.code, 10, done)
+        self.assertIn("may be too low", flowing(done.out))
+        self.assertEqual((self.folder / "monitors/cells.csv").read_bytes(), rows)
+
+    @slow
+    def test_shards_of_a_team_keep_their_columns(self):
+        merged = self.flatline("merge", "shards", "--format", "json")
+        self.assertEqual(["worst_group" in row for row in json.loads(merged.out)[:1]], [False], merged)
+        self.succeed("sweep", "restarts.json", "--out", "half-done", "-q")
+        old, new = ((self.folder / "half-done" / name).read_text().splitlines()
+                    for name in ("earlier-18/cells.csv", "cells.csv"))
+        self.assertEqual(("worst_group" in old[0], "worst_group" in new[0]), (False, True))
+        self.assertGreater(len(old), 1)
 
 
 class Eighth(ProgramTest):

@@ -4,6 +4,7 @@
 import copy
 import json
 import re
+import shutil
 
 from program import ProgramTest, flowing, main, small
 from tiers import slow
@@ -34,7 +35,13 @@ def worsened(scenario, margin, factor):
         place, key = (link["loss"]["gilbert_elliott"], "loss_good") if has_bursts else (link, "loss")
         place[key] *= factor
         return out
-    if margin["trouble"] == "delays":
+    if margin["trouble"] == "loss within bursts":
+        bursts = link["loss"]["gilbert_elliott"]
+        bursts["loss_bad"] = min(1, bursts["loss_bad"] * factor)
+        return out
+    if margin["trouble"] == "slow starts":
+        (place,), key = [fault["crash"] for fault in out["faults"] if "crash" in fault], "slow_start"
+    elif margin["trouble"] == "delays":
         place, key = link, "delay"
     elif margin["trouble"] == "bursts of loss":
         place, key = link["loss"]["gilbert_elliott"], "good_mean" if is_rate else "bad_mean"
@@ -128,7 +135,7 @@ class Margins(ProgramTest):
         page, = self.folder.glob("**/report.html")
         self.assertRegex(page.read_text(encoding="utf-8"), "Little margin: bursts")
         timeout, interval = re.fullmatch(r"timeout (.*), every (.*)", conclusion["choice"]["setting"]).groups()
-        self.assertEqual(len(conclusion["margins"]), 10)
+        self.assertEqual(len(conclusion["margins"]), 11)
         self.hold_against_runs(conclusion, f"timeout={timeout}", f"interval={interval}")
 
     @slow
@@ -137,6 +144,21 @@ class Margins(ProgramTest):
         _, conclusion = self.conclude("--headroom", "none")
         wait, interval = re.fullmatch(r"wait (.*), every (.*)", conclusion["choice"]["setting"]).groups()
         self.hold_against_runs(conclusion, f"timeout={wait}", f"interval={interval}")
+
+    @slow
+    def test_how_hard_a_fault_strikes_has_a_margin_too(self):
+        """More and longer bursts or crashes would do no harm here."""
+        bursts = {"gilbert_elliott": {"good_mean": "4h", "bad_mean": "60s", "loss_bad": 0.2}}
+        restarts = {"crash": {"nodes": "worker", "mean_time_between": "1d", "down": "100ms", "slow_start": "5s"}}
+        for trouble, changes in (("loss within bursts", {"link": {"delay": "1ms", "loss": bursts}}),
+                                 ("slow starts", {"link": {"delay": "1ms"}, "faults": [restarts]})):
+            with self.subTest(trouble=trouble):
+                shutil.rmtree(self.folder / "r", ignore_errors=True)
+                self.write("s.json", small(down_to="1/year", targets=["false_alarms <= 1/month"],
+                                           detectors=[{"fixed_timeout": {"timeout": "14.5s"}}], **changes))
+                text, conclusion = self.conclude()
+                self.assertIn(f"It holds until {trouble}", text)
+                self.hold_against_runs(conclusion)
 
     @slow
     def test_troubles_that_have_to_meet(self):

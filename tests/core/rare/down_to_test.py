@@ -237,8 +237,8 @@ class DownTo(ProgramTest):
                                        "detectors": None, "duration": "10s"},
             "queue": {"link": {"queue": {"bytes_per_second": 100000, "load": 0.5}}},
             "correlated": {"link": {"delay": {"exponential": {"mean": "20ms"}}, "correlation_time": "1m"}},
-            "keeps its place": {"faults": [{"stall": {"nodes": "worker", "at": at, "length": "1s", "every": "10m"}}
-                                           for at in ("1m", "2m")]},
+            "too irregular": {"faults": [{"stall": {"nodes": "worker", "at": "1m", "length": "1s", "every": every}}
+                                         for every in ("10m", "601s")]},
             "rare values": {"faults": [{"route_change": {"from": "worker", "to": "monitor", "mean_time_between": "1h",
                                                          "length": "1m", "extra": {"exponential": {"mean": "1s"}}}}]},
             "made from a record": {"evidence": {"record": "30m"}},

@@ -78,7 +78,7 @@ class Estimates(TeamTest):
         self.check(self.estimate(lease(*restarts, stores=3, duration="61m"), "acted"), RATE, 720)
         restarts[0]["crash"]["every"] = "90m"
         row = self.row(lease(*restarts, stores=3, duration="61m"), "acted", "--down-to", "1/year")
-        self.assertIn("counted, because a crash keeps a fixed timetable", row["estimated"])
+        self.assertIn("counted, because faults at set times come close to each other", row["estimated"])
 
     def test_outages_of_days_meet_each_other(self):
         # One of three stores crashes while just one of the two others is down, which each is for 7 of 37 days.

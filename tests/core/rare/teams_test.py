@@ -42,8 +42,9 @@ class Teams(ProgramTest):
         done = self.flatline("run", str(SOURCE / "scenarios/election-across-an-ocean.json"), "--at-most", "1/month",
                              "--set", "duration=2d", "--format", "json", "-q")
         row = json.loads(done.out)[-1]
-        self.assertGreater(row[RATE + "_hi"], 5 * row[f"counted_{RATE}_hi"])  # The estimate has only a wide bound.
-        self.assertEqual((row[RATE], row[RATE + "_lo"]), (row["counted_" + RATE], row[f"counted_{RATE}_lo"]))
+        self.assertNotIn("counted", row["estimated"])  # The estimate has only a wide bound, which the count narrows.
+        for end in ("", "_lo", "_hi"):
+            self.assertEqual(row[RATE + end], row["counted_" + RATE + end])
         self.assertEqual((done.code, row["targets"]), (10, "missed"))
 
     @slow

@@ -68,6 +68,35 @@ class Ways(ProgramTest):
         self.assert_estimates(5 * 6 * monthly * suspected ** 2, world("3.5s", monitors=5, link={"loss": outages}),
                               "majority")
 
+    def test_faults_at_set_times_keep_their_timetable(self):
+        """One pause of 3 s is harmless, and two in a row trip the timeout. Days and weeks meet once a week."""
+        def pauses(*timetable):
+            return world("5s", duration="2h", faults=[
+                {"stall": {"nodes": "node", "at": at, "every": every, "length": "3s"}} for at, every in timetable])
+
+        self.assert_estimates(30, pauses(("10m", "1d"), ("603s", "1d")))
+        self.assert_estimates(30 / 7, pauses(("10m", "1d"), ("603s", "7d")))
+        self.assert_estimates(30 / 35, pauses(("10m", "5d"), ("603s", "7d"), ("1h", "30d")))
+        apart = self.row(pauses(("10s", "1m"), ("40s", "2m")))
+        self.assertEqual((apart["estimated"], apart[RATE]), ("down to 1/year", None))
+
+    def test_a_timetable_meets_random_faults_by_chance(self):
+        """A cut of 3 s trips the timeout if it lengthens either pause. A long count gives the truth, to about 5 %."""
+        faults = [{"stall": {"nodes": "node", "at": at, "every": every, "length": "3s"}}
+                  for at, every in (("10s", "100.3s"), ("50s", "200.6s"))]
+        scenario = world("6s", faults=[*faults, cut("1h", "3s")])
+        counted = self.row(scenario | {"duration": "1000d"}, "suspected", "--down-to", "none", "--out", "counted")
+        self.assert_estimates(counted[RATE], scenario)
+
+    @slow
+    def test_several_cuts_in_a_row_over_tcp(self):
+        """The silence needs three cuts or losses. A count of 500 nodes for 240 days gave 0.032 to 0.049 a month."""
+        scenario = world("570s", watch=push("60s"), faults=[cut("1h", "20s..3m")], duration="1h",
+                         link={"round_trip": "200ms", "jitter": "100ms", "loss": 0.01, "transport": "tcp"})
+        rows = [self.row({**scenario, "seed": seed}) for seed in range(1, 7)]
+        self.assertTrue(all(row[RATE + "_lo"] < 0.049 and row[RATE + "_hi"] > 0.032 for row in rows), rows)
+        self.assertTrue(0.04 / 1.5 < sum(row[RATE] for row in rows) / len(rows) < 0.04 * 1.5)
+
     @slow
     def test_all_of_five_links_lose_the_same_heartbeats(self):
         self.assert_estimates(MONTH * 0.2 ** 10, world("2.5s", monitors=5, link={"loss": 0.2}), "all")

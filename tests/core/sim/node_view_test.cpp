@@ -69,6 +69,31 @@ double detection_time(int needed) {
 
 }  // namespace
 
+TEST_CASE("a monitor that wakes trips the first, and those that wake together trip a majority") {
+  scenario::Scenario scenario = lossy_world(minutes(10));
+  scenario.world.default_link.loss.reset();
+  scenario.push.timers_first = true;
+  const std::vector<NodeId> monitors = scenario.push.to;
+  // One alone, then three and all together, and then two that wake a moment apart.
+  for (const auto& [count, at] : {std::pair{1, 60}, std::pair{kMost, 120}, std::pair{kMonitors, 180}})
+    scenario.world.faults.scheduled_stalls.push_back(
+        {{monitors.begin(), monitors.begin() + count}, seconds(at), seconds(8)});
+  for (const std::size_t m : {0U, 1U})
+    scenario.world.faults.scheduled_stalls.push_back(
+        {{monitors[m]}, seconds(240), seconds(8) + nanoseconds(static_cast<std::int64_t>(m))});
+  const std::vector settings{test::judged("fixed_timeout", {{"timeout", "1500ms"}})};
+  for (const test::Engine engine : {run_events, run_stream}) {
+    const qos::Tally tally = test::run(scenario, settings, seconds(5), engine);
+    for (const auto& [row, alarms] : {std::pair{kPair, 1 + kMost + kMonitors + 2},
+                                      std::pair{kFirst, 5}, {kMajority, 2}, {kAll, 1}}) {
+      CAPTURE(row);
+      CHECK(measured(tally, row, scenario, "mistakes").mean == alarms);
+      CHECK(measured(tally, row, scenario, "mistakes_by_monitor_stall").mean == alarms);
+      CHECK(measured(tally, row, scenario, "query_accuracy").mean == 1);
+    }
+  }
+}
+
 TEST_CASE("the first of several monitors errs and detects as order statistics say", "[slow]") {
   const auto scenario = lossy_world(days(3));
   const std::vector settings{test::judged("fixed_timeout", {{"timeout", "1500ms"}})};

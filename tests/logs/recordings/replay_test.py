@@ -143,6 +143,14 @@ class Replay(ProgramTest):
         self.write("t.csv", trace([1000] * 101))
         self.refuse(4, arguments, "r")
 
+    def test_the_page_and_the_summary_assume_no_network(self):
+        self.write("t.csv", trace([2000] * 100))
+        self.succeed("replay", "t.csv", "--detector", "fixed_timeout", "--axis", "timeout=3s,10s", "--summary",
+                     "--out", "r")
+        for name in ("summary.md", "report.html"):
+            self.assertNotRegex((self.folder / "r" / name).read_text(), "Links use|sends a heartbeat")
+        self.assertIn("Nothing was simulated", (self.folder / "r/summary.md").read_text())
+
     def test_the_stored_scenario_replays_the_trace_that_it_names(self):
         self.write("in/t.csv", trace([1000] * 60 + [5000] + [1000] * 60))
         done = self.succeed("replay", "in/t.csv", "--detector", "fixed_timeout", "--axis", "timeout=3s,6s",

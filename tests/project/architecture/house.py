@@ -30,7 +30,7 @@ GROUPS = {
         "results": "base",
         "sweep": "base random detect engine world protocol qos scenario sim rare results",
         "report": "base qos results",
-        "study": "base random detect world qos oracle scenario sim results sweep report",
+        "study": "base random detect world qos oracle scenario sim rare results sweep report",
         "story": "base random detect world protocol qos scenario sim results sweep report study",
         "conclusion": "base random detect world qos scenario sim rare results sweep report study story",
     },

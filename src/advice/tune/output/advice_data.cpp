@@ -177,7 +177,7 @@ void add_rates(const Advice& advice, const Candidate& one, Json& out) {
   out["survives_s"] = portable_number(one.survives_s);
   if (one.survives_outage_s) out["survives_outage_s"] = portable_number(one.survives_outage_s);
   if (one.lost) out["survives_lost_heartbeats"] = one.lost->survived;
-  out["false_alarms_per_node_month"] = estimate_json(one.monthly, portable_number);
+  out["false_alarms_per_node_month"] = rate_json(one.monthly, portable_number);
   if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = portable_number(one.estimate);
   out["broken"] =
       is_rate_unknown(advice, one) && !one.is_broken() ? Json(nullptr) : Json(one.is_broken());

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "report/input/rows.hpp"
 #include "tune/output/advice_words.hpp"
 
 namespace flatline::study {
@@ -18,13 +19,20 @@ inline nlohmann::ordered_json estimate_json(const qos::Estimate& estimate, Numbe
       {"value", number(estimate.mean)}, {"lo", number(estimate.lo)}, {"hi", number(estimate.hi)}};
 }
 
+/// The same for a rate of false alarms. One of which only the ends are known has no value.
+inline nlohmann::ordered_json rate_json(const qos::Estimate& rate, NumberWriter number) {
+  const bool is_range = report::figure_of(rate).is_range();
+  return estimate_json({is_range ? std::nullopt : rate.mean, rate.lo, rate.hi}, number);
+}
+
 /// {"target", "value", "lo", "hi"} for the chosen setting. `t` is an index into Candidate::targets.
 inline nlohmann::ordered_json target_json(const Advice& advice, std::size_t t,
                                           NumberWriter number) {
   const std::size_t limits = advice.targets.size();
   nlohmann::ordered_json out{
       {"target", t < limits ? advice.targets[t].text : target_text(advice.survives[t - limits])}};
-  out.update(estimate_json(advice.choice().targets[t].found, number));
+  const bool is_rate = t < limits && advice.targets[t].is_rate();
+  out.update((is_rate ? rate_json : estimate_json)(advice.choice().targets[t].found, number));
   return out;
 }
 

@@ -106,6 +106,9 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one), Need::little);
   say(out_.lead, report::worst_group_sentence(one.worst_group, one.average * report::kOnceAMonth,
                                               asked_period(advice_)));
+  if (one.worst_group.empty() && one.average > 0 && for_report(one.monthly).is_range())
+    say(out_.lead,
+        report::unknown_group_sentence(one.average * report::kOnceAMonth, asked_period(advice_)));
   if (advice_.standing == Standing::met)
     say(out_.lead, report::slow_group_sentence(advice_.groups));
   if (advice_.headroom)

@@ -71,7 +71,8 @@ std::string facts_of(const Advice& advice, const Candidate& candidate) {
                                ? time_text(advice, p99.mean)
                                : report::format_detection_time(p99, limit_above(advice, p99.mean));
   const results::Consequence& done = results::consequence_of(advice.protocol, advice.state);
-  std::string detects = p99.has_mean()           ? done.within("99 % of crashes", time)
+  std::string detects = std::isinf(p99.mean)     ? "never detects some crashes"
+                        : p99.has_mean()         ? done.within("99 % of crashes", time)
                         : done.result != nullptr ? "never fails over"
                                                  : "detects no simulated crash";
   if (candidate.defect == Defect::no_trust) return no_trust_text(advice);

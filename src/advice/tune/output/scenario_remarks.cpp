@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "rare/estimate.hpp"
+#include "report/text/conclusion_notes.hpp"
 #include "report/text/traffic_words.hpp"
 #include "report/text/units.hpp"
 #include "sweep/axes.hpp"
@@ -94,6 +95,9 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (!figures.counted_because.empty())
     all.push_back("These false alarms were counted, not estimated, because " +
                   figures.counted_because + ".");
+  if (summary_of(request.plans.front()).misses_gray_failures &&
+      !summary_of(request.plans.front()).detects_gray_failures)
+    all.emplace_back(report::kGrayCaution);
   const world::Model& model = request.base().world;
   if (has_tcp(model) && !model.faults.random_partitions.empty() && !request.base().headroom)
     all.emplace_back(

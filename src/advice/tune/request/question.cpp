@@ -84,7 +84,8 @@ Standing Question::standing(const Figures& figures, std::optional<bool> of_rates
 }
 
 Standing Question::standing_of_target(const Figures& figures, std::size_t t) const {
-  return standing_of(asked[t].target, figures.asked[t], asked[t].rarest);
+  return std::max(standing_of(asked[t].target, figures.asked[t], asked[t].rarest),
+                  t < figures.at_best.size() ? figures.at_best[t] : Standing::met);
 }
 
 bool Question::is_tripped(const Figures& figures, std::size_t t) const {

@@ -59,6 +59,8 @@ bool is_too_rare(const Figures& figures, const std::vector<scenario::Target>& ta
 
 void take_worst(Figures& worst, const Figures& other) {
   for (std::size_t t = 0; t < worst.asked.size(); ++t) take_larger(worst.asked[t], other.asked[t]);
+  for (std::size_t t = 0; t < worst.at_best.size(); ++t)
+    worst.at_best[t] = std::max(worst.at_best[t], other.at_best[t]);
   if (other.monthly.mean > worst.monthly.mean) worst.worst_group = other.worst_group;
   worst.average = std::max(worst.average, other.average);
   take_larger(worst, other);

@@ -11,6 +11,7 @@
 #include "flatline/qos/cause.hpp"
 #include "flatline/scenario/target.hpp"
 #include "qos/intervals.hpp"
+#include "report/input/asked.hpp"
 
 namespace flatline::study {
 
@@ -38,7 +39,10 @@ struct MainFigures {
 struct Figures : MainFigures {
   Duration interval{};               ///< Of the heartbeats.
   std::vector<qos::Estimate> asked;  ///< One for each target.
-  bool always_suspects = false;      ///< It suspects at more than one heartbeat in ten.
+  /// For each target, the verdict that its figure cannot improve, as after a lost majority. Empty
+  /// for a recording.
+  std::vector<report::Standing> at_best;
+  bool always_suspects = false;  ///< It suspects at more than one heartbeat in ten.
   /// It suspects healthy nodes most of the time, or never trusts some. So it misses every target.
   bool distrusts = false, never_trusts = false;
   std::array<std::int64_t, qos::kCauses> by_cause{};  ///< In proportion to the false alarms.

@@ -14,6 +14,7 @@
 #include "rare/estimate.hpp"
 #include "report/input/rows.hpp"
 #include "results/consequence.hpp"
+#include "scenario/lost_majority.hpp"
 #include "scenario/node_sample.hpp"
 #include "study/failure.hpp"
 #include "sweep/cells_in_memory.hpp"
@@ -52,6 +53,9 @@ class CellRows {
       constexpr double kNoSuchState = std::numeric_limits<double>::infinity();
       const TargetJudged one = judge.judge({0, rows_.size()}, t);
       out.asked.push_back(one.row ? one.measured : qos::Estimate{{}, kNoSuchState, kNoSuchState});
+      // For a product, so many false alarms give a warning beside the verdict on the targets.
+      const bool only_warns = options.is_of_product && one.row && rows_[*one.row].always_suspects();
+      out.at_best.push_back(only_warns ? Standing::met : one.at_best);
     }
     out.never_trusts = rated.never_trusts() || timed.never_trusts();
     out.distrusts = out.never_trusts || rated.mostly_suspects();
@@ -140,10 +144,15 @@ results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
   return *std::move(cells);
 }
 
-std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options) {
+std::vector<Figures> figures_in(const results::Table& cells, const sweep::Plan& plan,
+                                const TrialOptions& options) {
   report::Rows table = value_or_fail(report::read_rows(cells), kFailed);
   for (report::Row& row : table.rows) row = report::without_one_offs(std::move(row));
   Judging judging;
+  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
+    if (plan.worlds[w].coupled && !scenario::lost_majority(plan.world(w).scenario).empty())
+      judging.lost_majority.insert(static_cast<std::int64_t>(plan.worlds[w].first_cell));
+  }
   for (scenario::Target target : *options.targets) {
     target.state = std::string(options.state_of(target));
     if (!results::decisive_state(table.states, target.state)) fail_without_state(target);
@@ -175,7 +184,7 @@ std::vector<Figures> estimated_figures(std::vector<sweep::World> worlds,
   plan.base.down_to = options.down_to;
   for (std::size_t w = 0; w < worlds.size(); ++w)
     plan.worlds[w].estimate_ns = rare::expected_ns(worlds[w].scenario, worlds[w].cells.size());
-  return figures_in(cells_of(plan, options, wanted), options);
+  return figures_in(cells_of(plan, options, wanted), plan, options);
 }
 
 std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>>& groups,
@@ -201,8 +210,8 @@ std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>
     tables[g] = sweep::cells_with(plans[g], world, measured);
   });
   std::vector<Figures> out;
-  for (const results::Table& table : tables) {
-    for (Figures& one : figures_in(table, options)) out.push_back(std::move(one));
+  for (std::size_t g = 0; g < tables.size(); ++g) {
+    for (Figures& one : figures_in(tables[g], plans[g], options)) out.push_back(std::move(one));
   }
   return out;
 }

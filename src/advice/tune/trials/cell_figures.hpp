@@ -16,7 +16,8 @@ results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
 
 /// The figures of each cell of such a table. Throws Failure(kInvalid) if no cell has the state that
 /// a target names.
-std::vector<Figures> figures_in(const results::Table& cells, const TrialOptions& options);
+std::vector<Figures> figures_in(const results::Table& cells, const sweep::Plan& plan,
+                                const TrialOptions& options);
 
 /// The worst figures of a setting, from those under each condition of its setup. The entries of one
 /// system add up for a limit per cluster.

@@ -93,7 +93,7 @@ bool SweptGrid::has(const ClusterSetup& setup, const SettingRange& range, std::s
 void SweptGrid::measure() {
   if (!figures_.empty()) return;
   table_ = cells_of(plan_, options_);
-  figures_ = figures_in(table_, options_);
+  figures_ = figures_in(table_, plan_, options_);
 }
 
 Figures SweptGrid::figures(const ClusterSetup& setup, const SettingRange& range, std::size_t i) {
@@ -138,7 +138,7 @@ std::optional<SweepChoice> SweptGrid::choose(const TuneRequest& request, const S
   const Judging judging = judging_of(plan_.base, true);
   const Effort effort = effort_of(request);
   if (take_times(further_times(plan_, table_, judging, effort), table_))
-    figures_ = figures_in(table_, options_);
+    figures_ = figures_in(table_, plan_, options_);
   const auto batches = [&](const report::UseLot& use) { return use(table_); };
   report::Conclusion c = conclude(plan_, batches, judging, effort);
   if (!c.choice.best) return SweepChoice{{}, Standing::missed, report::verdict_sentences(c)};

@@ -21,6 +21,7 @@
 #include "study/small_cluster.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"
+#include "sweep/reported_rows.hpp"
 #include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
 
@@ -175,7 +176,7 @@ sweep::World trial_world(const WeightedWorld& weighted, const std::vector<sweep:
 std::vector<std::vector<std::string>> tripped_by_restart(sweep::World world) {
   constexpr std::int64_t kIntervalsAfter = 1000;
   Scenario& scenario = world.scenario;
-  std::vector<std::vector<std::string>> out(judged_rows(world).size());
+  std::vector<std::vector<std::string>> out(sweep::tallied_rows(judged_rows(world)));
   world::Faults& faults = scenario.world.faults;
   faults.scheduled_crashes = std::exchange(faults, {}).scheduled_crashes;
   if (!rare::has_one_offs(scenario)) return out;

@@ -1,11 +1,8 @@
 // Computes how much of the time members are down, and which crashes need no trials.
 #include "rare/teams/team_crashes.hpp"
 
-#include <set>
-
 #include "base/plain_math.hpp"
 #include "base/time_units.hpp"
-#include "rare/doubts.hpp"
 #include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_links.hpp"
@@ -29,16 +26,6 @@ double share_up(const world::Model& model, const std::vector<NodeId>& nodes) {
   double sum = 0;
   for (const NodeId node : nodes) sum += up[node.value];
   return sum / static_cast<double>(nodes.size());
-}
-
-bool has_crashes_in_step(scenario::Scenario recurring) {
-  const std::size_t others = count_periodic_faults(steady_part(recurring));
-  std::set<Duration> periods;
-  std::erase_if(recurring.world.faults.scheduled_crashes, [&](const world::ScheduledCrash& crash) {
-    return !periods.insert(crash.repeat.every).second;
-  });
-  const std::size_t all = count_periodic_faults(recurring);
-  return all > others && all > 1;
 }
 
 // Members that probe or gossip have no roles, so a crash that they detect long before its end does

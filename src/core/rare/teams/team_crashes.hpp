@@ -11,10 +11,6 @@ namespace flatline::rare {
 /// recur.
 double share_up(const world::Model& model, const std::vector<NodeId>& nodes);
 
-/// Whether a crash repeats at set times, and keeps its place beside something else that does.
-/// Crashes with one period do not count as such, because trials keep them in step.
-bool has_crashes_in_step(scenario::Scenario recurring);
-
 /// The team's scenario without bursts, and without crashes that add far less to its false alarms
 /// than they have already, or than `lowest` a month.
 scenario::Scenario without_harmless_crashes(const TeamWorld& team, Duration patience,

@@ -399,9 +399,6 @@ std::optional<std::vector<VouchedRate>> estimate_team(
     return std::vector<VouchedRate>(std::max(kStates.size(), team.rows.size()), {{}, why});
   };
   if (has_too_many_kinds(steady)) return in_doubt("the members have too many kinds of links");
-  if (has_crashes_in_step(steady))
-    return in_doubt(
-        "a crash keeps a fixed timetable beside another one, and a trial draws each phase anew");
   const OpenEndedWorld calm(without_faults(without_bursts(steady)));
   const std::optional<Duration> patience = measure_patience(team, calm);
   if (!patience) return in_doubt("a trial could not show how long a crash goes unnoticed");

@@ -300,6 +300,9 @@ Strikes TeamFaults::around(const Strike* lead, SimInstant until, bool is_brief,
     const TeamFault& fault = fault_of(b);
     if (bands_[b].per_second == 0 || bands_[b].is_brief != is_brief || !is_beside(b, band, true))
       continue;
+    // Faults at set times stay apart (timetable.hpp).
+    if (band && fault.process.at && fault_of(*band).process.at && &fault != &fault_of(*band))
+      continue;
     for (double at_s = -(span_of(b, kLongestTime) + patience_).seconds();;) {
       at_s += log_of_rest(draws.uniform()) / bands_[b].per_second;
       if (at_s >= (until - SimInstant{}).seconds()) break;

@@ -170,6 +170,7 @@ struct Conclusion {
   std::optional<GridPoint> without_headroom = {};  ///< The choice without it, if that is another.
   bool counts_loss = false;                        ///< The estimate of its team cannot force loss.
   bool has_forgetful_monitor = false;              ///< Its restarts leave crashes undetected.
+  bool misses_gray_failures = false;               ///< The choice cannot detect them.
   bool has_empty_window = false;   ///< That is why restarts trip the choice, if they do.
   std::string lost_majority = {};  ///< Why some crashes have no failover, if that is plain.
   /// The groups that the first setting with GridPoint::never_trusts never trusts.

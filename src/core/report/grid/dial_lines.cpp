@@ -132,8 +132,8 @@ std::string curves_csv(const Grid& grid, const DialLines& lines) {
     for (const DialPoint& point : line.points) {
       std::vector<results::Cell> row = naming_cells(grid, line, point);
       const Estimate all = point.monthly, worst = scaled_by(point.at.node_rate, 1 / kOnceAMonth);
-      for (const double figure :
-           {point.mean_s, point.p99_s, all.mean, all.lo, all.hi, worst.mean, worst.lo, worst.hi})
+      for (const double figure : {point.mean_s, point.p99_s, all.mean, all.lo, all.hi,
+                                  worst.is_range() ? kAbsent : worst.mean, worst.lo, worst.hi})
         row.push_back(std::isnan(figure) ? results::Cell() : results::Cell(figure));
       row.resize(columns.size());
       results::append_csv_row(csv, row);

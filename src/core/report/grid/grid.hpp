@@ -97,8 +97,6 @@ struct Grid {
   double down_to = kAbsent;    ///< The depth of the estimate, per second.
   /// The number of settings whose rates may still include false alarms of one-off faults.
   std::size_t mixed = 0;
-  /// The most gray failures that any setting met, and the most that any setting noticed.
-  double gray_failures = 0, gray_found = 0;
 
   /// The values of each parameter. The first value of each is empty.
   std::vector<std::vector<GridValue>> values;

@@ -190,6 +190,9 @@ class GridReader {
   void take_facts() {
     std::vector<Parameter>& parameters = grid_.table.parameters;
     const Facts& facts = grid_.facts = facts_for(input_, parameters);
+    // Without a plan, only the run can tell.
+    if (!facts.is_planned)
+      grid_.facts.misses_gray_failures = has_missed_gray_ && !has_detected_gray_;
     if (grid_.is_estimated)
       grid_.down_to = facts.down_to > 0 ? facts.down_to : rate_down_to(estimated_);
     if (facts.pull && facts.pull->wait.axis) parameters[*facts.pull->wait.axis].name = "wait";
@@ -268,9 +271,8 @@ class GridReader {
     }
     for (std::size_t c = 0; c < std::min(shares.size(), point.cause_percents.size()); ++c)
       point.cause_percents[c] = static_cast<std::uint8_t>(std::lround(100 * shares[c]));
-    const double found = row.of(Measure::gray_detected).mean;
-    grid_.gray_found = std::fmax(grid_.gray_found, found);
-    grid_.gray_failures = std::fmax(grid_.gray_failures, found + row.of(Measure::gray_missed).mean);
+    has_missed_gray_ = has_missed_gray_ || row.of(Measure::gray_missed).mean > 0;
+    has_detected_gray_ = has_detected_gray_ || row.of(Measure::gray_detected).mean > 0;
     point.is_estimated = row.is_estimated();
     point.counted_because = static_cast<std::uint16_t>(number_in(reasons_, row.counted_because));
     if (point.is_estimated && !grid_.is_estimated) {
@@ -314,6 +316,7 @@ class GridReader {
   const Asked& asked_;
   const OneOffAlarms& one_offs_;
   std::string time_state_, rate_state_, estimated_;
+  bool has_missed_gray_ = false, has_detected_gray_ = false;
   Grid grid_;
   results::Table samples_;  // one row for each label and state
   std::set<std::pair<std::string, std::string>> sampled_;

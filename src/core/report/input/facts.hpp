@@ -58,14 +58,17 @@ struct Facts {
   /// absent.
   double idle_interval_s = kAbsent;
   bool idles_over_udp = false;
+  /// Gray failures strike watched nodes, and no setting can detect them.
+  bool misses_gray_failures = false;
   std::optional<std::int64_t> sample_nodes;
   double fewest_nodes = kAbsent;  ///< Of any world. Source::nodes has the most.
   double down_to = kAbsent;       ///< Per second.
   double rarest = kAbsent;        ///< Per second and node: the rarest rate that a record backs.
   double longest_silence_s = kAbsent, recorded_interval_s = kAbsent;  ///< Of that record.
-  bool has_current = false;            ///< The scenario without its axes is what the user runs.
-  std::set<std::int64_t> two_holders;  ///< The cells whose timers let two nodes hold a lease.
-  results::WatchEntries entries;       ///< Empty without a plan.
+  bool has_current = false;              ///< The scenario without its axes is what the user runs.
+  std::set<std::int64_t> two_holders;    ///< The cells whose timers let two nodes hold a lease.
+  std::set<std::int64_t> lost_majority;  ///< The cells in which some crash can have no failover.
+  results::WatchEntries entries;         ///< Empty without a plan.
 
   /// Whether a false alarm closes the connection. A custom detector's suspicion also does.
   [[nodiscard]] bool disconnects() const {

@@ -281,7 +281,7 @@ Result<Row> read_row(const results::Table& table, std::size_t at, int line,
     for (const int column : more.recurring_causes) own.causes.push_back(number_at(column));
   }
   row.counted = measure_at(more.counted);
-  if (more.worst_group >= 0) row.worst = measure_at(more.worst);
+  if (more.worst_group >= 0) row.set_worst(measure_at(more.worst));
   row.worst_group = text_at(more.worst_group);
   row.recurring_targets = text_at(more.recurring_targets);
   if (!problems.empty()) return problems;

@@ -149,6 +149,14 @@ struct Row {
   bool is_tripped_by_restarts = false;
   std::vector<std::string> tripping_faults = {};  ///< "the partition at 1 h"
 
+  /// If the average has a rate and the worst group has none, that is a range. REQUIRES: the row has
+  /// its measures.
+  void set_worst(Estimate rate) {
+    if (!rate.has_mean() && rate.has_lo() && of(Measure::alarms_of_node).mean > 0)
+      rate.mean = rate.hi;
+    worst = rate;
+  }
+
   [[nodiscard]] bool is_estimated() const { return !estimated.empty() && !is_counted; }
 
   /// The share of each of Rows::causes in the false alarms. All are 0 if there are none.

@@ -83,7 +83,8 @@ OrderedJson row_json(const Conclusion& c, const ShortRow& row) {
   };
   const double monthly = kOnceAMonth * (c.grid.is_of_cluster ? at.watched : 1);
   out.update({{"detection_time_s", rounded(at.time.mean)},
-              {"false_alarms_per_node_month", rounded(at.rate.mean / monthly)},
+              {"false_alarms_per_node_month",
+               at.rate.is_range() ? kAbsent : rounded(at.rate.mean / monthly)},
               {"false_alarms_per_node_month_lo", rounded(at.rate.lo / monthly)},
               {"false_alarms_per_node_month_hi", rounded(at.rate.hi / monthly)},
               {"messages_per_s", rounded(at.messages)},

@@ -8,6 +8,7 @@
 #include "base/words.hpp"
 #include "report/choice/choosing.hpp"
 #include "report/choice/contenders.hpp"
+#include "report/choice/shortlist.hpp"
 #include "report/grid/grid_counter.hpp"
 #include "report/text/fleet_words.hpp"
 #include "report/text/one_off_words.hpp"
@@ -148,13 +149,6 @@ void add_useless_detectors(const Grid& grid, ConclusionWords& out) {
         (names.size() == 1 ? ", which suspects" : ", which suspect") + " healthy nodes too often.");
 }
 
-std::string gray_caution(const Grid& grid) {
-  return "In a gray failure a service dies while its heartbeats go on. Of " +
-         readable_count(grid.gray_failures) + " in the run, no setting detected " +
-         (grid.gray_found == 0 ? "any" : "more than " + readable_count(grid.gray_found)) +
-         ": check the service itself as well.";
-}
-
 // "With timeout 1 s and 2 other settings, ". Empty if the grid has no such setting.
 std::string with_settings(const Grid& grid, bool GridPoint::*flag) {
   const auto first = std::ranges::find_if(grid.points, flag);
@@ -167,23 +161,38 @@ std::string with_settings(const Grid& grid, bool GridPoint::*flag) {
          (others == 0 ? "" : ", and with " + plural(others, "other setting")) + ", ";
 }
 
+// Says whose rates the answer shows, if the groups of nodes differ.
+void add_worst_group(const Conclusion& c, const GridPoint& best, ConclusionWords& out) {
+  constexpr double kNotablyWorse = 1.3;
+  const Grid& grid = c.grid;
+  if (grid.is_of_cluster) return;
+  std::vector<GridPoint> shown{best};
+  for (const ShortRow& row : shortlist_of(c)) shown.push_back(row.at);
+  const auto is_unknown = [](const GridPoint& one) {
+    return one.group == 0 && one.rate.is_range();
+  };
+  if (grid.has_worst_groups && std::ranges::any_of(shown, is_unknown))
+    return out.cautions.add(unknown_group_sentence(best.average, grid.period));
+  // A choice without a rate has no worst group, but the other rows of the table may.
+  std::erase_if(shown,
+                [&](const GridPoint& one) { return one.group == 0 && !one.rate.has_mean(); });
+  const auto is_other = [&](const GridPoint& one) { return one.group != shown.front().group; };
+  if (shown.empty() || (!best.rate.has_mean() && std::ranges::any_of(shown, is_other))) return;
+  const bool differs = !(shown.front().rate.mean < kNotablyWorse * shown.front().average);
+  (differs ? out.cautions : out.details)
+      .add(worst_group_sentence(grid.groups[shown.front().group], best.average, grid.period));
+}
+
 // The rate of one node is that of the worst group, and the sum of many is what an operator sees.
 void add_nodes(const Conclusion& c, const GridPoint& best, ConclusionWords& out) {
   constexpr double kSeveral = 1.5, kMany = 30;
   const Grid& grid = c.grid;
-  // Without a rate, the choice names no group, but other rows may.
-  const GridPoint& worst =
-      best.group != 0 ? best : *std::ranges::max_element(grid.points, {}, &GridPoint::group);
-  constexpr double kNotablyWorse = 1.3;
-  const bool differs = !(best.rate.mean < kNotablyWorse * best.average);
-  if (!grid.is_of_cluster && worst.detector == best.detector)
-    (differs ? out.cautions : out.details)
-        .add(worst_group_sentence(grid.groups[worst.group], best.average, grid.period));
+  add_worst_group(c, best, out);
   if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.groups));
   if (c.input.source.understates)
     out.cautions.add(
-        "These rates of an earlier flatline may be too low for the worst nodes, or for a heartbeat "
-        "on its deadline. For today's, sweep again with a new --out.");
+        "These rates of an earlier flatline may be too low for this scenario. For today's, sweep "
+        "again with a new --out.");
   out.add_minor(incident_sentence(c.incident));
   if (is_fleet(c)) return out.add_minor(fleet_sentence(c, best));
   if (!best.cluster_rate.has_mean() || !(best.watched > kSeveral) || grid.is_of_cluster) return;
@@ -269,7 +278,13 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
   add_one_off_notes(c, out);
   add_idle_connection(c, out);
   add_idle_counter(c, out);
-  if (grid.gray_failures > 0) out.cautions.add(gray_caution(grid));
+  if (grid.facts.misses_gray_failures) {
+    out.cautions.add(kGrayCaution);
+  } else if (c.misses_gray_failures) {
+    out.cautions.add(
+        "This setting misses gray failures, in which a service dies while its heartbeats go on. "
+        "Other listed settings detect them.");
+  }
   if (c.choice.best && c.choice.best->misses_crashes)
     out.details.add("Some crashed nodes were back before this setting detected them.");
   const std::size_t always_suspecting =

@@ -5,6 +5,10 @@
 
 namespace flatline::report {
 
+inline constexpr const char* kGrayCaution =
+    "In a gray failure a service dies while its heartbeats go on, so this setting misses it: check "
+    "the service itself as well.";
+
 /// Adds the faults that the rates leave out, and other limits of the figures. A note that changes
 /// what the figures mean is a caution, and any other is a detail.
 void add_notes(const Conclusion& conclusion, ConclusionWords& words);

@@ -91,7 +91,7 @@ class ConclusionWriter {
                                               : out_.headline + ": the" + too_short;
     }
     if (lists_settings()) out_.headline = run_headline(c_).value_or(out_.headline);
-    if (grid_.gray_failures > 0 && grid_.gray_found == 0 && !is_single())
+    if (grid_.facts.misses_gray_failures && !is_single())
       out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
     if (!lost_majority().empty())
       out_.headline = "No failover happens after some crashes. " + out_.headline;

@@ -50,6 +50,22 @@ std::string format_slightly_worse(const Margin& margin) {
                                                   : " longer");
 }
 
+// Says what was made worse: "any one fault is 10 times as frequent or as long".
+std::string format_tried(const std::vector<Margin>& margins, double factor) {
+  const auto has = [&](Margin::Aspect aspect) {
+    return std::ranges::contains(margins, aspect, &Margin::aspect);
+  };
+  const std::string times = " " + format_number(factor) + " times as ";
+  std::vector<std::string> parts;
+  if (has(Margin::Aspect::rate)) {
+    parts.push_back("any one fault is" + times + "frequent or as long");
+  } else if (has(Margin::Aspect::length)) {
+    parts.push_back("delays are" + times + "long");
+  }
+  if (has(Margin::Aspect::level)) parts.push_back("loss is" + times + "high");
+  return joined(parts, ", or ");
+}
+
 // Names the tightest margins, at most so many.
 std::string format_margins(const Conclusion& c, std::size_t most) {
   std::vector<std::string> found, tight;
@@ -71,8 +87,7 @@ std::string format_margins(const Conclusion& c, std::size_t most) {
                                 : "It holds ";
   const Margin& first = c.doubts.margins.front();
   if (found.empty() && (first.factor <= 1 || first.end == Margin::End::beyond))
-    return sure > 1 ? holds + "even if any one fault or loss is " + format_number(sure) +
-                          " times as bad."
+    return sure > 1 ? holds + "even if " + format_tried(c.doubts.margins, sure) + "."
                     : "How much worse faults and loss may be is not fully known" + unknown;
   if (found.empty()) widest = first.factor;
   // A tight margin is a warning by itself. A wide one must not pass for that of all faults.

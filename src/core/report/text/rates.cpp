@@ -122,6 +122,7 @@ std::string times_said(const Estimate& rate) {
   if (!(rate.mean > 0))
     return has_bound ? "less than " + format_rate(rate.hi, Rounding::up, true)
                      : "an unknown number of times";
+  if (rate.is_range()) return rate_phrase(period_for(rate.hi), rate);
   const std::string about = "about " + times_said(rate.mean);
   if (!has_bound) return about + " (too few to give an interval)";
   constexpr double kWide = 10;
@@ -140,7 +141,7 @@ std::string times_said(const Estimate& rate) {
 }
 
 std::string count_said(const Estimate& rate) {
-  if (rate.mean > 0) return format_rate(rate.mean, Rounding::nearest, false);
+  if (rate.mean > 0 && !rate.is_range()) return format_rate(rate.mean, Rounding::nearest, false);
   if (!(rate.hi > 0) || std::isinf(rate.hi)) return "unknown";
   return "< " + format_rate(rate.hi, Rounding::up, false);
 }
@@ -150,6 +151,9 @@ std::string rate_phrase(const RatePeriod& period, const Estimate& rate) {
   if (period.name.empty() || !(has_bound || rate.mean > 0)) return times_said(rate);
   const std::string most = has_bound ? count_in(period, rate.hi, Rounding::up) : "";
   if (!(rate.mean > 0)) return "less than " + so_many_times(most) + " " + period.name;
+  if (rate.is_range())
+    return (rate.lo > 0 ? count_in(period, rate.lo, Rounding::down) : "0") + " to " + most +
+           " times " + period.name;
   const std::string about =
       "about " + so_many_times(count_in(period, rate.mean, Rounding::nearest)) + " " + period.name;
   if (!has_bound) return about + " (too few to give an interval)";
@@ -168,7 +172,7 @@ std::string rate_figure(const RatePeriod& period, const Estimate& rate) {
 std::string rate_count(const RatePeriod& period, const Estimate& rate, double limit) {
   // A cell has no interval, and a mean so far below its upper end would only mislead.
   constexpr double kWidest = 100;
-  if (rate.mean > 0 && rate.hi > kWidest * rate.mean)
+  if (rate.is_range() || (rate.mean > 0 && rate.hi > kWidest * rate.mean))
     return rate_count(period, {kAbsent, kAbsent, rate.hi}, limit);
   if (rate.mean > 0) return count_in(period, rate.mean, Rounding::nearest);
   const std::string most = count_in(period, rate.hi, Rounding::up);

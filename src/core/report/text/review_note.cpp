@@ -69,13 +69,19 @@ std::string review_note(const Conclusion& c, const std::vector<std::string>& sim
   if (!chart.empty()) out += "\n![" + curves_heading(c.grid) + "](" + chart + ")\n";
   out += "\n## Assumptions\n";
   for (const std::string& line : simulated) out += note_paragraph(line);
-  out += note_paragraph(
-      std::string(simulated.empty() ? "" : "The figures are only as true as these assumptions. ") +
-      "They rest on " + joined(words.facts, ", ") + ". Ranges in brackets are 95 % intervals.");
+  const char* const basis =
+      c.input.source.replayed
+          ? "Nothing was simulated: the detectors judged recorded heartbeats. The senders count as "
+            "up, so each suspicion is a false alarm. The figures"
+      : simulated.empty() ? "The figures"
+                          : "The figures are only as true as these assumptions. They";
+  out += note_paragraph(basis + (" rest on " + joined(words.facts, ", ")) +
+                        ". Ranges in brackets are 95 % intervals.");
   if (const std::string commands = commands_of(c); !commands.empty())
     out += "\n## To repeat this\n\n" + markdown_code(commands);
   return out + "\n[report.html](" + kPageFile +
-         ") has all settings, and [scenario.json](scenario.json) the whole scenario.\n";
+         ") has all settings, and [scenario.json](scenario.json) " +
+         (c.input.source.replayed ? "names the recording" : "the whole scenario") + ".\n";
 }
 
 }  // namespace flatline::report

@@ -20,6 +20,11 @@ std::string format_scope(const Headroom& headroom) {
   return joined(parts, " and ");
 }
 
+std::string of_average_node(double average, const RatePeriod& period) {
+  constexpr double kFewest = kOnceAYear / 100;
+  return average > kFewest ? " An average node has " + rate_figure(period, {average}) + "." : "";
+}
+
 }  // namespace
 
 std::string format_unchanged(const std::vector<std::string>& faults) {
@@ -67,10 +72,14 @@ std::string headroom_sentence(const Headroom& headroom, bool has_others) {
 
 std::string worst_group_sentence(const std::string& group, double average,
                                  const RatePeriod& period) {
-  constexpr double kFewest = kOnceAYear / 100;
   if (group.empty()) return "";
-  return "The rate is that of the worst group, " + group + "." +
-         (average > kFewest ? " An average node has " + rate_figure(period, {average}) + "." : "");
+  return "The rate is that of the worst group, " + group + "." + of_average_node(average, period);
+}
+
+std::string unknown_group_sentence(double average, const RatePeriod& period) {
+  return "The groups of nodes were not measured one by one, so the worst rate is unknown. Its "
+         "upper end assumes that one group has all false alarms." +
+         of_average_node(average, period);
 }
 
 std::string slow_group_sentence(const std::vector<GroupRate>& groups) {

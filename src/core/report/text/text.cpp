@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/time_units.hpp"
+#include "report/grid/dial_lines.hpp"
 #include "report/grid/grid.hpp"
 #include "report/input/rows.hpp"
 #include "report/text/columns.hpp"
@@ -91,7 +92,7 @@ std::string brief_rate_text(const Row& row, const Shape& shape) {
     return row.of(Measure::no_leader_share).has_mean() ? "no leader" : "never trusted";
   if (row.mostly_suspects() && !shape.facts.disconnects()) return "P_A < 0.5";
   const Estimate monthly = row.worst.value_or(row.monthly());
-  return count_said({monthly.mean * kOnceAMonth, kAbsent, monthly.hi * kOnceAMonth}) +
+  return count_said(scaled_by(monthly, kOnceAMonth)) +
          (row.assumed ? " assumed" : "");
 }
 
@@ -137,6 +138,7 @@ std::vector<Column> columns_of(Rows rows, const Shape& shape, bool is_brief) {
     add("in the\nworst group", true, [](const Row& row) {
       const Estimate& rate = row.judged(Measure::alarms_of_node);
       if (row.worst_group.empty() && !(rate.hi > row.monthly().hi)) return std::string("-");
+      if (rate.is_range()) return "< " + readable_number({rate.hi});
       return (rate.has_mean() ? readable_number(rate) : rate_text(row, rate)) +
              (row.worst_group.empty() ? "" : " " + printable(row.worst_group));
     });
@@ -199,7 +201,7 @@ class Sample {
     shape_.has_assumed = shape_.has_assumed || row.assumed;
     shape_.has_one_offs |= row.recurring && row.recurring->one_off_mistakes > 0;
     shape_.has_two_verdicts |= !row.recurring_targets.empty() && row.recurring_targets != row.targets;
-    shape_.has_groups |= !row.worst_group.empty();
+    shape_.has_groups |= !row.worst_group.empty() || (row.worst && row.worst->is_range());
     if (row.mostly_suspects()) shape_.distrusting.try_emplace(row.label, row);
     shape_.has_splits = shape_.has_splits || row.splits();
     shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();

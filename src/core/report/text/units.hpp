@@ -18,6 +18,9 @@ struct Estimate {
   [[nodiscard]] bool has_mean() const { return mean == mean; }
   [[nodiscard]] bool has_lo() const { return lo == lo; }
   [[nodiscard]] bool has_hi() const { return hi == hi; }
+  /// Whether only the ends of a rate are known. Its mean then stands at the upper end, because a
+  /// rate without a mean is one that is too low to be seen.
+  [[nodiscard]] bool is_range() const { return mean == hi && lo < mean; }
 };
 
 /// A unit of time and how many seconds it holds.

@@ -63,7 +63,7 @@ class Mistakes {
 
 // Suspects, but was not wrong to begin with.
 inline void Mistakes::go_on(std::size_t row, SimInstant now) {
-  tell(row, [&](std::uint32_t shared) { view_->suspect_without_mistake(now, shared); });
+  tell(row, [&](std::uint32_t shared) { view_->suspect_without_mistake(now, shared, monitor_); });
 }
 
 inline void Mistakes::count(std::size_t index, Verdict& verdict, qos::Cause cause) {
@@ -89,7 +89,9 @@ inline void Mistakes::end(std::size_t index, Verdict& verdict, SimInstant now, b
                   [&](std::size_t batch, std::int64_t ns) { row.batches[batch].unknown_ns += ns; });
     return;
   }
-  tell(index, [&](std::uint32_t shared) { view_->stop_suspecting(now, shared, trusts); });
+  tell(index, [&](std::uint32_t shared) {
+    view_->stop_suspecting(now, shared, monitor_, trusts, verdict.mistake && verdict.since == now);
+  });
   books_->split(std::max(verdict.since, since_), now,
                 [&](std::size_t batch, std::int64_t ns) { row.batches[batch].suspected_ns += ns; });
   if (verdict.mistake && books_->tally().first_mistakes.any()) [[unlikely]] {

@@ -360,6 +360,7 @@ void Ledger::recover(NodeId node, SimInstant now) {
 void Ledger::stall(NodeId node, SimInstant now, SimInstant end) {
   Member& stalled = member(node);
   stalled.stalled_until = std::max(stalled.stalled_until, end);
+  if (now == stalled.restarted) stalled.started = end;
   longest_stall_ = std::max(longest_stall_, std::min(end, SimInstant{} + kLongestTime) - now);
   stalled.stalled = true;
   if (stalled.leads) count_leaders(now);

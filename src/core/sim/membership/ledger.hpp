@@ -104,6 +104,7 @@ class Ledger {
     std::vector<bool> holds;
     Opinions opinions;
     SimInstant restarted = SimInstant::before_all(), stalled_until = SimInstant::before_all();
+    SimInstant started = SimInstant::before_all();  // the end of its last slow start
     bool leads = false, stalled = false, is_timed = true;
     qos::Cause resigned_for{};
     SimInstant unanswered = SimInstant::before_all();  // when a probe of it last failed

@@ -59,10 +59,10 @@ Cause Ledger::cause_of(const Member& by, Member& about, SimInstant now) {
   qos::Causes causes;
   causes.add(Cause::partition, strikes(&RecentFaults::cut));
   causes.add(Cause::hold_up, strikes(&RecentFaults::held_up));
-  if (about.stalled_until >= from)
+  if (about.stalled_until >= from && about.stalled_until > about.started)
     causes.add(faults_.host_stalled(about.id) ? Cause::host_stall : Cause::sender_stall);
   causes.add(Cause::monitor_stall, &by != &about && by.stalled_until >= from);
-  causes.add(Cause::restart, about.restarted >= from);
+  causes.add(Cause::restart, std::max(about.restarted, about.started) >= from);
   causes.add(Cause::overload, faults_.overloaded(about.id) || faults_.overloaded(by.id));
   if (causes.name() != Cause::delay) return causes.name();
   // A healthy member is also given up if too many of the members that it needs are away.

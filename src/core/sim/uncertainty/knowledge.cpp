@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numeric>
 #include <string>
 #include <utility>
 #include <vector>
@@ -135,9 +136,22 @@ bool pauses_a_monitor(const scenario::Scenario& scenario) {
   return std::ranges::any_of(scenario.push.to, [&](NodeId node) { return !truth.stalls(node).empty(); });
 }
 
+Duration period_of_timetable(const scenario::Scenario& scenario) {
+  constexpr Duration kLongest = days(1000);
+  Duration longest{}, common = nanoseconds(1);
+  for (const auto& fault : list_of(scenario.world.faults)) {
+    if (!fault.at || fault.repeat->every.ns == 0 || fault.repeat->times != 0) continue;
+    const Duration every = fault.repeat->every;
+    longest = std::max(longest, every);
+    const std::int64_t times = every.ns / std::gcd(every.ns, common.ns);
+    common = common > kLongest / times ? kLongestTime : common * times;
+  }
+  return common > kLongest || longest.ns == 0 ? longest : common;
+}
+
 Duration fair_duration(const scenario::Scenario& scenario) {
   constexpr double kCycles = 4;
-  double needed_s = 0;
+  double needed_s = period_of_timetable(scenario).seconds();
   for (const NamedTrouble& each : troubles_of(scenario))
     needed_s = std::max({needed_s, kCycles * each.out_of_reach_s, each.period_s});
   const double most_s = (kLongestTime / 2).seconds();
@@ -161,6 +175,8 @@ std::string too_short(const scenario::Scenario& scenario) {
             each.what + " first come after about " + roughly(each.out_of_reach_s));
     look_at(each.period_s, each.what + " follow the hour of the day");
   }
+  const double timetable_s = period_of_timetable(scenario).seconds();
+  look_at(timetable_s, "the faults at set times repeat only every " + roughly(timetable_s));
   for (const scenario::DetectorEntry& entry : scenario.detectors) {
     const double looks_back_s = window_s(entry, scenario.push.interval);
     look_at(kFew * looks_back_s / scenario.replications,

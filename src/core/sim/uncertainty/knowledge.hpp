@@ -20,6 +20,10 @@ qos::Knowledge knowledge_of(const scenario::Scenario& scenario,
 /// ("partitions come every 45d on average"); empty if the run is long enough.
 std::string too_short(const scenario::Scenario& scenario);
 
+/// After this time, all faults that repeat at set times do so together. If that takes years, it is
+/// the longest of their periods. 0 if there are none.
+Duration period_of_timetable(const scenario::Scenario& scenario);
+
 /// The scenario's duration, or a longer one if its runs end before a trouble has come as often as
 /// it does in the long run. More replications would not make up for that.
 Duration fair_duration(const scenario::Scenario& scenario);

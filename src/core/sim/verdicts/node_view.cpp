@@ -59,8 +59,8 @@ void NodeView::merge(SimInstant until, SimInstant deaths) {
     // In which order pairs report what happens at one instant must not matter.
     sort_stretches(std::span(first, end), [](const Change& a, const Change& b) {
       if (a.at != b.at) return a.at < b.at;
-      return std::tie(a.delta, a.turns, a.cause, a.monitor) <
-             std::tie(b.delta, b.turns, b.cause, b.monitor);
+      return std::tie(a.is_momentary, a.delta, a.turns, a.cause, a.monitor) <
+             std::tie(b.is_momentary, b.delta, b.turns, b.cause, b.monitor);
     });
     for (Change* last = first; first != end; first = last) {
       while (last != end && last->at == first->at) ++last;
@@ -75,8 +75,25 @@ void NodeView::merge(SimInstant until, SimInstant deaths) {
   merge_deaths(deaths);
 }
 
+// How many monitors err at this instant, but not after it. A monitor that wakes does so, because
+// its timers run before it reads the waiting heartbeats.
+std::int32_t NodeView::momentary_mistakes(const Change* first, const Change* last) {
+  if (!last[-1].is_momentary) return 0;
+  std::vector<Change> changes(first, last);
+  std::ranges::stable_sort(changes, {}, &Change::monitor);
+  std::int32_t count = 0, delta = 0;
+  for (std::size_t i = 0; i < changes.size(); ++i) {
+    delta += changes[i].delta;
+    if (i + 1 < changes.size() && changes[i + 1].monitor == changes[i].monitor) continue;
+    count += changes[i].is_momentary && delta <= 0 ? 1 : 0;
+    delta = 0;
+  }
+  return count;
+}
+
 // What happens at one instant counts as one: if one monitor trusts as another begins to suspect,
-// the first of them suspects all the time.
+// the first of them suspects all the time. A momentary mistake counts beside those that go on, and
+// its end comes last.
 void NodeView::apply(const Change* first, const Change* last) {
   std::int32_t delta = 0;
   for (const Change* change = first; change != last; ++change) delta += change->delta;
@@ -84,19 +101,24 @@ void NodeView::apply(const Change* first, const Change* last) {
   if ((first->shared & kKnows) != 0)
     return apply_knowing(first->shared & ~kKnows, first->at, delta);
   Shared& shared = shared_[first->shared];
+  const std::int32_t after = shared.suspecting + delta;
+  const std::int32_t during = after + momentary_mistakes(first, last);
   for (std::size_t quorum = 0; quorum < kQuorums; ++quorum) {
-    std::int32_t count = shared.suspecting;
-    if (shared.held[quorum].suspects == (count + delta >= needed_[quorum])) continue;
+    const Held& held = shared.held[quorum];
+    if (held.suspects == (after >= needed_[quorum]) && held.suspects == (during >= needed_[quorum]))
+      continue;
     // The change that tips the scales says why.
+    std::int32_t count = shared.suspecting;
     const Change* tips = first;
     for (const Change* change = first; change != last; ++change) {
-      if ((change->delta > 0) == !shared.held[quorum].suspects) tips = change;
+      if ((change->delta > 0) == !held.suspects) tips = change;
       count += change->delta;
-      if ((count >= needed_[quorum]) != shared.held[quorum].suspects) break;
+      if ((count >= needed_[quorum]) != held.suspects) break;
     }
     turn(first->shared, quorum, *tips);
+    if (held.suspects && after < needed_[quorum]) turn(first->shared, quorum, last[-1]);
   }
-  shared.suspecting += delta;
+  shared.suspecting = after;
 }
 
 // All time is unknown in which not enough monitors have a verdict: here all of it is, and

@@ -51,23 +51,25 @@ class NodeView {
 
   /// Node and monitor are both up from now on, or not any more.
   void watch(SimInstant at, bool begins) {
-    changes_.push_back({at, kWatching, static_cast<std::int16_t>(begins ? 1 : -1)});
+    changes_.push_back({at, kWatching, static_cast<std::int8_t>(begins ? 1 : -1)});
   }
   /// It has a verdict from now on, or none any more.
   void know(SimInstant at, std::uint32_t shared, bool begins) {
-    changes_.push_back({at, shared | kKnows, static_cast<std::int16_t>(begins ? 1 : -1)});
+    changes_.push_back({at, shared | kKnows, static_cast<std::int8_t>(begins ? 1 : -1)});
   }
   /// It begins to suspect by mistake, for this reason.
   void suspect(SimInstant at, std::uint32_t shared, qos::Cause cause, NodeId monitor) {
-    changes_.push_back({at, shared, 1, true, cause, monitor});
+    changes_.push_back({at, shared, 1, true, false, cause, monitor});
   }
   /// It suspects from now on, but that is no mistake: it did so before both were up.
-  void suspect_without_mistake(SimInstant at, std::uint32_t shared) {
-    changes_.push_back({at, shared, 1});
+  void suspect_without_mistake(SimInstant at, std::uint32_t shared, NodeId monitor) {
+    changes_.push_back({.at = at, .shared = shared, .delta = 1, .monitor = monitor});
   }
-  /// It suspects no more, because it trusts or because somebody went down.
-  void stop_suspecting(SimInstant at, std::uint32_t shared, bool trusts) {
-    changes_.push_back({at, shared, -1, trusts});
+  /// It suspects no more, because it trusts or because somebody went down. `is_momentary`: this
+  /// ends a mistake that began at the same instant.
+  void stop_suspecting(SimInstant at, std::uint32_t shared, NodeId monitor, bool trusts,
+                       bool is_momentary) {
+    changes_.push_back({at, shared, -1, trusts, is_momentary, {}, monitor});
   }
 
   /// What happened to the node.
@@ -90,10 +92,11 @@ class NodeView {
   struct Change {
     SimInstant at{};
     std::uint32_t shared = 0;
-    std::int16_t delta = 0;
+    std::int8_t delta = 0;
     bool turns = false;  // of mind: to a mistake, or to trust
+    bool is_momentary = false;
     qos::Cause cause{};
-    NodeId monitor{};  // who makes the mistake
+    NodeId monitor{};  // who begins or ceases to suspect
   };
   struct Report {
     SimInstant at{};
@@ -112,6 +115,7 @@ class NodeView {
     SimInstant known_since[kQuorums];
   };
 
+  static std::int32_t momentary_mistakes(const Change* first, const Change* last);
   void apply(const Change* first, const Change* last);
   void apply_watching(SimInstant at, std::int32_t delta);
   void apply_knowing(std::uint32_t shared, SimInstant at, std::int32_t delta);
