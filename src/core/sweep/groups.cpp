@@ -131,6 +131,12 @@ bool can_estimate_each(const World& world, const std::vector<Group>& groups, dou
   return static_cast<double>(groups.size()) * estimate_ns(one) <= most_ns;
 }
 
+// The group's share of what the row's rate is averaged over: pairs, or nodes.
+double share_in(const Group& group, const sim::JudgedRow& row) {
+  const bool is_of_pairs = row.state == State::suspected || row.state == State::dead;
+  return is_of_pairs ? group.share.pairs : group.share.nodes;
+}
+
 }  // namespace
 
 std::vector<std::vector<NodeId>> unlike_groups(const scenario::Scenario& scenario) {
@@ -204,16 +210,12 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
   if (has_own_links) common.scenario.world.links.clear();
   const rare::GoOn go_on = work.go_on;
   for (std::size_t g = 0; g < groups.size(); ++g) {
-    const auto share_in = [&](const sim::JudgedRow& row) {
-      const bool is_of_pairs = row.state == State::suspected || row.state == State::dead;
-      return is_of_pairs ? groups[g].share.pairs : groups[g].share.nodes;
-    };
     std::vector<bool> is_open(world.cells.size());
     for (const sim::JudgedRow& row : rows) {
       const Search& own = found[row.tallied];
       const double enough = std::max(kNearBound * own.worst.monthly.hi.value_or(0), deepest);
       if (can_be_alone && !detect::is_program(*world.cells[row.setting].judged.info) &&
-          own.bound(averages[row.tallied], share_in(row)) > enough)
+          own.bound(averages[row.tallied], share_in(groups[g], row)) > enough)
         is_open[row.setting] = true;
     }
     World alone = common;
@@ -245,8 +247,9 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
     const std::string name = name_of_group(names_of_group(scenario, groups[g].nodes));
     for (const sim::JudgedRow& row : rows) {
       Search& own = found[row.tallied];
+      const double share = share_in(groups[g], row);
       own.add(name, rate_for(world, row.state, rates[row.setting]),
-              own.bound(averages[row.tallied], share_in(row)), share_in(row));
+              own.bound(averages[row.tallied], share), share);
     }
   }
   std::vector<WorstGroup> out;

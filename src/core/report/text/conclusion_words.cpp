@@ -326,6 +326,7 @@ class ConclusionWriter {
 
   [[nodiscard]] std::string asked_words() const {
     std::vector<std::string> limits;
+    limits.reserve(c_.asked.limits.size());
     for (const Limit& limit : c_.asked.limits) limits.push_back(limit_words(grid_, limit));
     return "Asked: " + joined(limits, ", and ") + ".";
   }
