@@ -79,10 +79,7 @@ bool has_no_rare_part(const random::Distribution& distribution) {
   });
 }
 
-// The restarts of pairs are counted apart, with their own timetable.
-std::string phase_obstacle(const scenario::Scenario& scenario) {
-  const scenario::Scenario own =
-      is_coupled(scenario) ? recurring_part(scenario) : steady_part(scenario);
+std::string phase_obstacle(const scenario::Scenario& own) {
   if (count_periodic_faults(own) < 2) return {};
   if (can_keep_timetable(own))
     return "a periodic fault keeps its place beside another one or beside synchronised heartbeats, "
@@ -138,7 +135,9 @@ std::vector<Obstacle> obstacles_in(const scenario::Scenario& scenario) {
   if (scenario.team && strikes_leader_for_ever(scenario))
     found.push_back({"a fault that recurs names the leader, whom only a whole run knows"});
   const scenario::Scenario steady = steady_part(scenario);
-  found.push_back({phase_obstacle(scenario)});
+  // The restarts of pairs are counted apart, with their own timetable.
+  found.push_back(
+      {is_coupled(scenario) ? phase_obstacle(recurring_part(scenario)) : phase_obstacle(steady)});
   // A new kind of fault stops the compiler here. Refuse it if steering cannot force all its rare
   // values. If its effect outlasts it, treat it like overloads or, over TCP, like partitions in
   // groups.cpp and teams/team_faults.cpp, or rates will be too low.

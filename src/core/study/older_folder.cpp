@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <ranges>
 #include <sstream>
 #include <vector>
 
@@ -103,7 +104,7 @@ sweep::Plan outlined_as_in(std::uint64_t edition, sweep::Plan plan) {
   };
   if (edition < results::kFirstWithMomentaryAlarms && plan.has_groups)
     plan.has_groups =
-        std::ranges::any_of(evenly(plan.worlds.size(), plan.worlds.size()), had_groups);
+        std::ranges::any_of(std::views::iota(std::size_t{0}, plan.worlds.size()), had_groups);
   sweep::Plan out = plan;
   if (edition >= kFirstThatSharesWaits) return out;
   out.worlds.clear();

@@ -95,15 +95,15 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
   if (!figures.counted_because.empty())
     all.push_back("These false alarms were counted, not estimated, because " +
                   figures.counted_because + ".");
-  if (summary_of(request.plans.front()).misses_gray_failures &&
-      !summary_of(request.plans.front()).detects_gray_failures)
+  const auto& summary = summary_of(request.plans.front());
+  if (summary.misses_gray_failures && !summary.detects_gray_failures)
     all.emplace_back(report::kGrayCaution);
   const world::Model& model = request.base().world;
   if (has_tcp(model) && !model.faults.random_partitions.empty() && !request.base().headroom)
     all.emplace_back(
         "The timeout may lie in a lucky gap between two retries of TCP. --headroom, with a target, "
         "also tries half and twice the round trip.");
-  const results::WatchEntries& entries = summary_of(request.plans.front()).entries;
+  const results::WatchEntries& entries = summary.entries;
   if (!entries.is_system && std::ranges::any_of(entries.all, [&](const auto& one) {
         return one.nodes != entries.all.front().nodes;
       }))
