@@ -19,7 +19,7 @@ slurm_packages=(slurm-wlm munge)
 product_packages=(corosync default-jdk-headless erlang-base etcd-client etcd-server frr galera-4 haproxy iproute2
   keepalived mariadb-server nats-server patroni postgresql procps prometheus python3-etcd rabbitmq-server redis-server
   serf zookeeper)
-lint_commands=(clang-tidy-22:clang-tidy-22 flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
+lint_commands=(clang-tidy-22:clang-tidy-22 clang++-22:clang-22 flake8:flake8 mypy:mypy shellcheck:shellcheck git:git
   eslint:eslint tsc:node-typescript)
 playground_commands=(xz:xz-utils bzip2:bzip2)
 conda_prefix= # The environment that the build uses, if any.
@@ -183,7 +183,10 @@ prepare() {
     playground) needed_commands+=("${playground_commands[@]}") ;;
     browser) needed_commands+=(chromium:chromium) ;;
     debian) needed_commands+=(dpkg-shlibdeps:dpkg-dev file:file) ;;
-    lint) needed_commands+=("${lint_commands[@]}") ;;
+    lint)
+      needed_commands+=("${lint_commands[@]}")
+      needed_libraries+=(libc++-19-dev)
+      ;;
     arm64) needed_commands+=(qemu-aarch64:qemu-user) ;;
   esac
   missing=$(packages_for "${needed_commands[@]}")
