@@ -82,7 +82,8 @@ set_source_files_properties(src/core/random/exact_quantile.cpp PROPERTIES
 if(FLATLINE_QUICK)
   # These lie in cold modules, but write or read every number of a table, or every heartbeat of a recording.
   set_source_files_properties(src/core/results/csv_reader.cpp src/core/results/sha256_blocks.cpp src/core/results/table.cpp
-    src/core/report/input/rows.cpp src/core/sweep/tables.cpp src/logs/trace/heartbeats/senders.cpp
+    src/core/results/rows.cpp src/core/results/row_cells.cpp src/core/sweep/tables.cpp
+    src/logs/trace/heartbeats/senders.cpp
     src/logs/trace/text/json_object.cpp
     src/logs/fit/correlation.cpp src/logs/fit/loss_chain.cpp src/logs/fit/loss_runs.cpp src/logs/fit/stalls_lateness.cpp
     PROPERTIES COMPILE_OPTIONS -O3 SKIP_PRECOMPILE_HEADERS ON)
@@ -104,16 +105,17 @@ flatline_module(core/oracle     USES base                            PRIVATE Boo
 flatline_module(core/scenario   INSTALLED USES base random detect world protocol qos PRIVATE ${json} COLD -Og)
 flatline_module(core/sim        INSTALLED USES base random detect engine world protocol qos scenario PRIVATE Boost::headers)
 flatline_module(core/rare       USES base random detect world protocol qos scenario sim COLD -O2)
-flatline_module(core/results    USES base                            PRIVATE ${json} COLD -Og)
+flatline_module(core/results    USES base qos                        PRIVATE ${json} COLD -Og)
 flatline_module(core/sweep      USES base random detect engine world protocol qos scenario sim rare results
                                 PRIVATE ${json} Threads::Threads COLD -Og)
-flatline_module(core/report     USES base qos results                PRIVATE ${json} COLD -Og)
-flatline_module(core/study      USES base random detect world qos oracle scenario sim rare results sweep report
-                                PRIVATE ${json} ${fmt} COLD -Og)
-flatline_module(core/story      USES base random detect world protocol qos scenario sim results sweep report study
-                                PRIVATE ${json} Threads::Threads COLD -O1)
-flatline_module(core/conclusion USES base random detect world qos scenario sim rare results sweep report study story
-                                PRIVATE Threads::Threads COLD -Og)
+flatline_module(core/init       USES base scenario                   COLD -Og)
+flatline_module(core/loading    USES base world qos scenario sim rare results sweep init PRIVATE ${json} COLD -Og)
+flatline_module(core/folders    USES base world scenario sim rare results sweep loading PRIVATE ${json} COLD -Og)
+flatline_module(core/conclusion USES base random detect world qos scenario sim rare results sweep init loading folders
+                                PRIVATE ${json} Threads::Threads COLD -Og)
+flatline_module(core/report     USES base detect qos results loading conclusion PRIVATE ${json} COLD -Og)
+flatline_module(core/story      USES base random detect world protocol qos scenario sim results sweep folders conclusion
+                                     report PRIVATE ${json} Threads::Threads COLD -O1)
 
 flatline_embed_shipped(flatline_base)
 include(cmake/FlatlineCommit.cmake)
@@ -140,34 +142,34 @@ target_link_libraries(flatline_library INTERFACE ${flatline_libraries} Threads::
 if(NOT FLATLINE_CORE_ONLY)
   flatline_module(products/config        USES base                      PRIVATE yaml::yaml ${json} COLD -Og)
   flatline_module(products/systems       USES base detect scenario config PRIVATE ${fmt} COLD -Og)
-  flatline_module(products/product_study USES base random detect world qos oracle scenario sim results sweep report study
-                                              systems PRIVATE ${json} ${fmt} COLD -Og)
+  flatline_module(products/product_study USES base random detect world qos oracle scenario sim results sweep init loading
+                                              folders report systems PRIVATE ${json} ${fmt} COLD -Og)
 
   flatline_module(logs/trace             USES base random               PRIVATE ZLIB::ZLIB yaml::yaml ${json}
                                          rapidjson::rapidjson COLD -O1)
   flatline_module(logs/fit               USES base random world qos trace PRIVATE Boost::headers Eigen3::Eigen COLD -O1)
   flatline_module(logs/live              USES base trace                COLD -Og)
-  flatline_module(logs/scenario_readers  USES base study trace          COLD -Og)
-  flatline_module(logs/recordings        USES base random detect qos scenario sim results sweep report study systems product_study
-                                              trace fit PRIVATE ${json} ${fmt} COLD -Og)
-  flatline_module(logs/watch             USES base detect qos scenario sim report study product_study trace live recordings
-                                         PRIVATE ${json} COLD -Og)
+  flatline_module(logs/scenario_readers  USES base loading trace COLD -Og)
+  flatline_module(logs/recordings        USES base random detect qos scenario sim results sweep loading conclusion report
+                                              systems product_study trace fit PRIVATE ${json} ${fmt} COLD -Og)
+  flatline_module(logs/watch             USES base detect qos scenario sim conclusion report product_study trace live
+                                              recordings PRIVATE ${json} COLD -Og)
 
-  flatline_module(advice/tune            USES base random world qos oracle scenario sim rare results sweep report study
-                                              story conclusion systems product_study trace recordings
+  flatline_module(advice/tune            USES base random world qos oracle scenario sim rare results sweep loading
+                                              conclusion report story systems product_study trace recordings
                                          PRIVATE ${json} ${fmt} COLD -Og)
-  flatline_module(advice/check           USES base qos scenario results sweep report study conclusion config systems
+  flatline_module(advice/check           USES base qos scenario results sweep loading conclusion report config systems
                                               product_study trace recordings tune PRIVATE ${json} ${fmt} COLD -Og)
 
-  flatline_module(extras/explain         USES base detect qos oracle scenario results sweep report study story systems
+  flatline_module(extras/explain         USES base detect qos oracle scenario results sweep loading report story systems
                                               product_study PRIVATE ${json} ${fmt} COLD -Og)
-  flatline_module(extras/evidence        USES base qos scenario sim results sweep report study product_study
+  flatline_module(extras/evidence        USES base qos scenario sim results sweep conclusion report product_study
                                          PRIVATE ${json} COLD -Og)
-  flatline_module(extras/shards          USES base results sweep report study product_study PRIVATE ${json} COLD -Og)
-  flatline_module(extras/paper           USES base detect world protocol qos oracle scenario sim results sweep report study
-                                              product_study recordings PRIVATE ${json} COLD -Og)
+  flatline_module(extras/shards          USES base results sweep report product_study PRIVATE ${json} COLD -Og)
+  flatline_module(extras/paper           USES base detect world protocol qos oracle scenario sim results sweep loading
+                                              folders conclusion report product_study recordings PRIVATE ${json} COLD -Og)
 
-  # These modules define what the core asks for (src/core/study/add_ons.hpp). As objects they are linked in any order.
+  # These modules define what the core asks for (src/core/loading/add_ons.hpp). As objects they are linked in any order.
   add_library(flatline_add_ons INTERFACE)
   foreach(module IN ITEMS flatline_product_study flatline_scenario_readers)
     target_link_libraries(flatline_add_ons INTERFACE $<TARGET_OBJECTS:${module}> ${module})

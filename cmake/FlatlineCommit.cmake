@@ -1,12 +1,12 @@
-# The commit and CITATION.cff go into the module study as a source of their own, so that a new commit compiles nothing else.
+# The commit and CITATION.cff go into the module results as a source of their own, so that a new commit compiles nothing else.
 if(NOT CMAKE_SCRIPT_MODE_FILE)
   set(commit_source ${PROJECT_BINARY_DIR}/generated/version.cpp)
   add_custom_target(flatline_commit
     COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DSOURCE=${commit_source}
             -P ${CMAKE_CURRENT_LIST_FILE}
     BYPRODUCTS ${commit_source} COMMENT "Noting the commit" VERBATIM)
-  target_sources(flatline_study PRIVATE ${commit_source})
-  add_dependencies(flatline_study flatline_commit)
+  target_sources(flatline_results PRIVATE ${commit_source})
+  add_dependencies(flatline_results flatline_commit)
   return()
 endif()
 
@@ -29,13 +29,13 @@ foreach(key IN ITEMS title abstract name)
   set(${key} ${CMAKE_MATCH_1})
 endforeach()
 file(CONFIGURE OUTPUT ${SOURCE} CONTENT [[// Made by the build.
-#include "study/version.hpp"
+#include "results/version.hpp"
 
-std::string flatline::study::commit() {
+std::string flatline::results::commit() {
   return "${commit}";
 }
 
-std::string flatline::study::citation() {
+std::string flatline::results::citation() {
   return R"(@misc{flatline,
   author = {{${name}}},
   title = {{${title}}: ${abstract}},

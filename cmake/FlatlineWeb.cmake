@@ -52,8 +52,8 @@ function(flatline_for_the_web)
   # The download should be small, so only the modules in which a question spends its time are made fast.
   set(fast_modules base random detect engine world protocol qos sim rare)
   # These modules mostly read settings, or put figures into words.
-  set(small_modules scenario config systems results sweep report study conclusion product_study recordings tune explain
-                    shards check core_commands)
+  set(small_modules scenario config systems results sweep init loading folders conclusion report product_study
+                    recordings tune explain shards check core_commands)
   list(TRANSFORM flatline_modules REPLACE "^flatline_" "" OUTPUT_VARIABLE modules)
   foreach(module IN LISTS modules ITEMS core_commands)
     if(module IN_LIST fast_modules)

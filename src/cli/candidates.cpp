@@ -8,12 +8,12 @@
 #include "explain/lists.hpp"
 #include "flatline/detect/registry.hpp"
 #include "flatline/scenario/document.hpp"
+#include "loading/input_file.hpp"
+#include "loading/shipped.hpp"
 #include "product_study/load.hpp"
 #include "product_study/product.hpp"
 #include "results/store.hpp"
 #include "scenario/manual.hpp"
-#include "study/input_file.hpp"
-#include "study/shipped.hpp"
 
 namespace flatline::cli {
 
@@ -23,7 +23,7 @@ void add_names_of(const scenario::Document& document, bool for_axis, Candidates&
   for (const std::string& name : document.names()) {
     out.words.push_back({name + "=", ""});
     if (name == "delay" && !for_axis)
-      out.words.push_back({std::string(study::kRoundTrip) + "=", "round trip between nodes"});
+      out.words.push_back({std::string(loading::kRoundTrip) + "=", "round trip between nodes"});
   }
 }
 
@@ -39,7 +39,7 @@ void add_settings(const Arguments& typed, bool for_axis, Candidates& out) {
     } else if (const detect::DetectorInfo* detector = detect::find_detector(word)) {
       for (const detect::ParameterInfo& one : detector->parameters)
         out.words.push_back({one.name + "=", one.help});
-    } else if (const std::string path = study::found_file(word); study::is_scenario(path)) {
+    } else if (const std::string path = loading::found_file(word); loading::is_scenario(path)) {
       const auto text = results::read_text(path);
       if (!text.ok()) continue;
       const auto document = scenario::Document::parse(text.value(), path);
@@ -86,7 +86,7 @@ void add_values(const std::string& what, const Arguments& typed, Candidates& out
     } else if (word == "FILE" || word == "TRACE") {
       out.also = "files";
     } else if (word == "SCENARIO" || word == "A" || word == "B") {
-      if (!study::shipped_scenarios().empty()) add_list("scenarios", out);
+      if (!loading::shipped_scenarios().empty()) add_list("scenarios", out);
       out.also = "files";
     }
   }

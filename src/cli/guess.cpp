@@ -13,10 +13,10 @@
 #include "explain/explain.hpp"
 #include "explain/lists.hpp"
 #include "flatline/detect/registry.hpp"
+#include "loading/input_file.hpp"
+#include "loading/shipped.hpp"
 #include "product_study/product.hpp"
 #include "results/begun.hpp"
-#include "study/input_file.hpp"
-#include "study/shipped.hpp"
 #include "systems/system.hpp"
 
 namespace flatline::cli {
@@ -90,10 +90,10 @@ Arguments after_command(std::string_view first, const Arguments& rest) {
 }
 
 Arguments drawing(const Arguments& rest) {
-  const std::string file = rest.empty() ? "" : study::found_file(rest.front());
+  const std::string file = rest.empty() ? "" : loading::found_file(rest.front());
   const bool is_file = is_plain_file(file);
   const bool is_product = !rest.empty() && study::is_system(rest.front());
-  if (is_product || (is_file && study::is_scenario(file)))
+  if (is_product || (is_file && loading::is_scenario(file)))
     return after_command("sweep --summary", rest);
   return after_command(is_file ? "figure" : "report", rest);
 }
@@ -175,7 +175,7 @@ Arguments with_topic(const Arguments& arguments) {
   if (study::is_system(word)) return after_command("system", arguments);
   if (detect::find_detector(word) != nullptr) return after_command("detector", arguments);
   if (lists("protocols", word)) return after_command("protocol", arguments);
-  if (study::is_scenario(study::found_file(word))) return after_command("causes", arguments);
+  if (loading::is_scenario(loading::found_file(word))) return after_command("causes", arguments);
   if (study::is_scenario_key(word) && products_with(word).empty())
     return after_command("scenario", arguments);
   nothing_to_explain(word);
@@ -194,7 +194,7 @@ Arguments with_command(const Arguments& arguments) {
   if (std::any_of(topics.begin(), topics.end(), [&](const auto& t) { return t.name == word; }))
     return after_command("list", arguments);
   if (!word.starts_with("-") && is_topic(word)) return after_command("explain", arguments);
-  const std::string file = study::found_file(word);
+  const std::string file = loading::found_file(word);
   const bool is_product = study::is_system(word);
   const bool is_file = is_plain_file(file);
   if (is_product || is_file || is_results_folder(file)) {

@@ -7,10 +7,10 @@
 
 #include "check/check.hpp"
 #include "cli/core/help.hpp"
+#include "loading/input_file.hpp"
+#include "loading/shipped.hpp"
 #include "product_study/product.hpp"
 #include "recordings/observed.hpp"
-#include "study/input_file.hpp"
-#include "study/shipped.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -43,13 +43,13 @@ Proposed proposed_for_record(const std::string& file) {
 }
 
 Proposed proposed_for_file(const std::string& name) {
-  const std::string file = study::found_file(name);
+  const std::string file = loading::found_file(name);
   std::error_code error;
   if (std::filesystem::is_directory(file, error)) {
     const bool is_done = std::filesystem::exists(file + "/manifest.json", error);
     return {"a results folder", {{is_done ? "report" : "status"}}};
   }
-  if (study::is_scenario(file)) return {"a scenario", {{"sweep"}, {"run"}, {"tune"}}};
+  if (loading::is_scenario(file)) return {"a scenario", {{"sweep"}, {"run"}, {"tune"}}};
   if (const std::vector<std::string> products = study::products_configured({name, file});
       !products.empty() && !study::is_evidence({name, file})) {
     if (products.size() > 1) return {"a configuration", {{"check", "--at-most", "1/month"}}};

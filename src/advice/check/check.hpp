@@ -11,7 +11,7 @@
 #include "flatline/scenario/target.hpp"
 #include "recordings/alarm_log.hpp"
 #include "recordings/trace_scan.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 #include "sweep/execute.hpp"
 #include "systems/system.hpp"
 
@@ -71,7 +71,7 @@ struct Complaint {
 
 struct Checked {
   Promise promise = Promise::held;
-  Answer answer;
+  report::Answer answer;
   std::string sentence;  ///< The verdict and its reason.
   std::string file;      ///< With `line`: where the deciding setting stands.
   int line = 1;

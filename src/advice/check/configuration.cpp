@@ -8,12 +8,12 @@
 #include <set>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "config/switches.hpp"
 #include "product_study/load.hpp"
 #include "product_study/product.hpp"
-#include "study/failure.hpp"
 #include "systems/beyond_simulation.hpp"
 
 namespace flatline::study {
@@ -46,7 +46,7 @@ class SetupMaker {
       : reading_(reading), goes_on_(goes_on), out_(out) {
     out.besides.clear();
     for (const std::string& text : set) {
-      auto pair = key_value(text, "--set");
+      auto pair = loading::key_value(text, "--set");
       if (reading.system.has(pair.first)) {
         set_.push_back(std::move(pair));
       } else {

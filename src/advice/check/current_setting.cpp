@@ -3,20 +3,21 @@
 #include <algorithm>
 #include <utility>
 
-#include "conclusion/current_plan.hpp"
-#include "conclusion/decision.hpp"
+#include "base/failure.hpp"
+#include "conclusion/answer.hpp"
+#include "conclusion/trials/current_plan.hpp"
+#include "conclusion/verdict/judge.hpp"
+#include "loading/loading.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/places.hpp"
 #include "scenario/remarks.hpp"
-#include "study/failure.hpp"
-#include "study/loading.hpp"
 
 namespace flatline::study {
 namespace {
 
 // A --set for another detector or protocol would leave the verdict as it is.
-void require_effect(const LoadedScenario& loaded, const std::string& set, bool is_system) {
-  const auto found = scenario::axis_places(loaded.document, in_scenario_words(set).first);
+void require_effect(const loading::LoadedScenario& loaded, const std::string& set, bool is_system) {
+  const auto found = scenario::axis_places(loaded.document, loading::in_scenario_words(set).first);
   const auto is_judged = [&](const std::string& place) {
     return !place.starts_with("/detectors/") ||
            (place.starts_with("/detectors/0") && (is_system || !loaded.scenario.team));
@@ -29,7 +30,7 @@ void require_effect(const LoadedScenario& loaded, const std::string& set, bool i
 }
 
 // The values of the first detector, and then those of the protocol.
-void take_values(const LoadedScenario& loaded, CurrentSetting& out) {
+void take_values(const loading::LoadedScenario& loaded, CurrentSetting& out) {
   const scenario::Node all = scenario::parse_node(resolved_json(loaded.scenario), "").value();
   std::optional<int> line;
   for (const std::string place : {"/detectors/0", "/watch"}) {
@@ -53,9 +54,9 @@ void take_values(const LoadedScenario& loaded, CurrentSetting& out) {
 
 CurrentSetting current_setting(const ConfigFile& file, const CheckRequest& request,
                                bool is_earlier) {
-  Overrides overrides{request.set, {}, request.seed};
+  loading::Overrides overrides{request.set, {}, request.seed};
   overrides.down_to = request.down_to;
-  LoadedScenario loaded = load_file(read_scenario_file(file.path), overrides);
+  loading::LoadedScenario loaded = load_file(loading::read_scenario_file(file.path), overrides);
   scenario::Scenario& own = loaded.scenario;
   if (!own.has_current.value_or(true))
     fail(kInvalid, file.name +
@@ -63,39 +64,39 @@ CurrentSetting current_setting(const ConfigFile& file, const CheckRequest& reque
                        "\"detectors\", such as {\"fixed_timeout\": {\"timeout\": \"3s\"}}");
   if (node_at(loaded.document.root(), "/detectors/0/program") != nullptr)
     fail(kUsage, file.name + ": check starts no program; expected flatline run with --program");
-  own.targets = is_earlier ? request.targets : with_given(own.targets, request.targets);
+  own.targets = is_earlier ? request.targets : conclusion::with_given(own.targets, request.targets);
   own.headroom.reset();  // It chooses among settings, and changes no verdict.
-  const bool is_system = is_one_system(loaded);
+  const bool is_system = conclusion::is_one_system(loaded);
   for (const std::string& set : request.set) require_effect(loaded, set, is_system);
   CurrentSetting out;
   out.notes = scenario::remarks_on_keys(own);
   take_values(loaded, out);
-  out.plan = plan_of_current(loaded, request.set, out.notes);
+  out.plan = conclusion::plan_of_current(loaded, is_system, request.set, out.notes);
   return out;
 }
 
 void measure(CurrentSetting& setting, const CheckRequest& request) {
   const sweep::Plan& plan = setting.plan;
   const sweep::ExecuteOptions options = request.execute(plan);
-  Judging judging = judging_of(plan.base, true);
-  const std::optional<results::Table> cells = rows_of_current(plan, judging, options);
-  if (!cells) fail(kInterrupted, "interrupted");
-  const Effort effort{options.jobs, options.stop, {}, false, false};
-  const auto lots = [table = *cells](const report::UseLot& use) { return use(table); };
-  const report::Conclusion& c = setting.conclusion = conclude(plan, lots, judging, effort);
-  if (options.stop != nullptr && *options.stop) fail(kInterrupted, "interrupted");
-  judging = for_rows(judging, c.input);
-  const LotJudge judge(*cells, judging);
-  for (const SettingRows& rows : judge.settings()) {
+  auto measured = conclusion::rows_of_current(plan, options);
+  if (!measured) fail(kInterrupted, "interrupted");
+  setting.conclusion =
+      conclusion::answer(conclusion::table_of_rows(plan, *std::move(measured)),
+                         conclusion::question_for(plan.base, true), options.silent());
+  if (options.is_stopped()) fail(kInterrupted, "interrupted");
+  const conclusion::Conclusion& c = setting.conclusion;
+  const conclusion::Question& question = *c.asked.question;
+  for (const std::span<const results::Row> rows : by_setting(c.input.rows->rows)) {
     const auto point =
-        std::ranges::find(c.grid.points, judge.row(rows.first).cell, &report::GridPoint::cell);
-    for (std::size_t t = 0; point != c.grid.points.end() && t < judging.targets.size(); ++t) {
-      ScenarioFigure one{judge.judge(rows, t), c.grid.conditions[point->condition], point->index};
-      if (one.row && judging.targets[t].is_rate()) {
-        const report::Row& row = judge.row(*one.row);
+        std::ranges::find(c.grid.points, rows.front().cell, &conclusion::MeasuredSetting::cell);
+    for (std::size_t t = 0; point != c.grid.points.end() && t < question.targets.size(); ++t) {
+      ScenarioFigure one{judge(rows, question, t), c.grid.conditions[point->condition],
+                         point->index};
+      if (one.row && question.targets[t].is_rate()) {
+        const results::Row row = results::without_one_offs(rows[*one.row]);
         one.trips = row.tripping_faults.size();
-        one.of_node = row.measured(report::Measure::alarms_of_node);
-        one.of_all = row.measured(report::Measure::alarms_of_cluster);
+        one.of_node = row.measured(results::Measure::alarms_of_node);
+        one.of_all = row.measured(results::Measure::alarms_of_cluster);
       }
       setting.figures.push_back(std::move(one));
     }

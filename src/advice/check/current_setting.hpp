@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "check/check.hpp"
-#include "conclusion/lot_judge.hpp"
-#include "report/choice/conclusion.hpp"
+#include "conclusion/conclusion.hpp"
+#include "conclusion/verdict/judge.hpp"
 
 namespace flatline::study {
 
 /// How the setting stands to one target under one condition.
-struct ScenarioFigure : TargetJudged {
+struct ScenarioFigure : conclusion::Judgement {
   std::string condition;  ///< Empty if there is only one.
   std::size_t point = 0;  ///< In Grid::points.
   std::size_t trips = 0;  ///< The one-off faults that trip it, if the target limits false alarms.
@@ -28,7 +28,7 @@ struct CurrentSetting {
   std::map<std::string, std::string> values;
   std::vector<std::string> defaults, notes;
   // measure() fills in the rest.
-  report::Conclusion conclusion;
+  conclusion::Conclusion conclusion;
   std::vector<ScenarioFigure> figures;
 };
 

@@ -23,7 +23,7 @@ CheckJson settings_json(const CheckRequest& request, const Setup& setup) {
   return out;
 }
 
-CheckJson evidence_json(const Record& record, const Count& counted) {
+CheckJson evidence_json(const Record& record, const conclusion::Count& counted) {
   const AlarmExtent& extent = record.extent();
   const bool has_count = record.kind() != trace::Kind::alarms || counts_leaders(record) ||
                          tells_fates(record.observed().alarms());
@@ -124,16 +124,16 @@ CheckJson product_data(const JudgedProduct& one, results::Table& rows) {
 // The worst figure for each target, under one condition or under all.
 CheckJson targets_json(const CurrentSetting& setting, const std::string* condition = nullptr) {
   CheckJson out = CheckJson::array();
-  std::map<std::size_t, std::pair<Standing, double>> worst;
+  std::map<std::size_t, std::pair<Verdict, double>> worst;
   for (const ScenarioFigure& one : setting.figures) {
-    const std::pair rank{one.standing, one.excess};
+    const std::pair rank{one.verdict, one.excess};
     if (condition != nullptr && one.condition != *condition) continue;
     if (worst.contains(one.target) && rank <= worst[one.target]) continue;
     worst[one.target] = rank;
     out[one.target] = {{"target", setting.plan.base.targets[one.target].text}};
     const bool is_rate = setting.plan.base.targets[one.target].is_rate();
     out[one.target].update((is_rate ? rate_json : estimate_json)(one.measured, finite));
-    out[one.target].update({{"standing", name_of(one.standing)}, {"rests_on", "simulated"}});
+    out[one.target].update({{"standing", name_of(one.verdict)}, {"rests_on", "simulated"}});
   }
   return out;
 }

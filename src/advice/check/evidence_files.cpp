@@ -3,10 +3,10 @@
 
 #include <filesystem>
 
+#include "base/failure.hpp"
 #include "check/sources.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/observed.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
 #include "trace/text/rotated.hpp"
 
 namespace flatline::study {
@@ -16,7 +16,7 @@ bool is_evidence(const ConfigFile& file) {
   const std::filesystem::path name = trace::without_rotation(file.name);
   if (name.extension() == ".log") return true;
   const Result<trace::Format> format = trace::format_of(file.path);
-  if (!format.ok() || is_empty_file(file.path)) return false;
+  if (!format.ok() || loading::is_empty_file(file.path)) return false;
   const trace::Format found = format.value();
   // Any text may look like a table, and Kubernetes writes configurations and events alike.
   const bool may_configure = found == trace::Format::table || found == trace::Format::matrix ||

@@ -7,10 +7,11 @@
 #include <map>
 #include <tuple>
 
+#include "base/months.hpp"
 #include "config/word_kinds.hpp"
 #include "product_study/load.hpp"
 #include "product_study/store_outage.hpp"
-#include "study/months.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/request/logged_cluster.hpp"
 
 namespace flatline::study {
@@ -137,13 +138,13 @@ class Judge {
     for (const systems::Stage& stage : system.chain()) later += stage.most.ns;
     auto& known = advices_[{own, theirs, system.remarks(), later, outlasts_store(system)}];
     if (known) return known;
-    const Overrides besides{besides_, {}, request_.seed, {}};
+    const loading::Overrides besides{besides_, {}, request_.seed, {}};
     TuneRequest asked;
     if (records_.written_by) asked.record = records_.written_by(ran);
     const auto load_sized = [&](const systems::System& one) {
       return load(asked.record ? with_logged_cluster(one, *asked.record) : one, besides);
     };
-    const LoadedScenario loaded = load_sized(system);
+    const loading::LoadedScenario loaded = load_sized(system);
     asked.plans = {plan_of(loaded, false)};
     asked.system = product_of(loaded);
     asked.set_besides = besides_;
@@ -153,10 +154,10 @@ class Judge {
     if (advices_.size() == 1 && request_.on_product) request_.on_product(system, asked.nodes());
     if (asked.record) asked.cluster = asked.record->cluster();
     if (theirs != own) {
-      const LoadedScenario old = load_sized(ran);
+      const loading::LoadedScenario old = load_sized(ran);
       asked.choices = {{"", "", "now", *product_of(old), plan_of(old, false), false}};
     }
-    return known = std::make_shared<const Advice>(appraise(asked, Bar::count));
+    return known = std::make_shared<const Advice>(appraise(asked, conclusion::Bar::count));
   }
 
   // Detection times come from the slowest case, and false alarms from the quickest.
@@ -190,13 +191,13 @@ class Judge {
       appraise_cases(ran, out);
     }
     for (const JudgedFigure& one : out.figures().targets) {
-      const bool is_void = is_rate(out.each.size()) && one.standing != Standing::missed &&
+      const bool is_void = is_rate(out.each.size()) && one.standing != Verdict::missed &&
                            objection_to(*out.advice) != Reason::figure;
       const config::UnreadKey* const key = key_against(setup, out.each.size(), one.standing);
       out.keys.push_back(key);
       const bool is_blind = key != nullptr && key->effect == config::Effect::blind;
-      out.each.push_back(is_blind                    ? Standing::missed
-                         : is_void || key != nullptr ? Standing::beyond_evidence
+      out.each.push_back(is_blind                    ? Verdict::missed
+                         : is_void || key != nullptr ? Verdict::beyond_evidence
                                                      : one.standing);
     }
     return out;
@@ -205,7 +206,7 @@ class Judge {
   // The key that overrules the standing of a target's figure. A key that can only improve the
   // figure leaves it, and one that can only worsen it leaves a miss.
   [[nodiscard]] const config::UnreadKey* key_against(const Setup& setup, std::size_t t,
-                                                     Standing standing) const {
+                                                     Verdict standing) const {
     using config::Effect;
     const bool is_time = t < request_.targets.size() && !is_rate(t);
     const config::UnreadKey* out = nullptr;
@@ -216,8 +217,7 @@ class Judge {
       if (std::ranges::any_of(request_.accept, is_it)) continue;
       if (is_time && one.effect == Effect::blind) return &one;
       const bool can_worsen = one.effect == (is_time ? Effect::slower : Effect::sooner);
-      const bool counts =
-          one.effect == Effect::both || (can_worsen && standing != Standing::missed);
+      const bool counts = one.effect == Effect::both || (can_worsen && standing != Verdict::missed);
       if (counts && out == nullptr) out = &one;
     }
     return out;
@@ -230,7 +230,7 @@ class Judge {
       return std::ranges::any_of(finding.before->setup->block.unread,
                                  [&](const config::UnreadKey& old) { return old.is_like(key); });
     });
-    return key_against(added, finding.target, Standing::met) != nullptr;
+    return key_against(added, finding.target, Verdict::met) != nullptr;
   }
 
   [[nodiscard]] bool is_rate(std::size_t t) const {
@@ -253,7 +253,7 @@ class Judge {
   [[nodiscard]] Finding judge_target(std::size_t t, Finding finding) const {
     const JudgedFigure& judged = finding.now.figures().targets[t];
     const std::size_t targets = request_.targets.size();
-    const Standing now = finding.now.each[t];
+    const Verdict now = finding.now.each[t];
     finding.target = t;
     finding.promise = promise_of(now);
     if (now != judged.standing) finding.reason = objection_to(*finding.now.advice);
@@ -266,12 +266,12 @@ class Judge {
     }
     if (!finding.before) return finding;
     // A target that was met and is now missed has got worse, however small the change.
-    const Standing before = finding.before->each[t];
-    if (now != Standing::met && before != Standing::met && !has_new_key(finding)) {
+    const Verdict before = finding.before->each[t];
+    if (now != Verdict::met && before != Verdict::met && !has_new_key(finding)) {
       const Change change = change_in(finding);
       finding.is_excused = change == Change::no_worse;
       if (finding.is_excused) finding.promise = Promise::held;
-      if (change == Change::unsure && before == Standing::missed)
+      if (change == Change::unsure && before == Verdict::missed)
         finding.promise = Promise::cannot_tell;
     }
     if (is_rate(t)) check_margin(request_.targets[t], finding);
@@ -320,9 +320,9 @@ Change change_of(const qos::Estimate& before, const qos::Estimate& now, bool is_
                                                                        : Change::unsure;
 }
 
-Promise promise_of(Standing standing) {
-  if (standing == Standing::met) return Promise::held;
-  return standing == Standing::missed ? Promise::broken : Promise::cannot_tell;
+Promise promise_of(Verdict standing) {
+  if (standing == Verdict::met) return Promise::held;
+  return standing == Verdict::missed ? Promise::broken : Promise::cannot_tell;
 }
 
 bool Finding::is_shortened() const {

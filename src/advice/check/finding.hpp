@@ -20,7 +20,7 @@ namespace flatline::study {
 struct Standings {
   const Setup* setup = nullptr;
   std::shared_ptr<const Advice> advice;  ///< Null if the setup has an unknown value.
-  std::vector<Standing> each;            ///< Includes the objections of `check` to a met rate.
+  std::vector<Verdict> each;             ///< Includes the objections of `check` to a met rate.
   /// For each of the setup's cases, its title and when 99 % of such failures are noticed.
   std::vector<std::pair<std::string, std::optional<double>>> by_case = {};
   /// For each target, the key that overrules its figure; null if none does.
@@ -34,7 +34,7 @@ enum class Change : std::uint8_t { no_worse, unsure, worse };
 /// Compares a rate or a time. A missing mean stands for "never".
 Change change_of(const qos::Estimate& before, const qos::Estimate& now, bool is_rate);
 
-Promise promise_of(Standing standing);
+Promise promise_of(Verdict standing);
 
 /// The reason for a verdict.
 enum class Reason : std::uint8_t {

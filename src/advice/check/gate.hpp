@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "base/failure.hpp"
 #include "check/current_setting.hpp"
 #include "check/finding.hpp"
-#include "study/failure.hpp"
 #include "systems/layers.hpp"
 
 namespace flatline::study {

@@ -5,12 +5,13 @@
 
 #include <algorithm>
 
+#include "base/rates.hpp"
 #include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 
 namespace flatline::study {
 namespace {
@@ -64,7 +65,7 @@ std::string held_reason(const Gate& gate) {
                      : gate.scenarios.empty()   ? fmt::format("all {} products", names.size())
                                                 : fmt::format("all {} settings", names.size()),
                      is_one_target ? "" : "s",
-                     stack != nullptr ? " " + capital(stack_reason(*stack)) : "");
+                     stack != nullptr ? " " + report::capital(stack_reason(*stack)) : "");
 }
 
 // Shortens a long name: "kubernetes-leader-election" becomes "leader-election".
@@ -104,7 +105,7 @@ report::PageTable table_of_products(const Gate& gate, const Ruling& ruling) {
          verdict_word(finding.promise, finding.is_excused)});
   }
   for (const JudgedScenario& one : gate.scenarios) {
-    const report::Conclusion& c = one.now.conclusion;
+    const conclusion::Conclusion& c = one.now.conclusion;
     if (table.rows.size() == ruling.product && one.complaint.promise != Promise::held)
       table.marked = {table.rows.size()};
     table.rows.push_back({one.complaint.file, one.name,
@@ -127,8 +128,8 @@ report::PageTable table_of_steps(const systems::Recovery& recovery, bool has_all
   table.is_early = true;
   table.columns = {crash_heading(recovery), "mean", "99 %"};
   const auto add = [&](const std::string& title, const systems::Spread& ends) {
-    table.rows.push_back({title, report::readable_time(ends.mean()),
-                          report::time_rounded_up(ends.quantile(kShownQuantile))});
+    table.rows.push_back(
+        {title, readable_time(ends.mean()), time_rounded_up(ends.quantile(kShownQuantile))});
   };
   for (const systems::RecoveryStep& step : recovery.steps) {
     if (has_all || &step == &recovery.steps.back()) add(step.title, step.ends);
@@ -142,7 +143,7 @@ report::PageTable table_of_steps(const systems::Recovery& recovery, bool has_all
 report::Waterfall picture_of(const systems::Recovery& recovery) {
   report::Waterfall out{
       "layers.svg",
-      capital(crash_heading(recovery)),
+      report::capital(crash_heading(recovery)),
       fmt::format("{}. Each bar ends at the mean time of its step, and its line at the time for 99 "
                   "% of crashes. The old server is given up side by side with the failover. The "
                   "upright line marks when all writes work.",
@@ -150,7 +151,7 @@ report::Waterfall picture_of(const systems::Recovery& recovery) {
       {},
       recovery.steps.back().ends.mean()};
   for (const systems::RecoveryStep& step : recovery.steps)
-    out.steps.push_back({step.label, report::readable_time(step.ends.mean()), step.begins_s,
+    out.steps.push_back({step.label, readable_time(step.ends.mean()), step.begins_s,
                          step.ends.mean(), step.ends.quantile(kShownQuantile)});
   return out;
 }
@@ -207,7 +208,7 @@ class Overview {
     }
     for (const std::string& note : gate_.notes) close(note, false);
     if (!gate_.stacks.empty() && recovery() == nullptr && gate_.stacks.front().target == nullptr)
-      close(capital(stack_reason(gate_.stacks.front())), false);
+      close(report::capital(stack_reason(gate_.stacks.front())), false);
     for (const JudgedProduct& product : gate_.products) {
       if (product.record)
         for (const std::string& doubt : sentences_on(product.record->doubts())) close(doubt, false);

@@ -7,13 +7,13 @@
 #include <set>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/words.hpp"
 #include "check/inherited_defaults.hpp"
 #include "check/spellings.hpp"
 #include "config/shared_settings.hpp"
 #include "config/switches.hpp"
 #include "product_study/load.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -47,7 +47,7 @@ struct ProductSearch {
 
 ProductSearch search_for(System product, const std::vector<std::string>& set, bool guesses) {
   for (const std::string& text : set) {
-    const auto [key, value] = key_value(text, "--set");
+    const auto [key, value] = loading::key_value(text, "--set");
     if ((key == "profile" || key == product.name() + ".profile") && product.has("profile")) {
       // Among several products, another one may be meant.
       const Result<System> chosen = product.with("profile", value);

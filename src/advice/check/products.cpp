@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
 #include "config/reach.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
+#include "loading/input_file.hpp"
 #include "tune/request/logged_cluster.hpp"
 #include "tune/request/set_values.hpp"
 
@@ -61,7 +61,7 @@ std::vector<std::string> set_for(const systems::System& product, const Survey& s
                                  const std::vector<std::string>& set) {
   std::vector<std::string> out;
   for (const std::string& text : set) {
-    const std::string key = key_value(text, "--set").first;
+    const std::string key = loading::key_value(text, "--set").first;
     const auto has_it = [](const DetectedProduct& detected, const std::string& name) {
       return detected.product.has(name) || detected.readings.front().system.has(name);
     };
@@ -182,7 +182,7 @@ std::optional<std::int64_t> nodes_as_set(const std::vector<std::string>& set) {
 
 std::shared_ptr<const Observed> observed_evidence(const EvidenceInput& input,
                                                   const systems::System& product) {
-  const auto is_empty = [](const TraceInput& file) { return is_empty_file(file.path); };
+  const auto is_empty = [](const TraceInput& file) { return loading::is_empty_file(file.path); };
   if (!input.time && std::all_of(input.files.begin(), input.files.end(), is_empty))
     fail(kInvalid,
          input.files.front().path +

@@ -5,11 +5,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/failure.hpp"
+#include "base/months.hpp"
 #include "base/text.hpp"
+#include "report/text/verdict_words.hpp"
 #include "scenario/node.hpp"
-#include "study/failure.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 
 namespace flatline::study {
 namespace {
@@ -134,7 +135,7 @@ std::string rule_of(const systems::System& system, const scenario::Target& targe
          in_quotes("{{ $value }} false alarms in 14 days: more than the promised " +
                    limit_text(target)) +
          "\n          description: " +
-         in_quotes(with + rounded(allowed) + ". The alert fires from " +
+         in_quotes(with + report::rounded(allowed) + ". The alert fires from " +
                    format_number(fires_from(allowed)) + " on, which chance does not explain. " +
                    how_soon(allowed) + " " + metrics.caveat) +
          "\n";

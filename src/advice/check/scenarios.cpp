@@ -9,18 +9,19 @@
 #include <set>
 #include <tuple>
 
+#include "base/failure.hpp"
+#include "base/rates.hpp"
 #include "base/shell.hpp"
 #include "base/words.hpp"
 #include "check/gate.hpp"
 #include "check/words.hpp"
-#include "report/grid/grid_counter.hpp"
+#include "loading/edits.hpp"
+#include "loading/loading.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/conclusion_words.hpp"
-#include "report/text/rates.hpp"
+#include "report/text/verdict_words.hpp"
 #include "scenario/axis_places.hpp"
-#include "study/edits.hpp"
-#include "study/failure.hpp"
-#include "study/loading.hpp"
-#include "study/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 
 namespace flatline::study {
 namespace {
@@ -33,7 +34,7 @@ qos::Estimate known_part(const ScenarioFigure& figure) {
 // The figure under the same condition. A new condition is held against the worst earlier one.
 const ScenarioFigure* earlier_figure(const CurrentSetting& before, const ScenarioFigure& now) {
   const auto best = std::ranges::max_element(before.figures, {}, [&](const ScenarioFigure& one) {
-    return std::tuple(one.target == now.target, one.condition == now.condition, one.standing,
+    return std::tuple(one.target == now.target, one.condition == now.condition, one.verdict,
                       one.excess);
   });
   return best == before.figures.end() ? nullptr : &*best;
@@ -42,34 +43,34 @@ const ScenarioFigure* earlier_figure(const CurrentSetting& before, const Scenari
 // A worst group that stays as it is hides the other nodes. Fewer quiet nodes raise the average too,
 // but not the sum.
 bool is_worse_on_average(const ScenarioFigure& before, const ScenarioFigure& now) {
-  return now.recurring == Standing::missed && now.of_node.mean && now.of_all.mean &&
+  return now.recurring == Verdict::missed && now.of_node.mean && now.of_all.mean &&
          change_of(before.of_node, now.of_node, true) == Change::worse &&
          change_of(before.of_all, now.of_all, true) == Change::worse;
 }
 
 Change change_in(const ScenarioFigure& before, const ScenarioFigure& now, bool is_rate) {
-  if (now.trips > before.trips || now.standing > before.standing) return Change::worse;
+  if (now.trips > before.trips || now.verdict > before.verdict) return Change::worse;
   if (is_worse_on_average(before, now)) return Change::worse;
-  if (now.recurring == Standing::met) return Change::no_worse;
+  if (now.recurring == Verdict::met) return Change::no_worse;
   const Change change = change_of(known_part(before), known_part(now), is_rate);
   // A few false alarms, or none, cannot show a difference.
-  const bool is_blind = is_rate && now.recurring != Standing::missed &&
+  const bool is_blind = is_rate && now.recurring != Verdict::missed &&
                         now.measured.hi.value_or(HUGE_VAL) >= 2 * now.measured.lo.value_or(0);
   return is_blind ? std::max(change, Change::unsure) : change;
 }
 
-std::string figure_text(const qos::Estimate& figure, const report::Limit& limit) {
-  const report::Estimate value = report::figure_of(figure, unit_of(limit));
-  return limit.is_rate() ? report::rate_phrase(limit.period, value)
+std::string figure_text(const qos::Estimate& figure, const conclusion::Limit& limit) {
+  const Estimate value = results::figure_of(figure, unit_of(limit));
+  return limit.is_rate() ? rate_phrase(limit.period, value)
                          : report::format_detection_time(value, limit.most);
 }
 
 std::string clause_on(const CurrentSetting& now, const ScenarioFigure& figure) {
-  const report::Conclusion& c = now.conclusion;
+  const conclusion::Conclusion& c = now.conclusion;
   const scenario::Target& target = now.plan.base.targets[figure.target];
   const std::string share = share_of_crashes(target);
   const std::string state = target.state.empty() ? "" : " (" + target.state + ")";
-  if (std::isinf(figure.excess) || (figure.trips > 0 && figure.recurring != Standing::missed)) {
+  if (std::isinf(figure.excess) || (figure.trips > 0 && figure.recurring != Verdict::missed)) {
     std::string headline = report::words_of(c).headline;
     headline[0] = small_letter(headline[0]);
     return headline + ".";
@@ -80,22 +81,22 @@ std::string clause_on(const CurrentSetting& now, const ScenarioFigure& figure) {
       : share.empty()  ? "the mean time" + state + " is"
                        : "the time for " + share + " of crashes" + state + " is",
       figure_text(figure.measured, c.asked.limits[figure.target]), limit_text(target),
-      figure.standing == Standing::beyond_evidence ? " The record is too short to promise that."
-      : figure.standing == Standing::undecided     ? " The run cannot decide that."
-                                                   : "");
+      figure.verdict == Verdict::beyond_evidence ? " The record is too short to promise that."
+      : figure.verdict == Verdict::undecided     ? " The run cannot decide that."
+                                                 : "");
 }
 
 std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest) {
   const Complaint& at = one.complaint;
-  const report::Conclusion& c = one.now.conclusion;
+  const conclusion::Conclusion& c = one.now.conclusion;
   const std::string setting = fmt::format("{} ({}:{})", one.name, at.file, at.line);
   if (weakest == nullptr)
     return "there is no target for " + setting + ". Give --within or --at-most.";
-  const report::Limit& limit = c.asked.limits[weakest->target];
+  const conclusion::Limit& limit = c.asked.limits[weakest->target];
   const bool is_of_groups = report::condition_word(c.grid) == "group";
   const bool is_placed = !one.condition.empty() &&
-                         !(is_of_groups && limit.measure == report::Measure::alarms_of_cluster);
-  if (weakest->standing == Standing::met)
+                         !(is_of_groups && limit.measure == results::Measure::alarms_of_cluster);
+  if (weakest->verdict == Verdict::met)
     return fmt::format("{} meets your target{}{}.{}", setting,
                        c.asked.limits.size() == 1 ? "" : "s", report::under(c.grid, "every"),
                        is_placed ? " The worst is " + one.condition + "." : "");
@@ -104,15 +105,15 @@ std::string reason_for(const JudgedScenario& one, const ScenarioFigure* weakest)
                                 clause_on(one.now, *weakest));
   std::set<std::size_t> told{weakest->target};
   for (const ScenarioFigure& other : one.now.figures) {
-    if (other.standing == Standing::missed && std::isfinite(other.excess) && other.trips == 0 &&
+    if (other.verdict == Verdict::missed && std::isfinite(other.excess) && other.trips == 0 &&
         !one.before && told.insert(other.target).second)
       out += " Also, " + clause_on(one.now, other);
   }
-  if (!one.is_excused && at.promise < promise_of(weakest->standing))
+  if (!one.is_excused && at.promise < promise_of(weakest->verdict))
     out += " The change may have made that worse.";
   const ScenarioFigure* const old = one.before ? earlier_figure(*one.before, *weakest) : nullptr;
   if (old != nullptr && old->of_node.mean < old->measured.mean &&
-      limit.measure == report::Measure::alarms_of_node && is_worse_on_average(*old, *weakest))
+      limit.measure == results::Measure::alarms_of_node && is_worse_on_average(*old, *weakest))
     out += fmt::format(" For an average node, they come {}; before, they came {}.",
                        figure_text(weakest->of_node, limit), figure_text(old->of_node, limit));
   return out;
@@ -124,7 +125,7 @@ void decide(JudgedScenario& one, bool is_unchanged) {
   const ScenarioFigure* weakest = nullptr;
   std::tuple<Promise, bool, double> most{Promise::cannot_tell, false, 0};
   for (const ScenarioFigure& figure : one.now.figures) {
-    Promise promise = promise_of(figure.standing);
+    Promise promise = promise_of(figure.verdict);
     const ScenarioFigure* const old = one.before ? earlier_figure(*one.before, figure) : nullptr;
     if (old != nullptr && promise != Promise::held) {
       const Change change = is_unchanged
@@ -134,22 +135,23 @@ void decide(JudgedScenario& one, bool is_unchanged) {
         promise = change == Change::no_worse ? Promise::held : Promise::cannot_tell;
     }
     one.by_condition[figure.condition] = std::max(one.by_condition[figure.condition], promise);
-    const std::tuple rank{promise, promise == Promise::held && figure.standing != Standing::met,
+    const std::tuple rank{promise, promise == Promise::held && figure.verdict != Verdict::met,
                           figure.excess};
     if (weakest != nullptr && rank <= most) continue;
     weakest = &figure;
     most = rank;
   }
   std::tie(one.complaint.promise, one.is_excused, std::ignore) = most;
-  const report::Grid& grid = one.now.conclusion.grid;
-  one.name = report::name_in_sentence(grid, grid.points[weakest != nullptr ? weakest->point : 0]);
+  const conclusion::Grid& grid = one.now.conclusion.grid;
+  one.name =
+      conclusion::name_in_sentence(grid, grid.points[weakest != nullptr ? weakest->point : 0]);
   if (weakest != nullptr) one.condition = weakest->condition;
   one.complaint.sentence =
       verdict_sentence(one.complaint.promise, one.is_excused, reason_for(one, weakest));
 }
 
 void write_page(JudgedScenario& one, const CheckRequest& request) {
-  report::Conclusion& c = one.now.conclusion;
+  conclusion::Conclusion& c = one.now.conclusion;
   c.grid.facts.is_run = true;  // A step is then "run again with ...".
   const report::ConclusionWords words = report::words_of(c);
   report::ChartPage& page = one.page = page_of_check(one.complaint.file);
@@ -159,7 +161,7 @@ void write_page(JudgedScenario& one, const CheckRequest& request) {
   if (!c.grid.facts.entries.is_system || answer.all.size() == 1)
     std::erase(answer.all, "Setting: " + one.name + ".");
   const std::string edits =
-      one.before ? edits_between(one.before->plan.resolved, one.now.plan.resolved) : "";
+      one.before ? loading::edits_between(one.before->plan.resolved, one.now.plan.resolved) : "";
   page.summary = {one.complaint.sentence, edits.empty() ? "" : "You " + edits + ".", answer.text()};
   std::erase(page.summary, "");
   if (report::has_table(c)) {
@@ -171,7 +173,7 @@ void write_page(JudgedScenario& one, const CheckRequest& request) {
   page.closing = one.now.notes;
   page.closing.push_back(words.cautions.text());
   // A looser limit is no way to a verdict.
-  if (!c.next || c.next->kind != report::NextStep::Kind::nearest_limit)
+  if (!c.next || c.next->kind != conclusion::NextStep::Kind::nearest_limit)
     page.closing.push_back(c.asked.limits.empty() ? "" : words.step);
   std::erase(page.closing, "");
   std::string options;
@@ -231,9 +233,9 @@ void judge_scenarios(const CheckRequest& request, Gate& gate) {
     CheckRequest own = request;
     // A key that the scenario lacks is meant for the products, which have taken it.
     std::erase_if(own.set, [&](const std::string& text) {
-      const std::string key = key_value(text, "--set").first;
+      const std::string key = loading::key_value(text, "--set").first;
       return !gate.products.empty() && key != "nodes" &&
-             !scenario::axis_places(read_scenario_file(file.path).document, key);
+             !scenario::axis_places(loading::read_scenario_file(file.path).document, key);
     });
     JudgedScenario one{current_setting(file, own, false)};
     one.complaint = {Promise::held, "", file.name, one.now.line};

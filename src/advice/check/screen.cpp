@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
+#include "base/rates.hpp"
 #include "base/words.hpp"
 #include "build_info.hpp"
 #include "check/words.hpp"
 #include "product_study/product.hpp"
-#include "report/text/rates.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/spare_sentences.hpp"
 #include "tune/settings/trial_setting.hpp"
@@ -115,12 +115,12 @@ class Screen {
                                 (finding_.reason == Reason::figure &&
                                  (finding_.promise != Promise::held || finding_.is_excused));
     for (std::size_t t = 0; t < one.targets.size(); ++t) {
-      const bool is_met = one.targets[t].standing == Standing::met;
+      const bool is_met = one.targets[t].standing == Verdict::met;
       const bool is_among_facts = t < advice.targets.size()
                                       ? advice.targets[t].measure == "detection_time_p99_s"
                                       : !advice.survives[t - advice.targets.size()].is_cut;
       if (!(is_in_headline && t == finding_.target) && !(is_met && is_among_facts))
-        say(capital(clause_of(advice, t)) + ".", is_met ? Need::some : Need::always, true);
+        say(report::capital(clause_of(advice, t)) + ".", is_met ? Need::some : Need::always, true);
     }
     if (advice.given_up_silence && advice.basis == Basis::recording &&
         finding_.reason != Reason::own_silence)
@@ -171,18 +171,18 @@ class Screen {
       const bool is_unproved =
           finding_.promise == Promise::held && !finding_.is_excused &&
           std::ranges::any_of(advice->targets, [&](const scenario::Target& target) {
-            return target.is_rate() &&
-                   record.as_read(*advice->choice().count, target, Bar::proof) != Standing::met;
+            return target.is_rate() && record.as_read(*advice->choice().count, target,
+                                                      conclusion::Bar::proof) != Verdict::met;
           });
-      say(fmt::format(
-              "Counted in {}, {}{}: {}.{}", record.form(), report::long_time(extent.seconds),
-              extent.is_of_leader || !extent.knows_nodes ? ""
-                                                         : " on " + so_many(extent.nodes, "node"),
-              monthly.hi || monthly.mean > 0 ? RateWords(*advice).phrase(monthly)
-                                             : "no rate for this setting",
-              is_unproved ? " The limit held in that time, but that is no proof for the "
-                            "future."
-                          : ""),
+      say(fmt::format("Counted in {}, {}{}: {}.{}", record.form(), long_time(extent.seconds),
+                      extent.is_of_leader || !extent.knows_nodes
+                          ? ""
+                          : " on " + so_many(extent.nodes, "node"),
+                      monthly.hi || monthly.mean > 0 ? RateWords(*advice).phrase(monthly)
+                                                     : "no rate for this setting",
+                      is_unproved ? " The limit held in that time, but that is no proof for the "
+                                    "future."
+                                  : ""),
           Need::much);
       for (const std::string& caution : advice->cautions) say(caution, Need::much);
       for (std::size_t c = 0;
@@ -205,7 +205,8 @@ class Screen {
       const std::string rough =
           finding_.reason != Reason::margin
               ? ""
-              : fmt::format(" {} machines: {}.", capital(std::string(name_of(*finding_.lost))),
+              : fmt::format(" {} machines: {}.",
+                            report::capital(std::string(name_of(*finding_.lost))),
                             meaning_of(*finding_.lost));
       say(advice->choice().machines() ? "The rates are assumed, not measured." + rough
                                       : advice->assumed);

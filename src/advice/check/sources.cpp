@@ -10,13 +10,13 @@
 #include <iterator>
 #include <set>
 
+#include "base/failure.hpp"
 #include "base/open_input.hpp"
 #include "base/printable.hpp"
 #include "base/utf8.hpp"
 #include "base/words.hpp"
 #include "config/switches.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
+#include "loading/input_file.hpp"
 #include "trace/text/line_reader.hpp"
 #include "trace/text/rotated.hpp"
 
@@ -248,7 +248,7 @@ WalkedFiles walk(const std::vector<ConfigFile>& files, const Exclusion& exclusio
     config::Text text = read_config(file);
     // Two signs are enough, so that a scenario with an error is known too.
     const auto has = [&](const char* path) { return !text.find(path).empty(); };
-    if ((is_scenario(file.path) || has_keys_of_scenario(text.content())) &&
+    if ((loading::is_scenario(file.path) || has_keys_of_scenario(text.content())) &&
         (has("^.watch") || has("^.detectors") || has("^.link"))) {
       scenarios.push_back(file);
       continue;

@@ -5,7 +5,8 @@
 
 #include "base/text.hpp"
 #include "check/gate.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 
 namespace flatline::study {
 namespace {

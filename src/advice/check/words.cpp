@@ -8,13 +8,14 @@
 #include <array>
 #include <cmath>
 
+#include "base/months.hpp"
+#include "base/rates.hpp"
 #include "base/shell.hpp"
+#include "base/units.hpp"
 #include "base/words.hpp"
-#include "report/text/rates.hpp"
-#include "report/text/units.hpp"
+#include "report/text/verdict_words.hpp"
 #include "results/consequence.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/request/set_values.hpp"
 #include "tune/settings/trial_setting.hpp"
@@ -35,8 +36,8 @@ std::string time_clause(const Advice& advice, const scenario::Target& target,
   return done.clause(share_of_crashes(target) + " of crashes", when);
 }
 
-std::string counted_clause(const Record& record, const Count& count, const scenario::Target& target,
-                           bool has_run) {
+std::string counted_clause(const Record& record, const conclusion::Count& count,
+                           const scenario::Target& target, bool has_run) {
   const bool is_log = record.kind() == trace::Kind::alarms;
   const std::int64_t least = std::llround(count.least), most = std::llround(count.most);
   const bool is_range = least != most && is_log && !count.may_be_more;
@@ -50,7 +51,7 @@ std::string counted_clause(const Record& record, const Count& count, const scena
                      counts_leaders(record) ? so_many(most, "change") + " of the leader"
                      : is_whole             ? false_alarms_text(most)
                                             : count_text(count.most) + " false alarms",
-                     report::long_time(record.extent().seconds), rounded(record.allowed(target)),
+                     long_time(record.extent().seconds), report::rounded(record.allowed(target)),
                      record.extent().may_allow_more(target) ? " for each node" : "");
 }
 
@@ -68,7 +69,7 @@ std::string margin_clause(const Finding& finding) {
 
 std::string why_unsure(const Finding& finding) {
   const Advice& advice = *finding.now.advice;
-  if (finding.now.each[finding.target] == Standing::missed)
+  if (finding.now.each[finding.target] == Verdict::missed)
     return "The change may have made that worse.";
   const scenario::Target& target = advice.targets[finding.target];
   if (!target.is_rate() && !advice.choice().detection_p99.mean)
@@ -79,16 +80,16 @@ std::string why_unsure(const Finding& finding) {
     return "The simulation only shows a range of " + RateWords(advice).interval(rate) + ".";
   if (!target.is_rate() || !advice.record) return "That is too close to tell.";
   const Record& record = *advice.record;
-  const Count& count = *advice.choice().count;
-  const Standing read = record.as_read(count, target, Bar::count);
+  const conclusion::Count& count = *advice.choice().count;
+  const Verdict read = record.as_read(count, target, conclusion::Bar::count);
   const double allowed = record.allowed(target);
-  if (read == Standing::met || read == Standing::missed)
+  if (read == Verdict::met || read == Verdict::missed)
     return "A doubt about the evidence could overturn that.";
   if (record.extent().may_allow_more(target)) return "However, the number of nodes is not known.";
   if (count.may_be_more) return "The evidence cannot show how many more so short a wait makes.";
   if (count.most <= 1 && allowed < 1)
     return fmt::format("It takes {} to tell.",
-                       report::long_time(record.extent().seconds / std::max(allowed, 1e-12)));
+                       long_time(record.extent().seconds / std::max(allowed, 1e-12)));
   return count.least < count.most && record.kind() == trace::Kind::alarms
              ? "The log does not show how many of them were false."
              : "Chance can still explain that.";
@@ -150,14 +151,14 @@ std::string reason_of(const CheckRequest& request, const Finding& finding) {
     return fmt::format(
         "with {}, {} ({}) makes a false alarm. A log of pauses cannot show how often that happens.",
         setting, advice.given_up_silence->what,
-        report::round_time(advice.given_up_silence->length.seconds()));
+        round_time(advice.given_up_silence->length.seconds()));
   if (finding.reason == Reason::margin)
     return fmt::format("with {}, {}.", setting, margin_clause(finding));
   if (finding.promise == Promise::held && !finding.is_excused)
     return fmt::format("{} {} your target{}.", setting, names.size() == 1 ? "meets" : "meet",
                        finding.now.each.size() == 1 ? "" : "s");
   const bool is_unsure = finding.promise == Promise::cannot_tell ||
-                         finding.now.each[finding.target] != Standing::missed;
+                         finding.now.each[finding.target] != Verdict::missed;
   return fmt::format("with {}, {}.{}", setting, clause_of(advice, finding.target),
                      is_unsure ? " " + why_unsure(finding) : "");
 }

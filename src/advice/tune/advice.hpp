@@ -11,11 +11,11 @@
 #include <utility>
 #include <vector>
 
+#include "conclusion/choice/robustness.hpp"
 #include "flatline/qos/tally.hpp"
 #include "product_study/survival.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/record.hpp"
-#include "report/choice/headroom.hpp"
 #include "systems/layers.hpp"
 #include "tune/tune.hpp"
 
@@ -41,7 +41,7 @@ struct NamedValue {
 /// A figure in the unit of its target, and whether it meets that target.
 struct JudgedFigure {
   qos::Estimate found;
-  Standing standing = Standing::undecided;
+  Verdict standing = Verdict::undecided;
   bool is_by_one_off = false;  ///< It would be met if no one-off fault tripped the setting.
 };
 
@@ -89,12 +89,12 @@ struct Candidate {
   qos::Estimate monthly;
   /// `monthly` for each kind of machines.
   std::optional<std::array<double, systems::kAllMachines.size()>> on_machines;
-  std::optional<Count> count;      ///< Over the time of the record, or of the user's count.
-  std::optional<double> estimate;  ///< Per node and month, from the tail of a short record.
+  std::optional<conclusion::Count> count;  ///< Over the time of the record, or of the user's count.
+  std::optional<double> estimate;          ///< Per node and month, from the tail of a short record.
   std::array<std::int64_t, qos::kCauses> by_cause{};  ///< Of the simulated false alarms.
 
   std::vector<JudgedFigure> targets;  ///< As Advice::targets, then as Advice::survives.
-  Standing standing = Standing::met;
+  Verdict standing = Verdict::met;
   Defect defect = Defect::none;
   /// Seconds per node and month that false alarms and undetected crashes cost, if losses are given.
   std::optional<double> time_lost_s;
@@ -163,7 +163,7 @@ struct Advice {
   std::vector<std::size_t> asked;        ///< Those that --axis names, in its order.
   std::optional<std::size_t> base;       ///< What runs today, or is taken to.
   std::optional<std::size_t> other_end;  ///< The quickest that is patient enough, if too slow.
-  Standing standing = Standing::met;     ///< Of the chosen one.
+  Verdict standing = Verdict::met;       ///< Of the chosen one.
 
   Survival survival;       ///< Of the chosen one.
   bool ends_list = false;  ///< The chosen one is the longest of the given values.
@@ -185,7 +185,7 @@ struct Advice {
   std::vector<Variant> strains;
   std::optional<Variant> majority;
   std::optional<report::BeatChart> first_mistake;
-  std::vector<SideFile> scenario_files;
+  std::vector<report::SideFile> scenario_files;
   std::string command;
   bool is_on_page = false;
   bool is_explained = false;  ///< As in TuneRequest.
@@ -197,10 +197,10 @@ struct Advice {
   bool calls_base_broken = false;     ///< One of the reasons says that `base` is broken.
   std::optional<Losses> losses = {};  ///< As in TuneRequest.
   // Of a scenario's choice.
-  std::optional<report::Headroom> headroom = {};  ///< Empty if none was asked for.
-  bool is_fragile = false;                        ///< Only without `headroom`.
-  std::vector<report::GroupRate> groups = {};     ///< The worst first.
-  std::optional<report::Incident> incident = {};
+  std::optional<conclusion::Headroom> headroom = {};  ///< Empty if none was asked for.
+  bool is_fragile = false;                            ///< Only without `headroom`.
+  std::vector<conclusion::GroupRate> groups = {};     ///< The worst first.
+  std::optional<conclusion::Incident> incident = {};
   std::optional<std::string> conditions = {};  ///< The axes whose worst case the figures are.
   std::optional<UnexplainedCount> unexplained = {};
   std::string sweep_headline = {};  ///< How `sweep` words the choice. Empty off the grid.
@@ -229,9 +229,9 @@ Advice advise(const TuneRequest& request);
 /// Judges the request's own setting without a search. It becomes `chosen`, and the request's
 /// choices follow as candidates. The choice with `whose` "now" runs today. Throws Failure.
 /// REQUIRES: the request has a product.
-Advice appraise(const TuneRequest& request, Bar bar);
+Advice appraise(const TuneRequest& request, conclusion::Bar bar);
 
 /// The answer of `tune` in all its forms.
-Answer answer_of(const Advice& advice);
+report::Answer answer_of(const Advice& advice);
 
 }  // namespace flatline::study

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "conclusion/judging.hpp"
+#include "conclusion/verdict/question.hpp"
 #include "product_study/store_outage.hpp"
 #include "random/kept_laws.hpp"
 #include "report/text/robustness_words.hpp"
@@ -30,7 +30,7 @@ namespace {
 
 class Adviser {
  public:
-  Adviser(const TuneRequest& request, Bar bar)
+  Adviser(const TuneRequest& request, conclusion::Bar bar)
       : given_(request.plans.front()),
         request_(prepared(request)),
         question_(question_of(request_)),
@@ -234,7 +234,7 @@ class Adviser {
       advice_.form = Advice::Form::offer;
       if (request_.base().headroom)
         advice_.cautions.push_back(
-            report::unknown_headroom_sentence(why_no_headroom(request_, Standing::met)));
+            report::unknown_headroom_sentence(why_no_headroom(request_, Verdict::met)));
       if (evaluator_.basis() == Basis::recording) choose_in_offer();
     } else if (evaluator_.basis() == Basis::recording || !request_.survives.empty() ||
                (request_.seen && !request_.search_interval && !request_.losses)) {
@@ -267,19 +267,19 @@ class Adviser {
     const Duration interval = found.setting.setup->interval();
     bool is_missed = false;
     for (std::size_t t = 0; t < request_.targets.size(); ++t)
-      is_missed = is_missed || question_.standing_of_wish(found.figures, t) == Standing::missed;
+      is_missed = is_missed || question_.standing_of_wish(found.figures, t) == Verdict::missed;
     const Duration given = request_.base().push.interval;
     if (!request_.search_interval || interval == given ||
         (interval > given && question_.prefer == Preference::cheap) ||
         !(found.figures.monthly.mean > 0) || !is_missed ||
-        question_.standing(found.figures, false) != Standing::met)
+        question_.standing(found.figures, false) != Verdict::met)
       return searched;
     TuneRequest as_it_is = request_;
     as_it_is.search_interval = false;
     Selection plain = best_setting(as_it_is, question_, options_);
     const Shown& own = plain.all[plain.chosen];
     if (own.setting.setup->interval() != given || own.figures.always_suspects ||
-        question_.standing(own.figures, false) != Standing::met ||
+        question_.standing(own.figures, false) != Verdict::met ||
         own.figures.monthly.lo > found.figures.monthly.hi)
       return searched;
     advice_.reasons.push_back(why_not_more_often(request_));
@@ -319,8 +319,8 @@ class Adviser {
       const SettingEvaluator::Id id = evaluator_.add(one.setting, one.figures);
       if (&one == &taken) chosen_ = id;
       if (!other_end_ && chosen_ && id != chosen_ && !question_.is_beyond() &&
-          question_.standing(taken.figures, true) != Standing::met &&
-          question_.standing(one.figures, true) == Standing::met)
+          question_.standing(taken.figures, true) != Verdict::met &&
+          question_.standing(one.figures, true) == Verdict::met)
         other_end_ = id;
       rows_.emplace_back(id, id == chosen_ || id == other_end_ ? 0
                              : one.is_beside                   ? Candidate::kAside
@@ -463,10 +463,10 @@ class Adviser {
 
 Advice advise(const TuneRequest& request) {
   const random::KeptLaws kept;
-  return Adviser(request, Bar::proof).advise();
+  return Adviser(request, conclusion::Bar::proof).advise();
 }
 
-Advice appraise(const TuneRequest& request, Bar bar) {
+Advice appraise(const TuneRequest& request, conclusion::Bar bar) {
   const random::KeptLaws kept;
   return Adviser(request, bar).appraise();
 }

@@ -4,7 +4,7 @@
 
 #include "scenario/node_sample.hpp"
 #include "story/story.hpp"
-#include "study/dial.hpp"
+#include "sweep/dial.hpp"
 #include "tune/advice.hpp"
 
 namespace flatline::study {
@@ -25,13 +25,13 @@ std::size_t TuneRequest::nodes() const {
   return cluster.value_or(plans.size() * watched_in_all(base()));
 }
 
-bool is_dial(const LoadedScenario& loaded, const std::string& key) {
+bool is_dial(const loading::LoadedScenario& loaded, const std::string& key) {
   if (const auto product = product_of(loaded); product && product->has(key))
     return product->dial().name == key;
   const auto places = loaded.document.places(key);
   if (!places.ok()) return false;
   for (const scenario::DetectorEntry& entry : loaded.scenario.detectors) {
-    const auto dial = dial_of(*entry.info);
+    const auto dial = sweep::dial_of(*entry.info);
     if (dial && places.value().front().ends_with("/" + entry.info->name + "/" +
                                                  entry.info->parameters[*dial].name))
       return true;
@@ -56,9 +56,9 @@ const systems::System* Advice::system() const {
 Shipping shipping_of(const systems::System& system) {
   const auto shipped = system.shipped();
   if (!shipped) return Shipping::unknown;
-  const double value = size_of(system.dial_value());
-  if (value < size_of(shipped->values.front())) return Shipping::below;
-  return value > size_of(shipped->values.back()) ? Shipping::above : Shipping::within;
+  const double value = sweep::size_of(system.dial_value());
+  if (value < sweep::size_of(shipped->values.front())) return Shipping::below;
+  return value > sweep::size_of(shipped->values.back()) ? Shipping::above : Shipping::within;
 }
 
 const char* name_of(Shipping shipping) {
@@ -66,9 +66,9 @@ const char* name_of(Shipping shipping) {
   return kNames.at(static_cast<std::size_t>(shipping));
 }
 
-Answer tune(const TuneRequest& request) {
+report::Answer tune(const TuneRequest& request) {
   const Advice advice = advise(request);
-  Answer answer = answer_of(advice);
+  report::Answer answer = answer_of(advice);
   if (advice.basis == Basis::scenario && advice.is_on_page && request.plans.size() == 1) {
     std::string text = "The scenario:";
     for (const std::string& line : story::simulated_in(request.plans.front())) text += " " + line;

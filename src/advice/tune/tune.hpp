@@ -8,19 +8,20 @@
 #include <string>
 #include <vector>
 
-#include "conclusion/standing.hpp"
+#include "conclusion/verdict/asked.hpp"
+#include "conclusion/verdict/judge.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/scenario/target.hpp"
 #include "product_study/load.hpp"
-#include "report/input/asked.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 #include "sweep/execute.hpp"
 #include "systems/system.hpp"
 #include "trace/heartbeats/arrivals.hpp"
 
 namespace flatline::study {
 
-using report::Preference;
+using conclusion::Verdict;
+
 
 /// What is lost by false alarms and by crashes that are noticed late: the least sum is wanted.
 struct Losses {
@@ -54,7 +55,7 @@ struct Origin {
   /// network may say that what happened there hardly ever does.
   std::vector<Duration> silences;
   std::vector<std::string> remarks;          ///< On the traces.
-  std::vector<std::vector<SideFile>> files;  ///< That each host's scenario draws from.
+  std::vector<std::vector<report::SideFile>> files;  ///< That each host's scenario draws from.
   std::vector<trace::Doubt> doubts = {};     ///< On what was read.
   std::vector<std::string> left_aside = {};  ///< Sentences on what else the files hold.
 };
@@ -110,20 +111,20 @@ struct TuneRequest {
 /// Takes the one axis out of `overrides` if it is over a setting of the product that `input` names,
 /// and gives its values, what runs now (NAME=VALUE, or nothing) or the default among them; else
 /// nothing. Throws Failure.
-std::vector<Choice> choices_of(const std::string& input, Overrides& overrides,
+std::vector<Choice> choices_of(const std::string& input, loading::Overrides& overrides,
                                const std::string& now);
 
 /// Takes an axis out of `overrides` if it is over the dial of the product that `input` names and
 /// each value needs a scenario of its own, and gives its values. Throws Failure.
-std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& overrides);
+std::vector<detect::Value> dial_values_of(const std::string& input, loading::Overrides& overrides);
 
 /// Whether an operator chooses this parameter. The others describe the cluster.
 bool is_setting(const systems::System& system, const std::string& name);
 
 /// Whether tune() searches what `key` sets, in the words of --set: a timeout, a threshold.
-bool is_dial(const LoadedScenario& loaded, const std::string& key);
+bool is_dial(const loading::LoadedScenario& loaded, const std::string& key);
 
 /// Finds the setting, and says what it costs. Throws Failure.
-Answer tune(const TuneRequest& request);
+report::Answer tune(const TuneRequest& request);
 
 }  // namespace flatline::study

@@ -20,9 +20,9 @@
 #include "cli/core/simulation.hpp"
 #include "cli/logs/alarm_input.hpp"
 #include "cli/logs/trace_input.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/column_options.hpp"
 #include "shards/submit.hpp"
-#include "study/input_file.hpp"
 
 namespace flatline::cli {
 
@@ -64,7 +64,7 @@ std::vector<study::ConfigFile> config_files(const po::variables_map& values, con
     out.push_back(
         {name, name == "/dev/null" || std::filesystem::is_directory(name, error)
                    ? name
-                   : study::readable_path(name, "a configuration", study::most_config_bytes())});
+                   : loading::readable_path(name, "a configuration", study::most_config_bytes())});
   return out;
 }
 

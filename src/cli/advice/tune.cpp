@@ -21,12 +21,12 @@
 #include "cli/core/view.hpp"
 #include "cli/logs/alarm_input.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "conclusion/judging.hpp"
+#include "conclusion/verdict/question.hpp"
+#include "loading/input_file.hpp"
 #include "product_study/product.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/record.hpp"
 #include "shards/shared_work.hpp"
-#include "study/input_file.hpp"
 #include "tune/products/preview.hpp"
 #include "tune/request/alarms.hpp"
 #include "tune/request/recorded.hpp"
@@ -128,7 +128,7 @@ std::optional<study::Seen> seen_of(const po::variables_map& values) {
 }
 
 // What is searched cannot be held as well.
-void remark_on_search(const Texts& set, const study::LoadedScenario& loaded,
+void remark_on_search(const Texts& set, const loading::LoadedScenario& loaded,
                       study::TuneRequest& request) {
   for (const std::string& text : set) {
     const std::string key = text.substr(0, text.find('='));
@@ -159,13 +159,13 @@ void remark_on_axes(const Texts& axes, study::TuneRequest& request) {
   }
 }
 
-void take_scenario(const std::string& input, study::Overrides overrides,
+void take_scenario(const std::string& input, loading::Overrides overrides,
                    const std::vector<scenario::Target>& given, study::TuneRequest& request) {
   const bool searches = request.search_interval || request.search_detector || request.search_window;
   request.targets = given;
   if (request.has_wish()) request.dial_values = study::dial_values_of(input, overrides);
   if (!searches && request.dial_values.empty()) {
-    study::Overrides rest = overrides;
+    loading::Overrides rest = overrides;
     std::vector<study::Choice> choices =
         study::choices_of(input, rest, request.now.empty() ? "" : request.now.front());
     // Targets choose among settings. They have to be met under all values of any other axis.
@@ -175,10 +175,10 @@ void take_scenario(const std::string& input, study::Overrides overrides,
       overrides = std::move(rest);
     }
   }
-  const study::LoadedScenario loaded = study::load(input, overrides);
+  const loading::LoadedScenario loaded = study::load(input, overrides);
   require_programs(loaded.scenario);
-  request.plans = {study::plan_of(loaded, true)};
-  request.targets = study::with_given(loaded.scenario.targets, given);
+  request.plans = {loading::plan_of(loaded, true)};
+  request.targets = conclusion::with_given(loaded.scenario.targets, given);
   if (request.choices.empty()) remark_on_search(overrides.set, loaded, request);
   request.system = study::product_of(loaded);
   if (!request.system) return;
@@ -229,9 +229,9 @@ TuneInput input_of(const po::variables_map& values, const Command& command) {
   if (!is_system) {
     for (const std::string& file : files) study::require_input(file);
     // What comes from a pipe is looked at before it is read.
-    files.front() = study::readable_path(files.front(), "a scenario or a trace");
+    files.front() = loading::readable_path(files.front(), "a scenario or a trace");
   }
-  if (is_system || study::is_scenario(files.front())) {
+  if (is_system || loading::is_scenario(files.front())) {
     if (files.size() > 1)
       fail(kUsage, files[1] + ": one scenario at a time; only traces are taken together");
     if (values.contains("detector"))
@@ -259,7 +259,7 @@ bool changes_network(const Texts& set) {
 }
 
 void take_traces(const po::variables_map& values,
-                 const std::shared_ptr<const study::Observed>& observed, study::Overrides overrides,
+                 const std::shared_ptr<const study::Observed>& observed, loading::Overrides overrides,
                  study::TuneRequest& request) {
   observed->require_times();
   const trace::Kind kind = observed->kind();
@@ -425,7 +425,7 @@ int tune_command(const Command& command, const Arguments& arguments) {
     shared.emplace(delivery.out, question, *shard);
     request.execute.together = shared->together();
   }
-  const study::Answer answer = study::tune(request);
+  const report::Answer answer = study::tune(request);
   meter.finish();
   rules.write(delivery.quiet);
   const int code = deliver(answer, delivery);

@@ -133,14 +133,14 @@ void require_answer_folder(const Delivery& delivery) {
     fail(kInputOutput, problems);
 }
 
-std::string write_answer_folder(const std::vector<study::SideFile>& side_files,
+std::string write_answer_folder(const std::vector<report::SideFile>& side_files,
                                 std::vector<results::OwnFile> page, const std::string& json,
                                 const Delivery& delivery) {
   std::vector<results::OwnFile> files;
   const auto add = [&](const std::string& name, const std::string& text) {
     files.push_back({name, text, false, is_of_unlisted_answer(delivery, name)});
   };
-  for (const study::SideFile& file : side_files) add(file.name, file.text);
+  for (const report::SideFile& file : side_files) add(file.name, file.text);
   for (results::OwnFile& file : page) files.push_back(std::move(file));
   add(delivery.document, json);  // Written last, so it marks the folder as complete.
   std::vector<std::string> names;

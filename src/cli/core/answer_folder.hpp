@@ -18,7 +18,7 @@ void require_answer_folder(const Delivery& delivery);
 
 /// Writes the files of an answer, of its page, and its document `json`. Gives the title of another
 /// answer that it replaced; empty if there was none. Throws Failure.
-std::string write_answer_folder(const std::vector<study::SideFile>& side_files,
+std::string write_answer_folder(const std::vector<report::SideFile>& side_files,
                                 std::vector<results::OwnFile> page, const std::string& json,
                                 const Delivery& delivery);
 

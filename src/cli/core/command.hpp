@@ -11,23 +11,13 @@
 #include <string>
 #include <vector>
 
+#include "base/failure.hpp"
 #include "flatline/base/result.hpp"
 #include "flatline/base/time.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::cli {
 
 /// What goes wrong ends a command with an exit code of its own; RESULTS.md has them all.
-using study::fail;
-using study::Failure;
-using study::kFailed;
-using study::kIncomplete;
-using study::kInputOutput;
-using study::kInterrupted;
-using study::kInvalid;
-using study::kTryAgain;
-using study::kUsage;
-using study::value_or_fail;
 inline constexpr int kOk = 0;
 inline constexpr int kTargetsNotMet = 10;
 inline constexpr int kCannotTell = 12;

@@ -13,11 +13,11 @@ namespace po = boost::program_options;
 
 namespace {
 
-std::string json_of(const study::Answer& answer) {
+std::string json_of(const report::Answer& answer) {
   return answer.json.empty() ? results::to_json(answer.rows) : answer.json;
 }
 
-std::string text_of(const study::Answer& answer, const Delivery& delivery) {
+std::string text_of(const report::Answer& answer, const Delivery& delivery) {
   const std::string& format = delivery.format;
   if (format == "json") return json_of(answer);
   if (format == "ndjson")
@@ -67,7 +67,7 @@ void remark_on_pages(const Delivery& delivery, const std::string& replaced) {
   if (!delivery.out.empty()) print_remark("page in " + delivery.out + "/report.html");
 }
 
-int deliver(const study::Answer& answer, const Delivery& delivery) {
+int deliver(const report::Answer& answer, const Delivery& delivery) {
   // Data only once everything is written: who gets an error gets nothing else.
   if (!delivery.html.empty()) {
     write_output(delivery.html,

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/core/file_options.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::cli {
 
@@ -36,6 +36,6 @@ Delivery delivery_of(const boost::program_options::variables_map& values,
 void remark_on_pages(const Delivery& delivery, const std::string& replaced);
 
 /// Prints the answer, writes its files, and gives the exit code.
-int deliver(const study::Answer& answer, const Delivery& delivery);
+int deliver(const report::Answer& answer, const Delivery& delivery);
 
 }  // namespace flatline::cli

@@ -6,10 +6,10 @@
 #include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "report/input/rows.hpp"
+#include "loading/question_plan.hpp"
 #include "report/text/text.hpp"
+#include "results/rows.hpp"
 #include "results/table.hpp"
-#include "study/question_plan.hpp"
 
 namespace flatline::cli {
 
@@ -27,9 +27,9 @@ std::optional<std::string> down_to_of(const po::variables_map& values) {
   return option_or(values, kDownTo);
 }
 
-sweep::Plan plan_to_run(study::LoadedScenario& loaded, bool axes, bool quiet) {
+sweep::Plan plan_to_run(loading::LoadedScenario& loaded, bool axes, bool quiet) {
   const Duration given = loaded.scenario.duration;
-  sweep::Plan plan = study::plan_for(loaded, axes);
+  sweep::Plan plan = loading::plan_for(loaded, axes);
   if (!quiet && plan.base.duration != given) {
     print_remark("The run lasts " + format_duration(plan.base.duration) + ", not " +
                  format_duration(given) +
@@ -50,21 +50,21 @@ void count_only(scenario::Document& document, scenario::Scenario& scenario, cons
   scenario.down_to.reset();
 }
 
-std::string remark_on_estimates(const report::TableLots& table, bool shows_rows) {
+std::string remark_on_estimates(const results::TableLots& table, bool shows_rows) {
   std::uint64_t wide = 0, unheard = 0;
   std::map<std::string, std::uint64_t> counted;  // by reason
   const auto count = [&](const results::Table& batch) -> Result<std::monostate> {
-    const Result<report::Rows> read = report::read_rows(batch);
+    const Result<results::Rows> read = results::read_rows(batch);
     if (!read) return read.problems();
-    for (const report::Row& row : read.value().rows) {
+    for (const results::Row& row : read.value().rows) {
       if (!row.is_short_of_goal) continue;
       if (!row.is_estimated()) {
         ++counted[row.counted_because];
         continue;
       }
       // Neither the estimate nor the ordinary run had a moment in which a node was judged.
-      const bool is_unheard = !row.of(report::Measure::alarms_of_node).has_hi() &&
-                              !row.of(report::Measure::query_accuracy).has_mean();
+      const bool is_unheard = !row.of(results::Measure::alarms_of_node).has_hi() &&
+                              !row.of(results::Measure::query_accuracy).has_mean();
       ++(is_unheard ? unheard : wide);
     }
     return std::monostate{};

@@ -6,17 +6,17 @@
 #include <string>
 
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/large_job.hpp"
 #include "cli/core/terminal.hpp"
-#include "report/text/units.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/estimated_plan.hpp"
 
 namespace flatline::cli {
 
-void print_plan(const study::LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine,
-                const View& view) {
+void print_plan(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
+                sweep::Engine engine, const View& view) {
   // Making a world takes the longer the more combinations there are.
   constexpr std::size_t kManyCells = 100'000, kListedOfMany = 10;
   std::size_t index = 0;
@@ -37,23 +37,22 @@ void print_plan(const study::LoadedScenario& loaded, const sweep::Plan& plan, sw
     }
     std::cout << " combinations " << outline.first_cell << ".."
               << outline.first_cell + outline.cells - 1 << ", warm-up "
-              << format_duration(world.warm_up) << ", "
-              << report::readable_count(outline.heartbeats) << " heartbeats\n";
+              << format_duration(world.warm_up) << ", " << readable_count(outline.heartbeats)
+              << " heartbeats\n";
   }
   const double heartbeats = sweep::planned_heartbeats(plan);
   const sweep::WorkSize size = size_of(plan);
   const double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/false, size});
   std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
             << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
-            << report::readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
+            << readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
             << "\nengine: " << name_of(engine) << "\n";
   if (plan.estimates_by_itself && has_estimate(plan))
     print_text("That time includes an estimate down to " + *plan.base.down_to +
                ". With --down-to none, false alarms are only counted.");
   if (const scenario::NodeSample* sample = plan.base.node_sample.get()) {
-    std::cout << "sample: " << report::readable_count(static_cast<double>(sample->simulated))
-              << " of " << report::readable_count(static_cast<double>(sample->watched))
-              << " watched nodes\n";
+    std::cout << "sample: " << readable_count(static_cast<double>(sample->simulated)) << " of "
+              << readable_count(static_cast<double>(sample->watched)) << " watched nodes\n";
   }
   if (const std::string text = size_sentences(plan, size); !text.empty()) print_text(text);
   if (const std::string hint = fleet_hint(loaded, plan, seconds); !hint.empty()) print_text(hint);

@@ -2,7 +2,7 @@
 // What `sweep --dry-run` prints.
 
 #include "cli/core/view.hpp"
-#include "study/loading.hpp"
+#include "loading/loading.hpp"
 #include "sweep/execute.hpp"
 
 namespace flatline::cli {
@@ -12,7 +12,7 @@ inline const char* name_of(sweep::Engine engine) {
 }
 
 /// Lists the simulations of a plan, and what they will cost.
-void print_plan(const study::LoadedScenario& loaded, const sweep::Plan& plan, sweep::Engine engine,
-                const View& view);
+void print_plan(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
+                sweep::Engine engine, const View& view);
 
 }  // namespace flatline::cli

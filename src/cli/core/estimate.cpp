@@ -1,15 +1,17 @@
 #include "cli/core/estimate.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <ctime>
 #include <vector>
 
+#include "base/budgets.hpp"
 #include "base/evenly.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "cli/core/programs.hpp"
-#include "conclusion/doubts.hpp"
+#include "conclusion/forecast.hpp"
 #include "random/kept_laws.hpp"
-#include "report/text/units.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/measure.hpp"
 #include "sweep/slice.hpp"
@@ -100,14 +102,14 @@ double seconds_per_planned_ns(const sweep::Plan& plan) {
   constexpr double kTrialSeconds = 0.3, kAsPlanned = 1e-9, kMostOff = 3;
   constexpr std::size_t kMostWorlds = 3;
   if (!has_estimate(plan)) return kAsPlanned;
-  double all_planned = 0, all_seconds = 0, affordable_ns = 3.5e9;
+  double all_planned = 0, all_seconds = 0, affordable_ns = budget::kForecastEstimatesNs;
   for (const std::size_t w : evenly(plan.worlds.size(), kMostWorlds)) {
     if (plan.worlds[w].estimate_ns == 0) continue;
     // A short count shows which rows need no estimate.
-    constexpr double kHeartbeats = 1e5;
     sweep::World world = plan.world(w);
     Duration& duration = world.scenario.duration;
-    const double part = kHeartbeats * std::exchange(world.scenario.replications, 1) / plan.worlds[w].heartbeats;
+    const double part = budget::kForecastCountHeartbeats *
+                        std::exchange(world.scenario.replications, 1) / plan.worlds[w].heartbeats;
     const Duration sampled{std::llround(std::min(1.0, part) * static_cast<double>(duration.ns))};
     duration = std::min(duration, std::max(sampled, world.scenario.push.interval * 8));
     sweep::Measured sample{{{}, count_world(world).value()}};
@@ -116,17 +118,22 @@ double seconds_per_planned_ns(const sweep::Plan& plan) {
     // its limit of work, so the geometric mean of the two is least wrong.
     const double hard = kMostOff * planned;
     const bool is_cheap = hard < affordable_ns;
-    double done = 0, used = 0;
-    const auto go_on = [&](double share) {
-      done = share;
-      return is_cheap ? used < hard : core_seconds() - begin < kTrialSeconds;
+    double done = 0;
+    std::atomic<bool> is_late = false;
+    const auto on_progress = [&](const sweep::Progress& progress) {
+      done = progress.done;
+      is_late = !is_cheap && core_seconds() - begin >= kTrialSeconds;
     };
-    const bool is_whole = measure(world, {.times = false, .one_offs = false}, sample, {go_on, nullptr, &used});
+    sweep::Budget work;
+    const bool is_whole =
+        measure(world, {.times = false, .one_offs = false, .give_up_ns = is_cheap ? hard : HUGE_VAL},
+                sample, work, {.stop = &is_late, .on_progress = on_progress}).has_value();
+    const double used = work.used_ns();
     const double seconds = core_seconds() - begin, usual = planned * kAsPlanned;
     affordable_ns -= used;
     all_planned += planned;
     all_seconds += is_whole               ? seconds
-                   : is_cheap && used > 0 ? seconds * std::sqrt(rare::kMostWork / used)
+                   : is_cheap && used > 0 ? seconds * std::sqrt(budget::kMostEpisodesNs / used)
                    : done > 0 ? std::clamp(seconds / done, usual / kMostOff, usual * kMostOff)
                               : usual;
   }
@@ -140,7 +147,7 @@ double share_before_margins(const sweep::Plan& plan, const View& view) {
   const double runs = sweep::expected_ns(plan);
   return (runs + price_of(plan).estimate_ns) /
          std::max(1.0, runs + price_of(plan).estimate_ns +
-                           study::planned_conclusion(plan, view.has_margins).all());
+                           conclusion::planned_conclusion(plan, view.has_margins).all());
 }
 
 std::size_t busiest_world(const sweep::Plan& plan) {
@@ -175,16 +182,14 @@ double guessed_ns(const sweep::Plan& plan, const sweep::WorkSize& size) {
 }
 
 bool allows_trial(const sweep::WorkSize& size) {
-  constexpr double kMostNs = 1.5e8;  // A trial has at least three slices.
-  return size.trial_ns <= kMostNs;
+  return size.trial_ns <= budget::kForecastSliceNs;
 }
 
 double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const View& view,
                          Forecasting how) {
-  constexpr double kLargeTrialNs = 1e7;
   const sweep::WorkSize size = how.size ? *how.size : size_of(plan);
   if (!allows_trial(size)) return guessed_ns(plan, size) * 1e-9;
-  const bool takes_one = how.is_brief || size.trial_ns > kLargeTrialNs;
+  const bool takes_one = how.is_brief || size.trial_ns > budget::kLargeForecastSliceNs;
   const std::vector<std::size_t> samples = samples_of(plan, takes_one ? 1 : kMostSamples);
   const double all = sweep::expected_ns(plan);
   // The first slice also pays for memory that all others find ready, as the first world will.
@@ -204,7 +209,7 @@ double estimated_seconds(const sweep::Plan& plan, sweep::Engine engine, const Vi
   const auto count = static_cast<double>(samples.size());
   // The trials above must not keep distributions, because each world of the sweep compiles its own.
   const random::KeptLaws kept;
-  const study::PlannedConclusion later = study::planned_conclusion(plan, view.has_margins);
+  const conclusion::PlannedConclusion later = conclusion::planned_conclusion(plan, view.has_margins);
   const double further_ns = price_of(plan).crashes_ns + price_of(plan).estimate_ns +
                             (view.summary ? later.all() : later.choice);
   return first + further_ns * (takes_one ? 1e-9 : seconds_per_planned_ns(plan)) +
@@ -215,7 +220,7 @@ std::string time_on_one_core(double seconds) {
   constexpr double kLongestInSeconds = 99;
   return "about " +
          (seconds <= kLongestInSeconds ? format_number(seconds, 2) + " s"
-                                       : report::round_time(seconds)) +
+                                       : round_time(seconds)) +
          " on one core";
 }
 

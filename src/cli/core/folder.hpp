@@ -1,11 +1,11 @@
 #pragma once
-// What is printed of results folders.
+// Measures a job or opens a results folder, and shows its answer.
 
 #include <string>
 
 #include "cli/core/command.hpp"
 #include "cli/core/view.hpp"
-#include "study/answer.hpp"
+#include "folders/job.hpp"
 
 namespace flatline::cli {
 
@@ -18,6 +18,10 @@ bool left_out_detection(const sweep::Plan& plan, const results::ResultsFolder& f
 /// The command line as one would type it again.
 std::string command_line(const Command& command, const Arguments& arguments);
 
+/// Measures a plan, and shows its answer: the rows, or the summary and its page. Returns the exit
+/// code. Throws Failure.
+int simulate_and_show(folders::Job job, const View& view);
+
 /// Shows the results of a folder that holds them already, and says so; it gets the texts of today's
 /// scenario.
 int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view);
@@ -25,7 +29,7 @@ int show_stored(const results::ResultsFolder& folder, const sweep::Plan& plan, c
 /// Writes the files of a finished plan, shows its results, judged by its targets, and says where
 /// they are. Gives the exit code, as show_stored does.
 int finish_folder(const results::ResultsFolder& folder, const sweep::Plan& plan,
-                  const results::FinishedFiles& files, const study::MadeBy& made_by,
+                  const results::FinishedFiles& files, const folders::MadeBy& made_by,
                   const View& view);
 /// The part of that after the files are written.
 int show_new(const results::ResultsFolder& folder, const sweep::Plan& plan, const View& view);

@@ -7,9 +7,9 @@
 #include "cli/core/command.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "loading/add_ons.hpp"
 #include "results/store.hpp"
-#include "study/add_ons.hpp"
-#include "study/version.hpp"
+#include "results/version.hpp"
 
 namespace flatline::cli {
 
@@ -30,8 +30,8 @@ int validate_command(const Command& command, const Arguments& arguments) {
   overrides.grid_targets.emplace();
   const std::string path = required(values, "scenario", command);
   load_plugins(values);
-  const LoadedScenario loaded = study::add_on::load(path, overrides);
-  const sweep::Plan plan = study::plan_of(loaded, true);
+  const LoadedScenario loaded = loading::add_on::load(path, overrides);
+  const sweep::Plan plan = loading::plan_of(loaded, true);
   if (values.contains("resolved")) print_as("json", plan.resolved);
   if (!values.contains("quiet")) {
     print_remarks(loaded);
@@ -61,8 +61,8 @@ int version_command(const Command& command, const Arguments& arguments) {
   po::variables_map values;
   if (!parse(command, arguments, options, {}, values)) return kOk;
   std::cout << "flatline " << FLATLINE_VERSION << "\ncompiler " << FLATLINE_COMPILER
-            << "\nbuild type " << FLATLINE_BUILD_TYPE << "\ncommit " << study::commit() << "\n";
-  if (values.contains("cite")) std::cout << "\n" << study::citation();
+            << "\nbuild type " << FLATLINE_BUILD_TYPE << "\ncommit " << results::commit() << "\n";
+  if (values.contains("cite")) std::cout << "\n" << results::citation();
   if (values.contains("licences")) {
     std::cout << "\n"
               << value_or_fail(results::read_file(std::string(kBuiltIn) + "notices.txt"),

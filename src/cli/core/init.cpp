@@ -12,9 +12,9 @@
 #include "base/text.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "study/add_ons.hpp"
-#include "study/starter.hpp"
-#include "study/starter_watch.hpp"
+#include "init/starter.hpp"
+#include "init/starter_watch.hpp"
+#include "loading/add_ons.hpp"
 
 namespace flatline::cli {
 
@@ -59,8 +59,8 @@ void write_new_file(const std::string& path, std::string_view text) {
   fail(kInputOutput, path + ": cannot write: " + std::generic_category().message(error));
 }
 
-study::Started started_by(const po::variables_map& values) {
-  study::Starter starter;
+init::Started started_by(const po::variables_map& values) {
+  init::Starter starter;
   starter.interval = given_time(values, "interval");
   starter.timeout = given_time(values, "timeout");
   std::optional<std::int64_t> nodes;
@@ -73,7 +73,7 @@ study::Started started_by(const po::variables_map& values) {
     fail(kUsage, "--ping means --watch pull, but --watch " + watch +
                      " is given too; expected one of them. To compare protocols, list them all in "
                      "--watch");
-  return study::start_with(watch, starter, nodes);
+  return init::start_with(watch, starter, nodes);
 }
 
 int init_command(const Command& command, const Arguments& arguments) {
@@ -98,8 +98,8 @@ int init_command(const Command& command, const Arguments& arguments) {
   add("quiet,q", "no messages");
   po::variables_map values;
   if (!parse(command, arguments, options, {"file"}, values)) return kOk;
-  const study::Started started = started_by(values);
-  const std::string path = option_or(values, "file", study::kStarterFile);
+  const init::Started started = started_by(values);
+  const std::string path = option_or(values, "file", init::kStarterFile);
   if (path.empty()) fail(kUsage, "the name of the file is empty; expected one such as mine.json");
   if (path == "-") {
     std::cout << started.text;
@@ -107,7 +107,7 @@ int init_command(const Command& command, const Arguments& arguments) {
   }
   // A file of that name would hide the product from every later command.
   std::error_code error;
-  if (study::add_on::is_product_name(path) &&
+  if (loading::add_on::is_product_name(path) &&
       (!std::filesystem::exists(path, error) || std::filesystem::is_directory(path, error)))
     fail(kUsage, path + " is a product, and needs no scenario file. Ask it directly:\n" +
                      "  flatline tune " + path);

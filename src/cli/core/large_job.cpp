@@ -2,12 +2,12 @@
 #include "cli/core/large_job.hpp"
 
 #include "base/platform.hpp"
+#include "base/units.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/terminal.hpp"
-#include "conclusion/doubts.hpp"
+#include "conclusion/forecast.hpp"
 #include "report/text/traffic_words.hpp"
-#include "report/text/units.hpp"
 #include "scenario/node_sample.hpp"
 
 namespace flatline::cli {
@@ -33,7 +33,7 @@ std::string memory_sentence(const sweep::WorkSize& size) {
 
 }  // namespace
 
-std::string fleet_hint(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+std::string fleet_hint(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
                        double seconds) {
   if (seconds < kLongSeconds || loaded.scenario.sample_nodes) return {};
   // An axis may change the number of nodes.
@@ -45,9 +45,7 @@ std::string fleet_hint(const study::LoadedScenario& loaded, const sweep::Plan& p
                             .with("/sample_nodes", std::to_string(kSample), "");
   const auto sampled = scenario::read_scenario(document.value(), loaded.folder, loaded.options);
   if (!sampled || watched < kWorthIt * watched_at_once(sampled.value())) return {};
-  const auto count = [](std::size_t nodes) {
-    return report::readable_count(static_cast<double>(nodes));
-  };
+  const auto count = [](std::size_t nodes) { return readable_count(static_cast<double>(nodes)); };
   return "All " + count(watched) +
          " watched nodes are simulated. With --set sample_nodes=" + std::to_string(kSample) +
          ", only " + count(watched_at_once(sampled.value())) +
@@ -72,7 +70,7 @@ void remark_on_large_grid(const scenario::Scenario& scenario) {
   for (const scenario::Axis& axis : scenario.sweep.axes)
     combinations *= static_cast<double>(axis.values.size());
   if (combinations < kManyCombinations) return;
-  print_remark("The axes have up to " + report::readable_count(combinations) +
+  print_remark("The axes have up to " + readable_count(combinations) +
                " combinations, so their plan takes a while. Each million rows then takes " +
                time_on_one_core(kMillion * sweep::kRowNs * 1e-9) + ", and " +
                report::format_bytes(kMillion * sweep::kRowBytes) + " on disk.");
@@ -96,12 +94,12 @@ void forecast_run(const sweep::Plan& plan, bool quiet) {
                "." + memory_sentence(size));
 }
 
-void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+void remark_on_large_job(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
                          const sweep::WorkSize& size, sweep::Engine engine, const View& view) {
   double most_ns = guessed_ns(plan, size);
   const auto is_small = [&] { return most_ns * 1e-9 < kLongSeconds && !needs_much_memory(size); };
   if (is_small() && view.summary && view.has_margins && allows_trial(size))
-    most_ns += study::planned_conclusion(plan, true).all();
+    most_ns += conclusion::planned_conclusion(plan, true).all();
   if (is_small()) return;
   const double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/true, size});
   const std::string hint = fleet_hint(loaded, plan, seconds);

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/core/view.hpp"
-#include "study/loading.hpp"
+#include "loading/loading.hpp"
 #include "sweep/execute.hpp"
 #include "sweep/work_size.hpp"
 
@@ -12,7 +12,7 @@ namespace flatline::cli {
 
 /// Points to "sample_nodes" for a plan that takes so many seconds of one core. Empty if that is
 /// short, or if a sample is refused or would save little.
-std::string fleet_hint(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+std::string fleet_hint(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
                        double seconds);
 
 /// Sentences on the memory and the disk that a plan needs, if that is much. They also say if its
@@ -30,7 +30,7 @@ void require_memory(const sweep::WorkSize& size);
 void forecast_run(const sweep::Plan& plan, bool quiet);
 
 /// Prints the cost of a large job. That takes about a second at most, and no time for a small one.
-void remark_on_large_job(const study::LoadedScenario& loaded, const sweep::Plan& plan,
+void remark_on_large_job(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
                          const sweep::WorkSize& size, sweep::Engine engine, const View& view);
 
 }  // namespace flatline::cli

@@ -100,6 +100,7 @@ int dispatch(const Arguments& arguments) {
 }  // namespace flatline::cli
 
 int main(int argc, char** argv) {
+  using namespace flatline;
   using namespace flatline::cli;
 #ifdef __GLIBC__
   // Tables of results come and go by the thousand: giving their memory back to the system each time

@@ -10,7 +10,9 @@
 #include "cli/core/activity.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
-#include "report/grid/grid.hpp"
+#include "conclusion/grid/grid.hpp"
+#include "conclusion/verdict/judge.hpp"
+#include "loading/add_ons.hpp"
 #include "report/text/fitted_rows.hpp"
 #include "report/text/traffic_words.hpp"
 #include "results/store.hpp"
@@ -38,7 +40,7 @@ std::string bar_of(double done) {
 }
 
 // Gives what a table for people knows of the scenario.
-report::Facts print_lots(const report::GridInput& input, const std::string& format) {
+conclusion::Facts print_lots(const conclusion::MeasuredTable& input, const std::string& format) {
   using results::Table;
   const auto each = [&](const std::function<std::string(const Table&)>& text) {
     return input.cells([&](const Table& lot) {
@@ -82,17 +84,6 @@ std::string format_of(const po::variables_map& values) {
   return word_of(values, "format", kFormats);
 }
 
-void print_cells(const study::FolderTable& table, const study::Judging& judging,
-                 const std::string& format, bool quiet) {
-  const std::string path = table.folder + "/" + table.input.source.rows_file;
-  const auto survival = format == "csv" ? std::nullopt : study::add_on::survival_in(table.folder);
-  if (format != "csv" || !judging.targets.empty())
-    return print_cells(table.input, judging, format, quiet,
-                       survival ? &*survival : nullptr);
-  value_or_fail(results::read_pieces(path, [](std::string_view piece) { print_as("csv", piece); }),
-                kInputOutput);
-}
-
 void add_targets(po::options_description& options) {
   options.add_options()("within", takes_many("TIME"),
                         "time within which 99 % of crashes must be detected, or have a new "
@@ -104,29 +95,38 @@ void add_targets(po::options_description& options) {
 }
 
 std::vector<scenario::Target> targets_of(const po::variables_map& values) {
-  return study::given_targets(texts_of(values, "within"), texts_of(values, "at-most"));
+  return conclusion::given_targets(texts_of(values, "within"), texts_of(values, "at-most"));
 }
 
-void print_cells(report::GridInput input, const study::Judging& judging, const std::string& format,
-                 bool quiet, const study::add_on::Survival* survival) {
-  const report::TableLots rows = input.cells;
+void print_cells(conclusion::MeasuredTable table, const conclusion::Question& question,
+                 const std::string& format, bool quiet) {
+  if (format == "csv" && question.targets.empty() && !table.folder.empty()) {
+    const auto print = [](std::string_view piece) { print_as("csv", piece); };
+    value_or_fail(results::read_pieces(table.folder + "/" + table.source.rows_file, print),
+                  kInputOutput);
+    return;
+  }
+  const auto survival = format == "csv" || table.folder.empty()
+                            ? std::nullopt
+                            : loading::add_on::survival_in(table.folder);
+  const results::TableLots rows = table.cells;
   bool has_pairs = false;
-  const report::TableLots looked_at = [&](const report::UseLot& use) {
+  const results::TableLots looked_at = [&](const results::UseLot& use) {
     return rows([&](const results::Table& lot) {
       has_pairs = has_pairs || report::has_pairs_and_nodes(lot);
       return use(lot);
     });
   };
-  const report::TableLots judged =
-      judging.targets.empty() ? looked_at : study::judged(looked_at, study::for_rows(judging, input));
-  input.cells = survival != nullptr ? survival->beside(judged) : judged;
-  const report::Facts facts = print_lots(input, format);
+  const results::TableLots judged =
+      question.targets.empty() ? looked_at : conclusion::with_verdicts(looked_at, for_table(question, table));
+  table.cells = survival ? survival->beside(judged) : judged;
+  const conclusion::Facts facts = print_lots(table, format);
   if (!quiet && (facts.has_tcp || facts.has_udp))
     print_remark(report::transport_sentence(facts.has_tcp, facts.has_udp));
   if (!quiet && facts.sample_nodes)
     print_remark("Of each group of alike nodes, at most " + std::to_string(*facts.sample_nodes) +
                  " were simulated. \"seen\" counts only these.");
-  if (survival != nullptr && !quiet && !survival->left_out.empty())
+  if (survival && !quiet && !survival->left_out.empty())
     print_remark(survival->left_out);
   if (has_pairs && format == "table" && !quiet) print_remark(std::string(report::kPairsAndNodes));
 }

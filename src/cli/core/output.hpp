@@ -5,12 +5,10 @@
 #include <chrono>
 #include <string>
 
-#include "conclusion/judging.hpp"
-#include "report/grid/grid.hpp"
+#include "conclusion/table/table.hpp"
+#include "conclusion/verdict/question.hpp"
 #include "report/text/text.hpp"
 #include "results/table.hpp"
-#include "study/add_ons.hpp"
-#include "study/folder_table.hpp"
 #include "sweep/execute.hpp"
 
 namespace flatline::cli {
@@ -27,12 +25,9 @@ void add_targets(boost::program_options::options_description& options);
 std::vector<scenario::Target> targets_of(const boost::program_options::variables_map& values);
 
 /// Prints rows of cells.csv, some in memory at a time. If there are targets, it adds how each row
-/// stands to them.
-void print_cells(report::GridInput input, const study::Judging& judging, const std::string& format,
-                 bool quiet, const study::add_on::Survival* survival = nullptr);
-/// The same for a results folder. The rows of a product also get the pause that they survive,
-/// except in CSV, which stays the stored table.
-void print_cells(const study::FolderTable& table, const study::Judging& judging,
+/// stands to them. The rows of a product also get the pause that they survive, except in CSV, which
+/// stays the stored table. REQUIRES: the table has its `cells`.
+void print_cells(conclusion::MeasuredTable table, const conclusion::Question& question,
                  const std::string& format, bool quiet);
 
 /// A line on work that goes on: rewritten on a terminal, a new one every ten seconds elsewhere,

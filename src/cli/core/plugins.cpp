@@ -7,6 +7,7 @@
 #include "detect/program.hpp"
 #include "flatline/detect/plugin.hpp"
 #include "flatline/plugin/load.hpp"
+#include "folders/results_folder.hpp"
 #include "results/sha256.hpp"
 #include "results/store.hpp"
 
@@ -81,7 +82,7 @@ std::map<std::string, std::string> digests_of(const scenario::Scenario& scenario
   return out;
 }
 
-study::DigestOf digest_of(const sweep::Plan& plan, const std::vector<LoadedPlugin>& plugins) {
+folders::DigestOf digest_of(const sweep::Plan& plan, const std::vector<LoadedPlugin>& plugins) {
   return
       [&](std::uint64_t edition) { return plan.sha256(version_of(plan.base, plugins, edition)); };
 }

@@ -7,8 +7,8 @@
 
 #include "flatline/detect/registry.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "folders/results_folder.hpp"
 #include "results/edition.hpp"
-#include "study/answer.hpp"
 
 namespace flatline::cli {
 
@@ -37,6 +37,6 @@ std::string version_of(const scenario::Scenario& scenario, const std::vector<Loa
 std::map<std::string, std::string> digests_of(const scenario::Scenario& scenario,
                                               const std::vector<LoadedPlugin>& plugins);
 /// The digest of a plan in each edition. REQUIRES: the arguments outlive it.
-study::DigestOf digest_of(const sweep::Plan& plan, const std::vector<LoadedPlugin>& plugins);
+folders::DigestOf digest_of(const sweep::Plan& plan, const std::vector<LoadedPlugin>& plugins);
 
 }  // namespace flatline::cli

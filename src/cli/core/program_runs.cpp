@@ -10,7 +10,7 @@
 #include "cli/core/terminal.hpp"
 #include "results/begun.hpp"
 #include "sim/external/programs.hpp"
-#include "sweep/cells_in_memory.hpp"
+#include "sweep/rows.hpp"
 
 namespace flatline::cli {
 namespace {
@@ -42,7 +42,7 @@ void require_programs(const scenario::Scenario& scenario) {
   }
 }
 
-std::vector<study::ProgramRecord> sample_programs(const sweep::Plan& plan, double share) {
+std::vector<results::ProgramRecord> sample_programs(const sweep::Plan& plan, double share) {
   std::vector<const detect::DetectorInfo*> open = sim::named_programs();
   expect_heartbeats(share * sweep::planned_heartbeats(plan));
   for (std::size_t w = 0; w < plan.worlds.size() && !open.empty(); ++w) {
@@ -59,18 +59,18 @@ std::vector<study::ProgramRecord> sample_programs(const sweep::Plan& plan, doubl
 }
 
 std::vector<LoadedPlugin> with_answers(std::vector<LoadedPlugin> plugins,
-                                       const std::vector<study::ProgramRecord>& programs) {
-  for (const study::ProgramRecord& program : programs)
+                                       const std::vector<results::ProgramRecord>& programs) {
+  for (const results::ProgramRecord& program : programs)
     plugins.push_back({&detect::program_named(program.label), program.answers_sha256});
   return plugins;
 }
 
 void require_same_answers(const std::string& folder, const sweep::Plan& plan,
-                          const std::vector<study::ProgramRecord>& programs) {
+                          const std::vector<results::ProgramRecord>& programs) {
   if (folder.empty() || programs.empty()) return;
   const auto stored = results::read_file(folder + "/scenario.json");
   if (!stored || stored.value() != plan.resolved) return;
-  const std::string other = study::with_other_answers(study::programs_in(folder), programs);
+  const std::string other = results::with_other_answers(results::programs_in(folder), programs);
   if (!other.empty()) refuse_other_answers(folder, "the program " + other);
 }
 
@@ -80,19 +80,21 @@ void require_same_rows(const std::string& folder, const sweep::Plan& plan,
   if (!quiet)
     print_remark("checking that the rows in " + folder + " still follow from the answers");
   ProgressMeter meter(quiet);
-  const std::optional<results::Table> rows =
-      sweep::cells_in_memory(plan, execute_options(simulation, engine_of(simulation, plan), meter));
+  const auto rows = sweep::pieces_in_memory(
+      plan, execute_options(simulation, engine_of(simulation, plan), meter));
   meter.finish();
   if (!rows) fail(kInterrupted, "interrupted; flatline report shows what " + folder + " holds");
   const std::string text = value_or_fail(results::read_file(folder + "/cells.csv"), kInputOutput);
-  if (write_csv(*rows) != write_csv(value_or_fail(results::read_csv(text), kInputOutput)))
-    refuse_other_answers(folder, "a program");
+  const auto plain = [](const std::string& csv) {
+    return write_csv(value_or_fail(results::read_csv(csv), kInputOutput));
+  };
+  if (plain(cells_csv(plan, *rows)) != plain(text)) refuse_other_answers(folder, "a program");
 }
 
 void keep_programs(const results::ResultsFolder& folder,
-                   const std::vector<study::ProgramRecord>& programs) {
+                   const std::vector<results::ProgramRecord>& programs) {
   if (programs.empty()) return;
-  value_or_fail(folder.keep_table(study::kProgramsFile, study::programs_json(programs)),
+  value_or_fail(folder.keep_table(results::kProgramsFile, results::programs_json(programs)),
                 kInputOutput);
 }
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "cli/core/simulation.hpp"
+#include "results/program_records.hpp"
 #include "results/store.hpp"
-#include "study/program_records.hpp"
 
 namespace flatline::cli {
 
@@ -16,15 +16,15 @@ void require_programs(const scenario::Scenario& scenario);
 
 /// Asks each program for a sample of the plan's heartbeats. Its answers tell it from another
 /// program, before any folder is chosen. The run itself has this `share` of the plan to do.
-std::vector<study::ProgramRecord> sample_programs(const sweep::Plan& plan, double share);
+std::vector<results::ProgramRecord> sample_programs(const sweep::Plan& plan, double share);
 
 /// The plug-ins and the programs, as digest_of() takes them.
 std::vector<LoadedPlugin> with_answers(std::vector<LoadedPlugin> plugins,
-                                       const std::vector<study::ProgramRecord>& programs);
+                                       const std::vector<results::ProgramRecord>& programs);
 
 /// Throws Failure(kInputOutput) if the folder has the same plan with other answers.
 void require_same_answers(const std::string& folder, const sweep::Plan& plan,
-                          const std::vector<study::ProgramRecord>& programs);
+                          const std::vector<results::ProgramRecord>& programs);
 
 /// A sample cannot show every change of a program. So this simulates a finished plan again, and
 /// throws Failure(kInputOutput) if other rows come out.
@@ -33,7 +33,7 @@ void require_same_rows(const std::string& folder, const sweep::Plan& plan,
 
 /// Writes programs.json, unless there is no program.
 void keep_programs(const results::ResultsFolder& folder,
-                   const std::vector<study::ProgramRecord>& programs);
+                   const std::vector<results::ProgramRecord>& programs);
 
 /// Whether a folder that was just claimed holds no earlier work.
 bool is_untouched(const std::string& folder);

@@ -7,11 +7,11 @@
 #include <mutex>
 
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "cli/core/command.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/program_process.hpp"
 #include "cli/core/terminal.hpp"
-#include "report/text/units.hpp"
 #include "results/sha256.hpp"
 #include "sim/external/programs.hpp"
 
@@ -25,7 +25,7 @@ constexpr const char* kProgramOption = "program";
 constexpr const char* kPatienceOption = "program-timeout";
 
 struct NamedProgram {
-  study::ProgramRecord record;
+  results::ProgramRecord record;
   results::Sha256 answers = {};
   bool has_reported_pace = false;
 };
@@ -88,11 +88,9 @@ class Pace {
     const std::lock_guard lock(state.mutex);
     if (state.is_quiet || all_s < kWorthTellingS || std::exchange(program_.has_reported_pace, true))
       return;
-    const double rounded_s =
-        all_s < 100 ? all_s : 60 * report::in_digits(std::round(all_s / 60), 2);
+    const double rounded_s = all_s < 100 ? all_s : 60 * in_digits(std::round(all_s / 60), 2);
     print_remark("The program " + program_.record.label + " will take " +
-                 time_on_one_core(rounded_s) + ", for " + report::readable_count(all) +
-                 " heartbeats.");
+                 time_on_one_core(rounded_s) + ", for " + readable_count(all) + " heartbeats.");
   }
 
   NamedProgram& program_;
@@ -128,7 +126,7 @@ bool ask_process(NamedProgram& program, sim::Dialogue& dialogue) {
 }
 
 // The name becomes a label, and the first part of the keys of --set and --axis.
-study::ProgramRecord program_of(const std::string& text) {
+results::ProgramRecord program_of(const std::string& text) {
   const std::size_t equals = text.find('=');
   const std::string label = text.substr(0, equals);
   const bool is_name = equals != std::string::npos && !label.empty() &&
@@ -177,7 +175,7 @@ void load_programs(const po::variables_map& values) {
     state.patience = patience.value();
   }
   for (const std::string& text : texts_of(values, kProgramOption)) {
-    const study::ProgramRecord record = program_of(text);
+    const results::ProgramRecord record = program_of(text);
     const auto [entry, is_new] = state.named.try_emplace(record.label, NamedProgram{record});
     if (!is_new)
       fail(kUsage,
@@ -204,9 +202,9 @@ void expect_heartbeats(double heartbeats) {
   program_state().heartbeats = heartbeats;
 }
 
-std::vector<study::ProgramRecord> recorded_answers() {
+std::vector<results::ProgramRecord> recorded_answers() {
   program_state().is_recording = false;
-  std::vector<study::ProgramRecord> records;
+  std::vector<results::ProgramRecord> records;
   for (const auto& [label, program] : program_state().named) {
     records.push_back(program.record);
     records.back().answers_sha256 = program.answers.hex();

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "flatline/detect/registry.hpp"
-#include "study/program_records.hpp"
+#include "results/program_records.hpp"
 
 namespace flatline::cli {
 
@@ -28,7 +28,7 @@ void expect_heartbeats(double heartbeats);
 
 /// What the programs have answered so far, in the order of their labels. This ends the recording:
 /// later answers may come from several threads.
-std::vector<study::ProgramRecord> recorded_answers();
+std::vector<results::ProgramRecord> recorded_answers();
 
 bool has_program_failed();
 /// The time that all processes have taken so far.

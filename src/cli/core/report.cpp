@@ -8,17 +8,18 @@
 #include "cli/core/command.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/folder.hpp"
+#include "cli/core/live_screen.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/pictures.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/core/view.hpp"
-#include "conclusion/decision.hpp"
-#include "conclusion/doubts.hpp"
+#include "conclusion/answer.hpp"
+#include "conclusion/caveats/caveats.hpp"
+#include "init/starter.hpp"
+#include "loading/input_file.hpp"
 #include "results/begun.hpp"
-#include "study/answer.hpp"
-#include "study/input_file.hpp"
-#include "study/starter.hpp"
+#include "results/folder_notes.hpp"
 
 namespace flatline::cli {
 
@@ -42,7 +43,7 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
     std::error_code error;
     if (std::filesystem::exists(folder + "/manifest.json", error)) return folder;
     if (const auto begun = results::unfinished(folder)) fail(kInputOutput, text_of(folder, *begun));
-    if (study::is_scenario(folder))
+    if (loading::is_scenario(folder))
       fail(
           kInputOutput,
           folder +
@@ -54,13 +55,13 @@ std::string folder_of(const po::variables_map& values, const Command& command) {
                                 ? "the page of this folder exists already: " + page
                                 : "expected a results folder"));
   }
-  const std::string latest = study::latest_results();
+  const std::string latest = results::latest_results();
   if (latest.empty()) {
-    fail(kUsage, "a folder is missing, and " + std::string(study::kResults) +
+    fail(kUsage, "a folder is missing, and " + std::string(results::kResults) +
                      "/ holds no results yet; usage: flatline " + command.usage +
                      "\nto make some:" +
-                     (study::is_scenario(study::kStarterFile) ? "" : on_a_line({"init"})) +
-                     on_a_line({"sweep", study::kStarterFile}));
+                     (loading::is_scenario(init::kStarterFile) ? "" : on_a_line({"init"})) +
+                     on_a_line({"sweep", init::kStarterFile}));
   }
   if (!values.contains("quiet")) print_remark("report on the latest results, " + latest);
   return latest;
@@ -109,20 +110,25 @@ int report_command(const Command& command, const Arguments& arguments) {
             preference_of(values),
             !values.contains("no-margins")};
   view.tells_why = values.contains("why");
-  study::Judging judging = study::judging_in(folder, targets);
-  take_headroom(option_or(values, "headroom"), judging.headroom);
-  if (view.prefer) judging.prefer = view.prefer;
-  const std::optional<sweep::Plan> plan = plan_with_doubts(folder, quiet);
-  report::Conclusion conclusion =
-      whole_conclusion(table_to_show(folder, plan, judging, view), judging, view);
-  conclusion.report_command = question_asked(folder, values);
+  conclusion::Question question = conclusion::question_in(folder, targets);
+  take_headroom(option_or(values, "headroom"), question.headroom);
+  if (view.prefer) question.prefer = view.prefer;
+  question.depth = conclusion::Depth::page;
+  question.has_margins = view.has_margins;
+  conclusion::MeasuredTable table =
+      conclusion::table_of_folder(folder, plan_with_doubts(folder, quiet));
+  table.source.report_command = question_asked(folder, values);
+  LiveScreen screen(view);
+  const conclusion::Conclusion conclusion =
+      conclusion::answer(std::move(table), question, screen.control(), screen.onlooker());
+  screen.finish();
   if (interrupted()) fail(kInterrupted, "interrupted; the same command makes the page");
   const report::WrittenPage written = write_page(folder, conclusion, view);
   tell_of(written.files, quiet);
   const bool wants_png = values.contains("png");
   const std::vector<std::string> pictures = write_pngs(
       folder, wants_png ? written.files : main_charts(written.files), quiet, view.jobs, wants_png);
-  const std::string remark = study::remark_on_edition(folder);
+  const std::string remark = results::remark_on_edition(folder);
   if (!remark.empty() && !quiet) print_remark(remark);
   if (view.summary) {
     print_conclusion(conclusion, "", view);

@@ -21,13 +21,14 @@
 #include "cli/core/shard.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
-#include "conclusion/until_decided.hpp"
+#include "conclusion/trials/until_decided.hpp"
+#include "folders/results_folder.hpp"
+#include "loading/add_ons.hpp"
 #include "report/html/page_of_charts.hpp"
-#include "report/text/conclusion_json.hpp"
 #include "results/begun.hpp"
+#include "results/folder_notes.hpp"
 #include "sim/uncertainty/knowledge.hpp"
 #include "story/story.hpp"
-#include "study/add_ons.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/execute.hpp"
@@ -54,7 +55,7 @@ struct RunRequest {
   std::string command_line;          // of all shards
   std::vector<std::string> plugins;  // as they were named
   Arguments program_options;
-  std::vector<study::ProgramRecord> programs;  // once they have answered their sample
+  std::vector<results::ProgramRecord> programs;  // once they have answered their sample
 
   bool dry_run = false;
   bool axes = false;
@@ -129,7 +130,7 @@ bool is_piped(const std::string& path) {
          std::filesystem::is_fifo(path, error);
 }
 
-study::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
+folders::MadeBy made_by(const RunRequest& request, const sweep::Plan& plan) {
   return {name_of(engine_of(request.simulation, plan)),
           request.command_line,
           {},
@@ -207,18 +208,18 @@ std::optional<int> decided_before(const RunRequest& request, const LoadedScenari
                                   const sweep::Plan& first) {
   if (request.out.empty()) return std::nullopt;
   const auto manifest = results::read_manifest(request.out);
-  const sweep::Plan plan =
-      manifest ? with_replications(loaded, first, static_cast<std::uint32_t>(manifest.value().replications)) : first;
+  const auto stored = static_cast<std::uint32_t>(manifest ? manifest.value().replications : 0);
+  const sweep::Plan plan = manifest ? conclusion::with_replications(loaded, first, stored) : first;
   const auto folder =
-      study::open_folder(request.out, plan, digest_of(plan, request.simulation.plugins));
-  if (!folder) study::refuse_folder(request.out, folder.problems(), plan);
+      folders::open_folder(request.out, plan, digest_of(plan, request.simulation.plugins));
+  if (!folder) folders::refuse_folder(request.out, folder.problems(), plan);
   if (!folder.value().complete()) return std::nullopt;
-  if (!study::is_decided(request.out, first, plan)) {
+  if (!conclusion::is_decided(request.out, first, plan)) {
     fail(kInputOutput, request.out +
                            ": this folder holds a shorter run of the same scenario, which decides "
                            "nothing; expected another folder");
   }
-  if (!study::has_all_tables(request.out, plan)) return std::nullopt;
+  if (!folders::has_all_tables(request.out, plan)) return std::nullopt;
   return show_finished(request, folder.value(), plan);
 }
 
@@ -234,13 +235,13 @@ int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
   view.meter = &meter;
   // Shares of the rest of the bar. Nobody knows whether a further round will follow.
   constexpr double kOfFirstRound = 0.5, kOfLaterRound = 0.8;
-  study::SimulatedPlan done = simulate_until_decided(loaded, first, [&](const sweep::Plan& plan) {
+  conclusion::SimulatedPlan done = conclusion::simulate_until_decided(loaded, first, [&](const sweep::Plan& plan) {
     meter.enter(plan.base.replications == first.base.replications ? kOfFirstRound : kOfLaterRound, "");
     return execute_options(request.simulation, engine_of(request.simulation, plan), meter);
   });
   meter.finish();
   const auto [folder, taken] =
-      study::claim_folder(request.out, done.plan, digest_of(done.plan, request.simulation.plugins));
+      folders::claim_folder(request.out, done.plan, digest_of(done.plan, request.simulation.plugins));
   if (taken == results::ResultsFolder::Taken::complete)
     return show_finished(request, folder, done.plan);
   keep_programs(folder, request.programs);
@@ -263,7 +264,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
                           request.simulation.overrides.set, request.simulation.overrides.axes}),
       kInputOutput);
   keep_programs(folder, request.programs);
-  if (const std::string earlier = study::earlier_rows(folder.path());
+  if (const std::string earlier = results::earlier_rows(folder.path());
       !earlier.empty() && !request.view.quiet)
     print_remark(
         "an earlier flatline began this, whose numbers differ: all is simulated again, "
@@ -276,23 +277,16 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
   view.meter = &meter;
   if (!view.quiet && !request.shard && view.summary && view.has_margins)
     meter.enter(share_before_margins(plan, view), "");
-  auto executed = sweep::execute(plan, folder, execute_options(request.simulation, engine, meter));
-  meter.finish();
-  if (!executed) {
-    const bool is_ours = results::plan_begun_in(folder.path()) == folder.plan_sha256();
-    fail(kInputOutput,
-         text_of(executed.problems()) +
-             (is_ours ? "\nfinished work was saved; the same command continues from there" : ""));
+  folders::Job job{.plan = plan,
+                   .folder = folder,
+                   .made_by = made_by(request, plan),
+                   .options = execute_options(request.simulation, engine, meter)};
+  if (request.shard) {
+    folders::simulate(job);
+    meter.finish();
+    return report_shard(request, folder.path(), "is done");
   }
-  const sweep::Executed& done = executed.value();
-  if (done.outcome == sweep::Outcome::interrupted) {
-    fail(kInterrupted, "interrupted; " + std::to_string(done.worlds_done) + " of " +
-                           std::to_string(done.worlds) + " simulations are done and saved in " +
-                           folder.path() + ", the same command continues from there");
-  }
-  if (request.shard) return report_shard(request, folder.path(), "is done");
-  const int code = finish_folder(folder, plan, sweep::executed_files(plan, folder, done),
-                                 made_by(request, plan), view);
+  const int code = simulate_and_show(std::move(job), view);
   print_notes(request, loaded);
   return code;
 }
@@ -300,12 +294,12 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
 int simulate(RunRequest request, LoadedScenario loaded) {
   using Taken = results::ResultsFolder::Taken;
   if (loaded.product)
-    request.product = study::add_on::is_product_name(request.scenario) ? loaded.product->name()
+    request.product = loading::add_on::is_product_name(request.scenario) ? loaded.product->name()
                                                                        : request.scenario;
   if (request.view.prefer) loaded.scenario.prefer = request.view.prefer;
   take_headroom(request.headroom, loaded.scenario.headroom);
   require_programs(loaded.scenario);
-  if (request.until_decided) lengthen_runs(loaded);
+  if (request.until_decided) conclusion::lengthen_runs(loaded);
   if (!request.view.quiet) {
     print_remarks(loaded);
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
@@ -315,9 +309,9 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   }
   // A scheduler's signal may come while much is planned: it ends the run as one that comes later.
   if (!request.dry_run && request.record.empty()) catch_signals();
-  loaded.scenario.targets = study::with_given(loaded.scenario.targets, request.targets);
+  loaded.scenario.targets = conclusion::with_given(loaded.scenario.targets, request.targets);
   if (loaded.product)
-    study::set_default_state(loaded.scenario.targets, loaded.product->verdict_state());
+    loading::set_default_state(loaded.scenario.targets, loaded.product->verdict_state());
   sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
   if (const std::string rare = request.view.quiet || has_estimate(plan) ? "" : sim::too_short(plan.base);
@@ -347,7 +341,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     print_notes(request, loaded);
     return code;
   }
-  const auto [folder, taken] = study::claim_folder(
+  const auto [folder, taken] = folders::claim_folder(
       request.out, plan, digest_of(plan, request.simulation.plugins), request.shard);
   // A shard prints no rows, even if all are done.
   if (taken == Taken::complete && request.shard) {
@@ -361,7 +355,7 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   // An interrupted sweep may have its table, but not yet its conclusion.
   const bool is_news = taken != Taken::complete ||
                        (request.view.summary &&
-                        !std::filesystem::exists(folder.path() + "/" + report::kConclusionFile));
+                        !std::filesystem::exists(folder.path() + "/" + results::kConclusionFile));
   if (request.out.empty() && request.axes && is_news)
     request.view.last_sweep = last_sweep_before(folder.path(), plan);
   if (taken == Taken::complete) {
@@ -386,7 +380,7 @@ int run_or_sweep(const Command& command, const Arguments& arguments) {
   if (const auto replayed = add_on::repeat_replay(values)) return *replayed;
   const RunRequest request = request_of(command, arguments, values);
   return simulate(request,
-                  study::add_on::load(request.scenario, request.simulation.overrides, request.out));
+                  loading::add_on::load(request.scenario, request.simulation.overrides, request.out));
 }
 
 }  // namespace

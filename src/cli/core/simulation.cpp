@@ -64,10 +64,10 @@ void print_remarks(const LoadedScenario& loaded) {
 
 std::string overruled_remark(const scenario::Document& document,
                              const std::vector<scenario::Axis>& axes, const std::string& set) {
-  const auto [key, value] = study::key_value(set, "--set");
+  const auto [key, value] = loading::key_value(set, "--set");
   const auto places = scenario::axis_places(document, key);
   for (const scenario::Axis& axis : axes) {
-    if (!study::is_overruled(document, set, axis)) continue;
+    if (!loading::is_overruled(document, set, axis)) continue;
     const bool is_same = places && scenario::axis_places(document, axis.name).value().places ==
                                        places.value().places;
     return "--set " + set + " is overruled by the axis " + axis.name + " of the sweep" +

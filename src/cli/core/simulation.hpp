@@ -7,13 +7,13 @@
 
 #include "cli/core/output.hpp"
 #include "cli/core/plugins.hpp"
-#include "study/loading.hpp"
+#include "loading/loading.hpp"
 #include "sweep/execute.hpp"
 
 namespace flatline::cli {
 
-using study::LoadedScenario;
-using study::Overrides;
+using loading::LoadedScenario;
+using loading::Overrides;
 
 struct Simulation {
   Overrides overrides;  ///< Seed and settings.

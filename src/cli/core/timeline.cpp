@@ -12,13 +12,15 @@
 #include "cli/core/down_to.hpp"
 #include "cli/core/folder.hpp"
 #include "cli/core/large_job.hpp"
+#include "cli/core/live_screen.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/core/view.hpp"
-#include "conclusion/decision.hpp"
-#include "report/text/conclusion_json.hpp"
+#include "conclusion/answer.hpp"
+#include "conclusion/choice/stored_choice.hpp"
+#include "results/folder_notes.hpp"
+#include "story/listed_alarm.hpp"
 #include "story/story.hpp"
-#include "study/listed_alarm.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::cli {
@@ -54,11 +56,13 @@ std::optional<Duration> time_option(const po::variables_map& values, const char*
 // The choice that the folder's page shows. A folder without a page is concluded now.
 std::size_t chosen_cell(const std::string& folder, const sweep::Plan& plan, unsigned jobs,
                         bool quiet) {
-  if (const auto cell = report::stored_choice(folder); cell && *cell < plan.cells) return *cell;
-  const report::Conclusion conclusion =
-      choice_in(table_to_show(folder, plan_with_doubts(folder, true), study::judging_in(folder, {}),
-                              {"table", quiet, false, jobs}),
-                {jobs, &interrupted()});
+  if (const auto cell = conclusion::stored_choice(folder); cell && *cell < plan.cells) return *cell;
+  conclusion::Question question = conclusion::question_in(folder);
+  question.depth = conclusion::Depth::shown_choice;
+  View view{.format = "table", .quiet = quiet, .jobs = jobs};
+  LiveScreen screen(view);
+  const conclusion::Conclusion conclusion = conclusion::answer(
+      conclusion::table_of_folder(folder), question, screen.control(), screen.onlooker());
   if (interrupted()) fail(kInterrupted, "interrupted");
   if (!conclusion.choice.best || std::cmp_greater_equal(conclusion.choice.best->cell, plan.cells))
     fail(kInvalid, folder + " has no choice, because none of its settings is usable; expected a " +
@@ -68,7 +72,7 @@ std::size_t chosen_cell(const std::string& folder, const sweep::Plan& plan, unsi
 
 // The choice of a sweep becomes a scenario of its own, which --set and --seed then change.
 std::vector<sweep::World> changed_choice(const std::string& folder, const sweep::Plan& plan,
-                                         std::size_t cell, study::Overrides overrides) {
+                                         std::size_t cell, loading::Overrides overrides) {
   const sweep::World chosen = sweep::world_of_cell(plan, cell);
   const std::string& label = chosen.scenario.detectors[chosen.cells.front().detector].label;
   std::vector<std::string> set{"/warm_up=" + format_duration(chosen.warm_up)};
@@ -79,7 +83,7 @@ std::vector<sweep::World> changed_choice(const std::string& folder, const sweep:
   for (const auto& [axis, value] : values) set.push_back(axis->name_in_cell() + "=" + value);
   overrides.set.insert(overrides.set.begin(), set.begin(), set.end());
   const sweep::Plan changed =
-      study::plan_of(study::add_on::load(folder + "/scenario.json", overrides), false);
+      loading::plan_of(loading::add_on::load(folder + "/scenario.json", overrides), false);
   const sweep::World world = changed.world(0);
   for (std::size_t own = 0; own < world.cells.size(); ++own) {
     if (world.scenario.detectors[world.cells[own].detector].label == label)
@@ -102,14 +106,14 @@ std::string note_on_choice(const sweep::Plan& plan, std::size_t cell) {
          joined(conditions, " and ") + ". --set shows another.";
 }
 
-std::vector<sweep::World> worlds_in(const std::string& source, const study::Overrides& overrides,
+std::vector<sweep::World> worlds_in(const std::string& source, const loading::Overrides& overrides,
                                     unsigned jobs, bool quiet, std::vector<std::string>& notes) {
   std::error_code error;
   std::string input = source;
   if (std::filesystem::exists(source + "/manifest.json", error)) {
-    const sweep::Plan plan = study::repeatable_plan(source);
+    const sweep::Plan plan = story::repeatable_plan(source);
     plan_with_doubts(source, quiet);
-    if (!study::remark_on_edition(source).empty())
+    if (!results::remark_on_edition(source).empty())
       notes.emplace_back(
           "An earlier flatline wrote this folder, so the story can differ from its tables.");
     const bool is_changed = !overrides.set.empty() || !overrides.seed.empty();
@@ -125,7 +129,7 @@ std::vector<sweep::World> worlds_in(const std::string& source, const study::Over
     fail(kInputOutput, source + " holds no finished run or sweep; expected a results folder, or " +
                            "a scenario such as " + source + "/scenario.json");
   }
-  study::LoadedScenario loaded = study::add_on::load(input, overrides);
+  loading::LoadedScenario loaded = loading::add_on::load(input, overrides);
   if (!quiet) print_remarks(loaded);
   return story::worlds_to_tell(plan_to_run(loaded, false, quiet), std::nullopt);
 }
@@ -165,7 +169,7 @@ std::string write_story(const story::Retelling& retelling, const report::Story& 
     story::write_events(retelling, story, format, [&](std::string_view piece) { text += piece; });
     return text;
   };
-  std::vector<study::SideFile> files;
+  std::vector<report::SideFile> files;
   if (retelling.has_all_events) {
     files.push_back({kEventsFile, text_as(story::EventFormat::csv)});
   } else if (!delivery.quiet) {

@@ -5,10 +5,9 @@
 #include <boost/program_options.hpp>
 #include <string>
 
-#include "conclusion/judging.hpp"
+#include "conclusion/conclusion.hpp"
 #include "report/story/story_view.hpp"
 #include "report/text/conclusion_words.hpp"
-#include "study/folder_table.hpp"
 
 namespace flatline::cli {
 
@@ -18,7 +17,7 @@ struct View {
   std::string format;  ///< Of the rows.
   bool quiet = false;
   bool summary = false;
-  unsigned jobs = 1;                      ///< Threads for the margins of the conclusion.
+  unsigned jobs = 1;                      ///< Threads for the further simulations.
   std::optional<Preference> prefer = {};  ///< Empty: as the scenario says.
   bool has_margins = true;
   ProgressMeter* meter = nullptr;                   ///< Of the simulation that came before, if any.
@@ -26,12 +25,18 @@ struct View {
   std::size_t printed = 0;      ///< The bytes of the summary that the terminal has already.
   bool tells_why = false;       ///< The details follow the conclusion.
   std::string last_sweep = {};  ///< The folder of the same scenario before it was edited, if any.
-  std::optional<report::Earlier> earlier = {};  ///< whole_conclusion() takes it from `last_sweep`.
+  std::optional<report::Earlier> earlier = {};  ///< LiveScreen takes it from `last_sweep`.
   std::string command = {};  ///< Set if it reuses a folder, which has the command of its first use.
-  report::Story story = {};  ///< whole_conclusion() sets it, for the page.
+  report::Story story = {};  ///< LiveScreen sets it, for the page.
 
   /// Rows in another format than a table are data, which a conclusion does not replace.
   [[nodiscard]] bool prints_rows() const { return !summary || format != "table"; }
+  /// How much of an answer it shows. Rows get a verdict below them, and a quiet view only the exit
+  /// code.
+  [[nodiscard]] conclusion::Depth depth() const {
+    using conclusion::Depth;
+    return summary ? Depth::page : quiet ? Depth::verdicts : Depth::choice;
+  }
 };
 
 /// Adds --summary, --why, --all, --prefer and --format.
@@ -51,31 +56,21 @@ void add_headroom_option(boost::program_options::options_description& options);
 /// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
 void take_headroom(const std::string& given, std::optional<double>& headroom);
 
-/// The table of a folder, with the further crash experiments that it needs. The terminal shows
-/// their progress. Throws Failure.
-study::FolderTable table_to_show(const std::string& folder, std::optional<sweep::Plan> plan,
-                                 const study::Judging& judging, const View& view);
-
-/// The whole conclusion of a folder. Its margins take time, so a
-/// terminal gets the choice first. The story of a run is printed before that. Throws Failure.
-report::Conclusion whole_conclusion(const study::FolderTable& table, const study::Judging& judging,
-                                    View& view);
-
 /// Prints the conclusion and `last_lines`: on stdout, or on stderr if stdout has the rows.
-void print_conclusion(const report::Conclusion& conclusion, const std::string& last_lines,
+void print_conclusion(const conclusion::Conclusion& conclusion, const std::string& last_lines,
                       const View& view);
 
 /// Prints the verdict below the rows, unless the view has the whole conclusion. Returns the exit
 /// code: 10 if there are targets and no setting meets them.
-int finish_with(const report::Conclusion& conclusion, const View& view);
+int finish_with(const conclusion::Conclusion& conclusion, const View& view);
 
 /// Writes the page of a results folder, with the view's story. Throws Failure.
-report::WrittenPage write_page(const std::string& folder, const report::Conclusion& conclusion,
+report::WrittenPage write_page(const std::string& folder, const conclusion::Conclusion& conclusion,
                                const View& view);
 
 /// Writes the page of a results folder, unless it is too large or would replace a user's file.
 /// Returns a line that names the page, or says how to get it.
-std::string offer_page(const std::string& folder, const report::Conclusion& conclusion,
+std::string offer_page(const std::string& folder, const conclusion::Conclusion& conclusion,
                        const View& view);
 
 /// Names the page, and the summary beside it.

@@ -26,10 +26,10 @@ constexpr Command kCommand{
     "  flatline explain causes scenario.json --jobs 2 --format csv > causes.csv\n",
     nullptr};  // explain calls it
 
-study::Answer answer_of(const std::string& scenario, const Simulation& simulation, bool quiet) {
-  study::LoadedScenario loaded = study::load(scenario, simulation.overrides);
+report::Answer answer_of(const std::string& scenario, const Simulation& simulation, bool quiet) {
+  loading::LoadedScenario loaded = study::load(scenario, simulation.overrides);
   count_only(loaded.document, loaded.scenario, "explain causes", quiet);
-  const sweep::Plan plan = study::plan_of(loaded, false);
+  const sweep::Plan plan = loading::plan_of(loaded, false);
   forecast_run(plan, quiet);
   ProgressMeter meter(quiet);
   meter.begin("");

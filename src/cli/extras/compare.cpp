@@ -12,9 +12,10 @@
 #include "cli/core/large_job.hpp"
 #include "cli/core/output.hpp"
 #include "cli/core/simulation.hpp"
-#include "conclusion/two_sweeps.hpp"
+#include "loading/add_ons.hpp"
 #include "product_study/product_folder.hpp"
-#include "study/add_ons.hpp"
+#include "report/text/two_sweeps.hpp"
+#include "results/folder_notes.hpp"
 
 namespace flatline::cli {
 
@@ -24,31 +25,32 @@ namespace {
 
 constexpr const char* kReasons = "worse|slower";
 
-study::Compared compared(const std::string& name, const study::Overrides& overrides, bool quiet) {
+study::Compared compared(const std::string& name, const loading::Overrides& overrides, bool quiet) {
   std::error_code error;
   if (std::filesystem::is_directory(name, error)) return {name, std::nullopt};
-  LoadedScenario loaded = study::add_on::load(name, overrides);
+  LoadedScenario loaded = loading::add_on::load(name, overrides);
   count_only(loaded.document, loaded.scenario, name + ": compare", quiet);
-  sweep::Plan plan = study::plan_of(loaded, false);
+  sweep::Plan plan = loading::plan_of(loaded, false);
   forecast_run(plan, quiet);
   return {name, std::move(plan)};
 }
 
 // Two sweeps begin with their choices. Of the test of each pair, only its overview stays.
-void show_as_sweeps(const study::CompareRequest& request, unsigned jobs, study::Answer& answer) {
+void show_as_sweeps(const study::CompareRequest& request, unsigned jobs, report::Answer& answer) {
   if (request.a.plan || request.b.plan) return;
-  auto page = study::compare_sweeps(request.a.name, request.b.name, {jobs, &interrupted()});
+  const auto sweeps = conclusion::two_sweeps(request.a.name, request.b.name, {.jobs = jobs, .stop = &interrupted()});
   if (interrupted()) fail(kInterrupted, "interrupted");
-  if (!page) return;
+  if (!sweeps) return;
+  report::ChartPage page = report::two_sweeps_page(*sweeps);
   std::vector<std::string>& lines = answer.page.summary;
   lines.resize(answer.targets_met ? 1 : 2);
-  lines.insert(lines.end() - 1, page->summary.begin(), page->summary.end());
+  lines.insert(lines.end() - 1, page.summary.begin(), page.summary.end());
   lines.push_back("A is " + request.a.name + ", and B is " + request.b.name + ".");
   for (const std::string& folder : {request.a.name, request.b.name}) {
-    if (const std::string remark = study::remark_on_edition(folder); !remark.empty())
+    if (const std::string remark = results::remark_on_edition(folder); !remark.empty())
       lines.push_back(remark + ".");
   }
-  answer.page.tables = std::move(page->tables);
+  answer.page.tables = std::move(page.tables);
 }
 
 int compare_command(const Command& command, const Arguments& arguments) {
@@ -91,7 +93,7 @@ int compare_command(const Command& command, const Arguments& arguments) {
   ProgressMeter meter(delivery.quiet);
   meter.begin("");
   request.execute = execute_options(simulation, engine, meter);
-  study::Answer answer = study::compare(request);
+  report::Answer answer = study::compare(request);
   meter.finish();
   if (delivery.format == "table" || delivery.format == "markdown" || !delivery.out.empty() || !delivery.html.empty())
     show_as_sweeps(request, simulation.jobs, answer);

@@ -11,10 +11,10 @@
 #include "cli/core/terminal.hpp"
 #include "cli/guess.hpp"
 #include "explain/costs.hpp"
+#include "loading/add_ons.hpp"
+#include "loading/shipped.hpp"
 #include "product_study/load.hpp"
 #include "product_study/product.hpp"
-#include "study/add_ons.hpp"
-#include "study/shipped.hpp"
 
 namespace flatline::cli {
 
@@ -63,7 +63,7 @@ bool explains_split_brain(const Arguments& given) {
   }
   if (letters != "splitbrain") return false;
   const scenario::Scenario lesson =
-      study::add_on::load(study::found_file("split-brain"), {}).scenario;
+      loading::add_on::load(loading::found_file("split-brain"), {}).scenario;
   print_text(lesson.why + "\n\n" + lesson.expect +
              "\n\nTo watch both, and for Akka's split brain resolver:\n"
              "  flatline timeline split-brain --out lesson\n  flatline explain system akka");
@@ -93,9 +93,9 @@ int explain_command(const Command& command, const Arguments& given) {
   const Delivery delivery = delivery_of(values);
   load_plugins(values);
   if (option_or(values, "topic") == "system") {
-    const study::LoadedScenario loaded =
+    const loading::LoadedScenario loaded =
         study::load(study::system_named(required(values, "name", command)),
-                    {texts_of(values, "set"), {}, {}, study::Where::quiet_network});
+                    {texts_of(values, "set"), {}, {}, loading::Where::quiet_network});
     return deliver(study::explain_system(*study::product_of(loaded)), delivery);
   }
   const std::string topic = option_or(values, "topic");

@@ -15,12 +15,11 @@
 #include "cli/core/plugins.hpp"
 #include "cli/core/terminal.hpp"
 #include "cli/logs/replaying.hpp"
-#include "conclusion/conclusion.hpp"
-#include "conclusion/decision.hpp"
+#include "conclusion/answer.hpp"
+#include "conclusion/table/plan_facts.hpp"
 #include "paper/usual_detectors.hpp"
 #include "paper/usual_grids.hpp"
 #include "product_study/load.hpp"
-#include "study/plan_facts.hpp"
 
 namespace flatline::cli {
 
@@ -54,20 +53,15 @@ void add_figure_options(po::options_description& options) {
 study::FigureRequest figure_request_of(const po::variables_map& values) {
   study::FigureRequest request;
   for (const std::string& text : texts_of(values, "label"))
-    request.names.push_back(study::key_value(printable(text), "--label"));
+    request.names.push_back(loading::key_value(printable(text), "--label"));
   for (const std::string& text : texts_of(values, "only"))
-    request.only.push_back(study::key_value(text, "--only"));
+    request.only.push_back(loading::key_value(text, "--only"));
   request.state = option_or(values, "state");
   request.has_bands = values.contains("bands");
   if (word_of(values, "time-from", kTimesFrom) == "heartbeat")
     request.time_from = study::TimeFrom::heartbeat;
   if (values.contains("columns")) request.is_wide = word_of(values, "columns", kWidths) == "2";
-  request.asked_in = [](const std::string& folder) {
-    const study::Judging judging = study::judging_in(folder, {});
-    report::Asked asked = study::asked_by(judging);
-    asked.preferred = study::preferred_in(folder, judging);
-    return asked;
-  };
+  request.shown_in = conclusion::shown_in;
   return request;
 }
 
@@ -93,20 +87,20 @@ std::string replay_for_figure(const po::variables_map& values,
 }
 
 results::Written write_figure_files(const std::string& folder,
-                                    const std::vector<study::SideFile>& files, bool quiet) {
+                                    const std::vector<report::SideFile>& files, bool quiet) {
   std::error_code error;
   fs::create_directories(folder, error);
   if (error) fail(kInputOutput, folder + ": " + error.message());
   std::vector<results::OwnFile> own;
   own.reserve(files.size());
-  for (const study::SideFile& file : files) own.push_back({file.name, file.text});
+  for (const report::SideFile& file : files) own.push_back({file.name, file.text});
   results::Written written =
       value_or_fail(results::OwnFiles(folder, "figure").replace(own), kInputOutput);
   tell_of(written, quiet);
   // Figures of an earlier flatline have no digest, so they are not deleted, and would look current.
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
     const std::string name = entry.path().filename().string();
-    const auto is_it = [&](const study::SideFile& file) { return file.name == name; };
+    const auto is_it = [&](const report::SideFile& file) { return file.name == name; };
     if (!quiet && study::is_figure_file(name) && std::none_of(files.begin(), files.end(), is_it) &&
         study::is_made_by_figure(entry.path().string()))
       print_remark("kept " + entry.path().string() + ", which is left from an earlier figure");
@@ -142,12 +136,12 @@ int figure_command(const Command& command, const Arguments& arguments) {
         fail(kUsage, "--" + name + " is for traces; a results folder is drawn as it is");
     }
   }
-  study::Answer answer = study::figures_of(request);
+  report::Answer answer = study::figures_of(request);
   for (const std::string& one : request.folders) plan_with_doubts(one, values.contains("quiet"));
   const std::string folder = option_or(values, "out", request.folders.front());
   const results::Written written = write_figure_files(folder, answer.files, delivery.quiet);
   std::string names;
-  for (const study::SideFile& file : answer.files) names += " " + file.name;
+  for (const report::SideFile& file : answer.files) names += " " + file.name;
   std::size_t pictures = 0;
   for (const std::string kind : {"pdf", "png"}) {
     const bool is_asked = format == kind || values.contains(kind);

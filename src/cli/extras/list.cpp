@@ -36,7 +36,7 @@ int list_command(const Command& command, const Arguments& arguments) {
                      (nearest.empty() ? "" : "; did you mean " + nearest + "?"));
   }
   if (delivery.format != "table") {
-    study::Answer answer;
+    report::Answer answer;
     answer.rows.columns = {"topic"};
     report::PageTable& table = answer.page.tables.emplace_back();
     table.columns = answer.rows.columns;

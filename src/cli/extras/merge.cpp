@@ -9,11 +9,12 @@
 #include "cli/core/program_runs.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "folders/older_folder.hpp"
+#include "folders/results_folder.hpp"
+#include "loading/add_ons.hpp"
+#include "loading/question_plan.hpp"
 #include "results/begun.hpp"
 #include "shards/shards.hpp"
-#include "study/add_ons.hpp"
-#include "study/older_folder.hpp"
-#include "study/question_plan.hpp"
 #include "sweep/execute.hpp"
 #include "sweep/rows.hpp"
 
@@ -34,18 +35,18 @@ Planned planned_in(const std::string& path, const std::vector<LoadedPlugin>& plu
   if (!std::filesystem::exists(path + "/scenario.json", error))
     fail(kInputOutput,
          path + "/scenario.json is missing; start any of the shards again to restore it");
-  const LoadedScenario loaded = study::add_on::load(path + "/scenario.json", {});
+  const LoadedScenario loaded = loading::add_on::load(path + "/scenario.json", {});
   std::optional<sweep::Plan> swept;
   Problems problems;
   for (const bool axes : {true, false}) {
-    sweep::Plan plan = study::with_needed_estimate(study::plan_of(loaded, axes));
-    auto folder = study::open_folder(path, plan, digest_of(plan, plugins));
+    sweep::Plan plan = loading::with_needed_estimate(loading::plan_of(loaded, axes));
+    auto folder = folders::open_folder(path, plan, digest_of(plan, plugins));
     if (folder.ok()) return {std::move(plan), std::move(folder).value()};
     if (swept) continue;
     problems = folder.problems();
     swept = std::move(plan);
   }
-  study::refuse_folder(path, problems, *swept,
+  folders::refuse_folder(path, problems, *swept,
                        "its scenario.json was changed, or it was begun with a plug-in (--plugin)");
 }
 
@@ -95,7 +96,7 @@ int merge_command(const Command& command, const Arguments& arguments) {
   const std::string path = required(values, "folder", command);
   const View view = view_of(values);
   const bool quiet = view.quiet;
-  const auto plugins = with_answers(load_plugins(values), study::programs_in(path));
+  const auto plugins = with_answers(load_plugins(values), results::programs_in(path));
   const auto begun = results::read_begun(path);
   const bool is_finished = results::read_manifest(path).ok();
   if (!begun && !is_finished)
@@ -105,9 +106,9 @@ int merge_command(const Command& command, const Arguments& arguments) {
   auto [plan, folder] = planned_in(path, plugins);
   if (folder.complete()) return show_stored(folder, plan, view);
   if (!begun) fail(kInputOutput, study::damaged(path));
-  if (begun->edition < results::kEdition && study::finish_older(folder, plan, begun->edition)) {
+  if (begun->edition < results::kEdition && folders::finish_older(folder, plan, begun->edition)) {
     if (!quiet) remark_on_defaults(path);
-    if (!quiet) print_remark(study::remark_on_edition(path));
+    if (!quiet) print_remark(results::remark_on_edition(path));
     return show_new(folder, plan, view);
   }
   if (begun->edition < results::kEdition)

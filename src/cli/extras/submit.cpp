@@ -23,14 +23,15 @@
 #include "cli/core/program_runs.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
+#include "folders/results_folder.hpp"
+#include "loading/add_ons.hpp"
+#include "loading/input_file.hpp"
+#include "loading/shipped.hpp"
 #include "product_study/product.hpp"
 #include "report/text/traffic_words.hpp"
 #include "results/begun.hpp"
 #include "results/store.hpp"
 #include "shards/shards.hpp"
-#include "study/add_ons.hpp"
-#include "study/input_file.hpp"
-#include "study/shipped.hpp"
 
 namespace flatline::cli {
 
@@ -149,14 +150,14 @@ Duration limit_for(double seconds) {
 
 // The results folder that sweep would take. Nothing is touched.
 std::string folder_of(const std::string& out, const sweep::Plan& plan,
-                      const study::DigestOf& digest) {
-  const std::string own = std::string(study::kResults) + "/" + study::slug(plan.base.name);
+                      const folders::DigestOf& digest) {
+  const std::string own = std::string(results::kResults) + "/" + loading::slug(plan.base.name);
   constexpr int kMostNames = 1000;
   for (int i = 1;; ++i) {
     const std::string path = !out.empty() ? out : i == 1 ? own : own + "-" + std::to_string(i);
     // Today's numbers get a folder of their own, as with sweep.
-    if (out.empty() && i < kMostNames && !study::remark_on_edition(path).empty()) continue;
-    auto folder = study::open_folder(path, plan, digest);
+    if (out.empty() && i < kMostNames && !results::remark_on_edition(path).empty()) continue;
+    auto folder = folders::open_folder(path, plan, digest);
     if (folder.ok() || !out.empty() || i == kMostNames)
       return value_or_fail(std::move(folder), kInputOutput).path();
   }
@@ -226,7 +227,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
                      ": Kubernetes refuses such a Job; expected at most 100000");
   const std::optional<Duration> time = time_of(values);
   const std::vector<LoadedPlugin> plugins = load_plugins(values);
-  LoadedScenario loaded = study::add_on::load(scenario, overrides, option_or(values, "out"));
+  LoadedScenario loaded = loading::add_on::load(scenario, overrides, option_or(values, "out"));
   require_programs(loaded.scenario);
   print_remarks(loaded);
   work.plan = plan_to_run(loaded, true, false);
@@ -245,7 +246,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
     work.time = limit_for(seconds / static_cast<double>(what.shards));
   }
   work.time = time.value_or(work.time);
-  what.name = study::slug(work.plan.base.name).substr(0, 40);
+  what.name = loading::slug(work.plan.base.name).substr(0, 40);
   return work;
 }
 
@@ -274,7 +275,7 @@ std::string manifest_of(Work& work, const po::variables_map& values) {
   const bool is_variant =
       std::ranges::any_of(std::array<std::string, 5>{"axis", "set", "seed", "plugin", kDownTo},
                           [&](const std::string& option) { return values.contains(option); });
-  what.out = option_or(values, "out", is_variant ? what.name : study::slug(work.plan.base.name));
+  what.out = option_or(values, "out", is_variant ? what.name : loading::slug(work.plan.base.name));
   return study::kubernetes_manifest(what, wishes);
 }
 
@@ -285,7 +286,7 @@ std::string script_of(const Taker& taker, const std::string& scenario, Work& wor
     fail(kUsage, scenario + " is no file that the shards could read later; expected a path");
   study::Submission& what = work.what;
   // A cluster's nodes need not have it in their PATH.
-  const std::string program = study::program_path();
+  const std::string program = loading::program_path();
   what.program = program.empty() ? "flatline" : program;
   what.input = input_of(scenario, values);
   if (std::string(taker.name) == "parallel")
@@ -317,7 +318,7 @@ int submit_command(const Command& command, const Arguments& arguments) {
   po::variables_map values;
   if (!parse(command, arguments, options, {"scenario"}, values)) return kOk;
   const std::string given = required(values, "scenario", command);
-  const std::string scenario = study::is_system(given) ? given : study::found_file(given);
+  const std::string scenario = study::is_system(given) ? given : loading::found_file(given);
   const Taker& taker = taker_of(values);
   Work work = work_of(scenario, values);
   const std::string script = script_of(taker, scenario, work, values);

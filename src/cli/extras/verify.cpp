@@ -49,8 +49,8 @@ std::string archive_folder(const std::string& archive) {
 
 // A program is code, so only the user may name its command.
 void require_programs_of(const std::string& folder, const std::vector<std::string>& given) {
-  const std::vector<study::ProgramRecord> programs = study::programs_in(folder);
-  for (const study::ProgramRecord& program : programs) {
+  const std::vector<results::ProgramRecord> programs = results::programs_in(folder);
+  for (const results::ProgramRecord& program : programs) {
     const auto names_it = [&](const std::string& text) {
       return text.starts_with(program.label + "=");
     };

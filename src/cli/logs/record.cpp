@@ -46,7 +46,7 @@ std::string default_name() {
 }
 
 void print_summary(const live::Summary& summary, const std::string& format) {
-  study::Answer answer;
+  report::Answer answer;
   answer.rows.rows.emplace_back();
   report::PageTable table;
   table.columns = {"measured", "value"};

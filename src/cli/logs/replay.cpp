@@ -12,7 +12,8 @@
 #include "cli/core/terminal.hpp"
 #include "cli/logs/replaying.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "conclusion/conclusion.hpp"
+#include "conclusion/answer.hpp"
+#include "folders/results_folder.hpp"
 #include "recordings/query.hpp"
 
 namespace flatline::cli {
@@ -88,18 +89,19 @@ int replay_and_print(study::Replay& replay, const po::variables_map& values) {
   replay.run();
   print_remarks_of(replay, values);
   const results::Table rows = replay.rows();
-  const report::TableLots lots = [&](const report::UseLot& use) { return use(rows); };
+  const results::TableLots lots = [&](const results::UseLot& use) { return use(rows); };
   const sweep::Plan& plan = replay.plan();
-  study::Judging judging = study::judging_of(plan.base, false);
-  judging.doubt = replay.doubt_on_rates();
+  conclusion::Question question = conclusion::question_for(plan.base, false);
+  question.doubt = replay.doubt_on_rates();
   if (view.prints_rows())
-    print_cells({lots, {}, {}}, judging, view.format, view.quiet || view.summary);
+    print_cells({.cells = lots}, question, view.format, view.quiet || view.summary);
   if (!replay.traces().empty() && is_for_people(view))
     print_across_traces(study::traces_table(replay.traces()),
                         study::wins_table(rows, replay.traces()), view.format);
-  if (!view.summary && judging.targets.empty()) return kOk;
-  const report::Conclusion conclusion = study::conclude(
-      lots, study::manifest_for(plan, {study::kReplay, ""}), plan.resolved, judging);
+  if (!view.summary && question.targets.empty()) return kOk;
+  question.depth = conclusion::Depth::rows;
+  const conclusion::Conclusion conclusion =
+      conclusion::answer(conclusion::table_of_replay(plan, lots), question, {});
   if (view.summary) print_conclusion(conclusion, "Report: add --out FOLDER", view);
   return finish_with(conclusion, view);
 }

@@ -11,9 +11,10 @@
 #include "cli/core/program_runs.hpp"
 #include "cli/core/programs.hpp"
 #include "cli/logs/trace_input.hpp"
-#include "conclusion/judging.hpp"
+#include "conclusion/verdict/question.hpp"
+#include "folders/results_folder.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/many_traces.hpp"
-#include "study/input_file.hpp"
 
 namespace flatline::cli {
 
@@ -57,7 +58,7 @@ study::ReplayRequest replay_request_of(const po::variables_map& values) {
     const std::string file = std::filesystem::path(path).filename().string();
     request.deadlines.push_back(
         {has_label ? text.substr(0, text.find('=')) : file.substr(0, file.find_first_of(".=")),
-         study::readable_path(path, "a file of deadlines")});
+         loading::readable_path(path, "a file of deadlines")});
   }
   return request;
 }
@@ -77,13 +78,13 @@ std::vector<study::TraceInput> traces_of(const po::variables_map& values,
 ReplayedInto replay_into(const std::string& out, study::Replay& replay,
                          const std::vector<LoadedPlugin>& plugins,
                          const std::string& command_line) {
-  const std::vector<study::ProgramRecord> programs = recorded_answers();
+  const std::vector<results::ProgramRecord> programs = recorded_answers();
   require_same_answers(out, replay.plan(), programs);
-  const study::DigestOf digest = [&](std::uint64_t edition) {
+  const folders::DigestOf digest = [&](std::uint64_t edition) {
     return replay.identity(
         version_of(replay.plan().base, with_answers(plugins, programs), edition));
   };
-  const auto [folder, taken] = study::claim_folder(out, replay.plan(), digest);
+  const auto [folder, taken] = folders::claim_folder(out, replay.plan(), digest);
   if (taken == results::ResultsFolder::Taken::complete) return {folder, true};
   replay.run();
   keep_programs(folder, programs);
@@ -92,14 +93,17 @@ ReplayedInto replay_into(const std::string& out, study::Replay& replay,
   };
   keep(study::kLastHeartbeatFile, replay.last_heartbeat_times());
   if (const std::string doubt = replay.doubt_on_rates(); !doubt.empty())
-    value_or_fail(folder.keep_table(study::kDoubtFile, doubt), kInputOutput);
+    value_or_fail(folder.keep_table(conclusion::kDoubtFile, doubt), kInputOutput);
   if (!replay.traces().empty()) {
     keep(study::kTracesFile, study::traces_table(replay.traces()));
     keep(study::kWinsFile, study::wins_table(replay.rows(), replay.traces()));
   }
-  study::finish_folder(
-      folder, replay.plan(), replay.files(),
-      {study::kReplay, command_line, {}, digests_of(replay.plan().base, plugins), replay.inputs()});
+  folders::finish_folder(folder, replay.plan(), replay.files(),
+                         {results::kReplay,
+                          command_line,
+                          {},
+                          digests_of(replay.plan().base, plugins),
+                          replay.inputs()});
   return {folder, false};
 }
 

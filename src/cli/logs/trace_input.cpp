@@ -7,8 +7,8 @@
 #include "base/words.hpp"
 #include "check/check.hpp"
 #include "cli/core/command.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/column_options.hpp"
-#include "study/input_file.hpp"
 
 namespace flatline::cli {
 
@@ -74,8 +74,8 @@ study::TraceInput trace_at(const po::variables_map& values, const std::string& p
 
 study::TraceInput trace_input_of(const po::variables_map& values, const std::string& path) {
   study::TraceInput input = trace_at(values, path);
-  input.path = study::readable_path(path, "a trace");
-  if (study::is_scenario(input.path))
+  input.path = loading::readable_path(path, "a trace");
+  if (loading::is_scenario(input.path))
     fail(kInvalid, input.path + ": this is a scenario; flatline run takes it");
   return input;
 }

@@ -12,7 +12,7 @@
 namespace flatline {
 namespace {
 
-struct TimeUnit {
+struct TypedUnit {
   std::string_view name;
   std::int64_t ns;
 };
@@ -21,48 +21,48 @@ constexpr std::int64_t kMicro = 1'000, kMilli = 1'000'000, kSecond = 1'000'000'0
 constexpr std::int64_t kMinute = 60 * kSecond, kHour = 60 * kMinute, kDay = 24 * kHour;
 
 // The units for output, largest first.
-constexpr std::array<TimeUnit, 7> kWritten{{{"d", kDay},
-                                            {"h", kHour},
-                                            {"m", kMinute},
-                                            {"s", kSecond},
-                                            {"ms", kMilli},
-                                            {"us", kMicro},
-                                            {"ns", 1}}};
+constexpr std::array<TypedUnit, 7> kWritten{{{"d", kDay},
+                                             {"h", kHour},
+                                             {"m", kMinute},
+                                             {"s", kSecond},
+                                             {"ms", kMilli},
+                                             {"us", kMicro},
+                                             {"ns", 1}}};
 
 // The units for input. A full name may end in a plural "s".
-constexpr std::array kNames{TimeUnit{"year", 365 * kDay},
-                            TimeUnit{"yr", 365 * kDay},
-                            TimeUnit{"y", 365 * kDay},
-                            TimeUnit{"month", 30 * kDay},
-                            TimeUnit{"mo", 30 * kDay},
-                            TimeUnit{"week", 7 * kDay},
-                            TimeUnit{"wk", 7 * kDay},
-                            TimeUnit{"w", 7 * kDay},
-                            TimeUnit{"day", kDay},
-                            TimeUnit{"d", kDay},
-                            TimeUnit{"hour", kHour},
-                            TimeUnit{"hr", kHour},
-                            TimeUnit{"h", kHour},
-                            TimeUnit{"minute", kMinute},
-                            TimeUnit{"min", kMinute},
-                            TimeUnit{"m", kMinute},
-                            TimeUnit{"second", kSecond},
-                            TimeUnit{"sec", kSecond},
-                            TimeUnit{"s", kSecond},
-                            TimeUnit{"millisecond", kMilli},
-                            TimeUnit{"milli", kMilli},
-                            TimeUnit{"msec", kMilli},
-                            TimeUnit{"ms", kMilli},
-                            TimeUnit{"microsecond", kMicro},
-                            TimeUnit{"micro", kMicro},
-                            TimeUnit{"usec", kMicro},
-                            TimeUnit{"us", kMicro},
-                            TimeUnit{"\xc2\xb5s", kMicro},
-                            TimeUnit{"\xce\xbcs", kMicro},
-                            TimeUnit{"nanosecond", 1},
-                            TimeUnit{"nano", 1},
-                            TimeUnit{"nsec", 1},
-                            TimeUnit{"ns", 1}};
+constexpr std::array kNames{TypedUnit{"year", 365 * kDay},
+                            TypedUnit{"yr", 365 * kDay},
+                            TypedUnit{"y", 365 * kDay},
+                            TypedUnit{"month", 30 * kDay},
+                            TypedUnit{"mo", 30 * kDay},
+                            TypedUnit{"week", 7 * kDay},
+                            TypedUnit{"wk", 7 * kDay},
+                            TypedUnit{"w", 7 * kDay},
+                            TypedUnit{"day", kDay},
+                            TypedUnit{"d", kDay},
+                            TypedUnit{"hour", kHour},
+                            TypedUnit{"hr", kHour},
+                            TypedUnit{"h", kHour},
+                            TypedUnit{"minute", kMinute},
+                            TypedUnit{"min", kMinute},
+                            TypedUnit{"m", kMinute},
+                            TypedUnit{"second", kSecond},
+                            TypedUnit{"sec", kSecond},
+                            TypedUnit{"s", kSecond},
+                            TypedUnit{"millisecond", kMilli},
+                            TypedUnit{"milli", kMilli},
+                            TypedUnit{"msec", kMilli},
+                            TypedUnit{"ms", kMilli},
+                            TypedUnit{"microsecond", kMicro},
+                            TypedUnit{"micro", kMicro},
+                            TypedUnit{"usec", kMicro},
+                            TypedUnit{"us", kMicro},
+                            TypedUnit{"\xc2\xb5s", kMicro},
+                            TypedUnit{"\xce\xbcs", kMicro},
+                            TypedUnit{"nanosecond", 1},
+                            TypedUnit{"nano", 1},
+                            TypedUnit{"nsec", 1},
+                            TypedUnit{"ns", 1}};
 
 constexpr const char* kExpected =
     "a duration with a unit (ns us ms s m h d), such as \"250ms\" or \"1m30s\"";
@@ -129,7 +129,7 @@ Problem unknown_unit(std::string_view text, std::string_view number, std::string
                         "\"" + digits + "min\" or \"" + digits + "mo\"");
   Problem problem = bad_duration(text, "has the unknown unit \"" + std::string(word) + "\"");
   std::vector<std::string> names;
-  for (const TimeUnit& unit : kNames) {
+  for (const TypedUnit& unit : kNames) {
     if (unit.name.size() > 3) names.push_back(std::string(unit.name) + "s");
   }
   if (word.size() > 2) problem.suggestion = nearest_name(lower_case(word), names);
@@ -249,7 +249,7 @@ std::optional<Problem> with_dash(std::string_view text) {
 std::optional<Duration> unit_named(std::string_view name) {
   if (name == "M") return std::nullopt;  // a minute or a month
   const std::string small = lower_case(name);
-  for (const TimeUnit& unit : kNames) {
+  for (const TypedUnit& unit : kNames) {
     // "mins", but not "ss".
     const bool is_plural = unit.name.size() > 1 && !unit.name.ends_with('s') &&
                            small.size() == unit.name.size() + 1 && small.ends_with('s');
@@ -310,7 +310,7 @@ std::string format_duration(Duration d) {
   // Negating in unsigned arithmetic keeps the most negative value well defined.
   std::uint64_t rest =
       d.ns < 0 ? 0 - static_cast<std::uint64_t>(d.ns) : static_cast<std::uint64_t>(d.ns);
-  for (const TimeUnit& unit : kWritten) {
+  for (const TypedUnit& unit : kWritten) {
     const auto size = static_cast<std::uint64_t>(unit.ns);
     if (rest < size) continue;
     // From a second down one decimal number reads better than a compound: 1.25s, not 1s250ms.

@@ -1,21 +1,30 @@
 #pragma once
-// Holds a sweep against an earlier one: what was edited, and whether a choice holds in both.
+// Holds a sweep against an earlier one, so that a view can say whether a choice holds in both.
 
 #include <optional>
 #include <string>
+#include <vector>
 
-#include "conclusion/doubts.hpp"
-#include "report/text/conclusion_words.hpp"
+#include "conclusion/conclusion.hpp"
+#include "sweep/control.hpp"
 
-namespace flatline::study {
+namespace flatline::conclusion {
 
-/// What the screen of `now` says about the sweep in `folder`. Empty if that cannot be read.
-std::optional<report::Earlier> earlier_sweep(const std::string& folder,
-                                             const report::Conclusion& now, const Effort& effort);
+/// For each of these settings of the sweep `from`, the same one in `in`, whose axes may differ.
+std::vector<std::optional<MeasuredSetting>> same_settings(
+    const Conclusion& from, const Conclusion& in, const std::deque<MeasuredSetting>& settings);
 
-/// The opening sentences and the table with which `compare` shows two folders. Empty unless both
-/// hold a sweep that has chosen among several settings. Throws Failure.
-std::optional<report::ChartPage> compare_sweeps(const std::string& a, const std::string& b,
-                                                const Effort& effort);
+/// The sweep in a folder, with the choice of its page. Empty if it cannot be read.
+std::optional<Conclusion> earlier_sweep(const std::string& folder, const sweep::Control& control);
 
-}  // namespace flatline::study
+struct TwoSweeps {
+  Conclusion own_a;  ///< By its own targets.
+  Conclusion a;      ///< By those of `b`, with the same choice.
+  Conclusion b;
+};
+
+/// Empty unless both folders hold a sweep that has chosen among several settings. Throws Failure.
+std::optional<TwoSweeps> two_sweeps(const std::string& a, const std::string& b,
+                                    const sweep::Control& control);
+
+}  // namespace flatline::conclusion

@@ -7,6 +7,7 @@
 #include <mutex>
 #include <utility>
 
+#include "base/budgets.hpp"
 #include "base/time_units.hpp"
 #include "sim/uncertainty/phases.hpp"
 
@@ -17,14 +18,12 @@ namespace {
 // hundredth of the lowest rate that gets a figure.
 constexpr double kRarest = 1e-3;
 
-// Up to kWorkForSmooth, a group aims at kSmooth, which gives a smooth curve. After that it aims at
-// kPromised, up to kMostWork (at most about a minute). It seeks ways that it has hardly seen up to
-// kWorkForSeeking.
-constexpr double kWorkForSmooth = 1e8, kWorkForSeeking = 8e8;
 // No interval is trusted before each kind of fault has been forced in many ways. Cheap episodes
-// go on up to kLeastWork, because a fault may have to hit one short moment between heartbeats.
-constexpr double kFewestEpisodes = 3000, kFewestRuns = 24, kLeastWork = 4e7;
-constexpr double kPartIfLarge = 0.25;  // of these, if they would take half of kMostWork
+// go on up to budget::kLeastEpisodesNs, because a fault may have to hit one short moment between
+// heartbeats.
+constexpr double kFewestEpisodes = 3000, kFewestRuns = 24;
+constexpr double kPartIfLarge =
+    0.25;  // of these, if they would take half of budget::kMostEpisodesNs
 // A row that has seen next to nothing needs kExploring times as many, and must lie kSafety times
 // below its bound.
 constexpr double kExploring = 2.5, kSafety = 30;
@@ -56,7 +55,7 @@ double runs_wanted(std::size_t classes, const Group& group, double work_of_one) 
   const double of_run =
       static_cast<double>(group.episodes.count) / (group.few_losses_fail_a_ping ? 8 : 1);
   return part_of_class(classes) *
-         std::max({kFewestRuns, kFewestEpisodes / of_run, kLeastWork / work_of_one});
+         std::max({kFewestRuns, kFewestEpisodes / of_run, budget::kLeastEpisodesNs / work_of_one});
 }
 
 }  // namespace
@@ -71,7 +70,7 @@ double usual_work(const scenario::Scenario& steady, std::size_t classes, const G
   const double alarms = work_of_alarms(group.alarms_per_s) * group.episodes.whole_run().seconds();
   return std::clamp(beyond_fewest * (one + alarms) * static_cast<double>(classes) *
                         runs_wanted(classes, group, one),
-                    kWorkForSmooth, kMostWork);
+                    budget::kSmoothEpisodesNs, budget::kMostEpisodesNs);
 }
 
 GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
@@ -103,7 +102,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
   has_cuts_ = std::ranges::any_of(sources_, [](const auto& one) { return one.backoff.ns > 0; });
   const double work_of_round = work_of_run_ * static_cast<double>(classes.size());
   const double wanted = runs_wanted(classes.size(), group, work_of_run_);
-  runs_needed_ = std::min(wanted, kMostWork / 2 / work_of_round);
+  runs_needed_ = std::min(wanted, budget::kMostEpisodesNs / 2 / work_of_round);
   is_too_large_ = runs_needed_ < kPartIfLarge * wanted;
   // Without faults a curve can miss few ways to a false alarm, and short waits have many episodes.
   const auto has_faults = [](const FaultSources& one) { return !one.faults.empty(); };
@@ -121,7 +120,7 @@ bool GroupEstimate::run() {
   constexpr std::size_t kAtOnce = 16;  // runs between two looks at the limit of work
   constexpr double kNearEnd = 0.8;     // The usual work alone moves the progress no further.
   const double before = work_, usual = usual_work(scenario_, classes_.size(), group_);
-  const double most = std::min(kMostWork, before + task_.most_work);
+  const double most = std::min(budget::kMostEpisodesNs, before + task_.most_work);
   double done = 0;
   while (work_ < most && !is_too_large_ && !can_end_early()) {
     const std::vector<std::size_t> runs = next_runs();
@@ -144,7 +143,7 @@ bool GroupEstimate::leave_hard_settings_open() {
   constexpr double kNearlyDone = 0.5;
   // A new group has to try every kind of fault again.
   const bool has_tried = share_tried() >= 1;
-  if (work_ < 2 * kWorkForSmooth || work_ > kMostWork / 2) return false;
+  if (work_ < 2 * budget::kSmoothEpisodesNs || work_ > budget::kMostEpisodesNs / 2) return false;
   std::vector<bool> open(settings_.size());
   for (const auto& [setting, state, row] : judged_rows_) {
     if (task_.goals[row].is_wanted &&
@@ -155,7 +154,8 @@ bool GroupEstimate::leave_hard_settings_open() {
   for (const Progress& one : progress_) kept += work_of_run_ * one.runs;
   for (std::size_t s = 0; s < open.size(); ++s)
     (open[s] ? kept : shed) += work_of_alarms(alarms_[s]);
-  const bool sheds_settings = has_tried && share_done() <= kNearlyDone && work_ <= kMostWork / 3 &&
+  const bool sheds_settings = has_tried && share_done() <= kNearlyDone &&
+                              work_ <= budget::kMostEpisodesNs / 3 &&
                               3 * std::ranges::count(open, true) <= 2 * std::ssize(open);
   if (shed <= kept && !sheds_settings) return false;
   left_open_ = std::move(open);
@@ -271,7 +271,7 @@ bool GroupEstimate::meets_loose_goal(std::size_t row) const {
   const RowGoal& goal = task_.goals[row];
   const qos::Estimate rate = found_in(row).monthly;
   const double alarms = count_of(row);
-  const bool is_costly = work_ >= kWorkForSeeking;
+  const bool is_costly = work_ >= budget::kSeekingEpisodesNs;
   if (goal.precision == Precision::tight_if_cheap && !is_costly) return false;
   if (goal.precision == Precision::of_curve)
     return alarms >= kFewestToDecide ||
@@ -295,7 +295,7 @@ bool GroupEstimate::straddles_round_limit(std::size_t row) const {
   const double fewest = runs_needed_ * work_of_run_ * static_cast<double>(classes_.size());
   const RateEstimator& own = rows_[row].all;
   if (task_.goals[row].limit > 0 || is_joint_[row] || own.effective_count() >= kEnough ||
-      work_ >= kTimesFewest * std::max(fewest, kWorkForSmooth))
+      work_ >= kTimesFewest * std::max(fewest, budget::kSmoothEpisodesNs))
     return false;
   const qos::Estimate rate = own.rate().monthly;
   return std::ranges::any_of(
@@ -306,11 +306,11 @@ bool GroupEstimate::straddles_round_limit(std::size_t row) const {
 // windows, false alarms may come so slowly that no affordable work would find enough.
 bool GroupEstimate::is_hopeless(std::size_t row) const {
   // Less than all the work, because the forecast rests on a handful of false alarms.
-  constexpr double kAffordable = 0.6 * kMostWork;
+  constexpr double kAffordable = 0.6 * budget::kMostEpisodesNs;
   const double alarms = count_of(row);
   const double needed =
       rows_[row].all.rate().monthly.hi < task_.down_to ? kFewestToBound : kPromised;
-  return is_joint_[row] && group_.episodes.is_remembered && work_ > kWorkForSeeking &&
+  return is_joint_[row] && group_.episodes.is_remembered && work_ > budget::kSeekingEpisodesNs &&
          alarms < kFewestToBound && (alarms + 1) * kAffordable < needed * work_of_run_ * runs_;
 }
 
@@ -388,8 +388,8 @@ double GroupEstimate::share_done() const {
     const double alarms = count_of(row);
     if (need == Need::exploring) least = std::min(least, share_tried() / kExploring);
     if (need != Need::precision) continue;
-    least = std::min({least, std::max(alarms / kPromised, work_ / kMostWork),
-                      std::max(alarms / kSmooth, work_ / kWorkForSmooth)});
+    least = std::min({least, std::max(alarms / kPromised, work_ / budget::kMostEpisodesNs),
+                      std::max(alarms / kSmooth, work_ / budget::kSmoothEpisodesNs)});
   }
   return least;
 }
@@ -397,7 +397,7 @@ double GroupEstimate::share_done() const {
 GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
   const double most = found_in(row).monthly.hi.value_or(0);
   const double alarms = count_of(row), lowest = kLowest * task_.down_to;
-  const bool may_seek = work_ < kWorkForSeeking;
+  const bool may_seek = work_ < budget::kSeekingEpisodesNs;
   const double harmless = std::max({most, lowest, task_.goals[row].limit / 2});
   if (may_seek && (lies_below_chance(row) || at_unseen_phases_[row] > harmless))
     return Need::exploring;
@@ -407,12 +407,12 @@ GroupEstimate::Need GroupEstimate::need_of(std::size_t row) const {
     if (can_faults_coincide_ && share_tried() < kExploring) return Need::exploring;
     return most * kSafety < lowest ? Need::nothing : Need::precision;
   }
-  if (task_.goals[row].precision >= Precision::side && work_ < kWorkForSmooth)
+  if (task_.goals[row].precision >= Precision::side && work_ < budget::kSmoothEpisodesNs)
     return Need::precision;
   const bool is_bounded =
       alarms >= (has_cuts_ ? kFewestToDecide : kFewestToBound) && most < task_.down_to;
   const bool is_precise =
-      work_ < kWorkForSmooth ? alarms >= kSmooth : alarms >= kPromised || is_bounded;
+      work_ < budget::kSmoothEpisodesNs ? alarms >= kSmooth : alarms >= kPromised || is_bounded;
   return is_precise && !straddles_round_limit(row) ? Need::nothing : Need::precision;
 }
 

@@ -10,6 +10,7 @@
 #include <map>
 #include <set>
 
+#include "base/budgets.hpp"
 #include "base/evenly.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
@@ -216,7 +217,7 @@ class FaultTrials {
 // node of a fleet, so a sample gets more trials than its fleet has nodes.
 std::int64_t rounds_for(const Scenario& alone, const std::set<std::size_t>& senders,
                         std::size_t settings, Duration warm_up) {
-  constexpr double kFewestTrials = 256, kOfFleetNode = 2, kMostHeartbeats = 4e6, kOfSetting = 100;
+  constexpr double kFewestTrials = 256, kOfFleetNode = 2, kOfSetting = 100;
   const bool is_sample = std::ranges::any_of(
       senders, [&](std::size_t s) { return weight_of(alone, alone.push.from[s]) > 1; });
   const double wanted = std::max(
@@ -224,7 +225,7 @@ std::int64_t rounds_for(const Scenario& alone, const std::set<std::size_t>& send
   const double each = ((alone.duration + warm_up).seconds() / alone.push.interval.seconds() +
                        kOfSetting * static_cast<double>(settings)) *
                       static_cast<double>(alone.push.most_monitors());
-  const double trials = std::min(wanted, kMostHeartbeats / each);
+  const double trials = std::min(wanted, budget::kOneOffTrialHeartbeats / each);
   return std::max<std::int64_t>(2, std::llround(trials / static_cast<double>(senders.size())));
 }
 

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <optional>
 
+#include "base/budgets.hpp"
 #include "base/time_units.hpp"
 #include "flatline/sim/run.hpp"
 #include "rare/model_queries.hpp"
@@ -22,13 +23,14 @@ enum class PlainCount : std::uint8_t { goes_on, is_known, is_too_rare };
 
 // The goals are those of episodes: a smooth curve while that is cheap, and then the promised width.
 PlainCount state_of(double effective_count, double least_monthly, double work_ns) {
-  constexpr double kSmoothCount = 400, kPromisedCount = 60, kCheapNs = 2e8, kAffordableNs = 2e9;
+  constexpr double kSmoothCount = 400, kPromisedCount = 60;
   // A rare fault that no run has met must not matter, so the rate is 100 times the usual limit.
   constexpr double kFrequent = 100;
-  if (effective_count >= (work_ns < kCheapNs ? kSmoothCount : kPromisedCount))
+  if (effective_count >= (work_ns < budget::kSmoothPlainRunsNs ? kSmoothCount : kPromisedCount))
     return least_monthly >= kFrequent ? PlainCount::is_known : PlainCount::is_too_rare;
-  return (effective_count + 3) * kAffordableNs < kPromisedCount * work_ns ? PlainCount::is_too_rare
-                                                                          : PlainCount::goes_on;
+  return (effective_count + 3) * budget::kMostPlainRunsNs < kPromisedCount * work_ns
+             ? PlainCount::is_too_rare
+             : PlainCount::goes_on;
 }
 
 // Every run begins at time 0. So it stands for any other time only if nothing keeps a timetable.

@@ -6,6 +6,7 @@
 #include <deque>
 #include <numeric>
 
+#include "base/budgets.hpp"
 #include "base/time_units.hpp"
 #include "qos/troubles.hpp"
 #include "rare/crash_history.hpp"
@@ -26,9 +27,10 @@ using scenario::Scenario;
 constexpr double kCrashesOfRun = 64, kHeartbeatsOfHistory = 2e5;
 // Fewer runs would not show whether false alarms come in clusters.
 constexpr std::size_t kFewestHistories = 8;
-// Up to kWorkForFine, the count may add so little to the width of an interval. After that, the
-// interval only has to be tight. Beyond kWorkIfHopeless, it also has to be within reach.
-constexpr double kFineWidth = 0.1, kWorkForFine = 3e7, kWorkIfHopeless = 5e8, kMostOfCount = 5e9;
+// Up to budget::kFineRestartsNs, the count may add so little to the width of an interval. After
+// that, the interval only has to be tight. Beyond budget::kHopelessRestartsNs, it also has to be
+// within reach.
+constexpr double kFineWidth = 0.1;
 
 // What the runs of one class of senders say about a row.
 struct ClassCount {
@@ -85,8 +87,9 @@ class RestartCount {
         if (needs_more(row.among_all, total) && (open.empty() || open.back() != row.setting))
           open.push_back(row.setting);
       }
-      const double left =
-          std::min(kMostOfCount, std::max(kWorkIfHopeless, task_.most_work)) - work_;
+      const double left = std::min(budget::kMostRestartsNs,
+                                   std::max(budget::kHopelessRestartsNs, task_.most_work)) -
+                          work_;
       const auto runs = static_cast<double>(runs_);
       more = static_cast<std::size_t>(std::clamp(left / work_ * runs, 0.0, std::ceil(runs / 2)));
     }
@@ -216,16 +219,18 @@ class RestartCount {
     if (total.stray <= std::max(kLowest * task_.down_to, width / 2)) return false;
     const bool is_open = goal.limit > 0 && lo.value_or(0)<goal.limit&& * hi> goal.limit;
     if (goal.precision >= Precision::side && goal.limit > 0) return is_open;
-    if (work_ < kWorkForFine && goal.precision == Precision::tight)
+    if (work_ < budget::kFineRestartsNs && goal.precision == Precision::tight)
       return total.stray > kFineWidth * mean.value_or(0);
     const double needed = std::max(task_.down_to, mean.value_or(0));
-    if (work_ > kWorkIfHopeless && work_ * total.unseen > kMostOfCount * needed) return is_open;
+    if (work_ > budget::kHopelessRestartsNs &&
+        work_ * total.unseen > budget::kMostRestartsNs * needed)
+      return is_open;
     // Most limits are round, and a little more work often decides them.
     const auto straddles = [&rate = total.rate.monthly](double days) {
       return rate.lo < 30 / days && rate.hi > 30 / days;
     };
     return is_open || !is_tight(total.rate.monthly, task_.down_to) ||
-           (work_ < kWorkIfHopeless && goal.precision == Precision::tight &&
+           (work_ < budget::kHopelessRestartsNs && goal.precision == Precision::tight &&
             std::ranges::any_of(std::array{1., 7., 30., 365.}, straddles));
   }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/budgets.hpp"
 #include "base/time_units.hpp"
 #include "flatline/sim/run.hpp"
 #include "qos/measures.hpp"
@@ -24,7 +25,7 @@ constexpr std::int64_t kShortWindow = 100;
 // The heartbeats of a count, over all classes. It grows until its interval is tight, and the
 // longest caps its time. If the first count already has kPlenty false alarms, the steered runs have
 // seen them too.
-constexpr double kFirstCount = 2e5, kLongerCount = 4, kLongestCount = 4e7;
+constexpr double kFirstCount = 2e5, kLongerCount = 4;
 constexpr std::int64_t kPlenty = 60;
 
 constexpr auto kDelay = static_cast<std::size_t>(qos::Cause::delay);
@@ -151,7 +152,7 @@ void add_unforced(const Scenario& steady, const std::vector<SenderClass>& classe
   for (const SenderClass& one : classes) mark_marginal(clean, settings, one.sender, is_marginal);
   const std::vector<VouchedRate> steered = rates;
   for (double heartbeats = kFirstCount;;
-       heartbeats = std::min(kLongestCount, heartbeats * kLongerCount)) {
+       heartbeats = std::min(budget::kUnforcedHeartbeats, heartbeats * kLongerCount)) {
     std::vector<std::size_t> open;
     for (std::size_t s = 0; s < settings.size(); ++s) {
       if (is_marginal[s]) open.push_back(s);
@@ -166,7 +167,7 @@ void add_unforced(const Scenario& steady, const std::vector<SenderClass>& classe
       rates[row.among_all].rate = with_count(steered[row.among_all].rate, count);
       const qos::Estimate& monthly = rates[row.among_all].rate.monthly;
       if (monthly.hi && !is_tight(monthly, down_to) && count.alarms < kPlenty &&
-          heartbeats < kLongestCount)
+          heartbeats < budget::kUnforcedHeartbeats)
         is_marginal[row.setting] = true;
     }
   }

@@ -41,9 +41,6 @@ struct RowGoal {
 /// Calls job(0) to job(count - 1), in any order and on any threads.
 using ForEach = std::function<void(std::size_t count, const std::function<void(std::size_t)>& job)>;
 
-/// The limit of work for settings that share their episodes.
-inline constexpr double kMostWork = 2e10;
-
 struct Task {
   double down_to = 0;
   GoOn go_on;             ///< Called at least once for each batch of runs.

@@ -37,10 +37,4 @@ inline std::string recurring_column(std::string_view measure) {
 /// The entry of "tripped_by" for false alarms after a crashed node has returned.
 inline constexpr const char* kRestart = "restart";
 
-inline std::string tripped_by_text(const std::vector<std::string>& entries) {
-  std::string text;
-  for (const std::string& entry : entries) text.append(text.empty() ? "" : "; ").append(entry);
-  return text;
-}
-
 }  // namespace flatline::results

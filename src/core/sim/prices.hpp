@@ -14,5 +14,11 @@ inline constexpr double kLargeClusterNs = 700;
 inline constexpr double kIncidentNs = 200;
 /// A false alarm in a run that also times crashes.
 inline constexpr double kTimedAlarmNs = 300;
+/// An estimate: for each group of settings that share their episodes, for each setting, and for
+/// each row that a forecast has not tried.
+inline constexpr double kEstimateOfGroupNs = 2e8, kEstimateOfSettingNs = 1e6,
+                        kEstimateOfRowNs = 2e6;
+/// The incidents of a choice.
+inline constexpr double kIncidentsOfChoiceNs = 2e8;
 
 }  // namespace flatline::sim::price

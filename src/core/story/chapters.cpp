@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "report/text/units.hpp"
+#include "base/units.hpp"
 #include "story/leaders.hpp"
 #include "story/words.hpp"
 
@@ -21,7 +21,7 @@ bool is_real_failure(FaultKind kind) {
 }
 
 std::string count_text(std::int64_t count) {
-  return count == 0 ? "none" : report::readable_count(static_cast<double>(count));
+  return count == 0 ? "none" : readable_count(static_cast<double>(count));
 }
 
 // False alarms in a later state weigh more than any number in an earlier one.
@@ -143,7 +143,7 @@ class ChapterWriter {
   // A part ends a nanosecond after --to.
   void add_time(const char* name, std::size_t s, Duration time, bool even_if_none = false) {
     if (time.ns > 1 || even_if_none)
-      set(name, s, time.ns > 1 ? report::readable_time(time.seconds()) : "none");
+      set(name, s, time.ns > 1 ? readable_time(time.seconds()) : "none");
   }
 
   // A row with a `key` is a detail of the row of that name.
@@ -174,7 +174,7 @@ class ChapterWriter {
 
  private:
   static std::string after(Duration time) {
-    return time.ns == 0 ? "at once" : "after " + report::readable_time(time.seconds());
+    return time.ns == 0 ? "at once" : "after " + readable_time(time.seconds());
   }
   [[nodiscard]] std::string by_the_end() const {
     return "by " + format_clock(retelling_, retelling_.to);
@@ -236,7 +236,7 @@ class ChapterWriter {
     set(what + (names_monitor ? " by" : ""), s,
         count_text(outcome.detections) + " of " +
             count_text(std::max(possible, outcome.detections)) +
-            (last.ns == 0 ? " already" : " within " + report::readable_time(last.seconds())));
+            (last.ns == 0 ? " already" : " within " + readable_time(last.seconds())));
   }
 
   const Retelling& retelling_;
@@ -327,7 +327,7 @@ report::Chapter other_incidents(const Retelling& retelling, const std::vector<In
       const std::int64_t noticed = ChapterWriter::outcome_in(sum, s, state).detections;
       const double time = slowest[{s, state}].seconds();
       writer.set(writer.format_state(s, state), s,
-                 count_text(noticed) + (time > 0 ? " within " + report::readable_time(time) : ""));
+                 count_text(noticed) + (time > 0 ? " within " + readable_time(time) : ""));
     }
   }
   writer.add_alarms(sum, std::nullopt, !is_real_failure(others.front().kind));

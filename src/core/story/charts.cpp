@@ -121,7 +121,7 @@ class LaneChooser {
   [[nodiscard]] report::NodeLane lane_of_all(const Setting& setting,
                                              const std::vector<Profile>& profiles,
                                              const std::vector<NodeId>& nodes) const {
-    report::NodeLane lane{"all " + report::readable_count(static_cast<double>(nodes.size()))};
+    report::NodeLane lane{"all " + readable_count(static_cast<double>(nodes.size()))};
     double pairs = 0;
     for (const NodeId node : nodes)
       pairs += static_cast<double>(retelling_.monitors_of(setting.world, node).size());
@@ -229,9 +229,8 @@ report::LaneChart run_chart(const Retelling& retelling, const std::vector<Incide
     if (setting.states.back() >= State::replaced)
       chart.action = actions_in(retelling.scenario_of(setting));
   }
-  chart.caption += " Anything shorter than " +
-                   report::round_time((chart.to - chart.from) / kColumns) + " is drawn that wide." +
-                   chooser.what_is_left_out();
+  chart.caption += " Anything shorter than " + round_time((chart.to - chart.from) / kColumns) +
+                   " is drawn that wide." + chooser.what_is_left_out();
   if (names.size() > kMostPanels) chart.caption += " The table has the other settings.";
   return chart;
 }
@@ -305,7 +304,7 @@ report::PairCloseUp::Detector detector_in(const Retelling& retelling,
       out.outcome = "it suspected already";
     } else if (has_outcome) {
       out.outcome = (suspicion.merit == sim::Merit::right ? "detected" : "false alarm") +
-                    (" after " + report::readable_time((suspicion.start - start).seconds()));
+                    (" after " + readable_time((suspicion.start - start).seconds()));
     } else {
       out.outcome = "no alarm from this fault";
     }

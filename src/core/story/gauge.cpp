@@ -14,7 +14,7 @@ double threshold_of(const sim::JudgedSetting& judged) {
       continue;
     if (const auto* value = std::get_if<double>(&*judged.setting[p])) return *value;
   }
-  return report::kAbsent;
+  return kAbsent;
 }
 
 // The levels in the `gap` after a heartbeat that came `at` that time.
@@ -37,7 +37,7 @@ std::optional<report::Gauge> gauge_of(const Retelling& retelling, const Incident
                                       const Setting& setting, SimInstant begin, SimInstant end) {
   const sim::JudgedSetting& judged = retelling.worlds[setting.world].cells[setting.cell].judged;
   // A level on a clock that is set does not follow from the time that has passed.
-  const double threshold = judged.wall_clock ? report::kAbsent : threshold_of(judged);
+  const double threshold = judged.wall_clock ? kAbsent : threshold_of(judged);
   const bool has_level = !std::isnan(threshold);
   report::Gauge gauge{has_level ? "level" : "silence", has_level ? "threshold" : "deadline"};
   std::vector<const sim::Outlook*> outlooks;

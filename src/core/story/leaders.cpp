@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "report/text/units.hpp"
+#include "base/units.hpp"
 #include "story/words.hpp"
 
 namespace flatline::story {
@@ -120,7 +120,7 @@ std::string format_return(const Retelling& retelling, const Setting& setting,
       !retelling.is_up(setting.world, old, incident.end, incident.end))
     return "";
   const auto after = [&](SimInstant at) {
-    return " after " + report::readable_time((at - incident.start).seconds());
+    return " after " + readable_time((at - incident.start).seconds());
   };
   const auto follows = std::ranges::find_if(setting.followings, [&](const sim::Following& one) {
     return one.node == old && one.at > incident.start;

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <mutex>
 
-#include "study/failure.hpp"
+#include "base/failure.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/cores.hpp"
 #include "sweep/reported_rows.hpp"
@@ -24,9 +24,9 @@ constexpr std::int64_t kBeatsBefore = 8, kBeatsAfter = 2000;
 constexpr std::uint32_t kNoSender = UINT32_MAX;
 
 [[noreturn]] void refuse_size(const std::string& what) {
-  study::fail(study::kUsage, "this run has more than 20 million " + what +
-                                 ", which is more than a timeline holds; expected a shorter part, "
-                                 "with --from and --to");
+  fail(kUsage, "this run has more than 20 million " + what +
+                   ", which is more than a timeline holds; expected a shorter part, "
+                   "with --from and --to");
 }
 
 // Where pairs judge, the states of all monitors together follow from those of the pairs.
@@ -293,7 +293,7 @@ void Retelling::simulate(std::size_t world, bool only_close_ups) {
     }
     if (only_close_ups && own.empty()) return;
     chronicle.record(prepared, judged, blocks[b], end, request.stop);
-    if (request.stop != nullptr && *request.stop) study::fail(study::kInterrupted, "interrupted");
+    if (request.stop != nullptr && *request.stop) fail(kInterrupted, "interrupted");
     if (!chronicle.is_complete()) refuse_size("suspicions");
     std::vector<StorySuspicion> suspicions = requested_suspicions(world, chronicle);
     if (request.wants_charts && !only_close_ups) add_profiles(suspicions);

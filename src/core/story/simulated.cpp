@@ -6,10 +6,10 @@
 #include <algorithm>
 
 #include "base/evenly.hpp"
+#include "base/rates.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "random/kept_laws.hpp"
-#include "report/text/rates.hpp"
 #include "story/story.hpp"
 #include "story/words.hpp"
 #include "sweep/axes.hpp"
@@ -27,7 +27,7 @@ void append(Pieces& pieces, const Pieces& more) {
 }
 
 std::string exactly(Duration time) {
-  return report::exact_time(time.seconds(), 4);
+  return exact_time(time.seconds(), 4);
 }
 
 std::string format_percent(double share) {
@@ -44,16 +44,16 @@ std::string format_length(const random::Distribution& length) {
   if (length.family == Family::lognormal) return "about " + exactly(least);
   const Result<random::Sampler> sampler = random::compile(length);
   if (length.family == Family::mixture)
-    return report::round_time(sampler.value().mean_seconds()) + " on average";
+    return round_time(sampler.value().mean_seconds()) + " on average";
   const Duration median{sampler.value()(std::uint64_t{1} << 63U)};
-  return "about " + report::round_time(median.seconds());
+  return "about " + round_time(median.seconds());
 }
 
 // The 99th percentile, because the tail causes the false alarms.
 std::string format_tail(const random::Distribution& length) {
   const random::Sampler sampler = random::compile(length).value();
   const Duration low{sampler(UINT64_MAX / 100)}, high{sampler(UINT64_MAX / 100 * 99)};
-  return report::round_time(std::max(low, high).seconds());
+  return round_time(std::max(low, high).seconds());
 }
 
 // Who watches whom. There is one call for each protocol.
@@ -172,7 +172,7 @@ Pieces watch_pieces(const scenario::Scenario& scenario) {
   Pieces out = std::visit(WatchWords{scenario}, scenario.watch);
   const std::string runs =
       scenario.replications > 1 ? std::to_string(scenario.replications) + " runs of " : "";
-  append(out, {", for " + runs, report::span_said(scenario.duration.seconds()), "."});
+  append(out, {", for " + runs, span_said(scenario.duration.seconds()), "."});
   return out;
 }
 
@@ -224,11 +224,10 @@ Pieces other_links(const scenario::Scenario& scenario, const world::LinkRule& fi
         (!rule.loss && loss(first) != loss(scenario.world.default_link)))
       return {"; other links may differ"};
     const double mean_s = random::compile(*rule.delay).value().mean_seconds();
-    append(out, rule.both_ways
-                    ? Pieces{". Between ", who(rule.from), " and ", who(rule.to),
-                             ", a round trip takes about ", report::round_time(2 * mean_s)}
-                    : Pieces{". From ", who(rule.from), " to ", who(rule.to), ", a message takes ",
-                             format_length(*rule.delay)});
+    append(out, rule.both_ways ? Pieces{". Between ", who(rule.from), " and ", who(rule.to),
+                                        ", a round trip takes about ", round_time(2 * mean_s)}
+                               : Pieces{". From ", who(rule.from), " to ", who(rule.to),
+                                        ", a message takes ", format_length(*rule.delay)});
     if (rule.loss && loss(rule) != loss(first)) {
       append(out, {", and the link loses "});
       append(out, loss(rule));
@@ -333,7 +332,7 @@ Pieces size_pieces(const world::Faults& faults, const world::FaultIn<const world
   }
   for (const world::Overload& overload : faults.overloads) {
     if (&overload.target == fault.target)
-      return {", which falls behind by ", report::readable_time(overload.growth), " a second"};
+      return {", which falls behind by ", readable_time(overload.growth), " a second"};
   }
   return {};
 }

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "base/budgets.hpp"
+#include "base/failure.hpp"
 #include "base/shell_path.hpp"
 #include "base/text.hpp"
 #include "detect/program.hpp"
@@ -13,7 +15,6 @@
 #include "sim/prices.hpp"
 #include "story/chapters.hpp"
 #include "story/words.hpp"
-#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::story {
@@ -57,9 +58,9 @@ std::vector<std::string> notes_on(const Retelling& retelling, std::size_t notabl
   if (scenario.replications > 1)
     notes.push_back("This is the first of " + report::plural(scenario.replications, "run") + ".");
   if (const auto& sample = scenario.node_sample)
-    notes.push_back("Only a sample is simulated: " +
-                    report::readable_count(static_cast<double>(sample->simulated)) + " of the " +
-                    report::plural(sample->watched, "watched node") + ".");
+    notes.push_back(
+        "Only a sample is simulated: " + readable_count(static_cast<double>(sample->simulated)) +
+        " of the " + report::plural(sample->watched, "watched node") + ".");
   if (const std::size_t all = retelling.incidents().size(); all > notable)
     notes.push_back("Of " + report::plural(all, "fault") +
                     ", the table has the scripted, the longest and the most harmful ones.");
@@ -98,23 +99,23 @@ bool has_set_times(const scenario::Scenario& scenario) {
 }
 
 // About how long one core takes for the first replication of a world with so many settings.
-double seconds_to_simulate(const sweep::Plan& plan, const sweep::WorldOutline& world,
-                           std::size_t settings) {
+double ns_to_simulate(const sweep::Plan& plan, const sweep::WorldOutline& world,
+                      std::size_t settings) {
   constexpr double kStreamNs = 4;
-  return 1e-9 * world.heartbeats / plan.base.replications *
+  return world.heartbeats / plan.base.replications *
          (world.coupled ? sim::price::kMessageNs : kStreamNs * static_cast<double>(1 + settings));
 }
 
 // A run tells its story unless that takes long, because it at most doubles the work. The page of a
 // sweep spends only a small part of the sweep's time on it.
 bool is_cheap(const sweep::Plan& plan, std::optional<std::size_t> cell) {
-  constexpr double kRunSeconds = 30, kSweepSeconds = 0.2, kShareOfSweep = 0.05;
   double all = 0;
   for (const sweep::WorldOutline& world : plan.worlds)
-    all += seconds_to_simulate(plan, world, world.cells);
-  if (!cell) return all <= kRunSeconds;
-  return seconds_to_simulate(plan, sweep::outline_of_cell(plan, *cell), 1) <=
-         std::clamp(kShareOfSweep * all * plan.base.replications, kSweepSeconds, kRunSeconds);
+    all += ns_to_simulate(plan, world, world.cells);
+  if (!cell) return all <= budget::kStoryNs;
+  return ns_to_simulate(plan, sweep::outline_of_cell(plan, *cell), 1) <=
+         std::clamp(budget::kStoryOfSweep * all * plan.base.replications, budget::kStoryAtLeastNs,
+                    budget::kStoryNs);
 }
 
 }  // namespace
@@ -134,10 +135,9 @@ std::vector<sweep::World> worlds_to_tell(const sweep::Plan& plan, std::optional<
   for (const sweep::World& world : worlds) {
     for (const sweep::Cell& one : world.cells) {
       if (detect::is_program(*one.judged.info))
-        study::fail(study::kInvalid,
-                    "the detector " + world.scenario.detectors[one.detector].label +
-                        " is a program, which a timeline cannot ask again; expected detectors "
-                        "that are built in, or plug-ins");
+        fail(kInvalid, "the detector " + world.scenario.detectors[one.detector].label +
+                           " is a program, which a timeline cannot ask again; expected detectors "
+                           "that are built in, or plug-ins");
     }
   }
   return worlds;
@@ -157,12 +157,12 @@ report::Story story_of(const Retelling& retelling, const std::string& name) {
 }
 
 report::Story story_for_page(const std::string& folder, const sweep::Plan& plan,
-                             const report::Conclusion& conclusion, unsigned jobs,
+                             const conclusion::Conclusion& conclusion, unsigned jobs,
                              const std::atomic<bool>* stop) {
   // The scenario of a replay only holds its detectors.
   if (conclusion.input.source.replayed) return {};
   report::Story plain{simulated_in(plan)};
-  const std::optional<report::GridPoint>& choice = conclusion.choice.best;
+  const std::optional<conclusion::MeasuredSetting>& choice = conclusion.choice.best;
   const bool is_swept = sweep::summary_of(plan).is_swept;
   if (conclusion.input.source.earlier || (is_swept && !choice)) return plain;
   const auto cell = is_swept ? std::optional(static_cast<std::size_t>(choice->cell)) : std::nullopt;
@@ -172,13 +172,13 @@ report::Story story_for_page(const std::string& folder, const sweep::Plan& plan,
   std::vector<sweep::World> worlds;
   try {
     worlds = worlds_to_tell(plan, cell);
-  } catch (const study::Failure&) {
+  } catch (const Failure&) {
     return plain;  // A page starts no program.
   }
   try {
     if (is_cheap(plan, cell)) {
       const Retelling retelling(std::move(worlds), {{}, {}, {}, true, 0, jobs, stop});
-      std::string name = cell ? report::setting_name(conclusion.grid, *choice) : "";
+      std::string name = cell ? conclusion::setting_name(conclusion.grid, *choice) : "";
       if (cell && !conclusion.grid.conditions[choice->condition].empty())
         name += ", with " + conclusion.grid.conditions[choice->condition];
       report::Story story = story_of(retelling, name);
@@ -186,8 +186,8 @@ report::Story story_for_page(const std::string& folder, const sweep::Plan& plan,
       story.is_of_run = !is_swept;
       return story;
     }
-  } catch (const study::Failure& failure) {
-    if (failure.code == study::kInterrupted) return plain;
+  } catch (const Failure& failure) {
+    if (failure.code == kInterrupted) return plain;
   }
   plain.is_of_run = !is_swept;
   plain.notes = {"To see what the faults at set times did, simulate the run again:"};

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "report/choice/conclusion.hpp"
+#include "conclusion/conclusion.hpp"
 #include "report/story/story_view.hpp"
 #include "story/retelling.hpp"
 
@@ -27,7 +27,7 @@ report::Story story_of(const Retelling& retelling, const std::string& name = {})
 /// What the page of a folder tells. It always says what was simulated. If there are faults at set
 /// times, it has the story of a run or of a sweep's choice, or else the command that tells it.
 report::Story story_for_page(const std::string& folder, const sweep::Plan& plan,
-                             const report::Conclusion& conclusion, unsigned jobs = 1,
+                             const conclusion::Conclusion& conclusion, unsigned jobs = 1,
                              const std::atomic<bool>* stop = nullptr);
 
 enum class EventFormat : std::uint8_t { csv, ndjson, json };

@@ -16,7 +16,7 @@ std::string node_name(const Retelling& retelling, NodeId node) {
 std::string length_of(const sim::Suspicion& one) {
   if (one.end == one.start) return "an instant";
   return one.end == SimInstant::never() ? "until the end"
-                                        : report::readable_time((one.end - one.start).seconds());
+                                        : readable_time((one.end - one.start).seconds());
 }
 
 std::string tip_line(const Retelling& retelling, const StorySuspicion& one) {

@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "base/words.hpp"
 #include "report/story/story_view.hpp"
-#include "report/text/units.hpp"
 #include "scenario/node_sample.hpp"
 
 namespace flatline::story {
@@ -28,7 +28,7 @@ std::vector<std::string> format_members(const world::NodeGroup& group, std::uint
                              : ends({"rs", "es", "ts"}) ? group.name
                                                         : group.name + " nodes";
   if (numbers.size() == group.count && in_fleet > 1)
-    return {report::readable_count(in_fleet) + " " + plural};
+    return {readable_count(in_fleet) + " " + plural};
   std::vector<std::string> ranges;
   for (std::size_t i = 0; i < numbers.size();) {
     const std::size_t first = i;
@@ -38,11 +38,11 @@ std::vector<std::string> format_members(const world::NodeGroup& group, std::uint
                      (i - first > 1 ? "-" + std::to_string(numbers[i - 1]) : ""));
   }
   if (ranges.size() <= kMostRanges) return ranges;
-  return {report::readable_count(static_cast<double>(numbers.size())) + " of the " + plural};
+  return {readable_count(static_cast<double>(numbers.size())) + " of the " + plural};
 }
 
 std::string format_parameter(const detect::Value& value) {
-  if (const auto* time = std::get_if<Duration>(&value)) return report::exact_time(time->seconds());
+  if (const auto* time = std::get_if<Duration>(&value)) return exact_time(time->seconds());
   if (const auto* number = std::get_if<double>(&value)) return format_number(*number);
   if (const auto* count = std::get_if<std::int64_t>(&value)) return std::to_string(*count);
   return std::get<std::string>(value);
@@ -70,7 +70,7 @@ std::vector<std::string> node_names(const scenario::Scenario& scenario, std::vec
       parts.push_back(std::move(part));
   }
   if (parts.size() <= kMostParts) return parts;
-  return {report::readable_count(static_cast<double>(nodes.size())) + " nodes"};
+  return {readable_count(static_cast<double>(nodes.size())) + " nodes"};
 }
 
 }  // namespace
@@ -131,7 +131,7 @@ std::string format_incident(const Retelling& retelling, const Incident& incident
   if (!in_full) return out;
   if (incident.end > incident.start && (incident.kind != world::FaultKind::crash ||
                                         incident.end.ns < retelling.scenario().duration.ns)) {
-    const std::string length = report::readable_time((incident.end - incident.start).seconds());
+    const std::string length = readable_time((incident.end - incident.start).seconds());
     const char* back = nodes.size() == 1 ? ", and is back after " : ", and are back after ";
     out += (incident.kind == world::FaultKind::crash ? back : " for ") + length;
   }
@@ -151,7 +151,7 @@ std::string format_setting(const Retelling& retelling, const Setting& setting) {
   std::string name = entry.label;
   const auto* pull = std::get_if<protocol::PullSettings>(&world.scenario.watch);
   if (entry.by_protocol && pull != nullptr) {
-    name = pull->fall == 1 ? "wait " + report::exact_time(pull->asks.timeout.seconds())
+    name = pull->fall == 1 ? "wait " + exact_time(pull->asks.timeout.seconds())
                            : "down after " + std::to_string(pull->fall) + " failed checks";
   } else if (!judged.info->of_team() && entry.label.starts_with(judged.info->name)) {
     // A label of the user's own says what the user wants to read.
@@ -170,8 +170,7 @@ std::string format_setting(const Retelling& retelling, const Setting& setting) {
       name.append(parameter.name).append(" ").append(format_parameter(*judged.setting[p]));
     }
   }
-  if (judged.dead_after)
-    name += ", dead " + report::exact_time(judged.dead_after->seconds()) + " later";
+  if (judged.dead_after) name += ", dead " + exact_time(judged.dead_after->seconds()) + " later";
   if (retelling.worlds.size() == 1 || world.values.empty()) return name;
   const std::string way = scenario::brief(world.values.front());
   return way.starts_with(name) ? way : way + ": " + name;

@@ -19,11 +19,9 @@
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "results/consequence.hpp"
-#include "results/counted_mark.hpp"
 #include "sim/uncertainty/knowledge.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/reported_rows.hpp"
-#include "sweep/rows.hpp"
 #include "sweep/world_measurer.hpp"
 #include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
@@ -201,26 +199,24 @@ struct Part {
   }
 };
 
-std::vector<results::Cell> cells_of(double down_to, bool is_tight, const std::string& why) {
-  static_assert(kNotTight == results::kShortOfGoal, "the reader of rows looks for this mark");
-  std::vector<results::Cell> out(1 + qos::kCauses);
-  out.front() = std::string(is_tight ? kTight : kNotTight) + rate_text(down_to) +
-                (why.empty() ? "" : std::string(results::kCountedBecause) + why);
-  return out;
+// REQUIRES: the arguments outlive the result.
+rare::Task task_for(Budget& budget, const Control& control, Cores& cores) {
+  return {.go_on =
+              [&](double done) {
+                control.report(done);
+                return !control.is_stopped() && !budget.is_spent();
+              },
+          .for_each = [&](std::size_t count, const auto& job) { cores.for_each(count, job); },
+          .work = budget.counter()};
 }
 
 }  // namespace
 
-std::vector<std::string> estimate_columns() {
-  std::vector<std::string> columns{"estimated"};
-  for (std::size_t c = 0; c < qos::kCauses; ++c)
-    columns.push_back("share_by_" + std::string(qos::name_of(static_cast<qos::Cause>(c))));
-  return columns;
-}
-
-std::vector<results::Cell> cells_of_count(const std::string& down_to, const std::string& why) {
-  return cells_of(scenario::parse_down_to(down_to).value(), false,
-                  why.empty() ? "no estimate was made" : why);
+void mark_as_counted(const std::string& down_to, const std::string& why, results::Row& row) {
+  row.down_to = rate_text(scenario::parse_down_to(down_to).value());
+  row.is_short_of_goal = row.is_counted = true;
+  row.counted_because = why.empty() ? "no estimate was made" : why;
+  row.shares.assign(qos::kCauses, kAbsent);
 }
 
 const qos::Estimate& monthly_of(const std::vector<qos::Estimate>& measures) {
@@ -235,8 +231,9 @@ bool is_well_counted(const qos::Estimate& monthly, double limit) {
 }
 
 std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tally,
-                                       const std::vector<WantedRate>& wanted, const Work& work,
-                                       double most_ns, const std::vector<bool>& left_out) {
+                                       const std::vector<WantedRate>& wanted, double most_ns,
+                                       const std::vector<bool>& left_out, Budget& budget,
+                                       const Control& control) {
   const scenario::Scenario& scenario = world.scenario;
   const std::vector<sim::JudgedRow> rows = simulated_rows(world);
   Estimated out;
@@ -273,11 +270,13 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
 
   const Part open(world, needs_episodes);
   if (open.settings.empty()) return out;
-  rare::Task task{out.down_to_, work.go_on, {}, {}, work.used_ns, most_ns};
+  Cores own_cores(control.further_jobs());
+  rare::Task task =
+      task_for(budget, control, control.cores != nullptr ? *control.cores : own_cores);
+  task.down_to = out.down_to_;
+  task.most_work = most_ns;
   task.goals.assign(open.tallied, {false, false});
   for (const auto& [own, row] : open.rows) task.goals[own] = goals[row];
-  if (Cores* const cores = work.cores)
-    task.for_each = [cores](std::size_t count, const auto& job) { cores->for_each(count, job); };
   auto rates = rare::estimate_with_doubts(scenario, open.settings, task);
   if (!rates) return std::nullopt;
   const bool omits_restarts = omits_crashes(scenario);
@@ -322,15 +321,14 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   set("mistake_recurrence_mean_s", qos::reciprocal(qos::times(hourly, 1 / units::kSecondsPerHour)));
 }
 
-std::vector<results::Cell> Estimated::cells(std::size_t row) const {
-  const Row& own = rows_[row];
-  const auto& [rate, doubt, lasting_share] = own.found;
-  std::vector<results::Cell> out =
-      cells_of(down_to_, doubt.empty() && rare::is_tight(rate.monthly, down_to_),
-               own.is_well_counted ? "the ordinary run has enough false alarms" : doubt);
-  if (doubt.empty() && rate.monthly.mean)
-    std::copy(rate.shares.begin(), rate.shares.end(), out.begin() + 1);
-  return out;
+void Estimated::describe(std::size_t row, results::Row& out) const {
+  const auto& [rate, doubt, lasting_share] = rows_[row].found;
+  out.down_to = rate_text(down_to_);
+  out.is_short_of_goal = !doubt.empty() || !rare::is_tight(rate.monthly, down_to_);
+  out.is_counted = is_counted(row);
+  out.counted_because = doubt;
+  out.shares.assign(qos::kCauses, kAbsent);
+  if (doubt.empty() && rate.monthly.mean) std::ranges::copy(rate.shares, out.shares.begin());
 }
 
 }  // namespace flatline::sweep

@@ -3,17 +3,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/budgets.hpp"
 #include "rare/one_offs.hpp"
+#include "sim/prices.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/planner.hpp"
 #include "sweep/work_size.hpp"
 
 namespace flatline::sweep {
 namespace {
-
-// Heartbeats of one world. Only the search for rare false alarms needs more than kFarTooMany.
-// kEnoughHeartbeats give detection times to the third digit.
-constexpr double kFarTooMany = 1e9, kEnoughHeartbeats = 2.5e7;
 
 // Rounded up to whole days, hours or minutes.
 Duration rounded_up(Duration time) {
@@ -31,9 +29,9 @@ std::optional<Duration> shorter_duration(const Plan& plan) {
   if (std::ranges::any_of(plan.world_axes, is_length)) return std::nullopt;
   double most = 0;
   for (const WorldOutline& world : plan.worlds) most = std::max(most, world.heartbeats);
-  if (most <= kFarTooMany) return std::nullopt;
+  if (most <= budget::kLongestRunHeartbeats) return std::nullopt;
   const auto enough = static_cast<std::int64_t>(static_cast<double>(scenario.duration.ns) *
-                                                kEnoughHeartbeats / most);
+                                                budget::kCutRunHeartbeats / most);
   // Faults at set times stay in the run. An axis may move them.
   Duration last{};
   for (std::size_t w = 0; w < plan.worlds.size(); ++w)
@@ -79,12 +77,10 @@ Plan with_estimate(Plan plan, const std::optional<std::string>& down_to) {
 Plan with_affordable_estimate(Plan plan, const std::string& down_to) {
   // The forecast of a larger plan is always too long.
   constexpr std::size_t kMostWorlds = 300;
-  // The forecast tries only a few settings of each world. This is what each further row adds.
-  constexpr double kOfRowNs = 2e6;
   // Groups that differ multiply the forecast, and must not cost a question its answer.
   constexpr double kWithGroups = 3;
-  const double left_ns = kLongestOwnEstimateNs * (plan.has_groups ? kWithGroups : 1) -
-                         kOfRowNs * static_cast<double>(plan.rows);
+  const double left_ns = budget::kOwnEstimateNs * (plan.has_groups ? kWithGroups : 1) -
+                         sim::price::kEstimateOfRowNs * static_cast<double>(plan.rows);
   if (plan.worlds.size() <= kMostWorlds && left_ns > 0) {
     Plan estimated = with_estimate(plan, down_to);
     if (price_of(estimated).estimate_ns <= left_ns) return estimated;

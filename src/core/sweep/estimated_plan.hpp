@@ -8,10 +8,6 @@
 
 namespace flatline::sweep {
 
-/// An estimate that comes by itself is left out if it is forecast at more than this, apart from
-/// its groups. It ends after twice as much. In nanoseconds of a core with 2 GHz.
-inline constexpr double kLongestOwnEstimateNs = 3e10;
-
 /// The duration to use if the plan says "down_to", and runs far longer than detection times need.
 std::optional<Duration> shorter_duration(const Plan& plan);
 

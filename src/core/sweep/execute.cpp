@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "results/edition.hpp"
-#include "sweep/cells_in_memory.hpp"
 #include "sweep/executor.hpp"
 #include "sweep/rows.hpp"
 #include "sweep/strands.hpp"
@@ -139,7 +138,7 @@ Executed execute_in_memory(std::span<const Plan> plans, const UseTally& use,
     return Result<std::monostate>(std::monostate{});
   };
   // Nothing is written, so nothing can go wrong.
-  return run_portions(plans, std::move(portions), {keep, {}, {}, {}}, options,
+  return run_portions(plans, std::move(portions), {.keep = keep}, options,
                       options.lists_mistakes)
       .value();
 }
@@ -152,7 +151,7 @@ std::optional<std::vector<results::TablePiece>> pieces_in_memory(const Plan& pla
     return Result<std::monostate>(std::monostate{});
   };
   const Result<Executed> done = run_portions(std::span(&plan, 1), all_portions(plan),
-                                             {keep, {}, {}, {}, false, Want{}}, options, true);
+                                             {.keep = keep, .want = Want{}}, options, true);
   return done.value().outcome == Outcome::finished ? std::optional(std::move(pieces)) : std::nullopt;
 }
 

@@ -2,7 +2,6 @@
 // Carries a plan out: worlds, replications and blocks of senders over threads, each world kept on
 // disk as it is done, so that neither threads nor an interruption change a byte of the tables.
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -12,18 +11,10 @@
 #include "flatline/base/result.hpp"
 #include "flatline/qos/tally.hpp"
 #include "results/store.hpp"
+#include "sweep/control.hpp"
 #include "sweep/plan.hpp"
 
 namespace flatline::sweep {
-
-/// How far it has got; judgements are the unit of work.
-struct Progress {
-  std::size_t worlds_done = 0;
-  std::size_t worlds = 0;
-  double done = 0;        ///< Share of the judgements, 0 to 1.
-  double heartbeats = 0;  ///< Simulated now, not in a run before.
-  bool resumed = false;   ///< Some worlds were found finished.
-};
 
 /// Which engine simulates; `reference` is the event engine that judges heartbeat by heartbeat. All
 /// give the same rows to the last bit.
@@ -44,12 +35,9 @@ struct Together {
   std::size_t rounds = 0;  ///< That were shared so far.
 };
 
-struct ExecuteOptions {
+/// How a whole plan is carried out. If it is stopped, what is done is kept.
+struct ExecuteOptions : Control {
   Engine engine = Engine::event;
-  unsigned jobs = 1;
-  const std::atomic<bool>* stop = nullptr;  ///< Set to interrupt: what is done is kept.
-  std::function<void(const Progress&)>
-      on_progress;               ///< Called from worker threads, one at a time; may be empty.
   Together* together = nullptr;  ///< Of execute_in_memory; null: this process does all.
   /// Of execute_in_memory: tallies name their first mistakes one by one, as folders do.
   bool lists_mistakes = false;

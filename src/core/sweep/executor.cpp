@@ -10,6 +10,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/budgets.hpp"
 #include "random/kept_laws.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/one_off_split.hpp"
@@ -20,9 +21,7 @@
 namespace flatline::sweep {
 namespace {
 
-// So many heartbeats take some seconds. What is done of a world is kept each time that as many, and
-// at least this part of it, have been simulated.
-constexpr double kHeartbeatsAtRisk = 1e9;
+// What is done of a world is saved at most each time that this part of it has been simulated.
 constexpr double kPartAtRisk = 1.0 / 16;
 
 // One world while its blocks are being run.
@@ -225,12 +224,11 @@ class Executor {
       portion_done = ++running.finished == running.blocks.size();
       const double part = share(running.portion, strands.last - strands.first);
       done_ += expected_ns(world) * part;
-      progress_.heartbeats += world.heartbeats * part;
       if (portion_done) {
         unfinished_.erase(job.running);
       } else {
         const double at_risk = share(running.portion, running.sum.strands.size() - running.kept);
-        if (at_risk >= std::max(kPartAtRisk, kHeartbeatsAtRisk / world.heartbeats))
+        if (at_risk >= std::max(kPartAtRisk, budget::kUnsavedHeartbeats / world.heartbeats))
           keep_begun(running);
       }
     }
@@ -248,19 +246,19 @@ class Executor {
     want.worlds = plan.worlds.size();
     want.groups = plan.has_groups;
     if (const double own = outline(running.portion).estimate_ns; own > 0 && plan.estimates_by_itself)
-      want.most_ns = 2 * kLongestOwnEstimateNs * own / of_estimates_;
+      want.most_ns = 2 * budget::kOwnEstimateNs * own / of_estimates_;
     double counted = 0;
-    const auto go_on = [&](double done) {
+    const auto advance = [&](const Progress& own) {
       const std::lock_guard lock(mutex_);
-      done_ += outline(running.portion).estimate_ns * (done - std::exchange(counted, done));
+      done_ += outline(running.portion).estimate_ns * (own.done - std::exchange(counted, own.done));
       report_progress();
-      return !stopped();
     };
-    const auto jobs = static_cast<unsigned>(options_.jobs / portions_.size());
-    const bool is_whole = measure(running.world, want, running.measured,
-                                  {go_on, &cores_, nullptr, jobs, options_.stop});
+    const Control control{.jobs = static_cast<unsigned>(options_.jobs / portions_.size()),
+                          .stop = options_.stop, .on_progress = advance, .cores = &cores_};
+    Budget unlimited;
+    const bool is_whole = measure(running.world, want, running.measured, unlimited, control).has_value();
     if (is_whole) {
-      go_on(1);
+      control.report(1);
     } else {
       const std::lock_guard lock(mutex_);
       keep_begun(running);

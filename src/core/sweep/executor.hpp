@@ -20,11 +20,11 @@ struct Store {
   /// A portion is done.
   std::function<Result<std::monostate>(const Portion&, const World&, const Measured&)> keep;
   /// A portion is not done yet. Empty: it is not kept until then.
-  std::function<Result<std::monostate>(const Portion&, const Sum&)> keep_begun;
+  std::function<Result<std::monostate>(const Portion&, const Sum&)> keep_begun = {};
   /// What is done of it already. Empty: nothing.
-  std::function<Sum(const Portion&)> begun;
+  std::function<Sum(const Portion&)> begun = {};
   /// Whether there is nothing left to do for it, not even to keep it. Empty: there is.
-  std::function<bool(const Portion&)> is_done;
+  std::function<bool(const Portion&)> is_done = {};
   /// Whether Executed::timeline is of use.
   bool wants_timeline = false;
   /// For each whole world. Empty: only the count.

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <set>
 
+#include "base/budgets.hpp"
 #include "base/text.hpp"
 #include "flatline/base/check.hpp"
 #include "sweep/alarm_timeline.hpp"
@@ -13,17 +14,13 @@
 namespace flatline::sweep {
 namespace {
 
-// The search follows no more heartbeats than take about a second.
-constexpr double kFirstSearch = 1e6;
-constexpr double kLongestSearch = 4e7;
-
 // In the first run; nothing if the search ends before it comes.
 std::optional<qos::Mistake> first_mistake(const World& world) {
   const protocol::PushSettings& push = world.scenario.push;
   const double each_second =
       static_cast<double>(push.from.size() * push.most_monitors()) / push.interval.seconds();
   scenario::Scenario part = world.scenario;
-  for (double beats = kFirstSearch; beats <= kLongestSearch; beats *= 4) {
+  for (double beats = budget::kFirstAlarmSearchHeartbeats; beats <= budget::kLongestAlarmSearchHeartbeats; beats *= 4) {
     const double seconds = std::min(beats / each_second, world.scenario.duration.seconds());
     part.duration = std::max(push.interval, Duration{static_cast<std::int64_t>(seconds * 1e9)});
     const sim::PreparedWorld prepared(part, world.warm_up, 1, /*times_detection=*/false);

@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <ranges>
 
+#include "base/budgets.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "detect/program.hpp"
@@ -14,9 +16,8 @@
 #include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "scenario/node_sample.hpp"
-#include "sweep/measure.hpp"
+#include "sweep/evaluate.hpp"
 #include "sweep/work_size.hpp"
-#include "sweep/world_measurer.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::sweep {
@@ -74,10 +75,21 @@ World world_of_group(World world, const Group& group, double most_count_ns) {
 
 // The false alarms of a group in one state.
 struct OwnRate {
-  State state = State::suspected;
+  std::string state = {};
   qos::Estimate monthly = {};
   bool is_vague = true;  // It is not measured, or only counted where that is not enough.
 };
+
+std::vector<OwnRate> rates_in(const SettingRows& rows, bool is_estimated) {
+  std::vector<OwnRate> rates;
+  for (const results::Row& row : rows) {
+    const qos::Estimate monthly = row.measured(results::Measure::alarms_of_node);
+    rates.push_back({.state = row.state,
+                     .monthly = monthly,
+                     .is_vague = (!is_estimated || row.is_counted) && !monthly.mean});
+  }
+  return rates;
+}
 
 // The group's rate for a row of the whole world. If its nodes have one monitor each, it has no rows
 // of nodes. The last state of that monitor then stands for first, majority and all.
@@ -85,7 +97,7 @@ OwnRate rate_for(const World& whole, State state, const std::vector<OwnRate>& ra
   if (rates.empty()) return {};
   const protocol::PushSettings& push = whole.scenario.push;
   const bool means_first = push.any_monitor.value_or(false) && sim::has_several_monitors(push);
-  const auto same = std::ranges::find(rates, state, &OwnRate::state);
+  const auto same = std::ranges::find(rates, name_of(state), &OwnRate::state);
   return same == rates.end() || means_first ? rates.back() : *same;
 }
 
@@ -186,8 +198,9 @@ std::string obstacle_to_groups(const scenario::Scenario& scenario) {
 std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
                                                     const std::vector<qos::Estimate>& averages,
                                                     const std::vector<WantedRate>& wanted,
-                                                    Work work, double most_ns) {
-  constexpr double kMostCountsNs = 6e10, kNearBound = 1.1;
+                                                    double most_ns, Budget& budget,
+                                                    const Control& control) {
+  constexpr double kNearBound = 1.1;
   const scenario::Scenario& scenario = world.scenario;
   const std::vector<Group> groups = groups_by_size(scenario);
   const auto count = static_cast<double>(groups.size());
@@ -208,7 +221,6 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
   if (!is_estimated) common.scenario.down_to.reset();
   const bool has_own_links = are_many && !is_team;
   if (has_own_links) common.scenario.world.links.clear();
-  const rare::GoOn go_on = work.go_on;
   for (std::size_t g = 0; g < groups.size(); ++g) {
     std::vector<bool> is_open(world.cells.size());
     for (const sim::JudgedRow& row : rows) {
@@ -228,21 +240,19 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
     std::vector<std::vector<OwnRate>> rates(world.cells.size());
     if (!alone.cells.empty()) {
       if (has_own_links) alone.scenario.world.links = links_of(scenario.world, groups[g].nodes);
-      alone = world_of_group(std::move(alone), groups[g], kMostCountsNs / count);
-      work.go_on = [&](double done) { return go_on((static_cast<double>(g) + done) / count); };
-      const auto tally = count_world(alone, {{}, work.jobs, work.stop, {}});
-      if (work.used_ns != nullptr) *work.used_ns += count_ns(alone);
-      const auto estimated = tally && alone.scenario.down_to
-                                 ? Estimated::of(alone, *tally, wanted, work, most_ns / count)
-                                 : std::nullopt;
-      if (!tally || (alone.scenario.down_to && !estimated)) return std::nullopt;
-      const WorldMeasurer measurer(alone, *tally);
-      for (const sim::JudgedRow& row : judged_rows(alone)) {
-        const qos::Estimate own = monthly_of(measurer.measure(row.tallied, 0, estimated).measures);
-        const bool lacks_estimate =
-            !is_estimated || (estimated && estimated->is_counted(row.tallied));
-        rates[settings[row.setting]].push_back({row.state, own, lacks_estimate && !own.mean});
-      }
+      alone = world_of_group(std::move(alone), groups[g], budget::kGroupCountsNs / count);
+      const Want want{.trust = false,
+                      .times = false,
+                      .one_offs = false,
+                      .groups = false,
+                      .states = wanted,
+                      .most_ns = most_ns / count,
+                      .give_up_ns = budget.left_ns() - count_ns(alone)};
+      const Evaluated own =
+          evaluate(alone, want, budget, control.part(static_cast<double>(g) / count, 1 / count));
+      if (!own) return std::nullopt;
+      for (const auto& [setting, states] : std::views::zip(settings, *own))
+        rates[setting] = rates_in(states, is_estimated);
     }
     const std::string name = name_of_group(names_of_group(scenario, groups[g].nodes));
     for (const sim::JudgedRow& row : rows) {

@@ -31,10 +31,11 @@ struct WorstGroup {
 };
 
 /// The worst group of each row of a tally. `averages` has the rates of all nodes together. Empty if
-/// the work is stopped. REQUIRES: the world has no one-off faults.
+/// the work is stopped, or once the budget is spent. REQUIRES: the world has no one-off faults.
 std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
                                                     const std::vector<qos::Estimate>& averages,
                                                     const std::vector<WantedRate>& wanted,
-                                                    Work work, double most_ns);
+                                                    double most_ns, Budget& budget,
+                                                    const Control& control);
 
 }  // namespace flatline::sweep

@@ -7,6 +7,7 @@
 #include <numeric>
 #include <set>
 
+#include "base/budgets.hpp"
 #include "detect/program.hpp"
 #include "rare/groups.hpp"
 #include "rare/scripted.hpp"
@@ -27,11 +28,11 @@
 namespace flatline::sweep {
 namespace {
 
-// The work of the first run and of the last for one setting, in nanoseconds. Each takes kLonger
-// times as much as the one before.
-constexpr double kFirstNs = 2e7, kLastNs = 3e9, kLonger = 5;
-// An interval may be so wide, as a share of its upper end. Beyond kCheapNs, kRough is enough.
-constexpr double kFine = 0.1, kRough = 0.35, kCheapNs = 2e8;
+// Each run takes so many times the work of the one before.
+constexpr double kLonger = 5;
+// An interval may be so wide, as a share of its upper end. Beyond budget::kCheapLongRunNs, kRough
+// is enough.
+constexpr double kFine = 0.1, kRough = 0.35;
 
 // A quantile jumps from one heartbeat to the next, so a part of an interval does not count.
 double width_of(const qos::Estimate& time, Duration interval) {
@@ -49,7 +50,8 @@ struct Widths {
 
   // The mean and the other states get only the cheap runs.
   [[nodiscard]] bool are_worth(double work_ns) const {
-    return work_ns <= kCheapNs ? std::max(p99, mean) > kFine : is_main && p99 > kRough;
+    return work_ns <= budget::kCheapLongRunNs ? std::max(p99, mean) > kFine
+                                              : is_main && p99 > kRough;
   }
 };
 
@@ -169,15 +171,17 @@ double alarms_in(const qos::Tally& tally) {
 }
 
 // Times the settings that cost `solving_ns`. Returns false if the work is stopped.
-bool add_times(const World& world, const std::vector<Widths>& counted, double solving_ns,
-               double most_ns, const Work& work, std::vector<qos::MeasuredRow>& out) {
+bool time_settings(const World& world, const std::vector<Widths>& counted, double solving_ns,
+                   double most_ns, Budget& budget, const Control& control,
+                   std::vector<qos::MeasuredRow>& out) {
   const scenario::Scenario& scenario = world.scenario;
   std::vector<Widths> known = counted;
   World longer = world_for_times(world);
   const std::uint32_t replications = longer.scenario.replications;
   double alarms_per_s = 0;  // in the last run
   double done_s = scenario.duration.seconds() * scenario.replications;
-  for (double work_ns = kFirstNs; work_ns <= kLastNs; work_ns *= kLonger) {
+  for (double work_ns = budget::kFirstLongRunNs; work_ns <= budget::kLastLongRunNs;
+       work_ns *= kLonger) {
     const std::vector<std::size_t> open = vague_settings(world, known, solving_ns, work_ns);
     if (open.empty()) break;
     const rare::Subset some(scenario, settings_in(world.cells), open);
@@ -194,13 +198,13 @@ bool add_times(const World& world, const std::vector<Widths>& counted, double so
                           sim::price::kTimedAlarmNs * alarms_per_s * run_s;
     if (all_ns > most_ns) break;
     done_s = run_s;
-    const std::optional<qos::Tally> tally = count_world(longer, {{}, work.jobs, work.stop, {}});
+    const std::optional<qos::Tally> tally = count_world(longer, control);
     if (!tally) return false;
-    if (work.used_ns != nullptr) *work.used_ns += all_ns;
+    budget.spend(all_ns);
     alarms_per_s = alarms_in(*tally) / run_s;
     const WorldMeasurer measurer(longer, *tally);
     for (const auto& [setting, state, own, row] : some.rows) {
-      if (!known[row].are_worth(kFirstNs)) continue;
+      if (!known[row].are_worth(budget::kFirstLongRunNs)) continue;
       qos::MeasuredRow found = measurer.measure(own, kDetectionPoints, {});
       Widths widths = widths_of(found.measures, scenario.push.interval);
       widths.is_main = counted[row].is_main;
@@ -217,7 +221,8 @@ bool add_times(const World& world, const std::vector<Widths>& counted, double so
 }  // namespace
 
 std::optional<std::vector<qos::MeasuredRow>> long_times(const World& world, const qos::Tally& count,
-                                                        double most_ns, const Work& work) {
+                                                        double most_ns, Budget& budget,
+                                                        const Control& control) {
   std::vector<qos::MeasuredRow> out(count.rows.size());
   const auto is_program = [](const Cell& cell) { return detect::is_program(*cell.judged.info); };
   if (world.scenario.team || world.scenario.evidence || !world.times_detection ||
@@ -226,11 +231,12 @@ std::optional<std::vector<qos::MeasuredRow>> long_times(const World& world, cons
   const std::vector<Widths> counted = widths_in(world, count);
   std::set<double> costs;
   for (const sim::JudgedRow& row : judged_rows(world)) {
-    if (counted[row.tallied].are_worth(kFirstNs))
+    if (counted[row.tallied].are_worth(budget::kFirstLongRunNs))
       costs.insert(rare::work_of_solving(world.cells[row.setting].judged));
   }
   for (const double solving_ns : costs) {
-    if (!add_times(world, counted, solving_ns, most_ns, work, out)) return std::nullopt;
+    if (!time_settings(world, counted, solving_ns, most_ns, budget, control, out))
+      return std::nullopt;
   }
   return out;
 }

@@ -19,6 +19,7 @@ inline constexpr std::size_t kDetectionPoints = 100;
 /// By row of a tally, the figures of the longer run. A row has none if `count`, the ordinary run,
 /// knows its times as well. No run takes more work than `most_ns`. Empty if the work is stopped.
 std::optional<std::vector<qos::MeasuredRow>> long_times(const World& world, const qos::Tally& count,
-                                                        double most_ns, const Work& work);
+                                                        double most_ns, Budget& budget,
+                                                        const Control& control);
 
 }  // namespace flatline::sweep

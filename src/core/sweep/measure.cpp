@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "base/budgets.hpp"
 #include "detect/program.hpp"
 #include "flatline/detect/registry.hpp"
 #include "rare/scripted.hpp"
@@ -14,6 +15,7 @@
 #include "sweep/long_times.hpp"
 #include "sweep/work_size.hpp"
 #include "sweep/world_measurer.hpp"
+#include "sweep/world_rows.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -50,6 +52,45 @@ Trips trips_in(const World& world) {
   return rare::tripped_in_trials(world.scenario, settings, world.warm_up);
 }
 
+std::expected<void, Skipped> add_times(const World& world, const Want& want, Measured& measured,
+                                       Budget& budget, const Control& control) {
+  if (!want.times) return {};
+  if (add_crashes(world, want, measured)) budget.spend(rare::expected_crashes_ns(world.scenario));
+  const double share_ns =
+      want.is_one_of_many ? 0 : budget::kLongRunsNs / static_cast<double>(want.worlds);
+  auto times = long_times(
+      world, measured.count.tally,
+      std::clamp(share_ns, budget::kLongRunAtLeastNs, budget::kLongRunOfWorldNs), budget, control);
+  if (!times) return std::unexpected(Skipped::stopped);
+  measured.long_times = *std::move(times);
+  return {};
+}
+
+// The estimate, and then the worst group. They share `most_ns`, the budget and the progress.
+bool add_rates(World world, const Want& want, double most_ns, Measured& measured, Budget& budget,
+               const Control& control) {
+  world.scenario = rare::without_one_offs(std::move(world.scenario));
+  if (!want.rates) world.scenario.down_to.reset();
+  const Sum& sum = measured.count;
+  const qos::Tally& tally = sum.recurring.rows.empty() ? sum.tally : sum.recurring;
+  const double share = want.groups && !unlike_groups(world.scenario).empty() ? 0.5 : 1;
+  if (world.scenario.down_to) {
+    measured.rates = Estimated::of(world, tally, want.states, share * most_ns, want.only_timed,
+                                   budget, control.part(0, share));
+    if (!measured.rates) return false;
+  }
+  if (!want.groups) return true;
+
+  const WorldMeasurer measurer(world, tally);
+  std::vector<qos::Estimate> averages(tally.rows.size());
+  for (const sim::JudgedRow& row : judged_rows(world))
+    averages[row.tallied] = monthly_of(measurer.measure(row.tallied, 0, measured.rates).measures);
+  auto worst = worst_groups(world, averages, want.states, share * most_ns, budget,
+                            control.part(share, share));
+  if (worst) measured.worst = *std::move(worst);
+  return worst.has_value();
+}
+
 }  // namespace
 
 sim::JudgedSetting without_program(sim::JudgedSetting setting) {
@@ -59,58 +100,36 @@ sim::JudgedSetting without_program(sim::JudgedSetting setting) {
   return setting;
 }
 
-std::optional<qos::Tally> count_world(const World& world, ExecuteOptions options) {
+std::optional<qos::Tally> count_world(const World& world, const Control& control) {
   const Plan plan = plan_of({world});
-  options.engine = suitable_engine(plan);
   std::optional<qos::Tally> tally;
   const auto keep = [&](std::size_t, const World&, const qos::Tally& sum) { tally = sum; };
-  execute_in_memory(std::span(&plan, 1), keep, options);
+  execute_in_memory(std::span(&plan, 1), keep, {control.silent(), suitable_engine(plan)});
   return tally;
 }
 
-bool measure(const World& world, const Want& want, Measured& measured, Work work) {
-  double used_ns = 0;
-  if (work.used_ns == nullptr) work.used_ns = &used_ns;
-  if (measured.never_trusted.empty())
-    measured.never_trusted = never_trusted_in(world, &measured.count.tally);
-  if (want.times && add_crashes(world, want, measured))
-    *work.used_ns += rare::expected_crashes_ns(world.scenario);
-  if (want.times && measured.long_times.empty()) {
-    constexpr double kOfWorldNs = 6e9, kOfSweepNs = 2e10, kLeastNs = 1e9;
-    const double share_ns = want.is_one_of_many ? 0 : kOfSweepNs / static_cast<double>(want.worlds);
-    auto times =
-        long_times(world, measured.count.tally, std::clamp(share_ns, kLeastNs, kOfWorldNs), work);
-    if (!times) return false;
-    measured.long_times = *std::move(times);
-  }
-  if (want.one_offs && measured.trips.empty()) measured.trips = trips_in(world);
+std::expected<void, Skipped> measure(const World& world, const Want& want, Measured& measured,
+                                     Budget& budget, const Control& control) {
+  if (want.trust) measured.never_trusted = never_trusted_in(world, &measured.count.tally);
+  if (want.one_offs) measured.trips = trips_in(world);
   const bool estimates = want.rates && world.scenario.down_to;
-  if (!estimates && !want.groups) return true;
+  const double before_ns = budget.used_ns();
 
-  World recurring = world;
-  recurring.scenario = rare::without_one_offs(std::move(recurring.scenario));
-  if (!estimates) recurring.scenario.down_to.reset();
-  const Sum& sum = measured.count;
-  const qos::Tally& tally = sum.recurring.rows.empty() ? sum.tally : sum.recurring;
-  // The average and the groups share the limit of work, and the progress.
-  const bool has_groups = want.groups && !unlike_groups(world.scenario).empty();
-  const double share = has_groups ? 0.5 : 1, most_ns = share * (want.most_ns - used_ns);
-  const rare::GoOn go_on = work.go_on;
-  work.go_on = [&](double done) { return go_on(share * done); };
-  if (estimates)
-    measured.rates = Estimated::of(recurring, tally, want.states, work, most_ns, want.only_timed);
-  if (estimates && !measured.rates) return false;
-  if (!want.groups) return true;
-
-  const WorldMeasurer measurer(recurring, tally);
-  std::vector<qos::Estimate> averages(tally.rows.size());
-  for (const sim::JudgedRow& row : judged_rows(world))
-    averages[row.tallied] = monthly_of(measurer.measure(row.tallied, 0, measured.rates).measures);
-  work.go_on = [&](double done) { return go_on(share + share * done); };
-  auto worst = worst_groups(recurring, averages, want.states, work, most_ns);
-  if (!worst) return false;
-  measured.worst = *std::move(worst);
-  return true;
+  const auto times = [&] { return add_times(world, want, measured, budget, control); };
+  const auto rates = [&]() -> std::expected<void, Skipped> {
+    if (!estimates && !want.groups) return {};
+    // In a table, the work on the times counts towards that of the estimate.
+    const double most_ns = want.most_ns - (want.is_one_of_many ? 0 : budget.used_ns() - before_ns);
+    Budget own(want.give_up_ns);
+    const bool is_whole = add_rates(world, want, most_ns, measured, own, control);
+    budget.spend(own.used_ns());
+    if (is_whole) return {};
+    return std::unexpected(control.is_stopped() ? Skipped::stopped : Skipped::too_costly);
+  };
+  if (const auto first = want.times_last ? rates() : times(); !first) return first;
+  if (estimates && want.times && want.is_settled && want.is_settled(rows_of(world, measured)))
+    return {};
+  return want.times_last ? times() : rates();
 }
 
 }  // namespace flatline::sweep

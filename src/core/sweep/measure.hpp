@@ -1,8 +1,10 @@
 #pragma once
-// Measures one world. Every figure of a table comes from here, for a sweep and for the reruns of
-// its conclusion alike. work_size.hpp has the price.
+// Measures one world. A caller that has counted it adds to that count with measure(), and any
+// other takes evaluate.hpp. work_size.hpp has the price.
 
 #include <cmath>
+#include <expected>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,16 +20,23 @@ namespace flatline::sweep {
 
 /// What is needed beyond the count.
 struct Want {
+  bool trust = true;     ///< The nodes that a setting never trusts.
   bool times = true;     ///< Crash experiments or a long run, if the times are vague.
   bool one_offs = true;  ///< Which one-off faults trip each row.
   bool rates = true;     ///< The estimate, if the scenario has "down_to".
   bool groups = true;    ///< The worst group, if the watched nodes differ.
   std::vector<WantedRate> states = {};  ///< Empty: all rows get the promised precision.
-  std::size_t worlds = 1;               ///< So many share the budgets of those.
-  bool is_patient = false;              ///< More crashes narrow the interval of the 99 % time.
-  double most_ns = HUGE_VAL;            ///< The estimate ends short of its goal after this work.
-  bool is_one_of_many = false;        ///< It is one trial of a search, so its long run stays cheap.
-  std::vector<bool> only_timed = {};  ///< By cell, or empty: those that need no estimate.
+  std::vector<bool> only_timed = {};    ///< By cell, or empty: those that need no estimate.
+
+  std::size_t worlds = 1;        ///< So many share the budgets for times.
+  bool is_one_of_many = false;   ///< It is one trial of a search, so its long run stays cheap.
+  bool is_patient = false;       ///< More crashes narrow the interval of the 99 % time.
+  double most_ns = HUGE_VAL;     ///< The estimate ends short of its goal after this work.
+  double give_up_ns = HUGE_VAL;  ///< An estimate that takes more gives no rows at all.
+
+  bool times_last = false;  ///< The estimate comes before the times.
+  /// Sees the rows after the first of those two, and tells whether the other can be left out.
+  std::function<bool(const std::vector<std::vector<results::Row>>&)> is_settled = {};
 };
 
 struct Measured {
@@ -45,9 +54,11 @@ struct Measured {
 sim::JudgedSetting without_program(sim::JudgedSetting setting);
 
 /// The ordinary run. It chooses its own engine. Empty if it is stopped.
-std::optional<qos::Tally> count_world(const World& world, ExecuteOptions options = {});
+std::optional<qos::Tally> count_world(const World& world, const Control& control = {});
 
-/// Adds what is wanted to the count. Returns false if the work is stopped.
-bool measure(const World& world, const Want& want, Measured& measured, Work work = {});
+/// Adds what is wanted to a count, and spends that work. REQUIRES: if it estimates, the scenario
+/// has no rare::obstacle_in().
+std::expected<void, Skipped> measure(const World& world, const Want& want, Measured& measured,
+                                     Budget& budget, const Control& control);
 
 }  // namespace flatline::sweep

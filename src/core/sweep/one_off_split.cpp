@@ -1,23 +1,18 @@
-// Fills the columns on one-off faults, by comparing a world's runs with and without those faults.
+// Finds what one-off faults do to a row, by comparing a world's runs with and without those faults.
 #include "sweep/one_off_split.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 
 #include "detect/program.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/row_cells.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::sweep {
 
 namespace {
-
-std::vector<std::string> counts_of_mistakes() {
-  std::vector<std::string> out{"mistakes"};
-  for (std::size_t c = 0; c < qos::kCauses; ++c)
-    out.push_back("mistakes_by_" + std::string(qos::name_of(static_cast<qos::Cause>(c))));
-  return out;
-}
 
 std::int64_t alarms_by(const qos::RowTally& row, const std::vector<qos::Cause>& causes) {
   std::int64_t count = 0;
@@ -36,17 +31,6 @@ std::optional<World> recurring_world(const Plan& plan, const World& world) {
   World out = world;
   out.scenario = rare::without_one_offs(std::move(out.scenario));
   return out;
-}
-
-std::vector<std::string> one_off_columns() {
-  std::vector<std::string> columns{results::kOneOffMistakes};
-  for (const std::string_view measure : results::kRecurringMeasures) {
-    for (const char* end : {"", "_lo", "_hi"})
-      columns.push_back(results::recurring_column(measure) + end);
-  }
-  for (const std::string& count : counts_of_mistakes())
-    columns.push_back(results::recurring_column(count));
-  return columns;
 }
 
 OneOffSplit::OneOffSplit(const Plan& plan, const World& world, const Measured& measured)
@@ -84,8 +68,8 @@ std::vector<std::string> OneOffSplit::tripped_in_run(std::size_t row) const {
   return names;
 }
 
-void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& measures,
-                            std::vector<results::Cell>& cells) const {
+void OneOffSplit::describe(std::size_t row, const std::vector<qos::Estimate>& measures,
+                           results::Row& out) const {
   const std::optional<Estimated>& estimated = measured_.rates;
   std::vector<std::string> names;
   if (!measured_.trips.empty() && !is_program_[row]) names = measured_.trips[row];
@@ -96,7 +80,7 @@ void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& m
   }
   if (estimated)
     names.insert(names.end(), estimated->tripped_by(row).begin(), estimated->tripped_by(row).end());
-  cells.emplace_back(results::tripped_by_text(names));
+  out.set_trips(names);
   std::int64_t added = 0;
   if (!names.empty() && !faults_.empty()) {
     std::vector<qos::Cause> causes{qos::Cause::combination};
@@ -106,21 +90,16 @@ void OneOffSplit::add_cells(std::size_t row, const std::vector<qos::Estimate>& m
     added = all_alarms(without) == 0 ? all_alarms(with)
                                      : alarms_by(with, causes) - alarms_by(without, causes);
   }
-  cells.emplace_back(std::max<std::int64_t>(0, added));
-  const std::vector<qos::Estimate> recurring =
+
+  std::vector<qos::Estimate> recurring =
       measurer_ ? measurer_->measure(row, 0, estimated).measures : measures;
   // An estimate leaves one-off faults out already.
   const bool has_estimate = estimated && !estimated->is_counted(row);
   for (const std::string_view name : results::kRecurringMeasures) {
-    const bool stays = has_estimate && name != "query_accuracy" && name != "lasting_mistake_share";
-    const qos::Estimate& measure = (stays ? measures : recurring)[qos::measure_index(name)];
-    for (const auto& value : {measure.mean, measure.lo, measure.hi})
-      cells.push_back(results::cell_of(value));
+    if (has_estimate && name != "query_accuracy" && name != "lasting_mistake_share")
+      recurring[qos::measure_index(name)] = measures[qos::measure_index(name)];
   }
-  static const std::vector<std::string> kCounts = counts_of_mistakes();
-  for (const std::string& count : kCounts)
-    cells.emplace_back(
-        static_cast<std::int64_t>(recurring[qos::measure_index(count)].mean.value_or(0)));
+  out.recurring = results::recurring_of(recurring, std::fmax(0, static_cast<double>(added)));
 }
 
 }  // namespace flatline::sweep

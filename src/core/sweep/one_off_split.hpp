@@ -16,18 +16,14 @@ namespace flatline::sweep {
 /// The world of the second run. Empty if the plan's tables need none.
 std::optional<World> recurring_world(const Plan& plan, const World& world);
 
-/// The last columns of a plan with one-off faults, after "tripped_by".
-std::vector<std::string> one_off_columns();
-
 class OneOffSplit {
  public:
   /// REQUIRES: all arguments outlive this.
   OneOffSplit(const Plan& plan, const World& world, const Measured& measured);
 
-  /// Adds the cells of one_off_columns() for a row that has these measures. Before them it adds
-  /// "tripped_by".
-  void add_cells(std::size_t row, const std::vector<qos::Estimate>& measures,
-                 std::vector<results::Cell>& cells) const;
+  /// Gives `out` the faults that trip a row with these measures, and its figures without them.
+  void describe(std::size_t row, const std::vector<qos::Estimate>& measures,
+                results::Row& out) const;
 
  private:
   [[nodiscard]] std::vector<std::string> tripped_in_run(std::size_t row) const;

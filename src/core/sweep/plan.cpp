@@ -7,6 +7,7 @@
 #include "flatline/base/check.hpp"
 #include "results/edition.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/rows.hpp"
 #include "results/sha256.hpp"
 #include "scenario/places.hpp"
 #include "sweep/planner.hpp"
@@ -161,7 +162,8 @@ std::vector<ParameterColumn> parameters_of(const Plan& plan) {
 }
 
 std::vector<std::string> parameter_columns(const Plan& plan) {
-  std::vector<std::string> columns{"cell", "kind", "label", "state"};
+  std::vector<std::string> columns(results::kLeadingColumns.begin(),
+                                   results::kLeadingColumns.end());
   for (const ParameterColumn& column : parameters_of(plan)) columns.push_back(column.heading());
   return columns;
 }

@@ -15,10 +15,6 @@
 
 namespace flatline::sweep {
 
-/// How the column "estimated" begins in a row whose interval is as tight as "down_to" promises, and
-/// in one whose interval is not. The rate follows.
-inline constexpr std::string_view kTight = "down to ", kNotTight = "short of ";
-
 /// Every column of cells.csv: parameter_columns, then each measure with its bounds.
 std::vector<std::string> cell_columns(const Plan& plan);
 
@@ -61,5 +57,8 @@ results::FinishedFiles executed_files(const Plan& plan, const results::ResultsFo
 /// Whether a world was finished there without its rows of detection.csv. REQUIRES: the folder was
 /// taken, or joined.
 bool lacks_detection(const Plan& plan, const results::ResultsFolder& folder);
+
+/// cells.csv, from the pieces of all worlds (pieces_in_memory).
+std::string cells_csv(const Plan& plan, const std::vector<results::TablePiece>& worlds);
 
 }  // namespace flatline::sweep

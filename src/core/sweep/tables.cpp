@@ -11,14 +11,13 @@
 #include "qos/measures.hpp"
 #include "results/counted_mark.hpp"
 #include "results/one_off_columns.hpp"
+#include "results/row_cells.hpp"
 #include "results/sha256.hpp"
 #include "sweep/axes.hpp"
-#include "sweep/cells_in_memory.hpp"
 #include "sweep/long_times.hpp"
-#include "sweep/one_off_split.hpp"
 #include "sweep/rows.hpp"
 #include "sweep/slice.hpp"
-#include "sweep/world_measurer.hpp"
+#include "sweep/world_rows.hpp"
 
 namespace flatline::sweep {
 namespace {
@@ -99,32 +98,18 @@ std::vector<std::size_t> added_in(const std::vector<std::string>& columns) {
   return places;
 }
 
+results::RowLayout layout_of(const Plan& plan, std::uint64_t edition = results::kEdition) {
+  return {.has_groups = plan.has_groups,
+          .has_estimate = plan.base.down_to &&
+                          (edition >= results::kFirstWithOneTable || !plan.estimates_by_itself),
+          .has_one_offs = edition >= results::kFirstWithOneOffs && summary_of(plan).has_one_offs};
+}
+
 // In the order in which the cells of a row are made.
 std::vector<std::string> columns_of_cells(const Plan& plan,
                                           std::uint64_t edition = results::kEdition) {
   std::vector<std::string> columns = parameter_columns(plan);
-  const auto add_with_bounds = [&](const std::string& name) {
-    columns.insert(columns.end(), {name, name + "_lo", name + "_hi"});
-  };
-  for (const qos::MeasureInfo& measure : qos::measures())
-    measure.count ? void(columns.emplace_back(measure.name))
-                  : add_with_bounds(std::string(measure.name));
-  columns.emplace_back("evidence");
-  if (plan.has_groups) {
-    columns.emplace_back(results::kWorstGroup);
-    add_with_bounds(results::kWorstGroupRate);
-  }
-  const bool estimates =
-      plan.base.down_to && (edition >= results::kFirstWithOneTable || !plan.estimates_by_itself);
-  if (estimates) {
-    add_with_bounds(results::kCountedRate);
-    for (std::string& column : estimate_columns()) columns.push_back(std::move(column));
-  }
-  const bool has_one_offs = edition >= results::kFirstWithOneOffs && summary_of(plan).has_one_offs;
-  if (estimates || has_one_offs) columns.emplace_back("tripped_by");
-  if (has_one_offs) {
-    for (std::string& column : one_off_columns()) columns.push_back(std::move(column));
-  }
+  add_columns(layout_of(plan, edition), columns);
   return columns;
 }
 
@@ -132,32 +117,6 @@ std::vector<std::string> columns_of_cells(const Plan& plan,
 results::TablePiece headers(const std::vector<std::string>& columns) {
   return {results::write_csv({columns, {}}), std::string(kDetectionHeader) + "\n",
           std::string(kMistakesHeader) + "\n"};
-}
-
-// Whether the record behind the scenario can speak of so rare a rate; empty without a record.
-std::string evidence_of(const World& world, const qos::Estimate& rate) {
-  if (!world.scenario.evidence) return "";
-  const bool assumed = rate.mean && *rate.mean < world.scenario.evidence->rarest_per_hour;
-  return assumed ? "assumed" : "recorded";
-}
-
-void add_with_bounds(std::vector<results::Cell>& row, const qos::Estimate& measure) {
-  for (const auto& value : {measure.mean, measure.lo, measure.hi})
-    value ? row.emplace_back(*value) : row.emplace_back();
-}
-
-// Adds the measures to the parameters of a row.
-void add_measures(std::vector<results::Cell>& row, const std::vector<qos::Estimate>& estimates,
-                  const World& world) {
-  static const std::size_t kRate = qos::measure_index("mistake_rate_per_hour");
-  const std::span<const qos::MeasureInfo> measures = qos::measures();
-  row.reserve(row.size() + 3 * estimates.size());
-  for (std::size_t m = 0; m < estimates.size(); ++m) {
-    measures[m].count
-        ? void(row.emplace_back(static_cast<std::int64_t>(estimates[m].mean.value_or(0))))
-        : add_with_bounds(row, estimates[m]);
-  }
-  row.emplace_back(evidence_of(world, estimates[kRate]));
 }
 
 // What names a row in the tables beside cells.csv.
@@ -236,44 +195,18 @@ std::string mistakes_of(const Plan& plan, const world::Cluster& cluster,
 
 // Calls use(cells, distribution of so many `points`) for each row of a world.
 template <typename Use>
-void for_each_row(const Plan& plan, const World& world, const Measured& found, std::size_t points,
-                  const Use& use) {
-  const WorldMeasurer measurer(world, found.count.tally, found.crashes, found.never_trusted,
-                               found.long_times);
-  std::optional<OneOffSplit> split;
-  if (summary_of(plan).has_one_offs &&
-      (!found.count.recurring.rows.empty() || !rare::has_one_offs(world.scenario)))
-    split.emplace(plan, world, found);
-  const std::vector<sim::JudgedRow> judged = judged_rows(world);
+void for_each_line(const Plan& plan, const World& world, const Measured& measured,
+                   std::size_t points, const Use& use) {
+  const results::RowLayout layout = layout_of(plan);
   const std::vector<std::string> columns = columns_of_cells(plan);
   const std::vector<std::size_t> added = added_in(columns);
-  std::vector<std::vector<results::Cell>> parameters = parameter_rows(plan, world);
-  for (std::size_t r = 0; r < judged.size(); ++r) {
-    std::vector<results::Cell> row = std::move(parameters[r]);
-    const std::size_t tallied = judged[r].tallied;
-    const qos::MeasuredRow measured = measurer.measure(tallied, points, found.rates);
-    add_measures(row, measured.measures, world);
-    if (plan.has_groups) {
-      const WorstGroup worst = found.worst.empty() ? WorstGroup{} : found.worst[tallied];
-      row.emplace_back(worst.name);
-      add_with_bounds(row, worst.monthly);
-    }
-    if (plan.base.down_to) {
-      add_with_bounds(row, monthly_of(found.rates ? measurer.measure(tallied, 0, {}).measures
-                                                  : measured.measures));
-      for (results::Cell& cell : found.rates
-                                     ? found.rates->cells(tallied)
-                                     : cells_of_count(*plan.base.down_to, world.counted_because))
-        row.push_back(std::move(cell));
-    }
-    if (split) {
-      split->add_cells(tallied, measured.measures, row);
-    } else if (found.rates) {
-      row.emplace_back(results::tripped_by_text(found.rates->tripped_by(tallied)));
-    }
-    put_in_order(row, columns.size(), added);
-    use(row, measured.distribution);
-  }
+  for_each_row(plan, world, measured, points, [&](auto& row, auto& name, const auto& distribution) {
+    std::vector<results::Cell> cells = std::move(name);
+    cells.reserve(columns.size());
+    add_cells(layout, row, cells);
+    put_in_order(cells, columns.size(), added);
+    use(cells, distribution);
+  });
 }
 
 }  // namespace
@@ -286,7 +219,7 @@ results::TablePiece piece_of(const Plan& plan, const World& world, const Measure
   // Growing would copy it several times, and leave holes in memory. Room that stays empty is free.
   constexpr std::size_t kUsualLine = 72;
   detection.reserve((judged.size() + 2) * 2 * points * kUsualLine);
-  for_each_row(plan, world, measured, points, [&](const auto& row, const auto& distribution) {
+  for_each_line(plan, world, measured, points, [&](const auto& row, const auto& distribution) {
     results::append_csv_row(cells, row);
     append_detection(detection, keys.emplace_back(row_key(row)), distribution);
   });
@@ -302,8 +235,8 @@ std::vector<std::string> cell_columns(const Plan& plan) {
 
 results::Table cells_with(const Plan& plan, const World& world, const Measured& measured) {
   results::Table table{cell_columns(plan), {}};
-  for_each_row(plan, world, measured, 0,
-               [&](auto& row, const auto&) { table.rows.push_back(std::move(row)); });
+  for_each_line(plan, world, measured, 0,
+                [&](auto& row, const auto&) { table.rows.push_back(std::move(row)); });
   return table;
 }
 
@@ -386,6 +319,20 @@ void tabulate(const Plan& plan, const Slice& slice) {
   results::Sha256 hash;
   const std::string part = pack(piece_of(plan, slice.world, {{{}, slice.tally}}));
   for (int times = 0; times < 2; ++times) hash.update(part);
+}
+
+results::Table cells_table(const Plan& plan, const World& world, const qos::Tally& tally) {
+  Measured measured{{{}, tally}};
+  Budget unlimited;
+  const Want times{.one_offs = false, .rates = false, .groups = false, .worlds = plan.worlds.size()};
+  measure(world, times, measured, unlimited, {}).value();
+  return cells_with(plan, world, measured);
+}
+
+std::string cells_csv(const Plan& plan, const std::vector<results::TablePiece>& worlds) {
+  std::string csv = headers(cell_columns(plan)).front();
+  for (const results::TablePiece& world : worlds) csv += world.front();
+  return csv;
 }
 
 }  // namespace flatline::sweep

@@ -20,4 +20,12 @@ std::optional<std::uint64_t> stored_part(const results::ResultsFolder& folder, c
 /// The rows of one world in the tables.
 results::TablePiece piece_of(const Plan& plan, const World& world, const Measured& measured);
 
+/// The rows of a world. Unlike cells_table(), this simulates nothing.
+results::Table cells_with(const Plan& plan, const World& world, const Measured& measured);
+
+/// The tables of the worlds that an earlier edition has stored, with the columns of that edition.
+results::FinishedFiles files_of_edition(std::uint64_t edition, const Plan& plan,
+                                        const results::ResultsFolder& folder,
+                                        const std::vector<std::size_t>& missing);
+
 }  // namespace flatline::sweep

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/budgets.hpp"
 #include "base/text.hpp"
 #include "detect/program.hpp"
 #include "sim/verdicts/levels.hpp"
@@ -17,7 +18,7 @@ constexpr std::size_t kTimelineSenders = 4;
 constexpr std::int64_t kTimelineBeats = 90;  // intervals shown
 constexpr std::size_t kTimelineEntries = 20'000;
 constexpr std::size_t kTimelineSettings = 8;
-constexpr std::int64_t kTimelineSearch = 2'000'000;  // heartbeats: less than half a second
+constexpr std::int64_t kTimelineSearch = static_cast<std::int64_t>(budget::kTimelineHeartbeats);
 constexpr std::int64_t kLevelsPerBeat = 20;
 
 sim::Block shown_senders(const scenario::Scenario& scenario) {

@@ -7,14 +7,13 @@
 #include <string>
 #include <utility>
 
+#include "base/budgets.hpp"
 #include "base/text.hpp"
 #include "sweep/executor.hpp"
 
 namespace flatline::sweep {
 namespace {
 
-// Less is done sooner than shared.
-constexpr double kWorthSharing = 2e9;
 // Pieces of a round for each process: who is done first takes over what another has not begun, and
 // at most the last one is done twice.
 constexpr std::size_t kPiecesEach = 4;
@@ -126,7 +125,7 @@ std::vector<std::size_t> order_for(const results::Shard& shard) {
 bool is_worth_sharing(std::span<const Plan> plans) {
   double all = 0;
   for (const Plan& plan : plans) all += expected_ns(plan);
-  return all >= kWorthSharing;
+  return all >= budget::kWorthSharingNs;
 }
 
 Executed execute_together(std::span<const Plan> plans, const std::vector<Portion>& worlds,

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "base/budgets.hpp"
 #include "base/evenly.hpp"
 #include "detect/program.hpp"
 #include "random/kept_laws.hpp"
@@ -128,9 +129,9 @@ WorkSize size_of(const World& world, const WorldOutline& outline) {
 
 // The budget counts events, so that no clock decides a result.
 double crash_budget_ns(const scenario::Scenario& scenario, double messages, std::size_t worlds) {
-  constexpr double kOfSweepNs = 2e9, kOfEstimateNs = 1e10;
   return std::max(sim::price::kMessageNs * messages,
-                  scenario.down_to ? kOfEstimateNs : kOfSweepNs / static_cast<double>(worlds));
+                  scenario.down_to ? budget::kCrashesOfEstimateNs
+                                   : budget::kCrashesOfSweepNs / static_cast<double>(worlds));
 }
 
 double count_ns(const World& world) {

@@ -2,6 +2,7 @@
 // The faults of a world as one list: the kind of each, whom it strikes, when and for how long.
 // Code that treats all kinds alike reads this list, so that it cannot forget a kind.
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -57,6 +58,16 @@ struct FaultIn {
   std::function<void()> duplicate;
 
   [[nodiscard]] bool names_leader() const { return *leader != Side::none; }
+
+  /// Whether it may strike one of these nodes, at random or together with others.
+  [[nodiscard]] bool strikes_any(const std::vector<NodeId>& nodes) const {
+    const auto has_one = [&](const std::vector<NodeId>& own) {
+      return std::ranges::find_first_of(own, nodes) != own.end();
+    };
+    if (together != nullptr) return has_one(*together);
+    return target != nullptr &&
+           (has_one(target->nodes) || std::ranges::any_of(target->places, has_one, &Place::nodes));
+  }
 
   /// A fault that repeats until a run of this length ends counts as one that repeats for ever.
   [[nodiscard]] bool recurs(Duration duration) const {

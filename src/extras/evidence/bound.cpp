@@ -2,15 +2,15 @@
 
 #include <cmath>
 
+#include "base/months.hpp"
+#include "base/rates.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
+#include "conclusion/verdict/limit.hpp"
 #include "evidence/numbers_json.hpp"
 #include "qos/intervals.hpp"
-#include "report/text/rates.hpp"
-#include "report/text/units.hpp"
-#include "study/limit.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
 
 namespace flatline::study {
 namespace {
@@ -18,11 +18,11 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 std::string nodes_said(double nodes) {
-  return report::readable_count(nodes) + (nodes == 1 ? " node" : " nodes");
+  return readable_count(nodes) + (nodes == 1 ? " node" : " nodes");
 }
 
 std::string extent_said(const Extent& extent) {
-  return report::long_time(extent.time.seconds()) + " on " + nodes_said(extent.nodes);
+  return long_time(extent.time.seconds()) + " on " + nodes_said(extent.nodes);
 }
 
 // What one would like to claim, and whether the count allows it.
@@ -31,18 +31,18 @@ struct Wish {
   double per_second = 0;  ///< Of a node.
 };
 
-using report::Standing;
+using conclusion::Verdict;
 
-const char* verdict_name(Standing standing) {
-  if (standing == Standing::met) return "held";
-  return standing == Standing::missed ? "broken" : "cannot_tell";
+const char* verdict_name(Verdict standing) {
+  if (standing == Verdict::met) return "held";
+  return standing == Verdict::missed ? "broken" : "cannot_tell";
 }
 
 // What a count of events proves.
 class Proof {
  public:
   explicit Proof(const BoundRequest& request)
-      : request_(request), count_(plain_count(request.seen)) {}
+      : request_(request), count_(conclusion::plain_count(request.seen)) {}
 
   /// Expected in so much time of a node.
   [[nodiscard]] qos::Estimate expected(double node_seconds) const {
@@ -54,13 +54,13 @@ class Proof {
   [[nodiscard]] Wish wish() const {
     if (!request_.at_most) return {"one per node per month", 1 / kMonth};
     const scenario::Target& target = *request_.at_most;
-    const std::string count = report::plain_number(target.most);
+    const std::string count = plain_number(target.most);
     if (!target.of_cluster()) return {count + " per node per month", target.most / kMonth};
     return {count + " a week on " + nodes_said(request_.watched.nodes),
             target.most / kWeek / request_.watched.nodes};
   }
-  [[nodiscard]] Standing verdict(const Wish& wish) const {
-    return hold(count_, allowed(wish), Bar::proof);
+  [[nodiscard]] Verdict verdict(const Wish& wish) const {
+    return hold(count_, allowed(wish), conclusion::Bar::proof);
   }
   /// How many the wish allows in the time that was watched.
   [[nodiscard]] double allowed(const Wish& wish) const {
@@ -69,7 +69,7 @@ class Proof {
 
   /// How long these nodes have to be watched without a false alarm to claim it; infinite for zero.
   [[nodiscard]] double wanted_s(const Wish& wish) const {
-    return plain_count(0).bounds.hi / wish.per_second / request_.watched.nodes;
+    return conclusion::plain_count(0).bounds.hi / wish.per_second / request_.watched.nodes;
   }
   /// How long they have to be watched in all to claim it if false alarms stay as rare as they were.
   /// Nothing if that takes more than a thousand times as long. REQUIRES: some were seen.
@@ -77,8 +77,8 @@ class Proof {
     constexpr std::int64_t kLongest = 1000;
     const double of_each = allowed(wish) / static_cast<double>(request_.seen);
     const auto proves = [&](std::int64_t seen) {
-      return hold(plain_count(seen), of_each * static_cast<double>(seen), Bar::proof) ==
-             Standing::met;
+      return hold(conclusion::plain_count(seen), of_each * static_cast<double>(seen), conclusion::Bar::proof) ==
+             Verdict::met;
     };
     std::int64_t few = request_.seen, enough = request_.seen * kLongest;
     if (!proves(enough)) return std::nullopt;
@@ -92,17 +92,17 @@ class Proof {
 
  private:
   const BoundRequest& request_;
-  Count count_;
+  conclusion::Count count_;
 };
 
 // "at most 45", "7.3 (2 to 19)".
 std::string amount(const qos::Estimate& e) {
-  if (*e.mean == 0) return "at most " + rounded_up(*e.hi);
-  return rounded(*e.mean) + " (" + rounded(*e.lo) + " to " + rounded_up(*e.hi) + ")";
+  if (*e.mean == 0) return "at most " + report::rounded_up(*e.hi);
+  return report::rounded(*e.mean) + " (" + report::rounded(*e.lo) + " to " + report::rounded_up(*e.hi) + ")";
 }
 
 std::string percent(double share) {
-  return report::readable_percent(share);
+  return readable_percent(share);
 }
 
 // Of seeing none where `expected` are expected.
@@ -123,23 +123,23 @@ std::string undecided_said(const Proof& proof, const BoundRequest& request, cons
   const double allowed = proof.allowed(wish);
   const auto seen = static_cast<double>(request.seen);
   const std::string counted =
-      report::readable_count(seen) + (request.seen == 1 ? " was" : " were") + " seen where " +
-      rounded(allowed) + (rounded(allowed) == "1" ? " is" : " are") + " allowed";
+      readable_count(seen) + (request.seen == 1 ? " was" : " were") + " seen where " +
+      report::rounded(allowed) + (report::rounded(allowed) == "1" ? " is" : " are") + " allowed";
   // Who has seen more than that needs other settings, not patience.
   if (seen > allowed * kRounding)
     return counted + "; only a longer time will tell whether that was chance.";
   const std::optional<double> enough = proof.enough_s(wish);
   if (!enough) return counted + ", and only a much longer time will tell.";
-  return counted + ". If they stay as rare, " + watched_for(request.watched.nodes, *enough) +
+  return counted + ". If they stay as rare, " + report::watched_for(request.watched.nodes, *enough) +
          " in all will prove it.";
 }
 
 std::string wish_said(const Proof& proof, const BoundRequest& request) {
   const Wish wish = proof.wish();
   const std::string claim = "At most " + wish.text;
-  const Standing verdict = proof.verdict(wish);
-  if (verdict == Standing::met) return claim + ": held, that may be claimed.";
-  if (verdict == Standing::missed) return claim + ": broken, there are certainly more.";
+  const Verdict verdict = proof.verdict(wish);
+  if (verdict == Verdict::met) return claim + ": held, that may be claimed.";
+  if (verdict == Verdict::missed) return claim + ": broken, there are certainly more.";
   const double wanted = proof.wanted_s(wish);
   if (!std::isfinite(wanted)) {
     return claim +
@@ -148,13 +148,13 @@ std::string wish_said(const Proof& proof, const BoundRequest& request) {
   if (request.seen > 0) return claim + ": cannot tell. " + undecided_said(proof, request, wish);
   return (request.at_most ? claim + ": cannot tell. To claim it"
                           : "To claim at most " + wish.text) +
-         ", watch " + watched_for(request.watched.nodes, wanted) + " in all without a false alarm.";
+         ", watch " + report::watched_for(request.watched.nodes, wanted) + " in all without a false alarm.";
 }
 
 std::vector<std::string> sentences_of(const BoundRequest& request, const Proof& proof) {
   const std::string seen = request.seen == 0
                                ? "No false alarm"
-                               : report::readable_count(static_cast<double>(request.seen)) +
+                               : readable_count(static_cast<double>(request.seen)) +
                                      (request.seen == 1 ? " false alarm" : " false alarms");
   std::vector<std::string> out{seen + " in " + extent_said(request.watched) +
                                ": you can be 95 % sure that a node has " +
@@ -202,7 +202,7 @@ std::string json_of(const BoundRequest& request, const Proof& proof,
   const Wish wish = proof.wish();
   out["at_most"] = {{"target", request.at_most ? request.at_most->text : wish.text},
                     {"verdict", verdict_name(proof.verdict(wish))},
-                    {"may_be_claimed", proof.verdict(wish) == Standing::met},
+                    {"may_be_claimed", proof.verdict(wish) == Verdict::met},
                     {"watch_without_any_s", number_json(proof.wanted_s(wish))}};
   out["sentences"] = sentences;
   return out.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
@@ -254,16 +254,16 @@ Result<Extent> parse_extent(std::string_view text) {
   return Extent{static_cast<double>(count.value()), time.value()};
 }
 
-Answer bound(const BoundRequest& request) {
+report::Answer bound(const BoundRequest& request) {
   const Proof proof(request);
-  Answer answer;
+  report::Answer answer;
   answer.page.kind = "flatline bound";
   answer.page.title = "What " + extent_said(request.watched) + " prove";
   answer.page.summary = sentences_of(request, proof);
   answer.page.version = FLATLINE_VERSION;
   answer.rows = rows_of(request, proof);
   answer.json = json_of(request, proof, answer.page.summary);
-  answer.targets_met = !request.at_most || proof.verdict(proof.wish()) == Standing::met;
+  answer.targets_met = !request.at_most || proof.verdict(proof.wish()) == Verdict::met;
   return answer;
 }
 

@@ -8,7 +8,7 @@
 #include "flatline/base/result.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/scenario/target.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
@@ -31,6 +31,6 @@ struct BoundRequest {
 
 /// What the count proves, if nodes err independently. Its targets are met if `at_most` may be
 /// claimed.
-Answer bound(const BoundRequest& request);
+report::Answer bound(const BoundRequest& request);
 
 }  // namespace flatline::study

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/failure.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
 #include "evidence/compare_pairs.hpp"
 #include "evidence/compare_words.hpp"
 #include "evidence/numbers_json.hpp"
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
+#include "results/folder_notes.hpp"
 
 namespace flatline::study {
 namespace {
@@ -16,7 +17,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 std::string time_said(const qos::Estimate& time) {
-  return report::readable_time(time.mean.value_or(report::kAbsent));
+  return readable_time(time.mean.value_or(kAbsent));
 }
 
 bool has_estimate(const Contrast& contrast) {
@@ -212,7 +213,7 @@ std::string json_of(const Side& a, const Side& b, const Comparison& comparison, 
 
 }  // namespace
 
-Answer compare(const CompareRequest& request) {
+report::Answer compare(const CompareRequest& request) {
   const auto [a, b] = sides_of(request);
   const Comparison comparison = comparison_of(a, b, request.slower_by);
   if (comparison.pairs.empty())
@@ -220,13 +221,13 @@ Answer compare(const CompareRequest& request) {
                        " has no rows; expected at least one detector on each side");
   const bool is_worse = any(comparison, [](const Contrast& c) { return c.is_worse(); });
   const bool is_slower = any(comparison, [](const Contrast& c) { return c.is_slower(); });
-  Answer answer;
+  report::Answer answer;
   answer.page.kind = "flatline compare";
   answer.page.title = a.name == b.name ? a.name : a.name + " and " + b.name;
   answer.page.summary = sentences_of(a, b, with_estimates(comparison), &SideSetting::name);
   std::vector<std::string> by_label = sentences_of(a, b, comparison, &SideSetting::label);
   for (const Side* side : {&a, &b}) {
-    const std::string remark = side->is_stored ? remark_on_edition(side->name) : std::string();
+    const std::string remark = side->is_stored ? results::remark_on_edition(side->name) : std::string();
     if (!remark.empty()) answer.page.summary.push_back(by_label.emplace_back(remark + "."));
   }
   answer.page.tables = {table_of(comparison)};

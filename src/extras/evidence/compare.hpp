@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 #include "sweep/execute.hpp"
 
 namespace flatline::study {
@@ -26,6 +26,6 @@ struct CompareRequest {
 
 /// Simulates what is to be simulated, A and B in the same worlds where their seeds agree, and
 /// judges them by the state that a cluster acts on. Throws Failure.
-Answer compare(const CompareRequest& request);
+report::Answer compare(const CompareRequest& request);
 
 }  // namespace flatline::study

@@ -7,18 +7,19 @@
 #include <numeric>
 #include <tuple>
 
+#include "base/failure.hpp"
+#include "base/months.hpp"
 #include "base/text.hpp"
-#include "report/input/rows.hpp"
-#include "report/text/units.hpp"
+#include "base/units.hpp"
+#include "conclusion/table/table.hpp"
 #include "results/begun.hpp"
+#include "results/folder_notes.hpp"
 #include "results/judged_state.hpp"
+#include "results/rows.hpp"
 #include "results/store.hpp"
 #include "scenario/node.hpp"
 #include "scenario/node_sample.hpp"
 #include "sim/uncertainty/knowledge.hpp"
-#include "study/failure.hpp"
-#include "study/folder_table.hpp"
-#include "study/months.hpp"
 #include "sweep/rows.hpp"
 
 namespace flatline::study {
@@ -26,33 +27,33 @@ namespace {
 
 constexpr std::size_t kRowsOfLot = 4096;
 
-using report::Measure;
+using results::Measure;
 
 // What is set, as one would say it: "timeout", "3 s".
-std::vector<std::pair<std::string, std::string>> values_of(const report::Rows& all,
-                                                           const report::Row& row) {
+std::vector<std::pair<std::string, std::string>> values_of(const results::Rows& all,
+                                                           const results::Row& row) {
   std::vector<std::pair<std::string, std::string>> out;
   for (std::size_t p = 0; p < all.parameters.size(); ++p) {
-    const report::Parameter& parameter = all.parameters[p];
+    const results::Parameter& parameter = all.parameters[p];
     if (!row.parameters[p].empty())
-      out.emplace_back(parameter.name, report::parameter_value(parameter, row.parameters[p]));
+      out.emplace_back(parameter.name, results::parameter_value(parameter, row.parameters[p]));
   }
   return out;
 }
 
 // Reads the row's count. How long was watched, a row says only through its rates.
-void add_count(const report::Row& row, SideRow& out) {
-  const report::Estimate& rate = row.of(Measure::alarms_of_node);
+void add_count(const results::Row& row, SideRow& out) {
+  const Estimate& rate = row.of(Measure::alarms_of_node);
   // An older table with a "down_to" of its own lacks the rate of its count.
-  const bool is_known = row.estimated.empty() || row.counted.has_mean() || row.counted.has_hi();
-  const report::Estimate& counted = row.estimated.empty() ? rate : row.counted;
+  const bool is_known = row.down_to.empty() || row.counted.has_mean() || row.counted.has_hi();
+  const Estimate& counted = row.down_to.empty() ? rate : row.counted;
   // The bounds of these two differ by how many heartbeats a month has.
   const double months = counted.mean > 0 ? row.mistakes() / counted.mean
                                          : row.of(Measure::heartbeats).mean *
                                                row.of(Measure::mistakes_per_heartbeat).hi / rate.hi;
   out.false_alarms = row.mistakes() > 0 ? std::llround(row.mistakes()) : 0;
   out.watched_s = std::isfinite(months) ? months * kMonth : 0;
-  out.monthly = known_parts(counted);
+  out.monthly = results::known_parts(counted);
   if (is_known || out.watched_s <= 0) return;
   // Its false alarms may have come in clusters, so the interval also takes in the estimate's.
   const qos::Bounds alone = qos::garwood(out.false_alarms, months);
@@ -60,12 +61,12 @@ void add_count(const report::Row& row, SideRow& out) {
   if (out.false_alarms > 0) out.monthly = {row.mistakes() / months, std::fmin(alone.lo, rate.lo), out.monthly.hi};
 }
 
-std::vector<SideSetting> settings_in(const report::Rows& all, bool with_estimates) {
+std::vector<SideSetting> settings_in(const results::Rows& all, bool with_estimates) {
   std::vector<SideSetting> out;
   for (std::size_t r = 0; r < all.rows.size(); ++r) {
-    const report::Row& row = all.rows[r];
+    const results::Row& row = all.rows[r];
     if (r == 0 || row.cell != all.rows[r - 1].cell) {
-      const std::string own = report::setting_text(all, row);
+      const std::string own = results::setting_text(all, row);
       out.push_back({row.kind, row.label, values_of(all, row), {},
                      own.empty() ? row.label : all.labels.size() > 1 ? row.label + ": " + own : own});
     }
@@ -77,7 +78,7 @@ std::vector<SideSetting> settings_in(const report::Rows& all, bool with_estimate
     own.accuracy = row.measured(Measure::query_accuracy);
     own.counts = row.counts;
     own.recurring = without_one_offs(row).measured(Measure::alarms_of_node);
-    if (with_estimates && !row.estimated.empty()) own.estimate = own.recurring;
+    if (with_estimates && !row.down_to.empty()) own.estimate = own.recurring;
   }
   return out;
 }
@@ -180,16 +181,16 @@ Side stored(const std::string& folder, bool is_gate) {
             std::max<std::uint64_t>(1, manifest.replications),
             value_or_fail(parse_duration(manifest.duration), kInvalid),
             {}};
-  if (manifest.engine == kReplay) {
+  if (manifest.engine == results::kReplay) {
     side.trace = manifest.name + ", " + manifest.duration;
     side.trace_digest = replayed_in(folder);
   }
   // The tables alone are enough for a comparison.
-  const report::TableLots cells = report::read_source(folder) ? table_of_folder(folder, {}).input.cells
-                                                              : report::file_lots(folder + "/cells.csv");
-  report::RowsReader reader({});
+  const results::TableLots cells = results::read_source(folder) ? conclusion::table_of_folder(folder, {}).cells
+                                                              : results::file_lots(folder + "/cells.csv");
+  results::RowsReader reader({});
   value_or_fail(cells([&](const results::Table& lot) { return reader.add(lot); }), kInvalid);
-  const report::Rows all = reader.take();
+  const results::Rows all = reader.take();
   side.settings = settings_in(all, !is_gate);
   // The listed false alarms of a sample may differ in weight, which only the intervals know.
   if (side.duration.ns <= 0 || may_be_sampled(folder)) return side;
@@ -197,7 +198,7 @@ Side stored(const std::string& folder, bool is_gate) {
   std::size_t at = 0;
   for (SideSetting& setting : side.settings) {
     for (SideRow& row : setting.rows) {
-      const report::Row& read = all.rows[at++];
+      const results::Row& read = all.rows[at++];
       // What a short record leaves open, only the intervals know.
       if (read.has_record) continue;
       const auto found = listed.find({std::to_string(read.cell), read.label, read.state});
@@ -217,7 +218,7 @@ Side simulated(const Compared& compared, const sweep::World& world, const qos::T
       false, compared.name, scenario.name, scenario.seed, scenario.replications, scenario.duration,
       {}};
   side.settings = settings_in(
-      value_or_fail(report::read_rows(sweep::cells_table(*compared.plan, world, tally)), kFailed), false);
+      value_or_fail(results::read_rows(sweep::cells_table(*compared.plan, world, tally)), kFailed), false);
   if (has_strata(scenario)) return side;  // only the intervals weigh its false alarms
   const qos::Measurer measurer(tally, sim::knowledge_of(scenario));
   const std::vector<sim::JudgedRow> judged = sweep::judged_rows(world);

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/rates.hpp"
 #include "base/text.hpp"
-#include "report/input/rows.hpp"
-#include "report/text/rates.hpp"
-#include "report/text/units.hpp"
-#include "study/verdict_words.hpp"
+#include "base/units.hpp"
+#include "report/text/verdict_words.hpp"
+#include "results/rows.hpp"
 
 namespace flatline::study {
 namespace {
@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kFew = 8;  // settings that get a sentence each
 
 std::string alarms(std::int64_t count) {
-  return report::readable_count(static_cast<double>(count)) +
+  return readable_count(static_cast<double>(count)) +
          (count == 1 ? " false alarm" : " false alarms");
 }
 
@@ -26,7 +26,7 @@ std::string factor(double value) {
 }
 
 std::string how_often(const SideRow& row) {
-  return report::times_said(report::figure_of(row.monthly, report::kOnceAMonth));
+  return times_said(results::figure_of(row.monthly, kOnceAMonth));
 }
 
 std::string no_difference(const Contrast& contrast, double level) {
@@ -87,7 +87,7 @@ std::string described(const Side& side) {
   const std::string title = is_named ? "" : " (" + side.title + ")";
   const double watched = side.settings.empty() ? 0 : side.settings.front().acted_on().watched_s;
   return side.name + title +
-         (std::isnan(watched) ? "" : ", " + report::long_time(watched) + " over all nodes") +
+         (std::isnan(watched) ? "" : ", " + long_time(watched) + " over all nodes") +
          ", seed " + std::to_string(side.seed);
 }
 
@@ -119,13 +119,13 @@ std::string alone(const std::string& side, const std::string& other,
 
 std::string in_short(const qos::Estimate& e) {
   if (!e.mean || *e.mean == 0) {
-    if (e.hi) return "under " + rounded(*e.hi);
-    return e.lo && *e.lo > 0 ? "over " + rounded(*e.lo) : "-";
+    if (e.hi) return "under " + report::rounded(*e.hi);
+    return e.lo && *e.lo > 0 ? "over " + report::rounded(*e.lo) : "-";
   }
-  if (!e.lo || !e.hi) return rounded(*e.mean);
+  if (!e.lo || !e.hi) return report::rounded(*e.mean);
   // Ends that round to the middle need another digit.
   const auto text = [&](double value) {
-    return *e.hi < 1.1 * *e.lo ? format_number(value, 3) : rounded(value);
+    return *e.hi < 1.1 * *e.lo ? format_number(value, 3) : report::rounded(value);
   };
   return text(*e.mean) + " (" + text(*e.lo) + " to " + text(*e.hi) + ")";
 }
@@ -147,11 +147,11 @@ std::string alarms_said(const Contrast& contrast, double level) {
   if (!contrast.is_worse() && !contrast.is_better()) return no_difference(contrast, level);
   if (contrast.a->false_alarms == 0) {
     return "B made " + alarms(contrast.b->false_alarms) + " where A made none: at least " +
-           rounded(*ratio.lo) + " times as many";
+           report::rounded(*ratio.lo) + " times as many";
   }
   if (contrast.b->false_alarms == 0) {
     return "B made no false alarm where A made " + std::to_string(contrast.a->false_alarms) +
-           ": at most " + rounded(*ratio.hi) + " times as many";
+           ": at most " + report::rounded(*ratio.hi) + " times as many";
   }
   const std::string text = in_short(ratio);
   const std::size_t blank = text.find(' ');
@@ -166,11 +166,11 @@ std::string delay_said(const Contrast& contrast) {
   }
   // 0.9999 s is a second.
   const std::string time =
-      report::readable_time(parse_number(format_number(std::abs(*later.mean), 3)).value());
+      readable_time(parse_number(format_number(std::abs(*later.mean), 3)).value());
   if (contrast.is_slower()) return "B detects a crash " + time + " later";
   if (contrast.is_faster()) return "B detects a crash " + time + " sooner";
   return "both detect a crash after " +
-         report::readable_time(contrast.a->detection_mean.mean.value_or(report::kAbsent));
+         readable_time(contrast.a->detection_mean.mean.value_or(kAbsent));
 }
 
 std::pair<std::string, std::string> differing(const SideSetting& a, const SideSetting& b) {
@@ -200,8 +200,8 @@ std::vector<std::string> sentences_of(const Side& a, const Side& b, const Compar
   std::vector<std::string> out;
   const std::vector<SettingPair>& pairs = comparison.pairs;
   if (pairs.size() == 1) {
-    out.push_back(capital(alarms_said(pairs.front().judged, comparison.level)) + ". " +
-                  capital(delay_said(pairs.front().judged)) + ".");
+    out.push_back(report::capital(alarms_said(pairs.front().judged, comparison.level)) + ". " +
+                  report::capital(delay_said(pairs.front().judged)) + ".");
   } else {
     out.push_back(overview(comparison));
     for (std::size_t i = 0; i < pairs.size() && pairs.size() <= kFew; ++i) {

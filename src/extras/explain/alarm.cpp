@@ -6,10 +6,11 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
-#include "report/text/units.hpp"
+#include "report/text/text.hpp"
+#include "story/listed_alarm.hpp"
 #include "story/story.hpp"
-#include "study/listed_alarm.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {
@@ -20,7 +21,7 @@ using sim::AlarmEvent;
 constexpr std::size_t kMostAlarmLines = 15;
 
 // The detector, its first number, and what the sweep varies.
-std::string setting_of_alarm(const ListedAlarm& alarm) {
+std::string setting_of_alarm(const story::ListedAlarm& alarm) {
   const std::string& label =
       alarm.world.scenario.detectors[alarm.world.cells.front().detector].label;
   const std::vector<sweep::ParameterColumn> columns = sweep::parameters_of(alarm.plan);
@@ -33,8 +34,8 @@ std::string setting_of_alarm(const ListedAlarm& alarm) {
     const std::optional<double> number = results::cell_number(value);
     const bool leads = number && columns[i].label == label && std::exchange(is_first, false);
     if (text.empty() || (!leads && columns[i].axis == nullptr)) continue;
-    out += ", " + columns[i].name + " " +
-           (columns[i].is_time && number ? report::exact_time(*number) : text);
+    out +=
+        ", " + columns[i].name + " " + (columns[i].is_time && number ? exact_time(*number) : text);
   }
   return out;
 }
@@ -52,7 +53,7 @@ std::string message_words(const AlarmEvent& event) {
   return subject + (event.setback == world::Fate::held ? " held up" : " waits for a TCP retry");
 }
 
-std::string event_words(const ListedAlarm& alarm, const AlarmEvent& event) {
+std::string event_words(const story::ListedAlarm& alarm, const AlarmEvent& event) {
   static const std::map<std::string_view, std::string> kFaultWords{
       {"crash", " crashes"},
       {"recover", " is up again"},
@@ -100,8 +101,8 @@ struct AlarmLine {
 
 // In a long story, equal events share a line. No line reaches across a verdict, and with
 // `parts_at_faults` none across a fault.
-std::vector<AlarmLine> folded_story(const ListedAlarm& alarm, const std::vector<AlarmEvent>& story,
-                                    bool parts_at_faults) {
+std::vector<AlarmLine> folded_story(const story::ListedAlarm& alarm,
+                                    const std::vector<AlarmEvent>& story, bool parts_at_faults) {
   std::vector<AlarmLine> lines;
   std::map<std::string, std::size_t> open;
   for (const AlarmEvent& event : story) {
@@ -119,11 +120,12 @@ std::vector<AlarmLine> folded_story(const ListedAlarm& alarm, const std::vector<
   return lines;
 }
 
-report::PageTable story_table(const ListedAlarm& alarm, const std::vector<AlarmEvent>& story) {
+report::PageTable story_table(const story::ListedAlarm& alarm,
+                              const std::vector<AlarmEvent>& story) {
   const int decimals = alarm.world.scenario.push.interval < milliseconds(10) ? 6 : 3;
   const auto time = [&](SimInstant at) {
     const Duration since = at - alarm.retraced.mistake.start;
-    return (since.ns < 0 ? "-" : "+") + report::fixed(std::abs(since.seconds()), decimals) + " s";
+    return (since.ns < 0 ? "-" : "+") + fixed(std::abs(since.seconds()), decimals) + " s";
   };
   std::vector<AlarmLine> lines = folded_story(alarm, story, true);
   if (lines.size() > kMostAlarmLines) lines = folded_story(alarm, story, false);
@@ -134,24 +136,25 @@ report::PageTable story_table(const ListedAlarm& alarm, const std::vector<AlarmE
       line.words += " (" + report::plural(line.count, "time") +
                     (line.last == line.first.at ? "" : ", until " + time(line.last)) + ")";
     } else if (line.first.delay) {
-      line.words += ", takes " + report::readable_time(line.first.delay->seconds());
+      line.words += ", takes " + readable_time(line.first.delay->seconds());
     }
     table.rows.push_back({time(line.first.at), line.words});
   }
   return table;
 }
 
-std::vector<std::string> alarm_summary(const ListedAlarm& alarm, const std::string& setting) {
+std::vector<std::string> alarm_summary(const story::ListedAlarm& alarm,
+                                       const std::string& setting) {
   const scenario::Scenario& scenario = alarm.world.scenario;
   const qos::Mistake& mistake = alarm.retraced.mistake;
   std::vector<std::string> out{
-      "At " + report::fixed(Duration{mistake.start.ns}.seconds(), 3) + " s" +
+      "At " + fixed(Duration{mistake.start.ns}.seconds(), 3) + " s" +
           (scenario.replications > 1 ? " of replication " + std::to_string(mistake.replication)
                                      : "") +
           ", " + scenario.world.cluster.name(mistake.monitor) +
           (alarm.state == State::dead ? " gave up " : " suspected ") +
           scenario.world.cluster.name(mistake.monitored) + ". The false alarm lasted " +
-          report::readable_time((mistake.end - mistake.start).seconds()) + ".",
+          readable_time((mistake.end - mistake.start).seconds()) + ".",
       "Setting: " + setting + ". Cause: " + alarm.cause_in_words() + "."};
   if (!alarm.recurs) {
     out.emplace_back(
@@ -161,7 +164,7 @@ std::vector<std::string> alarm_summary(const ListedAlarm& alarm, const std::stri
   }
   if (const auto wait = alarm.world.cells.front().judged.dead_after;
       wait && alarm.state != State::suspected)
-    out.back() += " The deadline includes dead_after, " + report::exact_time(wait->seconds()) + ".";
+    out.back() += " The deadline includes dead_after, " + exact_time(wait->seconds()) + ".";
   if (alarm.state > State::dead)
     out.push_back("With this monitor, the node reached the state \"" +
                   std::string(name_of(alarm.state)) + "\". Others are not shown.");
@@ -171,26 +174,25 @@ std::vector<std::string> alarm_summary(const ListedAlarm& alarm, const std::stri
     out.emplace_back("Each check opens a connection. Its losses are shown at its beginning.");
   else if (scenario.push.asks && !scenario.push.asks->connected)
     out.push_back("An answer counts as arrived only within " +
-                  report::exact_time(scenario.push.asks->timeout.seconds()) + " of its ping.");
+                  exact_time(scenario.push.asks->timeout.seconds()) + " of its ping.");
   if (scenario.push.gossips)
     out.emplace_back("Heartbeats travel by gossip. Their ways through other nodes are not shown.");
   if (!alarm.retraced.last_arrival)
     out.push_back("Nothing arrived in the " +
-                  report::readable_time((mistake.start - alarm.retraced.since).seconds()) +
-                  " before.");
+                  readable_time((mistake.start - alarm.retraced.since).seconds()) + " before.");
   return out;
 }
 
 }  // namespace
 
-Answer explain_alarm(const std::string& folder, std::int64_t number) {
-  const ListedAlarm alarm = listed_alarm(folder, number);
+report::Answer explain_alarm(const std::string& folder, std::int64_t number) {
+  const story::ListedAlarm alarm = story::listed_alarm(folder, number);
   const scenario::Scenario& scenario = alarm.world.scenario;
   const qos::Mistake& mistake = alarm.retraced.mistake;
   const std::vector<AlarmEvent> story =
       alarm.recurs ? story_of(alarm.retraced) : std::vector<AlarmEvent>();
   const std::string setting = setting_of_alarm(alarm);
-  Answer answer;
+  report::Answer answer;
   answer.page.kind = "flatline explain alarm";
   answer.page.title = "False alarm " + std::to_string(number) + " of " + folder;
   answer.page.version = FLATLINE_VERSION;

@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <string>
 
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
 /// The events of this row of the folder's mistakes.csv, from 1. Throws Failure.
-Answer explain_alarm(const std::string& folder, std::int64_t number);
+report::Answer explain_alarm(const std::string& folder, std::int64_t number);
 
 }  // namespace flatline::study

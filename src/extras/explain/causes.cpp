@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "explain/causes_found.hpp"
 #include "flatline/base/check.hpp"
 #include "results/consequence.hpp"
 #include "scenario/troubles.hpp"
 #include "story/story.hpp"
-#include "study/failure.hpp"
-#include "sweep/cells_in_memory.hpp"
 #include "sweep/rows.hpp"
+#include "sweep/tables.hpp"
 
 namespace flatline::study {
 
@@ -62,7 +62,7 @@ std::vector<CauseRow> rows_of(const results::Table& table, const std::vector<std
 }
 
 // The states of the limits on false alarms, and then the product's verdict.
-std::vector<std::string> asked_states(const LoadedScenario& loaded) {
+std::vector<std::string> asked_states(const loading::LoadedScenario& loaded) {
   std::vector<std::string> out;
   for (const scenario::Target& target : loaded.scenario.targets) {
     if (target.is_rate()) out.push_back(target.state);
@@ -72,7 +72,7 @@ std::vector<std::string> asked_states(const LoadedScenario& loaded) {
 }
 
 // The plan of the scenario as it is, then one for each trouble.
-std::vector<sweep::Plan> plans_of(const LoadedScenario& loaded,
+std::vector<sweep::Plan> plans_of(const loading::LoadedScenario& loaded,
                                   const std::vector<scenario::Trouble>& troubles) {
   std::vector<sweep::Plan> plans;
   const auto add = [&](const scenario::Document& document, const scenario::ReadOptions& options) {
@@ -159,12 +159,12 @@ results::Table rows_of(const Causes& causes) {
 
 }  // namespace
 
-Answer explain_causes(const LoadedScenario& loaded, const sweep::ExecuteOptions& execute) {
+report::Answer explain_causes(const loading::LoadedScenario& loaded, const sweep::ExecuteOptions& execute) {
   const auto troubles =
       value_or_fail(scenario::troubles(loaded.document, loaded.folder, loaded.options), kInvalid);
   const Causes causes =
       causes_of(simulate(plans_of(loaded, troubles), execute), troubles, asked_states(loaded));
-  Answer answer;
+  report::Answer answer;
   answer.page = page_of(causes, loaded.scenario);
   for (std::string& line :
        story::simulated_in(std::vector{sweep::World{{}, loaded.scenario, {}, {}}}))

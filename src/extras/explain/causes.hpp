@@ -3,13 +3,13 @@
 // trouble.
 
 #include "product_study/load.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 #include "sweep/execute.hpp"
 
 namespace flatline::study {
 
 /// Runs the scenario as it is, and once without each source. Throws Failure, also if it is
 /// interrupted.
-Answer explain_causes(const LoadedScenario& loaded, const sweep::ExecuteOptions& execute);
+report::Answer explain_causes(const loading::LoadedScenario& loaded, const sweep::ExecuteOptions& execute);
 
 }  // namespace flatline::study

@@ -4,15 +4,15 @@
 #include <cmath>
 #include <optional>
 
+#include "base/failure.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
 #include "flatline/base/check.hpp"
 #include "oracle/load.hpp"
 #include "product_study/load.hpp"
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
-#include "sweep/cells_in_memory.hpp"
 #include "sweep/execute.hpp"
 #include "sweep/rows.hpp"
+#include "sweep/tables.hpp"
 
 namespace flatline::study {
 namespace {
@@ -95,7 +95,7 @@ Load simulated(const Way& way, int members) {
     load.messages = at("messages_per_s");
     load.payload_bytes = at("bytes_per_s") - kHeaders * load.messages;
   };
-  sweep::execute_in_memory(plans, use, {sweep::suitable_engine(plans[0]), 1, nullptr, {}});
+  sweep::execute_in_memory(plans, use, {{}, sweep::suitable_engine(plans[0])});
   return load;
 }
 
@@ -161,11 +161,11 @@ report::PageTable quoted_table(const std::vector<Cost>& all) {
   table.is_early = true;
   for (const Cost& cost : all) {
     if (!cost.is_quoted()) continue;
-    table.rows.push_back({report::readable_count(cost.members) + " nodes, " + cost.way->name,
-                          report::readable_count(cost.way->quoted_messages),
-                          report::plain_number(cost.load().messages),
-                          report::readable_count(cost.way->quoted_kb),
-                          report::plain_number(kilobytes(cost.load())), cost.way->why});
+    table.rows.push_back({readable_count(cost.members) + " nodes, " + cost.way->name,
+                          readable_count(cost.way->quoted_messages),
+                          plain_number(cost.load().messages),
+                          readable_count(cost.way->quoted_kb),
+                          plain_number(kilobytes(cost.load())), cost.way->why});
   }
   return table;
 }
@@ -179,12 +179,12 @@ report::PageTable full_table(const std::vector<Cost>& all) {
       "-: not simulated, because there are more than a million messages a second or too many "
       "tables.";
   for (const Cost& cost : all) {
-    const auto seen = [&](double value) { return cost.seen ? report::plain_number(value) : "-"; };
-    table.rows.push_back({cost.way->name, report::readable_count(cost.members),
-                          seen(cost.load().messages), report::plain_number(cost.formula.messages),
+    const auto seen = [&](double value) { return cost.seen ? plain_number(value) : "-"; };
+    table.rows.push_back({cost.way->name, readable_count(cost.members),
+                          seen(cost.load().messages), plain_number(cost.formula.messages),
                           seen(kilobytes(cost.load())),
-                          report::plain_number(kilobytes(cost.formula)),
-                          report::plain_number(cost.formula.messages / cost.members)});
+                          plain_number(kilobytes(cost.formula)),
+                          plain_number(cost.formula.messages / cost.members)});
   }
   return table;
 }
@@ -220,9 +220,9 @@ report::LineChart chart_of(const std::vector<Cost>& all, bool in_bytes) {
 
 }  // namespace
 
-Answer explain_costs() {
+report::Answer explain_costs() {
   const std::vector<Cost> all = costs();
-  Answer answer;
+  report::Answer answer;
   answer.rows = rows_of(all);
   answer.page.kind = "flatline explain";
   answer.page.version = FLATLINE_VERSION;

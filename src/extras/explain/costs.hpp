@@ -2,12 +2,12 @@
 // What each way of watching costs a cluster, by its size: simulated, computed, and as it is often
 // quoted.
 
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
 /// Simulates every way at sizes from 10 to 10,000 members, where that is no more than a million
 /// messages a second.
-Answer explain_costs();
+report::Answer explain_costs();
 
 }  // namespace flatline::study

@@ -4,12 +4,12 @@
 #include <array>
 #include <map>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "explain/explanation.hpp"
 #include "flatline/base/check.hpp"
 #include "product_study/load.hpp"
-#include "study/dial.hpp"
-#include "study/failure.hpp"
+#include "sweep/dial.hpp"
 
 namespace flatline::study {
 
@@ -183,7 +183,7 @@ Patience silence_of(const DetectorInfo& info, const detect::Setting& setting, co
   const auto family = detect::make_family(info, {&setting, 1}, {link.interval, nullptr, true});
   std::vector<Duration> silences;
   for (std::size_t i = 0; i < link.beats.size(); ++i) {
-    const LinkBeat& beat = link.beats[i];
+    const sweep::LinkBeat& beat = link.beats[i];
     family->observe(beat.at, beat.observation());
     // What takes longer to fill than there are beats is judged by the last third.
     if (!family->warmed_up(0) && i < link.beats.size() * 2 / 3) continue;
@@ -230,14 +230,14 @@ std::vector<Meaning> meanings_of(const DetectorInfo& info, const Draft& base, st
     Meaning meaning;
   };
   std::vector<Row> rows;
-  rows.push_back({choice ? 0 : size_of(value), {parameter.name + "=" + given, set, true}});
+  rows.push_back({choice ? 0 : sweep::size_of(value), {parameter.name + "=" + given, set, true}});
   bool moves = false;
   for (const std::string& text : choice ? parameter.choices : values_for(parameter, value)) {
     Draft other = base;
     if (text == given || !other.set(parameter.name, text)) continue;
     const Patience silence = silence_of(info, other.setting(), link);
     moves = moves || !same(silence, set);
-    rows.push_back({choice ? 0 : size_of(*other.setting()[place]),
+    rows.push_back({choice ? 0 : sweep::size_of(*other.setting()[place]),
                     {parameter.name + "=" + text, silence, false}});
   }
   std::vector<Meaning> out;
@@ -281,7 +281,7 @@ std::vector<Namesakes> namesakes_of(const DetectorInfo& info, const Link& link) 
       std::string shown;
       while (!rest.empty()) {
         const std::size_t end = std::min(rest.find(' '), rest.size());
-        const auto [key, value] = key_value(rest.substr(0, end), "namesake");
+        const auto [key, value] = loading::key_value(rest.substr(0, end), "namesake");
         FLATLINE_CHECK(draft.set(key, scaled(value, link)), "a namesake's setting is valid");
         shown += (shown.empty() ? "" : " ") + key + "=" + scaled(value, link);
         rest.erase(0, end + 1);
@@ -296,7 +296,7 @@ std::vector<Namesakes> namesakes_of(const DetectorInfo& info, const Link& link) 
 Explanation explain(const DetectorInfo& info, const Link& link, const Texts& settings) {
   Draft draft(info, link);
   for (const std::string& text : settings) {
-    const auto [key, value] = key_value(text, "--set");
+    const auto [key, value] = loading::key_value(text, "--set");
     const ParameterInfo& parameter = info.parameters[draft.index(key)];
     if (!draft.set(key, value)) {
       const auto read = detect::parse_value(parameter, value);
@@ -315,7 +315,7 @@ Link link_of(const ExplainRequest& request) {
 
 }  // namespace
 
-Answer explain_detectors(const ExplainRequest& request) {
+report::Answer explain_detectors(const ExplainRequest& request) {
   const Link link = link_of(request);
   std::vector<Explanation> explanations;
   for (const DetectorInfo* info : request.detectors)

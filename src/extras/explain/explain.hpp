@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "flatline/detect/registry.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 #include "systems/system.hpp"
 
 namespace flatline::study {
@@ -23,26 +23,26 @@ struct ExplainRequest {
 };
 
 /// Throws Failure.
-Answer explain_detectors(const ExplainRequest& request);
+report::Answer explain_detectors(const ExplainRequest& request);
 
 /// The manual of scenario files, or the part of it about one object ("queue") or key ("faults",
 /// "stall.length"). "" and "all" give the whole. Throws Failure(kUsage) if there is no such object.
-Answer explain_scenario(const std::string& object);
+report::Answer explain_scenario(const std::string& object);
 
 /// Whether explain_scenario knows an object or a key of that name.
 bool is_scenario_key(const std::string& word);
 
 /// The parts of a scenario file on one screen, and how to look up more.
-Answer scenario_overview();
+report::Answer scenario_overview();
 
 /// What a product does, what can be set, and how soon a crash is noticed, which is simulated with
 /// its settings as they are. Throws Failure.
-Answer explain_system(const systems::System& system);
+report::Answer explain_system(const systems::System& system);
 
 /// Every protocol by which nodes may watch each other.
-Answer explain_protocols();
+report::Answer explain_protocols();
 
 /// Every column of cells.csv.
-Answer explain_measures();
+report::Answer explain_measures();
 
 }  // namespace flatline::study

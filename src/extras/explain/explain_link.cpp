@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "explain/explanation.hpp"
 #include "product_study/load.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -24,9 +24,9 @@ Link link_of(scenario::Scenario scenario) {
   }
   Link link;
   link.interval = interval;
-  link.beats = calm_beats(std::move(scenario), kBeats);
+  link.beats = sweep::calm_beats(std::move(scenario), kBeats);
   Duration delays{};
-  for (const LinkBeat& beat : link.beats) delays += beat.at - beat.sent_at;
+  for (const sweep::LinkBeat& beat : link.beats) delays += beat.at - beat.sent_at;
   if (link.beats.size() < 2) fail(kInvalid, "no heartbeat gets through on this link");
   link.mean_delay = delays / static_cast<std::int64_t>(link.beats.size());
   return link;

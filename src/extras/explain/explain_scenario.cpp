@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "build_info.hpp"
 #include "explain/explain.hpp"
 #include "scenario/manual.hpp"
-#include "study/failure.hpp"
 #include "systems/system.hpp"
 
 namespace flatline::study {
@@ -154,8 +154,8 @@ report::PageTable table_of(const scenario::ManualSection& section) {
 
 using Manual = std::vector<scenario::ManualSection>;
 
-Answer empty_answer() {
-  Answer answer;
+report::Answer empty_answer() {
+  report::Answer answer;
   answer.page.kind = "flatline explain";
   answer.page.version = FLATLINE_VERSION;
   answer.page.title = "The scenario file";
@@ -163,7 +163,7 @@ Answer empty_answer() {
   return answer;
 }
 
-void add_section(const scenario::ManualSection& section, Answer& answer) {
+void add_section(const scenario::ManualSection& section, report::Answer& answer) {
   answer.page.tables.push_back(table_of(section));
   for (const scenario::ManualKey& key : section.keys)
     answer.rows.rows.push_back({key.name, key.value, key.meaning});
@@ -194,7 +194,7 @@ std::vector<scenario::ManualKey> keys_named(const Manual& manual, const std::str
 }
 
 // A line for each kind of fault or protocol, to copy.
-void add_examples(const Manual& manual, const scenario::ManualSection& kinds, Answer& answer) {
+void add_examples(const Manual& manual, const scenario::ManualSection& kinds, report::Answer& answer) {
   constexpr std::string_view kExample = "Example: ";
   report::PageTable table;
   table.heading = "Examples";
@@ -211,7 +211,7 @@ void add_examples(const Manual& manual, const scenario::ManualSection& kinds, An
 }
 
 // Adds the objects of that name; tells whether there are any.
-bool add_object(const Manual& manual, const std::string& name, Answer& answer) {
+bool add_object(const Manual& manual, const std::string& name, report::Answer& answer) {
   const std::size_t before = answer.page.tables.size();
   for (const scenario::ManualSection& section : manual) {
     if (section.name != name && section.name != "watch." + name) continue;
@@ -222,7 +222,7 @@ bool add_object(const Manual& manual, const std::string& name, Answer& answer) {
 }
 
 // Adds the keys of that name, and the objects that they hold; tells whether there are any.
-bool add_key(const Manual& manual, const std::string& name, Answer& answer) {
+bool add_key(const Manual& manual, const std::string& name, report::Answer& answer) {
   const std::vector<scenario::ManualKey> keys = keys_named(manual, name);
   if (keys.empty()) return false;
   add_section({name, "The key `" + name + "`", {}, keys}, answer);
@@ -236,8 +236,8 @@ bool add_key(const Manual& manual, const std::string& name, Answer& answer) {
 }
 
 // What the manual says about a word; no tables if it says nothing.
-Answer looked_up(const Manual& manual, const std::string& word) {
-  Answer answer = empty_answer();
+report::Answer looked_up(const Manual& manual, const std::string& word) {
+  report::Answer answer = empty_answer();
   std::string name = word;
   if (!add_object(manual, name, answer) && !add_key(manual, as_key(name), answer)) {
     name = scenario::key_meant_by(word);
@@ -258,8 +258,8 @@ bool is_scenario_key(const std::string& word) {
   return !looked_up(scenario::manual(), word).page.tables.empty();
 }
 
-Answer scenario_overview() {
-  Answer answer = empty_answer();
+report::Answer scenario_overview() {
+  report::Answer answer = empty_answer();
   answer.page.summary = {"A scenario is a JSON file with comments. To write one: flatline init"};
   report::PageTable table;
   table.columns = {"key", "what it says"};
@@ -288,17 +288,17 @@ Answer scenario_overview() {
   return answer;
 }
 
-Answer explain_scenario(const std::string& object) {
+report::Answer explain_scenario(const std::string& object) {
   const Manual manual = scenario::manual();
   if (object.empty() || object == "all") {
-    Answer answer = empty_answer();
+    report::Answer answer = empty_answer();
     answer.page.summary = introduction();
     answer.page.paste = {{"A small scenario", "", kSmallScenario}};
     answer.page.tables = first_tables();
     for (const scenario::ManualSection& section : manual) add_section(section, answer);
     return answer;
   }
-  Answer answer = looked_up(manual, object);
+  report::Answer answer = looked_up(manual, object);
   if (!answer.page.tables.empty()) return answer;
   std::vector<std::string> known;
   for (const scenario::ManualSection& section : manual) known.push_back(section.name);

@@ -6,7 +6,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "base/words.hpp"
 #include "build_info.hpp"
 #include "explain/explain.hpp"
@@ -15,8 +17,6 @@
 #include "product_study/product.hpp"
 #include "product_study/store_outage.hpp"
 #include "product_study/survival.hpp"
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -101,10 +101,10 @@ report::ChartPage page_about(const systems::System& system, const Noticed& notic
   const std::string release = system.release().empty() ? "" : " (" + system.release() + ")";
   // Where crashes have to happen, the slowest of them is a matter of chance.
   const std::string most = system.dial().judge->of_team()
-                               ? report::readable_time(noticed.p99) + " in 99 % of cases"
-                               : report::readable_time(noticed.most) + " at most";
+                               ? readable_time(noticed.p99) + " in 99 % of cases"
+                               : readable_time(noticed.most) + " at most";
   page.summary = {system.title() + release + ": a " + system.watched() + " that crashes is " +
-                      system.verdict() + " after " + report::readable_time(noticed.mean) +
+                      system.verdict() + " after " + readable_time(noticed.mean) +
                       " on average and " + most + ", with the settings below on a quiet network.",
                   survives_said(system, survives), assumptions(system, changes_of(system))};
   const char* indent = "";  // The later sentences belong to the first.
@@ -194,12 +194,12 @@ Json json_about(const systems::System& system, const Noticed& noticed, const Sur
 
 }  // namespace
 
-Answer explain_system(const systems::System& system) {
+report::Answer explain_system(const systems::System& system) {
   const Crashes crashes = crashes_of(system);
   const Noticed& noticed = crashes.verdict;
   const std::vector<ChainStep> chain = chain_of(system, crashes);
   const Survives survives = survives_of(system);
-  Answer answer;
+  report::Answer answer;
   answer.page = page_about(system, noticed, survives, chain);
   answer.json = json_about(system, noticed, survives, chain).dump(2) + "\n";
   answer.rows.columns = {"setting", "value", "default", "range", "meaning"};

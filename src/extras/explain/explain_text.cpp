@@ -260,8 +260,8 @@ results::Table rows_of(const std::vector<Explanation>& explanations) {
 
 }  // namespace
 
-Answer answer_of(const std::vector<Explanation>& explanations, const Link& link) {
-  Answer answer;
+report::Answer answer_of(const std::vector<Explanation>& explanations, const Link& link) {
+  report::Answer answer;
   answer.page = explanations.size() == 1 ? page_about(explanations.front(), link)
                                          : manual_of(explanations, link);
   answer.page.kind = "flatline explain";

@@ -6,8 +6,8 @@
 
 #include "flatline/base/time.hpp"
 #include "flatline/detect/registry.hpp"
-#include "study/answer.hpp"
-#include "study/calm_link.hpp"
+#include "report/answer.hpp"
+#include "sweep/calm_link.hpp"
 
 namespace flatline::study {
 
@@ -16,7 +16,7 @@ struct Link {
   std::string text;  ///< "a heartbeat every 1s, ..."
   Duration interval{};
   Duration mean_delay{};
-  std::vector<LinkBeat> beats;  ///< In order of arrival.
+  std::vector<sweep::LinkBeat> beats;  ///< In order of arrival.
 };
 
 /// Delays are normal with that deviation, around four times as much; without jitter 1 ms each.
@@ -60,6 +60,6 @@ struct Explanation {
 
 /// Explanations of a link in every form; that of one detector has its words first, several make a
 /// manual.
-Answer answer_of(const std::vector<Explanation>& explanations, const Link& link);
+report::Answer answer_of(const std::vector<Explanation>& explanations, const Link& link);
 
 }  // namespace flatline::study

@@ -4,10 +4,10 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "base/months.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
 #include "oracle/lease.hpp"
-#include "report/text/units.hpp"
-#include "study/months.hpp"
 
 namespace flatline::study {
 namespace {
@@ -26,10 +26,10 @@ double rounded_up_to_tenth(double seconds) {
   return std::ceil(seconds / step - 1e-6) * step;
 }
 std::string as_set(double seconds) {
-  return report::exact_time(seconds, 5);
+  return exact_time(seconds, 5);
 }
 std::string about(double seconds) {
-  return report::exact_time(seconds, 3);
+  return exact_time(seconds, 3);
 }
 
 /// What is to be set; seconds.
@@ -98,7 +98,7 @@ struct Lease {
 };
 
 std::string one_in(double share) {
-  return "1 in " + report::readable_count(std::floor(1 / share + 1e-6));
+  return "1 in " + readable_count(std::floor(1 / share + 1e-6));
 }
 
 // Pr(a pause of the holder lasts until another may have begun).
@@ -181,9 +181,9 @@ std::vector<std::string> pause_said(const Lease& lease, const LeaseRequest::Paus
 std::string loss_said(const Lease& lease) {
   const double renewals =
       oracle::renewals_to_lose(lease.holding, lease.renew_every, lease.round_trip);
-  return "A live holder loses its lease when " + report::plain_number(renewals) +
+  return "A live holder loses its lease when " + plain_number(renewals) +
          (renewals == 1 ? " renewal fails" : " renewals in a row fail") +
-         (lease.loss > 0 ? ": " + report::plain_number(lease.needless_per_month()) +
+         (lease.loss > 0 ? ": " + plain_number(lease.needless_per_month()) +
                                " times a month, if each message is lost independently."
                          : ".");
 }
@@ -245,9 +245,9 @@ std::vector<std::pair<std::string, double>> numbers_of(const LeaseRequest& reque
 
 }  // namespace
 
-Answer explain_lease(const LeaseRequest& request) {
+report::Answer explain_lease(const LeaseRequest& request) {
   const Lease lease(request);
-  Answer answer;
+  report::Answer answer;
   answer.page.kind = "flatline explain";
   answer.page.version = FLATLINE_VERSION;
   answer.page.title = "A lease of " + as_set(lease.ttl);

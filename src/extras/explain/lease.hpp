@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "flatline/base/time.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
@@ -24,6 +24,6 @@ struct LeaseRequest {
   std::optional<Pause> pause;
 };
 
-Answer explain_lease(const LeaseRequest& request);
+report::Answer explain_lease(const LeaseRequest& request);
 
 }  // namespace flatline::study

@@ -2,15 +2,15 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "explain/reference.hpp"
 #include "flatline/detect/registry.hpp"
+#include "loading/shipped.hpp"
 #include "qos/measures.hpp"
 #include "results/store.hpp"
 #include "scenario/manual.hpp"
 #include "scenario/node.hpp"
-#include "study/failure.hpp"
-#include "study/shipped.hpp"
 #include "systems/system.hpp"
 
 namespace flatline::study {
@@ -22,9 +22,9 @@ struct Entry {
 };
 
 // Two columns, the same for people and for scripts.
-Answer answer_of(const std::string& what, const std::vector<Entry>& entries,
+report::Answer answer_of(const std::string& what, const std::vector<Entry>& entries,
                  const std::string& note) {
-  Answer answer;
+  report::Answer answer;
   answer.rows.columns = {"name", "meaning"};
   report::PageTable table;
   table.columns = {what, "meaning"};
@@ -37,8 +37,8 @@ Answer answer_of(const std::string& what, const std::vector<Entry>& entries,
   return answer;
 }
 
-Answer detectors() {
-  Answer answer;
+report::Answer detectors() {
+  report::Answer answer;
   answer.rows.columns = {"name", "summary", "source"};
   report::PageTable table;
   table.columns = {"detector", "what it does"};
@@ -51,7 +51,7 @@ Answer detectors() {
   return answer;
 }
 
-Answer distributions() {
+report::Answer distributions() {
   return answer_of(
       "distribution",
       {{R"("20ms")", "constant"},
@@ -68,15 +68,15 @@ Answer distributions() {
       R"(Every distribution but a bare duration takes "plus": {"exponential": {"mean": "20ms"}, "plus": "5ms"})");
 }
 
-Answer protocols() {
+report::Answer protocols() {
   std::vector<Entry> entries;
   for (const scenario::ManualSection& section : protocol_manual())
     entries.push_back({protocol_name(section), section.about.front()});
   return answer_of("protocol", entries, "flatline explain protocol NAME shows its settings.");
 }
 
-Answer measures() {
-  Answer answer;
+report::Answer measures() {
+  report::Answer answer;
   answer.rows.columns = {"name", "meaning", "plain_name", "unit", "formula"};
   report::PageTable table;
   table.columns = {"measure", "meaning"};
@@ -91,7 +91,7 @@ Answer measures() {
   return answer;
 }
 
-Answer products() {
+report::Answer products() {
   std::vector<Entry> entries;
   for (const std::string& name : systems::System::names()) {
     const systems::System system = value_or_fail(systems::System::find(name), kFailed);
@@ -102,8 +102,8 @@ Answer products() {
                    "flatline explain system NAME shows its settings and what is simulated.");
 }
 
-Answer named_silences() {
-  Answer answer;
+report::Answer named_silences() {
+  report::Answer answer;
   answer.rows.columns = {"name", "meaning", "length_s", "kind", "source"};
   report::PageTable table;
   table.columns = {"silence", "length", "what it is"};
@@ -125,10 +125,10 @@ Answer named_silences() {
   return answer;
 }
 
-Answer scenarios() {
+report::Answer scenarios() {
   std::vector<Entry> entries;
-  for (const std::string& name : shipped_scenarios()) {
-    const std::string path = found_file("scenarios/" + name + ".json");
+  for (const std::string& name : loading::shipped_scenarios()) {
+    const std::string path = loading::found_file("scenarios/" + name + ".json");
     const std::string text = value_or_fail(results::read_file(path), kInputOutput);
     const auto document = value_or_fail(scenario::Document::parse(text, path), kInvalid);
     const scenario::Node* why = document.root().find("why");

@@ -4,14 +4,14 @@
 #include <string>
 #include <vector>
 
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
 /// A list by name.
 struct Topic {
   std::string name;  ///< "detectors"
-  Answer (*list)();
+  report::Answer (*list)();
 };
 const std::vector<Topic>& topics();
 

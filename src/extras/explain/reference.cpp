@@ -37,8 +37,8 @@ report::PageTable states_table() {
   return table;
 }
 
-Answer manual(const char* title, std::vector<std::string> summary) {
-  Answer answer;
+report::Answer manual(const char* title, std::vector<std::string> summary) {
+  report::Answer answer;
   answer.page.kind = "flatline explain";
   answer.page.version = FLATLINE_VERSION;
   answer.page.title = title;
@@ -46,7 +46,7 @@ Answer manual(const char* title, std::vector<std::string> summary) {
   return answer;
 }
 
-void add_keys(const scenario::ManualSection& section, report::PageTable& table, Answer& answer) {
+void add_keys(const scenario::ManualSection& section, report::PageTable& table, report::Answer& answer) {
   for (const scenario::ManualKey& key : section.keys) {
     table.rows.push_back({key.name, key.value, key.meaning});
     answer.rows.rows.push_back({key.name, key.value, key.meaning});
@@ -138,8 +138,8 @@ std::string protocol_name(const scenario::ManualSection& section) {
   return section.name.starts_with(kWatch) ? section.name.substr(kWatch.size()) : section.name;
 }
 
-Answer explain_protocols() {
-  Answer answer = manual(
+report::Answer explain_protocols() {
+  report::Answer answer = manual(
       "Protocols",
       {"Every way in which nodes can watch each other, as printed by `flatline explain protocols "
        "--format markdown`. A scenario names one of them in `watch`. `flatline explain load` tells "
@@ -169,8 +169,8 @@ Answer explain_protocols() {
   return answer;
 }
 
-Answer explain_measures() {
-  Answer answer = manual(
+report::Answer explain_measures() {
+  report::Answer answer = manual(
       "Measures",
       {"Every column of `cells.csv`, as printed by `flatline explain measures --format markdown`. "
        "`flatline run` and `sweep` write this table into the results folder. "

@@ -10,6 +10,6 @@ namespace flatline::study {
 
 /// The files curves.svg and curves.tex, then curves-2.svg and so on, for the settings in `all`. A
 /// folder gets none unless one of its detectors has several settings. Throws Failure.
-std::vector<SideFile> curve_files(const PaperPoints& all, const FigureRequest& request);
+std::vector<report::SideFile> curve_files(const PaperPoints& all, const FigureRequest& request);
 
 }  // namespace flatline::study

@@ -4,12 +4,13 @@
 #include <algorithm>
 #include <fstream>
 
+#include "base/failure.hpp"
 #include "paper/curves.hpp"
 #include "paper/panels.hpp"
 #include "paper/tables.hpp"
 #include "recordings/many_traces.hpp"
+#include "report/charts/grid_panels.hpp"
 #include "results/store.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -38,9 +39,9 @@ std::optional<report::PageTable> wins_in(const std::string& folder, const PaperP
 
 }  // namespace
 
-Answer figures_of(const FigureRequest& request) {
+report::Answer figures_of(const FigureRequest& request) {
   const PaperPoints all = points_of(request);
-  Answer answer;
+  report::Answer answer;
   answer.remarks = all.remarks;
   const std::vector<report::Figure> figures = panels_of(all, request, answer.remarks);
   answer.files = curve_files(all, request);

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "report/input/asked.hpp"
-#include "study/answer.hpp"
+#include "conclusion/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
@@ -30,15 +30,17 @@ struct FigureRequest {
   TimeFrom time_from = TimeFrom::crash;
   std::optional<bool> is_wide;  ///< If empty: two columns if there are several conditions.
   bool has_bands = false;       ///< Draw the 95 % intervals.
-  /// Gives a folder's targets, which its curves then mark. If unset, there are no targets.
-  std::function<report::Asked(const std::string&)> asked_in;
+  /// Gives a folder's targets and its choice, which its curves then mark.
+  std::function<conclusion::Shown(const std::string&)> shown_in = [](const std::string&) {
+    return conclusion::Shown{};
+  };
 };
 
 /// The answer has the files figure.svg, figure.tex, figure.csv and table.tex. A replay of several
 /// traces adds wins.tex. More than four conditions add figure-2.svg and so on. A grid adds
 /// curves.svg and curves.tex. The answer's page has the table, and its rows are those of
 /// figure.csv. Throws Failure.
-Answer figures_of(const FigureRequest& request);
+report::Answer figures_of(const FigureRequest& request);
 
 /// Whether figures_of() may write a file of this name.
 bool is_figure_file(const std::string& name);

@@ -8,7 +8,7 @@
 #include "oracle/nfd_s.hpp"
 #include "oracle/simple_timeout.hpp"
 #include "oracle/swim.hpp"
-#include "study/plain_link.hpp"
+#include "product_study/plain_link.hpp"
 #include "world/fault_list.hpp"
 
 namespace flatline::study {
@@ -89,7 +89,7 @@ class PlainHeartbeats {
         oracle::simple_timeout(delay_, loss_, interval_s_, timeout_s,
                                is_newest ? oracle::Restart::newest : oracle::Restart::any);
     Formula out = formula_of("losses in a row", qos.mistakes);
-    out.detection_s = qos.detection_time.value_or(report::kAbsent);
+    out.detection_s = qos.detection_time.value_or(kAbsent);
     return out;
   }
 

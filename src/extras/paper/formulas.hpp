@@ -4,18 +4,18 @@
 #include <optional>
 #include <string>
 
+#include "base/units.hpp"
 #include "flatline/scenario/scenario.hpp"
-#include "report/text/units.hpp"
 
 namespace flatline::study {
 
 /// Rates are per node and second. A value is NaN if the formula does not predict it.
 struct Formula {
   std::string source;  ///< "Chen et al.", "losses in a row"
-  double mistake_rate = report::kAbsent;
-  double inaccuracy = report::kAbsent;  ///< 1 - P_A
-  double detection_s = report::kAbsent;
-  double failed_probe_rate = report::kAbsent;
+  double mistake_rate = kAbsent;
+  double inaccuracy = kAbsent;  ///< 1 - P_A
+  double detection_s = kAbsent;
+  double failed_probe_rate = kAbsent;
 };
 
 std::optional<Formula> formula_for(const scenario::Scenario& scenario,

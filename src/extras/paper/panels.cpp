@@ -8,12 +8,13 @@
 #include <set>
 
 #include "base/evenly.hpp"
+#include "base/failure.hpp"
+#include "base/rates.hpp"
 #include "base/words.hpp"
+#include "conclusion/curves/lines.hpp"
 #include "qos/pareto.hpp"
-#include "report/grid/dial_lines.hpp"
-#include "report/text/rates.hpp"
+#include "report/charts/grid_panels.hpp"
 #include "report/text/text.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -29,7 +30,7 @@ constexpr std::size_t kPointsOfFigure = 2400;
 
 struct PanelMeasure {
   const char* name;
-  report::Estimate PaperPoint::*value;
+  Estimate PaperPoint::*value;
   double Formula::*formula;
 };
 constexpr PanelMeasure kMistakeRate{"mistake rate \u03bb_M (1/s)", &PaperPoint::rate,
@@ -152,7 +153,7 @@ class PanelMaker {
     report::FigureLine line{series, {}};
     for (const PaperPoint* point : series_[series].points) {
       if (point->condition != condition) continue;
-      report::Estimate y = point->*measured.value;
+      Estimate y = point->*measured.value;
       // Without a mistake, the duration of mistakes is unknown. The bound on 1 - P_A is then close
       // to 1 and useless, so the point goes on the lower edge.
       if (!y.has_mean() && measured.value == kInaccuracy.value) y.hi = 0;
@@ -163,7 +164,7 @@ class PanelMaker {
         continue;
       }
       line.points.push_back(
-          {x, y, true, point->formula ? *point->formula.*measured.formula : report::kAbsent});
+          {x, y, true, point->formula ? *point->formula.*measured.formula : kAbsent});
     }
     std::stable_sort(line.points.begin(), line.points.end(),
                      [](const auto& a, const auto& b) { return a.x < b.x; });
@@ -180,20 +181,20 @@ class PanelMaker {
                                             std::size_t most) {
     std::erase_if(points, [&](const PaperPoint* point) { return point->condition != condition; });
     const auto line_through = [&](const PaperPoint* point) {
-      report::GridPoint listed;
+      conclusion::MeasuredSetting listed;
       listed.cell = point->cell;
       return measured_line(all_.lines[point->folder], listed);
     };
-    const report::DialLine* line = points.empty() ? nullptr : line_through(points.front());
+    const conclusion::MeasuredLine* line = points.empty() ? nullptr : line_through(points.front());
     if (line == nullptr || line != line_through(points.back()) || line->state != all_.state ||
         line->listed().size() != points.size() || line->points.size() > most)
       return {};
     const double shift = time_of(*points.back()) - points.back()->from_crash.mean;
-    constexpr double kUnit = report::kOnceAMonth;
+    constexpr double kUnit = kOnceAMonth;
     std::vector<report::FigurePoint> out;
-    for (const report::DialPoint& point : line->points) {
+    for (const conclusion::MeasuredSetting& point : line->points) {
       const auto [mean, lo, hi] =
-          points[0]->average ? report::scaled_by(point.at.node_rate, 1 / kUnit) : point.monthly;
+          points[0]->average ? conclusion::scaled_by(point.node_rate, 1 / kUnit) : point.monthly;
       if (mean > 0 && point.mean_s + shift > 0 && std::isfinite(point.mean_s))
         out.push_back({point.mean_s + shift, {mean * kUnit, lo * kUnit, hi * kUnit}});
     }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "paper/points.hpp"
+#include "report/charts/grid_panels.hpp"
 #include "report/print/figure.hpp"
 
 namespace flatline::study {

@@ -8,29 +8,29 @@
 #include <set>
 #include <span>
 
+#include "base/budgets.hpp"
 #include "base/evenly.hpp"
+#include "base/failure.hpp"
+#include "base/months.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
+#include "conclusion/curves/lines.hpp"
+#include "conclusion/grid/grid.hpp"
+#include "conclusion/table/table.hpp"
 #include "detect/program.hpp"
+#include "folders/results_folder.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/replay.hpp"
-#include "report/grid/dial_lines.hpp"
-#include "report/grid/grid.hpp"
-#include "report/input/judged_row.hpp"
-#include "report/input/rows.hpp"
 #include "results/file_list.hpp"
+#include "results/judged_row.hpp"
+#include "results/rows.hpp"
 #include "results/sha256.hpp"
 #include "sim/replay/last_heartbeat.hpp"
-#include "study/dial.hpp"
-#include "study/failure.hpp"
-#include "study/folder_table.hpp"
-#include "study/input_file.hpp"
-#include "study/months.hpp"
 
 namespace flatline::study {
 namespace {
 
-using report::kAbsent;
-using report::Measure;
+using results::Measure;
 
 // Each formula takes milliseconds, and a slow one up to seconds.
 constexpr std::size_t kMostFormulas = 2000, kMostSlowFormulas = 24;
@@ -38,10 +38,10 @@ constexpr std::size_t kMostFormulas = 2000, kMostSlowFormulas = 24;
 struct PaperFolder {
   std::string path;
   results::Manifest manifest;
-  report::Rows rows;
+  results::Rows rows;
   std::string subject;  // equal for folders of the same scenario or the same traces
-  std::map<std::int64_t, double> from_heartbeat;           // by cell, of a replay
-  std::map<std::int64_t, report::Estimate> failed_probes;  // by cell, per hour
+  std::map<std::int64_t, double> from_heartbeat;   // by cell, of a replay
+  std::map<std::int64_t, Estimate> failed_probes;  // by cell, per hour
   std::string own_name;
   bool shows_worst = false;  // as the page does, unless it shows the cluster's false alarms
 };
@@ -53,7 +53,7 @@ void note_failed_probes(const results::Table& batch, PaperFolder& folder) {
     const auto number = [&](std::size_t at) {
       return results::cell_number(row[at]).value_or(kAbsent);
     };
-    const report::Estimate rate{number(*column), number(*column + 1), number(*column + 2)};
+    const Estimate rate{number(*column), number(*column + 1), number(*column + 2)};
     if (rate.has_hi()) folder.failed_probes.emplace(std::llround(number(0)), rate);
   }
 }
@@ -80,31 +80,28 @@ PaperFolder read_paper_folder(const FigureRequest& request, const std::string& p
   PaperFolder out{path, value_or_fail(results::read_manifest(path), kInputOutput), {}, {}, {}, {},
                   {}};
   out.own_name = std::filesystem::weakly_canonical(path).filename().string();
-  report::RowsReader reader(out.manifest.conditions);
+  results::RowsReader reader(out.manifest.conditions);
   const auto add = [&](const results::Table& batch) {
     note_failed_probes(batch, out);
     return reader.add(batch);
   };
-  const FolderTable table = table_of_folder(path);
-  value_or_fail(table.input.cells(add), kInputOutput);
+  const conclusion::MeasuredTable table = conclusion::table_of_folder(path);
+  value_or_fail(table.cells(add), kInputOutput);
   out.rows = reader.take();
-  if (table.plan) report::facts_for(table.input, out.rows.parameters);
-  if (!out.rows.rows.empty() && out.rows.rows.front().worst) {
-    const auto c =
-        value_or_fail(report::conclude(table.input, asked_in(request, path)), kInputOutput);
-    out.shows_worst = !c.grid.is_of_cluster;
-  }
+  if (table.plan) conclusion::facts_for(table, out.rows.parameters);
+  if (!out.rows.rows.empty() && out.rows.rows.front().worst)
+    out.shows_worst = !as_shown(table, request.shown_in(path)).grid.is_of_cluster;
   out.subject = out.manifest.name;
-  if (out.manifest.engine == kReplay) note_replay(out);
+  if (out.manifest.engine == results::kReplay) note_replay(out);
   return out;
 }
 
 // A rate without events has no mean, only an upper bound.
-report::Estimate per_second(const report::Estimate& rate, double unit_s = kHour) {
+Estimate per_second(const Estimate& rate, double unit_s = kHour) {
   return {rate.mean > 0 ? rate.mean / unit_s : kAbsent, rate.lo / unit_s, rate.hi / unit_s};
 }
 
-report::Estimate inaccuracy_of(const report::Estimate& accuracy) {
+Estimate inaccuracy_of(const Estimate& accuracy) {
   return {accuracy.mean < 1 ? 1 - accuracy.mean : kAbsent, 1 - accuracy.hi, 1 - accuracy.lo};
 }
 
@@ -165,28 +162,27 @@ class PointReader {
     return otherwise;
   }
 
-  [[nodiscard]] report::DialLines lines_in(const PaperFolder& folder) {
-    const std::string path = folder.path + "/" + report::kCurvesFile;
+  [[nodiscard]] conclusion::MeasuredLines lines_in(const PaperFolder& folder) {
+    const std::string path = folder.path + "/" + conclusion::kCurvesFile;
     if (folder.manifest.down_to) return {};
     const auto remark = [&](const std::string& what) {
       out_.remarks.push_back(path + what + "run: flatline report " + folder.path);
     };
     if (!std::filesystem::exists(path)) {
       const results::FileList written = results::read_list(folder.path);
-      if (std::ranges::count(written, report::kCurvesFile, &results::ListedFile::name) > 0)
+      if (std::ranges::count(written, conclusion::kCurvesFile, &results::ListedFile::name) > 0)
         remark(" is missing, so only the listed settings are drawn; for the whole curves, ");
       return {};
     }
-    const report::Conclusion c = value_or_fail(
-        report::conclude(table_of_folder(folder.path).input, asked_in(request_, folder.path)),
-        kInputOutput);
-    report::DialLines lines = stored_lines(folder.path, c);
-    if (results::sha256_hex(curves_csv(c.grid, lines)) != file_sha256(path))
+    const conclusion::Conclusion c =
+        as_shown(conclusion::table_of_folder(folder.path), request_.shown_in(folder.path));
+    conclusion::MeasuredLines lines = stored_lines(folder.path, c);
+    if (results::sha256_hex(curves_csv(c.grid, lines)) != loading::file_sha256(path))
       remark(" cannot be used, so only the listed settings are drawn; delete it, and ");
     return lines;
   }
 
-  bool is_wanted(const report::Rows& rows, const report::Row& row) {
+  bool is_wanted(const results::Rows& rows, const results::Row& row) {
     std::map<std::string, bool> fits;
     for (const auto& [key, value] : request_.only) {
       if (key == "label") fits[key] = fits[key] || row.label == value;
@@ -200,12 +196,12 @@ class PointReader {
 
   // Folders of different scenarios or traces count as different conditions. Folders of the same
   // scenario or traces share their panels.
-  std::size_t condition_of(const PaperFolder& folder, const report::Row& row) {
+  std::size_t condition_of(const PaperFolder& folder, const results::Row& row) {
     const auto is_other = [&](const PaperFolder& one) { return one.subject != folder.subject; };
     const auto is_namesake = [&](const PaperFolder& one) {
       return is_other(one) && one.manifest.name == folder.manifest.name;
     };
-    std::string text = report::condition_text(folder.rows, row);
+    std::string text = results::condition_text(folder.rows, row);
     if (!text.empty()) text = called(text, text);
     if (std::any_of(folders_.begin(), folders_.end(), is_other)) {
       const bool is_alike = std::any_of(folders_.begin(), folders_.end(), is_namesake);
@@ -217,8 +213,8 @@ class PointReader {
     return place->second;
   }
 
-  std::size_t detector_of(const PaperFolder& folder, const report::Row& row) {
-    const std::string label = report::name_of(folder.rows, row);
+  std::size_t detector_of(const PaperFolder& folder, const results::Row& row) {
+    const std::string label = name_of(folder.rows, row);
     const auto has_it_too = [&](const PaperFolder& one) {
       return &one != &folder && one.subject == folder.subject &&
              std::count(one.rows.names.begin(), one.rows.names.end(), label) > 0;
@@ -233,25 +229,25 @@ class PointReader {
 
   void add_folder(std::size_t number) {
     const PaperFolder& folder = folders_[number];
-    const report::Rows& rows = folder.rows;
+    const results::Rows& rows = folder.rows;
     if (rows.rows.empty()) return;
     out_.state = request_.state.empty() ? usual_state(rows) : request_.state;
     if (std::count(rows.states.begin(), rows.states.end(), out_.state) == 0)
       fail(kUsage, "--state " + out_.state + ": " + folder.path + " has no such rows; expected " +
                        joined(rows.states, " or "));
-    for (const report::Parameter& parameter : rows.parameters) known_keys_.insert(parameter.name);
+    for (const results::Parameter& parameter : rows.parameters) known_keys_.insert(parameter.name);
     if (!folder.manifest.complete)
       out_.remarks.push_back(folder.path + " is not complete: rows are missing");
-    if (std::any_of(rows.rows.begin(), rows.rows.end(), [](const report::Row& row) {
+    if (std::any_of(rows.rows.begin(), rows.rows.end(), [](const results::Row& row) {
           return row.recurring && !row.tripped_by.empty();
         }))
       out_.remarks.push_back(folder.path + ": the charts leave out faults that happen once");
-    const bool is_replay = folder.manifest.engine == kReplay;
+    const bool is_replay = folder.manifest.engine == results::kReplay;
     if (is_replay && folder.from_heartbeat.empty())
       out_.remarks.push_back(folder.path +
                              " has no times from the last heartbeat; replay it again");
     const std::size_t first = out_.points.size();
-    for (const report::Row& row : rows.rows) {
+    for (const results::Row& row : rows.rows) {
       if (!row.tells_of(out_.state) || !is_wanted(rows, row)) continue;
       PaperPoint& point = out_.points.emplace_back();
       point.folder = number;
@@ -259,20 +255,20 @@ class PointReader {
       point.condition = condition_of(folder, row);
       point.detector = detector_of(folder, row);
       for (std::size_t p = 0; p < rows.parameters.size(); ++p) {
-        const report::Parameter& parameter = rows.parameters[p];
+        const results::Parameter& parameter = rows.parameters[p];
         if (parameter.varies && !row.parameters[p].empty())
           point.columns.emplace_back(parameter.name + (parameter.is_time ? "_s" : ""),
                                      row.parameters[p]);
         if (parameter.varies && !parameter.is_condition && !row.parameters[p].empty())
           point.knobs.emplace_back(parameter.name,
-                                   report::short_parameter_value(parameter, row.parameters[p]));
+                                   results::short_parameter_value(parameter, row.parameters[p]));
       }
       point.from_crash = row.of(Measure::detection_mean);
       if (const auto time = folder.from_heartbeat.find(row.cell);
           time != folder.from_heartbeat.end() && row.state == "suspected")
         point.from_heartbeat = time->second;
-      out_.is_estimated = out_.is_estimated || !row.estimated.empty();
-      const report::Row shown = report::without_one_offs(row);
+      out_.is_estimated = out_.is_estimated || !row.down_to.empty();
+      const results::Row shown = results::without_one_offs(row);
       point.mistakes = shown.mistakes();
       point.rate = per_second(shown.of(Measure::mistake_rate));
       if (folder.shows_worst) {
@@ -288,7 +284,7 @@ class PointReader {
         point.failed_probes = per_second(probes->second);
     }
     const auto is_unseen = [](const PaperPoint& point) { return point.mistakes == 0; };
-    if (!is_replay && rows.rows.front().estimated.empty() &&
+    if (!is_replay && rows.rows.front().down_to.empty() &&
         std::ranges::any_of(std::span(out_.points).subspan(first), is_unseen))
       out_.remarks.push_back(folder.path +
                              ": some settings had no false alarm, so their curves end early. A "
@@ -306,7 +302,7 @@ class PointReader {
   void add_scenario(const PaperFolder& folder, std::span<PaperPoint> points) {
     std::optional<sweep::Plan> plan;
     try {
-      plan = stored_plan(folder.path, folder.manifest);
+      plan = folders::stored_plan(folder.path, folder.manifest);
     } catch (const Failure& failure) {
       out_.remarks.push_back("no formulas, and no time from the last heartbeat: " +
                              failure.message);
@@ -314,8 +310,9 @@ class PointReader {
     }
     const std::vector<std::size_t> chosen = evenly(points.size(), kMostFormulas);
     // A large sweep uses fewer heartbeats for each setting.
-    constexpr std::int64_t kFewestBeats = 200, kBeatsOfAll = 50'000'000;
-    const std::int64_t beats = std::clamp(std::int64_t{kBeatsOfAll / (1 + std::ssize(points))},
+    constexpr std::int64_t kFewestBeats = 200;
+    const auto of_all = static_cast<std::int64_t>(budget::kFigureHeartbeats);
+    const std::int64_t beats = std::clamp(std::int64_t{of_all / (1 + std::ssize(points))},
                                           kFewestBeats, sim::LastHeartbeatTimes::kSample);
     std::size_t at = 0, slow = 0, left_out = 0;
     for (std::size_t w = 0; w < plan->worlds.size() && at < points.size(); ++w) {
@@ -383,12 +380,6 @@ std::string PaperPoints::remark_on_groups() const {
                              [](const PaperPoint& point) { return point.average.has_value(); })
              ? " Where nodes differ, the mistake rate is that of the worst group."
              : "";
-}
-
-report::Asked asked_in(const FigureRequest& request, const std::string& folder) {
-  report::Asked unjudged;
-  unjudged.dial_of = dial_of_kind;
-  return request.asked_in ? request.asked_in(folder) : unjudged;
 }
 
 PaperPoints points_of(const FigureRequest& request) {

@@ -8,16 +8,16 @@
 #include <utility>
 #include <vector>
 
+#include "base/units.hpp"
+#include "conclusion/curves/lines.hpp"
 #include "paper/figure.hpp"
 #include "paper/formulas.hpp"
-#include "report/grid/dial_lines.hpp"
-#include "report/text/units.hpp"
 
 namespace flatline::study {
 
 /// The figures of a row that count one-off faults. Charts leave these faults out.
 struct WithOneOffs {
-  report::Estimate rate, inaccuracy;
+  Estimate rate, inaccuracy;
   double mistakes = 0;
 };
 
@@ -30,14 +30,14 @@ struct PaperPoint {
   std::vector<std::pair<std::string, std::string>> knobs;
   /// The same and the conditions, as the table has them: "timeout_s", "3".
   std::vector<std::pair<std::string, std::string>> columns;
-  report::Estimate from_crash;
-  double from_heartbeat = report::kAbsent;  ///< See sim/replay/last_heartbeat.hpp.
+  Estimate from_crash;
+  double from_heartbeat = kAbsent;  ///< See sim/replay/last_heartbeat.hpp.
   double mistakes = 0;
   /// The rates are per second. An estimate has no mean if no event was seen.
-  report::Estimate rate, inaccuracy, failed_probes;
+  Estimate rate, inaccuracy, failed_probes;
   std::optional<Formula> formula;
   std::optional<WithOneOffs> with_one_offs;
-  std::optional<report::Estimate> average;  ///< Of all nodes, if `rate` is of the worst group.
+  std::optional<Estimate> average;  ///< Of all nodes, if `rate` is of the worst group.
 
   /// "threshold 8, window 100". Omits the parameter named `but`.
   [[nodiscard]] std::string setting(const std::string& but = {}) const;
@@ -54,14 +54,12 @@ struct PaperPoints {
   std::vector<PaperDetector> detectors;
   std::string state;
   std::vector<std::string> remarks;
-  bool is_estimated = false;                  ///< Some rates are estimates.
-  std::vector<report::DialLines> lines = {};  ///< By folder.
+  bool is_estimated = false;                          ///< Some rates are estimates.
+  std::vector<conclusion::MeasuredLines> lines = {};  ///< By folder.
 
   /// A sentence for a caption if some rate is that of the worst group, or "".
   [[nodiscard]] std::string remark_on_groups() const;
 };
-
-report::Asked asked_in(const FigureRequest& request, const std::string& folder);
 
 /// Throws Failure.
 PaperPoints points_of(const FigureRequest& request);

@@ -20,10 +20,10 @@ results::Cell cell_or_none(double value) {
 // "2.1e-4"
 std::string two_digits(double value) {
   if (std::isnan(value)) return "-";
-  return value == 0 ? "0" : report::short_number(value);
+  return value == 0 ? "0" : short_number(value);
 }
 
-std::string with_interval(const report::Estimate& value) {
+std::string with_interval(const Estimate& value) {
   if (!value.has_mean()) return value.has_hi() ? "< " + two_digits(value.hi) : "-";
   return two_digits(value.mean) + " [" + two_digits(value.lo) + ", " + two_digits(value.hi) + "]";
 }
@@ -112,7 +112,7 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
     }
   }
   for (const PaperPoint& point : all.points) {
-    const report::Estimate average = point.average.value_or(point.rate);
+    const Estimate average = point.average.value_or(point.rate);
     const WithOneOffs counted =
         point.with_one_offs.value_or(WithOneOffs{average, point.inaccuracy, point.mistakes});
     const PaperDetector& detector = all.detectors[point.detector];
@@ -123,8 +123,8 @@ results::Table data_of(const PaperPoints& all, const FigureRequest& request) {
                                    detector.name,
                                    point.setting(),
                                    all.state};
-    const auto add = [&](std::initializer_list<report::Estimate> values) {
-      for (const report::Estimate& value : values)
+    const auto add = [&](std::initializer_list<Estimate> values) {
+      for (const Estimate& value : values)
         row.insert(row.end(),
                    {cell_or_none(value.mean), cell_or_none(value.lo), cell_or_none(value.hi)});
     };

@@ -5,9 +5,9 @@
 #include <cmath>
 
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "paper/usual_grids.hpp"
-#include "report/text/units.hpp"
-#include "study/dial.hpp"
+#include "sweep/dial.hpp"
 
 namespace flatline::study {
 namespace {
@@ -44,7 +44,7 @@ CommonTraceFacts common_facts_of(const std::vector<TraceInput>& traces) {
 std::string in_intervals(std::initializer_list<double> multiples, Duration interval) {
   std::string out;
   for (const double multiple : multiples) {
-    const double seconds = report::in_digits(multiple * interval.seconds(), 3);
+    const double seconds = in_digits(multiple * interval.seconds(), 3);
     out.append(out.empty() ? "" : ",").append(format_duration({std::llround(seconds * 1e9)}));
   }
   return out;
@@ -85,7 +85,7 @@ std::vector<OpenDial> open_dials(const std::vector<std::string>& detectors,
   for (const std::string& text : detectors) {
     const std::string label = text.substr(0, text.rfind('='));
     const detect::DetectorInfo* const info = detect::find_detector(name_in(text));
-    const std::optional<std::size_t> dial = info == nullptr ? std::nullopt : dial_of(*info);
+    const std::optional<std::size_t> dial = info == nullptr ? std::nullopt : sweep::dial_of(*info);
     if (dial && !is_given(request, info->parameters[*dial].name, label))
       open.push_back({label, info, &info->parameters[*dial]});
   }

@@ -8,16 +8,17 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "base/failure.hpp"
 #include "base/open_input.hpp"
 #include "base/words.hpp"
 #include "build_info.hpp"
+#include "loading/input_file.hpp"
 #include "product_study/product_folder.hpp"
 #include "recordings/many_traces.hpp"
 #include "recordings/replay.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
-#include "study/program_records.hpp"
-#include "study/version.hpp"
+#include "results/folder_notes.hpp"
+#include "results/program_records.hpp"
+#include "results/version.hpp"
 
 namespace flatline::study {
 namespace {
@@ -43,7 +44,7 @@ class ScratchFolder {
 };
 
 std::string digest_if_there(const std::string& path) {
-  return is_plain_file(path) ? file_sha256(path) : "";
+  return is_plain_file(path) ? loading::file_sha256(path) : "";
 }
 
 // The number of the first line in which two files differ.
@@ -126,7 +127,7 @@ class Verifier {
   }
 
   void check_inputs() {
-    if (manifest_.engine != kReplay) {
+    if (manifest_.engine != results::kReplay) {
       for (const auto& [name, sha256] : manifest_.inputs)
         note_digest(name, "input", digest_if_there(stored(name)), sha256);
     } else if (faults_.empty()) {
@@ -141,9 +142,10 @@ class Verifier {
     const ScratchFolder scratch;
     const std::string again = scratch.path() + "/again";
     request_.repeat(again, was_swept(manifest_), manifest_.has_detection());
-    const std::string other = with_other_answers(programs_in(request_.folder), programs_in(again));
+    const std::string other =
+        with_other_answers(results::programs_in(request_.folder), results::programs_in(again));
     if (!other.empty())
-      note(kProgramsFile, "repeated", "has other answers of the program " + other);
+      note(results::kProgramsFile, "repeated", "has other answers of the program " + other);
     for (const std::string name : {"cells.csv", "detection.csv", "mistakes.csv", "timeline.csv",
                                    kLastHeartbeatFile, kTracesFile, kWinsFile}) {
       const std::string made = (fs::path(again) / name).string();
@@ -168,7 +170,7 @@ class Verifier {
     const std::string commit_then = manifest_.commit.empty() ? "unknown" : manifest_.commit;
     lines.push_back("Made by flatline " + manifest_.version + ", commit " + commit_then + ", " +
                     manifest_.compiler + ", with: " + manifest_.command);
-    lines.push_back("Checked by flatline " FLATLINE_VERSION ", commit " + commit() +
+    lines.push_back("Checked by flatline " FLATLINE_VERSION ", commit " + results::commit() +
                     ", " FLATLINE_COMPILER ".");
     const nlohmann::ordered_json json{
         {"verdict", outcome == Repeated::same        ? "same"
@@ -184,7 +186,7 @@ class Verifier {
 
   const VerifyRequest& request_;
   results::Manifest manifest_;
-  Answer answer_;
+  report::Answer answer_;
   std::vector<std::string> faults_, compared_;
 };
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
@@ -26,7 +26,7 @@ enum class Repeated : std::uint8_t {
 
 struct Verified {
   Repeated outcome{};
-  Answer answer;
+  report::Answer answer;
 };
 
 /// Changes nothing in the folder. Throws Failure if it is not a results folder, or if a plug-in is

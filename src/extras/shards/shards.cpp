@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "report/text/text.hpp"
-#include "report/text/units.hpp"
 #include "results/begun.hpp"
 #include "results/store.hpp"
 #include "shards/submit.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -59,7 +59,7 @@ std::string time_left(const Unfinished& run, double seconds_so_far) {
   const bool is_at_work =
       run.alone.state == State::at_work || !shards_in(run, {State::at_work}).empty();
   if (!is_at_work || done <= 0 || seconds_so_far <= 0) return {};
-  return "About " + report::readable_time(std::max(1.0, seconds_so_far * (1 - done) / done)) +
+  return "About " + readable_time(std::max(1.0, seconds_so_far * (1 - done) / done)) +
          " are left at the pace so far.";
 }
 
@@ -70,7 +70,7 @@ report::ChartPage page_of(const std::string& folder, const Unfinished& run, doub
   if (run.shards.empty()) {
     out.push_back(
         folder + ": " + report::plural(run.worlds_done(), "simulation") + " of " +
-        report::readable_count(static_cast<double>(run.begun.worlds)) + " are done" +
+        readable_count(static_cast<double>(run.begun.worlds)) + " are done" +
         (run.alone.state == State::at_work ? "; " + run.alone.who + " is at work." : "."));
     if (const std::string left = time_left(run, seconds_so_far); !left.empty()) out.push_back(left);
     if (run.alone.state != State::at_work)
@@ -99,9 +99,9 @@ report::ChartPage page_of(const std::string& folder, const Unfinished& run, doub
   return page;
 }
 
-Answer finished(const std::string& folder) {
+report::Answer finished(const std::string& folder) {
   const results::Manifest manifest = value_or_fail(results::read_manifest(folder), kInputOutput);
-  Answer answer;
+  report::Answer answer;
   answer.page.summary.push_back(folder + ": finished, " + report::plural(manifest.rows, "row") +
                                 " of " + report::plural(manifest.worlds, "simulation") + ".");
   answer.rows.columns = {"shard", "state", "worlds_done", "who"};
@@ -140,10 +140,10 @@ std::string missing_shards(const std::string& folder) {
   return index_list(shards_in(run, {State::stopped, State::damaged, State::missing}));
 }
 
-Answer status(const std::string& folder, double seconds_so_far) {
+report::Answer status(const std::string& folder, double seconds_so_far) {
   if (results::is_finished(folder)) return finished(folder);
   const Unfinished run = unfinished_in(folder);
-  Answer answer;
+  report::Answer answer;
   answer.page = page_of(folder, run, seconds_so_far);
   answer.page.title = "How far " + folder + " is";
   answer.rows.columns = {"shard", "state", "worlds_done", "who"};

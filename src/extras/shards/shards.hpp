@@ -3,13 +3,13 @@
 
 #include <string>
 
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
 /// How far the run in a results folder is, and how it goes on. It was begun so long ago; 0 if that
 /// is not known. Throws Failure(kInputOutput) if there is none.
-Answer status(const std::string& folder, double seconds_so_far);
+report::Answer status(const std::string& folder, double seconds_so_far);
 
 /// What to say of a folder whose finished results are not all there, or were changed.
 std::string damaged(const std::string& folder);

@@ -2,8 +2,8 @@
 
 #include <filesystem>
 
+#include "base/failure.hpp"
 #include "results/sha256.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "base/shell.hpp"
 #include "flatline/base/time.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
@@ -44,7 +44,7 @@ struct KubernetesWishes {
   std::string image;
   std::string claim;  ///< Of the volume that all pods write to.
   std::string scenario;
-  std::vector<SideFile> files;  ///< What the scenario reads, by its names for them.
+  std::vector<report::SideFile> files;  ///< What the scenario reads, by its names for them.
 };
 inline constexpr const char* kPodScenario = "/scenario/scenario.json";
 std::string kubernetes_manifest(const Submission& what, const KubernetesWishes& wishes);

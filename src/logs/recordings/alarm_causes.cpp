@@ -10,12 +10,12 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "base/units.hpp"
 #include "base/words.hpp"
 #include "qos/intervals.hpp"
 #include "recordings/alarm_count.hpp"
 #include "recordings/alarm_log.hpp"
 #include "recordings/likely_causes.hpp"
-#include "report/text/units.hpp"
 #include "trace/text/rotated.hpp"
 
 namespace flatline::study {
@@ -135,9 +135,9 @@ class CauseFinder {
     std::vector<std::string> out;
     for (const char* key : {"age", "period", "at_once"}) json_[key] = nullptr;
     for (const trace::Regularity& one : log_.regularities) {
-      std::string time = report::exact_time(one.shortest.seconds(), 3);
+      std::string time = exact_time(one.shortest.seconds(), 3);
       if (one.longest > one.shortest + one.shortest / 10)
-        time += " to " + report::exact_time(one.longest.seconds(), 3);
+        time += " to " + exact_time(one.longest.seconds(), 3);
       std::string text = of_all(one.alarms, one.of) + " alarms ";
       if (one.kind == Kind::at_once) {
         json_["at_once"] = {{"alarms", one.alarms}};

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
+#include "base/rates.hpp"
 #include "recordings/regular_alarms.hpp"
-#include "report/text/rates.hpp"
-#include "study/failure.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
 
 namespace flatline::study {
 
@@ -44,8 +44,9 @@ std::vector<const trace::Alarm*> alarms_beyond(const trace::AlarmLog& log, Durat
   return out;
 }
 
-AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::Alarm*>& alarms) {
-  AlarmTally out;
+conclusion::AlarmTally tally_of(const trace::AlarmLog& log,
+                                const std::vector<const trace::Alarm*>& alarms) {
+  conclusion::AlarmTally out;
   const trace::Alarm* first = nullptr;  // the first alarm of the current event
   for (const trace::Alarm* alarm : alarms) {
     if (first == nullptr || first->event != alarm->event) first = alarm;
@@ -55,8 +56,8 @@ AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::A
   return out;
 }
 
-WatchedDays days_of(const trace::AlarmLog& log) {
-  WatchedDays out;
+conclusion::WatchedDays days_of(const trace::AlarmLog& log) {
+  conclusion::WatchedDays out;
   // The span excludes the gaps of a record, so alarms may lie beyond it.
   const std::int64_t last = log.alarms.empty() ? 0 : log.alarms.back().at_ns - log.from_ns;
   out.add({}, {std::max(log.span_ns, last)});
@@ -72,20 +73,21 @@ bool points_to_timer(const trace::AlarmLog& log, double wait_s) {
   });
 }
 
-Count count_beyond(const trace::AlarmLog& log, Duration spared) {
+conclusion::Count count_beyond(const trace::AlarmLog& log, Duration spared) {
   return count_beyond(log, spared, true);
 }
 
-Count count_beyond(const trace::AlarmLog& log, Duration spared, bool regular_ones_stay) {
+conclusion::Count count_beyond(const trace::AlarmLog& log, Duration spared,
+                               bool regular_ones_stay) {
   if (log.leader_changes) {
-    Count out = plain_count(alarms_in(log) - log.count(trace::Fate::planned) -
-                            log.count(trace::Fate::crashed));
+    conclusion::Count out = conclusion::plain_count(
+        alarms_in(log) - log.count(trace::Fate::planned) - log.count(trace::Fate::crashed));
     if (spared.ns > 0) out.least = out.bounds.lo = 0;
     return out;
   }
-  const WatchedDays days = days_of(log);
+  const conclusion::WatchedDays days = days_of(log);
   std::vector<const trace::Alarm*> left = alarms_beyond(log, spared);
-  const Count possible = tally_of(log, left).count(days);
+  const conclusion::Count possible = tally_of(log, left).count(days);
   std::erase_if(left, [](const trace::Alarm* alarm) { return alarm->fate != trace::Fate::alive; });
   const auto is_outlasted = [&](const trace::Alarm* alarm) {
     return spared.ns > 0 && !alarm->beyond_timeout && alarm->length_ns <= spared.ns;
@@ -96,15 +98,14 @@ Count count_beyond(const trace::AlarmLog& log, Duration spared, bool regular_one
   std::erase_if(left, [&](const trace::Alarm* alarm) {
     return spared.ns > 0 && !alarm->beyond_timeout && !alarm->has_length;
   });
-  const Count sure = tally_of(log, left).count(days);
+  const conclusion::Count sure = tally_of(log, left).count(days);
   return {sure.least, expected, possible.most, {sure.bounds.lo, possible.bounds.hi}};
 }
 
 void require_extent(const SaidExtent& said, double seconds, std::int64_t nodes) {
   constexpr double kRounding = 1.1;
   if (said.time && said.time->seconds() * kRounding < seconds)
-    fail(kUsage,
-         "--in: the evidence covers " + report::long_time(seconds) + "; expected at least that");
+    fail(kUsage, "--in: the evidence covers " + long_time(seconds) + "; expected at least that");
   if (said.nodes && *said.nodes < nodes)
     fail(kUsage,
          "--on: the evidence names " + std::to_string(nodes) + " nodes; expected at least that");

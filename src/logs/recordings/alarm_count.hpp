@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "conclusion/verdict/limit.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/scenario/target.hpp"
-#include "study/limit.hpp"
 #include "systems/system.hpp"
 #include "trace/alarms/alarms.hpp"
 
@@ -27,11 +27,12 @@ std::int64_t beyond_timeout_in(const trace::AlarmLog& log);
 /// The alarms that may be false, without those that ended within `spared`. With 0, all remain.
 std::vector<const trace::Alarm*> alarms_beyond(const trace::AlarmLog& log, Duration spared);
 /// REQUIRES: the alarms are of this log, in its order.
-AlarmTally tally_of(const trace::AlarmLog& log, const std::vector<const trace::Alarm*>& alarms);
-WatchedDays days_of(const trace::AlarmLog& log);
+conclusion::AlarmTally tally_of(const trace::AlarmLog& log,
+                                const std::vector<const trace::Alarm*>& alarms);
+conclusion::WatchedDays days_of(const trace::AlarmLog& log);
 /// The count of alarms_beyond(). Where a log tells only when the leader changed, every change
 /// counts as a false alarm.
-Count count_beyond(const trace::AlarmLog& log, Duration spared);
+conclusion::Count count_beyond(const trace::AlarmLog& log, Duration spared);
 
 /// The time and the nodes that the user states for a log.
 struct SaidExtent {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/failure.hpp"
+#include "base/units.hpp"
 #include "base/words.hpp"
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -123,7 +123,7 @@ std::vector<std::string> remarks_on(const trace::AlarmLog& log) {
         "The record says when nodes are given up, but not when they are back, so that crashes "
         "cannot be told from false alarms. Lines on the return of nodes would tell.");
   if (log.step.ns > 0)
-    out.push_back("The state is known every " + report::exact_time(log.step.seconds(), 3) +
+    out.push_back("The state is known every " + exact_time(log.step.seconds(), 3) +
                   ", so that shorter alarms may be missing and lengths are as rough.");
   if (!log.dials.empty()) out.push_back("The lines name " + timeouts_text(log) + ".");
   if (!log.limits.other_setting.empty()) out.push_back(log.limits.other_setting);

@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
 #include "recordings/fit_page.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/fit_record.hpp"
 #include "recordings/left_out.hpp"
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 
@@ -168,7 +168,7 @@ FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders
                        "interval; expected finer times and one name for each sender, or --rtt "
                        "1:ms for a list of round trips");
   }
-  const std::string every = report::exact_time(fitted.interval.seconds(), 3);
+  const std::string every = exact_time(fitted.interval.seconds(), 3);
   if (fitted.received < request.fewest_beats) {
     // The file may have been misread.
     const trace::TraceFacts& facts = senders.front().scan.facts;
@@ -177,13 +177,13 @@ FitParts parts_of(const FitRequest& request, const std::vector<Scanned>& senders
     fail(kInvalid, request.input.path + ": " + std::to_string(fitted.received) +
                        " heartbeats are too few for a fit; expected at least " +
                        std::to_string(kFewestBeats) + ", which take " +
-                       report::exact_time(fitted.interval.seconds() * kFewestBeats, 3) +
+                       exact_time(fitted.interval.seconds() * kFewestBeats, 3) +
                        " at one every " + every + reading);
   }
   const FitName name = name_of_fit(request);
   FitParts parts;
-  parts.size = report::readable_count(static_cast<double>(fitted.received)) + " heartbeats over " +
-               report::exact_time(fitted.observed_s, 3);
+  parts.size = readable_count(static_cast<double>(fitted.received)) + " heartbeats over " +
+               exact_time(fitted.observed_s, 3);
   parts.remarks = remarks_on(senders.front().scan);
   if (!model.links.empty()) {
     parts.remarks.insert(

@@ -6,7 +6,7 @@
 
 #include "fit/trace_fit.hpp"
 #include "recordings/trace_scan.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
@@ -28,7 +28,7 @@ struct Fitted {
   std::string name;      ///< Of the trace, as part of a path: "gc-log".
   std::string identity;  ///< Equal for equal traces, options and versions; `answer.json` has it.
   std::string scenario;  ///< JSON with comments; study::load_text takes it with `answer.files`.
-  Answer answer;         ///< `files`: the recorded durations that the scenario draws from.
+  report::Answer answer;         ///< `files`: the recorded durations that the scenario draws from.
   std::vector<Duration> pauses;  ///< Of a log of pauses: how long each of them was.
   report::ChartPage screen = {};  ///< What a terminal shows of the answer's page.
 };

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "recordings/fit_scenario.hpp"
-#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {
@@ -179,10 +179,10 @@ report::PageTable families_table(const std::string& heading,
   for (const fit::LawFit& law : families) {
     table.rows.push_back(
         {std::string(random::name_of(law.law.family)),
-         "+" + report::plain_number(law.bic - families.front().bic),
+         "+" + plain_number(law.bic - families.front().bic),
          law.goodness.p_value < 1e-4 ? "< 0.0001" : format_number(law.goodness.p_value, 2),
          format_number(law.goodness.distance, 2),
-         report::plain_number(std::exp2(law.goodness.tail_octaves))});
+         plain_number(std::exp2(law.goodness.tail_octaves))});
   }
   return table;
 }
@@ -190,9 +190,9 @@ report::PageTable families_table(const std::string& heading,
 std::vector<report::Check> checks_of(const std::vector<fit::Feature>& features) {
   std::vector<report::Check> out;
   for (const fit::Feature& feature : features) {
-    const auto verdict = !feature.p_value && feature.holds ? report::Verdict::neutral
-                         : feature.holds                   ? report::Verdict::good
-                                                           : report::Verdict::bad;
+    const auto verdict = !feature.p_value && feature.holds ? report::Tone::neutral
+                         : feature.holds                   ? report::Tone::good
+                                                           : report::Tone::bad;
     // Scripts know a feature by its name in fit.json, so only people get the plainer word.
     std::string name = feature.name;
     if (name.ends_with(" a law")) name.replace(name.rfind(' ') + 1, name.size(), "distribution");

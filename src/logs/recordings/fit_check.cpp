@@ -12,6 +12,8 @@
 #include <functional>
 #include <numeric>
 
+#include "base/budgets.hpp"
+#include "base/failure.hpp"
 #include "base/round_numbers.hpp"
 #include "base/text.hpp"
 #include "product_study/load.hpp"
@@ -19,8 +21,7 @@
 #include "random/order.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/replay.hpp"
-#include "report/input/rows.hpp"
-#include "study/failure.hpp"
+#include "results/rows.hpp"
 
 namespace flatline::study {
 namespace {
@@ -28,8 +29,8 @@ namespace {
 constexpr double kFactor = 2;    // by which counts may differ and still agree
 constexpr double kLater = 1.04;  // the same for detection times
 // The scenario runs a hundred times as long as the recording. A long recording gets less, down to
-// twice its length, so that about kUsualWork heartbeats are simulated.
-constexpr double kMostTimes = 100, kFewestTimes = 2, kUsualWork = 1e6, kMostWork = 1e7;
+// twice its length, so that the run stays within its budget.
+constexpr double kMostTimes = 100, kFewestTimes = 2;
 
 // What exceeds the interval grows by a fifth from one timeout to the next. Timeouts that people
 // would choose come on top. So do both sides of the recorded gaps (descending), where the count of
@@ -41,11 +42,11 @@ std::vector<ComparedPoint> timeouts_of(double interval, double least,
                              kLongestTime.seconds() / 100);
   std::vector<double> all = round_times(from, to);
   for (double excess = from - interval; interval + excess < to; excess *= 1.2)
-    all.push_back(report::in_digits(interval + excess, 4));
+    all.push_back(in_digits(interval + excess, 4));
   for (int n = 2; n <= 10 && n * interval < to; ++n) all.push_back(n * interval);
   for (std::size_t rank = 0; rank < gaps.size(); rank += 1 + rank / 5) {
     for (const double side : {0.997, 1.003}) {
-      const double time = report::in_digits(Duration{gaps[rank]}.seconds() * side, 4);
+      const double time = in_digits(Duration{gaps[rank]}.seconds() * side, 4);
       if (from < time && time < to) all.push_back(time);
     }
   }
@@ -98,12 +99,12 @@ std::string replay_curve(const TraceInput& input, ComparedCurve& curve) try {
   for (std::size_t i = 0; i < cells.size(); ++i) {
     const qos::Estimate rate = qos::rate_of_events(cells[i].alarms, cells[i].hours);
     curve.points[i].recorded = cells[i].sum();
-    curve.points[i].hourly = report::figure_of(rate);
+    curve.points[i].hourly = results::figure_of(rate);
   }
   curve.hours = cells.front().all_hours();
   if (curve.detection) {
     const qos::Estimate time = detection_time(world, replay.tally(), curve.detection->point);
-    curve.detection->recorded_s = time.mean.value_or(report::kAbsent);
+    curve.detection->recorded_s = time.mean.value_or(kAbsent);
     if (!std::isfinite(curve.detection->recorded_s)) curve.detection.reset();
   }
   return "";
@@ -121,7 +122,7 @@ bool within_chance(std::int64_t recorded, std::int64_t simulated, double times) 
 
 void simulate_curve(const FittedScenario& fitted, ComparedCurve& curve) {
   if (curve.points.empty()) return;
-  Overrides overrides;
+  loading::Overrides overrides;
   const char* parameter = is_phi(curve) ? R"("threshold": 1)" : R"("timeout": "1s")";
   overrides.set = {"/sweep={}",
                    fmt::format(R"(/detectors=[{{"{}": {{{}}}}}])", curve.detector, parameter)};
@@ -132,9 +133,11 @@ void simulate_curve(const FittedScenario& fitted, ComparedCurve& curve) {
           .world(0);
   const protocol::PushSettings& push = world.scenario.push;
   const double beats = curve.hours * 3600 / push.interval.seconds();
-  if (beats > kMostWork) fail(kInvalid, "the recording lasts more than ten million intervals");
+  if (beats > budget::kLongestFitCheckHeartbeats)
+    fail(kInvalid, "the recording lasts more than ten million intervals");
   const double work =
-      std::min(std::clamp(kUsualWork, kFewestTimes * beats, kMostTimes * beats), kMostWork);
+      std::min(std::clamp(budget::kFitCheckHeartbeats, kFewestTimes * beats, kMostTimes * beats),
+               budget::kLongestFitCheckHeartbeats);
   const double each_s = work * push.interval.seconds() / static_cast<double>(push.from.size());
   world.scenario.duration = {
       std::llround(std::clamp(each_s, 1e-6, kLongestTime.seconds() / 2) * 1e9)};
@@ -145,10 +148,10 @@ void simulate_curve(const FittedScenario& fitted, ComparedCurve& curve) {
     cells = counted(done, tally);
     if (!curve.detection) return;
     curve.detection->expected_s =
-        detection_time(done, tally, curve.detection->point).mean.value_or(report::kAbsent);
+        detection_time(done, tally, curve.detection->point).mean.value_or(kAbsent);
     if (std::isnan(curve.detection->expected_s)) curve.detection.reset();
   };
-  sweep::execute_in_memory(plans, use, {sweep::suitable_engine(plans[0]), 1, nullptr, {}});
+  sweep::execute_in_memory(plans, use, {{}, sweep::suitable_engine(plans[0])});
   for (std::size_t i = 0; i < cells.size(); ++i) {
     ComparedPoint& point = curve.points[i];
     const double times = cells[i].all_hours() / curve.hours;

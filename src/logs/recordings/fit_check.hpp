@@ -18,8 +18,8 @@ namespace flatline::study {
 struct ComparedPoint {
   double value = 0;  ///< A timeout in seconds, or a threshold.
   std::int64_t recorded = 0;
-  report::Estimate hourly{};  ///< Of the recording; the interval allows for clusters.
-  double expected = 0;        ///< Of the scenario, in as much time as the recording has.
+  Estimate hourly{};    ///< Of the recording; the interval allows for clusters.
+  double expected = 0;  ///< Of the scenario, in as much time as the recording has.
   bool agrees = true;
 };
 

@@ -22,7 +22,7 @@ bool has_fewer(const ComparedPoint& point) {
 }
 
 std::string value_text(const ComparedCurve& curve, const ComparedPoint& point) {
-  return is_phi(curve) ? format_number(point.value, 3) : report::exact_time(point.value, 4);
+  return is_phi(curve) ? format_number(point.value, 3) : exact_time(point.value, 4);
 }
 
 // "fewer false alarms from a timeout of 3 s on and more from 8 s on (up to 20 s)". REQUIRES: some
@@ -77,8 +77,8 @@ std::string details_of(const ComparedCurve& curve) {
       "{} {} of {}, the count is {} in the recording and {} in as much time of the scenario, which "
       "makes that setting look {} than it is.",
       is_phi(curve) ? "For phi with a" : "With a", curve.parameter, value_text(curve, worst),
-      report::readable_count(static_cast<double>(worst.recorded)),
-      report::plain_number(worst.expected), has_fewer(worst) ? "safer" : "worse");
+      readable_count(static_cast<double>(worst.recorded)), plain_number(worst.expected),
+      has_fewer(worst) ? "safer" : "worse");
   const auto may_be_chance = [&](const ComparedPoint& point) {
     return point.recorded > 0 && point.hourly.lo * curve.hours <= point.expected &&
            point.expected <= point.hourly.hi * curve.hours;
@@ -92,8 +92,8 @@ std::string detection_text(const ComparedCurve& curve, const ComparedDetection& 
   return fmt::format(
       "With a timeout of {}, 99 % of crashes are detected within {} in the recording and within {} "
       "in the scenario.",
-      value_text(curve, curve.points[detection.point]), report::exact_time(detection.recorded_s, 3),
-      report::exact_time(detection.expected_s, 3));
+      value_text(curve, curve.points[detection.point]), exact_time(detection.recorded_s, 3),
+      exact_time(detection.expected_s, 3));
 }
 
 std::string replay_command(const FitRequest& request, const ComparedCurve& curve) {
@@ -141,8 +141,8 @@ nlohmann::ordered_json curve_json(const ComparedCurve& curve) {
   const std::vector<ComparedPoint> points = widely_differing(curve);
   nlohmann::ordered_json out{
       {"detector", curve.detector}, {"settings", curve.settings}, {"agrees", points.empty()}};
-  out["differs_from" + unit] = number(points.empty() ? report::kAbsent : points.front().value);
-  out["differs_to" + unit] = number(points.empty() ? report::kAbsent : points.back().value);
+  out["differs_from" + unit] = number(points.empty() ? kAbsent : points.front().value);
+  out["differs_to" + unit] = number(points.empty() ? kAbsent : points.back().value);
   out["watched_s"] = curve.hours * 3600;
   for (const ComparedPoint& point : curve.points) {
     out["points"].push_back({{curve.parameter + unit, point.value},

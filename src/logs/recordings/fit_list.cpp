@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/round_fit.hpp"
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
 #include "trace/time/durations.hpp"
 
 namespace flatline::study {
@@ -63,8 +63,7 @@ Fitted fit_round_trip_list(const FitRequest& request) {
   parts.page.summary = {
       fmt::format(
           "{} become the delay of the link: half of them took up to {}, and the longest {}.",
-          parts.size, report::exact_time(median.seconds(), 3),
-          report::exact_time(longest.seconds(), 3)),
+          parts.size, exact_time(median.seconds(), 3), exact_time(longest.seconds(), 3)),
       list.lost > 0 ? fmt::format("{} of {} probes failed, and count as loss.", list.lost, sent)
                     : "The list shows no failed probe, so the loss is not known.",
       "A list says nothing about silences or pauses.", list.said};

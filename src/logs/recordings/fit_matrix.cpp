@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "build_info.hpp"
 #include "fit/round_trips.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_parts.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

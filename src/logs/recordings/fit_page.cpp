@@ -8,8 +8,8 @@
 #include <cmath>
 
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "recordings/alarm_log.hpp"
-#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {
@@ -88,7 +88,7 @@ report::PageTable parts(const fit::TraceFit& fit) {
   table.columns = {"part", "least", "median", "p90", "p99", "p99.9", "most"};
   for (const fit::PartQuantiles& part : fit.parts) {
     std::vector<std::string> row{part.name};
-    for (const double ns : part.quantiles) row.push_back(report::exact_time(ns * 1e-9, 3));
+    for (const double ns : part.quantiles) row.push_back(exact_time(ns * 1e-9, 3));
     table.rows.push_back(std::move(row));
   }
   return table;
@@ -96,12 +96,12 @@ report::PageTable parts(const fit::TraceFit& fit) {
 
 // Unlike the fitted loss, this includes the outages.
 std::string lost_share(const fit::LossFit& loss) {
-  return report::readable_odds(static_cast<double>(loss.lost) / static_cast<double>(loss.sent));
+  return readable_odds(static_cast<double>(loss.lost) / static_cast<double>(loss.sent));
 }
 
 // What the network is like.
 std::string summary(const fit::TraceFit& fit, bool is_round_trip) {
-  const auto time = [](std::int64_t ns) { return report::exact_time(seconds_of(ns), 3); };
+  const auto time = [](std::int64_t ns) { return exact_time(seconds_of(ns), 3); };
   std::vector<std::string> out;
   const bool has_delays = fit.shown == fit::Shown::delay && fit.parts.size() > 1;
   if (has_delays) {
@@ -117,7 +117,7 @@ std::string summary(const fit::TraceFit& fit, bool is_round_trip) {
                               so_many(fit.outages->seen, "outage"), time(fit.outages->lengths_ns.back())));
   if (fit.loss && fit.loss->probability.value > 0)
     out.push_back(fmt::format("The {}loss is {}{}.", fit.outages ? "other " : "",
-                              report::readable_odds(fit.loss->probability.value),
+                              readable_odds(fit.loss->probability.value),
                               fit.loss->choose_bursts ? ", and comes in bursts" : ""));
   const auto add = [&](const char* what, const fit::StallPart& stalls) {
     if (has_delays && stalls.seen > 0 && !stalls.lengths_ns.empty())
@@ -140,10 +140,10 @@ void add_links(const std::vector<FittedLink>& links, report::ChartPage& page) {
   table.columns = {"target", "node", "heartbeats", "lost", "median", "p99", "most"};
   for (const auto& [target, fit] : links) {
     const auto delay = [&delays = fit.delays](double share) {
-      return report::exact_time(seconds_of(fit::recorded_quantile(delays, share)), 3);
+      return exact_time(seconds_of(fit::recorded_quantile(delays, share)), 3);
     };
     table.rows.push_back({target, "sender/" + std::to_string(table.rows.size()),
-                          report::readable_count(static_cast<double>(fit.received)),
+                          readable_count(static_cast<double>(fit.received)),
                           fit.loss ? lost_share(*fit.loss) : "-",
                           delay(0.5), delay(0.99), delay(1)});
     if (table.rows.size() > kMostCurves) continue;
@@ -152,7 +152,7 @@ void add_links(const std::vector<FittedLink>& links, report::ChartPage& page) {
                    "Share of heartbeats slower than a delay, for each of the first links.", "delay",
                    "share of heartbeats slower", fit.delays, {});
     one.series.front().name = target;
-    one.beyond = report::kAbsent;
+    one.beyond = kAbsent;
     if (page.charts.empty()) {
       page.charts.push_back(std::move(one));
     } else {
@@ -195,13 +195,13 @@ report::ChartPage page_of(const fit::TraceFit& fit, const std::string& file, boo
   report::ChartPage page;
   page.kind = "flatline fit";
   page.title = file;
-  page.facts = {report::readable_count(static_cast<double>(fit.received)) + " heartbeats",
-                "over " + report::exact_time(fit.observed_s, 3),
-                "every " + report::exact_time(fit.interval.seconds(), 3)};
+  page.facts = {readable_count(static_cast<double>(fit.received)) + " heartbeats",
+                "over " + exact_time(fit.observed_s, 3),
+                "every " + exact_time(fit.interval.seconds(), 3)};
   if (fit.loss) page.facts.push_back(lost_share(*fit.loss) + " lost");
   if (fit.duplicates > 0) page.facts.push_back(std::to_string(fit.duplicates) + " twice");
   page.summary = {summary(fit, is_round_trip),
-                  "The longest silence took " + report::exact_time(longest_silence.seconds(), 3) +
+                  "The longest silence took " + exact_time(longest_silence.seconds(), 3) +
                       ". " + limits_text("heartbeats", fit.observed_s, "silences") +
                       " Any figure beyond that is an assumption."};
   std::erase(page.summary, "");

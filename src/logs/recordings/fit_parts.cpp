@@ -7,9 +7,9 @@
 #include "base/text.hpp"
 #include "build_info.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "loading/input_file.hpp"
 #include "results/edition.hpp"
 #include "results/sha256.hpp"
-#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {
@@ -22,7 +22,7 @@ std::string identity_of(const FitRequest& request) {
                     format_duration(request.options.stall) + "," +
                     format_duration(request.options.least_delay) + "," +
                     std::to_string(static_cast<int>(request.options.laws));
-  for (const std::string& file : request.rotated) all += "," + file_sha256(file);
+  for (const std::string& file : request.rotated) all += "," + loading::file_sha256(file);
   const trace::ArrivalOptions& columns = request.input.columns;
   for (const std::string* option :
        {&columns.column, &columns.unit, &columns.seq_column, &columns.send_column, &columns.target})
@@ -84,14 +84,14 @@ nlohmann::ordered_json json_of(const std::vector<fit::Feature>& features) {
 FitName name_of_fit(const FitRequest& request) {
   // The name stands in a comment of the scenario, which a line break would end.
   const std::string file = printable(std::filesystem::path(request.input.path).filename().string());
-  return {file, slug(file.substr(0, file.find('.')))};
+  return {file, loading::slug(file.substr(0, file.find('.')))};
 }
 
 Fitted put_together(const FitRequest& request, FitParts parts) {
   Fitted out;
   out.name = name_of_fit(request).slug;
   out.identity = identity_of(request);
-  Answer& answer = out.answer;
+  report::Answer& answer = out.answer;
   std::string remarks;
   for (const std::string& remark : parts.remarks) remarks += remark + "\n";
   nlohmann::ordered_json all{{"identity", out.identity}, {"version", FLATLINE_VERSION}};

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
 #include "fit/pauses.hpp"
 #include "recordings/fit_charts.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/left_out.hpp"
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -156,14 +156,14 @@ report::PageTable lengths_table(const fit::PauseFit& fit) {
   table.columns = {"", "p50", "p90", "p99", "p99.9", "longest"};
   std::vector<std::string> row{"measured"};
   for (const double share : kShares)
-    row.push_back(report::exact_time(share_of(fit.stalls.lengths_ns, share), 3));
+    row.push_back(exact_time(share_of(fit.stalls.lengths_ns, share), 3));
   table.rows.push_back(std::move(row));
   const std::vector<fit::LawFit>& families = fit.stalls.length.families;
   for (std::size_t i = 0; i < std::min<std::size_t>(families.size(), 2); ++i) {
     const random::Distribution& law = families[i].law;
     std::vector<std::string> by_law{std::string(random::name_of(law.family))};
     for (const double share : kShares)
-      by_law.push_back(share < 1 ? report::exact_time(fit::quantile(law, share) * 1e-9, 3) : "");
+      by_law.push_back(share < 1 ? exact_time(fit::quantile(law, share) * 1e-9, 3) : "");
     table.rows.push_back(std::move(by_law));
   }
   return table;
@@ -193,11 +193,11 @@ report::ChartPage page_of(const trace::PauseLog& log, const fit::PauseFit& fit,
   report::ChartPage page;
   page.kind = "flatline fit";
   page.title = file;
-  page.facts = {report::readable_count(static_cast<double>(fit.stalls.seen)) + " pauses",
-                "over " + report::exact_time(fit.stalls.observed_s, 3),
+  page.facts = {readable_count(static_cast<double>(fit.stalls.seen)) + " pauses",
+                "over " + exact_time(fit.stalls.observed_s, 3),
                 format_number(100 * fit.stalled_share, 3) + " % of the time"};
   const auto length = [&](double share) {
-    return report::exact_time(share_of(fit.stalls.lengths_ns, share), 3);
+    return exact_time(share_of(fit.stalls.lengths_ns, share), 3);
   };
   page.summary = {"Pauses as " + log.format.substr(log.format.find(' ') + 1) +
                       " shows them, as stalls of a scenario. The log does not describe the "
@@ -253,8 +253,8 @@ Fitted fit_pause_log(const FitRequest& request) {
   const fit::PauseFit fitted = fit::fit_pauses(log, request.options.laws);
   const std::string file = name_of_fit(request).file;
   FitParts parts;
-  parts.size = report::readable_count(static_cast<double>(fitted.stalls.seen)) + " pauses over " +
-               report::exact_time(fitted.stalls.observed_s, 3);
+  parts.size = readable_count(static_cast<double>(fitted.stalls.seen)) + " pauses over " +
+               exact_time(fitted.stalls.observed_s, 3);
   parts.remarks = remarks_on(log);
   parts.scenario = scenario(request, fitted,
                             "Fitted by flatline " FLATLINE_VERSION " from " + file + ": " +
@@ -263,7 +263,7 @@ Fitted fit_pause_log(const FitRequest& request) {
   parts.page = page_of(log, fitted, file);
   parts.numbers = numbers_of(log, fitted);
   parts.size +=
-      ", the longest " + report::exact_time(seconds_of(fitted.stalls.lengths_ns.back()), 3);
+      ", the longest " + exact_time(seconds_of(fitted.stalls.lengths_ns.back()), 3);
   parts.features = fitted.features;
   Fitted out = put_together(request, std::move(parts));
   for (const std::int64_t length : fitted.stalls.lengths_ns) out.pauses.push_back({length});

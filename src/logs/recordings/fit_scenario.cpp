@@ -10,11 +10,11 @@
 #include "base/printable.hpp"
 #include "base/round_numbers.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "recordings/column_options.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/round_fit.hpp"
-#include "report/text/units.hpp"
 #include "scenario/node.hpp"
 
 namespace flatline::study {
@@ -108,8 +108,8 @@ Duration to_few_digits(Duration d, std::int64_t below = 100) {
 
 // "250 ms", or "1 ms to 2 s".
 std::string range_text(std::int64_t from, std::int64_t to) {
-  const std::string least = report::exact_time(static_cast<double>(from) * 1e-9, 3);
-  const std::string most = report::exact_time(static_cast<double>(to) * 1e-9, 3);
+  const std::string least = exact_time(static_cast<double>(from) * 1e-9, 3);
+  const std::string most = exact_time(static_cast<double>(to) * 1e-9, 3);
   return least == most ? least : least + " to " + most;
 }
 
@@ -291,7 +291,7 @@ class Writer {
     if (stalls.seen == 0) {
       add("  // No " + what + " longer than " + rough_duration(stalls.threshold) +
           " were seen: 95 % sure that they are at least " +
-          report::exact_time(stalls.mean_time_between.lo, 3) + " apart.");
+          exact_time(stalls.mean_time_between.lo, 3) + " apart.");
       return;
     }
     const std::string count = what + " seen: " + std::to_string(stalls.seen);
@@ -396,14 +396,14 @@ bool is_of_pings(const TraceInput& input) {
 }
 
 std::string limits_text(const std::string& things, double record_s, const std::string& events) {
-  return report::exact_time(record_s, 3) + " of " + things + " say nothing about " + events +
+  return exact_time(record_s, 3) + " of " + things + " say nothing about " + events +
          " that occur less than once in " +
-         report::exact_time(3600 / scenario::rarest_per_hour(record_s), 2) + ".";
+         exact_time(3600 / scenario::rarest_per_hour(record_s), 2) + ".";
 }
 
 std::string readable_value(const fit::Parameter& p, double value) {
-  if (p.is_duration) return std::isinf(value) ? "-" : report::exact_time(value, 3);
-  return p.name.starts_with("loss") ? report::readable_odds(value) : format_number(value, 3);
+  if (p.is_duration) return std::isinf(value) ? "-" : exact_time(value, 3);
+  return p.name.starts_with("loss") ? readable_odds(value) : format_number(value, 3);
 }
 
 std::string with_interval(const fit::Parameter& p) {

@@ -11,7 +11,7 @@ namespace flatline::study {
 
 struct FittedScenario {
   std::string text;             ///< JSON with comments, as flatline run takes it.
-  std::vector<SideFile> files;  ///< Recorded durations that it draws from.
+  std::vector<report::SideFile> files;  ///< Recorded durations that it draws from.
 };
 
 /// The way to one of several targets, fitted by itself.

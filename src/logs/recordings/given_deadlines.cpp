@@ -5,10 +5,10 @@
 #include <numeric>
 #include <set>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "detect/given.hpp"
 #include "recordings/given_detector.hpp"
-#include "study/failure.hpp"
 #include "trace/time/deadlines.hpp"
 
 namespace flatline::study {

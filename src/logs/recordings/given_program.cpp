@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "recordings/given_detector.hpp"
 #include "sim/external/programs.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/failure.hpp"
 #include "recordings/inspect_parts.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/silences.hpp"
-#include "study/failure.hpp"
 #include "trace/time/instants.hpp"
 
 namespace flatline::study {
@@ -44,7 +44,7 @@ nlohmann::ordered_json json_of_kind(const Observed& observed, trace::Kind kind,
 }
 
 // Mentions the other kinds of data that the files hold, and returns their JSON.
-nlohmann::ordered_json add_other_kinds(const Observed& observed, Answer& answer) {
+nlohmann::ordered_json add_other_kinds(const Observed& observed, report::Answer& answer) {
   nlohmann::ordered_json also = nlohmann::ordered_json::array();
   for (const trace::Kind kind : observed.found().kinds) {
     if (kind == observed.kind() || kind == trace::Kind::round_trips) continue;
@@ -61,7 +61,8 @@ nlohmann::ordered_json add_other_kinds(const Observed& observed, Answer& answer)
 }
 
 // Puts the lines that were taken in the place of the tables, and gives their JSON.
-nlohmann::ordered_json add_lines(const std::vector<trace::TakenLine>& lines, Answer& answer) {
+nlohmann::ordered_json add_lines(const std::vector<trace::TakenLine>& lines,
+                                 report::Answer& answer) {
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
   answer.rows = {{"file", "line", "kind", "taken_for", "text"}, {}};
   report::CodeBlock block;
@@ -90,11 +91,11 @@ nlohmann::ordered_json add_lines(const std::vector<trace::TakenLine>& lines, Ans
 
 }  // namespace
 
-Answer inspect(const Observed& observed, bool lists_lines) {
+report::Answer inspect(const Observed& observed, bool lists_lines) {
   observed.require_times();
   Inspected found = inspected(observed, observed.kind());
   nlohmann::ordered_json json = json_of_kind(observed, observed.kind(), found);
-  Answer answer;
+  report::Answer answer;
   answer.page.kind = "flatline inspect";
   answer.page.title = std::filesystem::path(observed.files().front().path).filename().string();
   answer.page.summary = std::move(found.sentences);

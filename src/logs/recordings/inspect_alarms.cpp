@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/units.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/alarm_count.hpp"
 #include "recordings/inspect_parts.hpp"
-#include "report/text/units.hpp"
 #include "trace/time/instants.hpp"
 
 namespace flatline::study {
@@ -31,7 +31,7 @@ std::string fate_text(const trace::Alarm& alarm) {
 }
 
 std::string absence_text(const trace::Alarm& alarm) {
-  const std::string length = report::exact_time(Duration{alarm.length_ns}.seconds(), 3);
+  const std::string length = exact_time(Duration{alarm.length_ns}.seconds(), 3);
   if (alarm.fate == trace::Fate::unknown || !alarm.has_length) return "not known";
   return alarm.is_back ? length : "not back after " + length;
 }
@@ -48,10 +48,10 @@ report::PageTable table_of(const trace::AlarmLog& log) {
   const std::size_t first = log.alarms.size() - std::min(log.alarms.size(), kMostRows);
   for (std::size_t i = first; i < log.alarms.size(); ++i) {
     const trace::Alarm& alarm = log.alarms[i];
-    std::vector<std::string> row{
-        log.is_dated ? trace::in_utc(alarm.at_ns)
-                     : report::exact_time(Duration{alarm.at_ns - log.from_ns}.seconds(), 4),
-        node_text(log, alarm.node), absence_text(alarm), fate_text(alarm)};
+    std::vector<std::string> row{log.is_dated
+                                     ? trace::in_utc(alarm.at_ns)
+                                     : exact_time(Duration{alarm.at_ns - log.from_ns}.seconds(), 4),
+                                 node_text(log, alarm.node), absence_text(alarm), fate_text(alarm)};
     if (has_zones) row.insert(row.begin() + 2, alarm.zone);
     table.rows.push_back(std::move(row));
   }
@@ -115,7 +115,7 @@ nlohmann::ordered_json numbers_of_alarms(const trace::AlarmLog& log) {
 }
 
 std::vector<std::string> sentences_on_alarms(const trace::AlarmLog& log) {
-  const std::string span = " in " + report::exact_time(Duration{log.span_ns}.seconds(), 2);
+  const std::string span = " in " + exact_time(Duration{log.span_ns}.seconds(), 2);
   const std::string changed = "The leader changed " + so_many(changes_of_leader(log), "time");
   if (log.leader_changes)
     return {changed + span + ". The log does not say whether the old ones had crashed."};

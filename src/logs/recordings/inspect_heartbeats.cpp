@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "base/units.hpp"
 #include "recordings/inspect_parts.hpp"
 #include "recordings/left_out.hpp"
-#include "report/text/units.hpp"
 
 namespace flatline::study {
 namespace {
@@ -86,10 +86,10 @@ std::vector<std::string> row_of(const Sender& sender, const TraceScan& scan) {
   const auto longest = std::max_element(sender.silences.begin(), sender.silences.end());
   return {sender.name, std::to_string(sender.arrived),
           sender.lost ? std::to_string(*sender.lost) : "not known",
-          report::exact_time(sender.interval_s, 3),
+          exact_time(sender.interval_s, 3),
           scan.facts.waits                   ? "not known"
           : longest == sender.silences.end() ? "none over two intervals"
-                                             : report::exact_time(*longest, 3)};
+                                             : exact_time(*longest, 3)};
 }
 
 // What is not known stays empty.
@@ -144,7 +144,7 @@ Inspected inspect_heartbeats(const std::vector<TraceInput>& files) {
   out.span_s = (last - first).seconds();
   out.sentences.push_back("Heartbeats of " + std::to_string(senders.size()) +
                           (senders.size() == 1 ? " sender over " : " senders over ") +
-                          report::exact_time(out.span_s, 3) + ".");
+                          exact_time(out.span_s, 3) + ".");
   if (senders.size() > table.rows.size())
     out.sentences.push_back("The table shows the first " + std::to_string(table.rows.size()) +
                             " of them; --format json has all.");

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/units.hpp"
 #include "recordings/inspect_parts.hpp"
 #include "recordings/left_out.hpp"
-#include "report/text/units.hpp"
 #include "trace/pauses/pauses.hpp"
 
 namespace flatline::study {
@@ -55,9 +55,9 @@ Inspected inspect_pauses(const std::vector<TraceInput>& files) {
     all.pauses += host.pauses;
     all.longest = std::max(all.longest, host.longest);
     all.sum += host.sum;
-    table.rows.push_back(
-        {host.name, std::to_string(host.pauses), report::exact_time(host.longest.seconds(), 3),
-         report::exact_time(host.sum.seconds(), 3), report::exact_time(log.watched.seconds(), 3)});
+    table.rows.push_back({host.name, std::to_string(host.pauses),
+                          exact_time(host.longest.seconds(), 3), exact_time(host.sum.seconds(), 3),
+                          exact_time(log.watched.seconds(), 3)});
     out.rows.rows.push_back({host.name, host.pauses, host.longest.seconds(), host.sum.seconds(),
                              log.watched.seconds()});
     out.form = log.format;
@@ -77,9 +77,8 @@ Inspected inspect_pauses(const std::vector<TraceInput>& files) {
   out.sentences.push_back(
       std::to_string(all.pauses) + " pauses of 1 ms or more" +
       (hosts > 1 ? " of " + std::to_string(hosts) + " hosts" : "") + " over " +
-      report::exact_time(out.span_s, 3) +
-      (all.pauses > 0 ? "; the longest took " + report::exact_time(all.longest.seconds(), 3) : "") +
-      ".");
+      exact_time(out.span_s, 3) +
+      (all.pauses > 0 ? "; the longest took " + exact_time(all.longest.seconds(), 3) : "") + ".");
   if (hosts > 1) out.tables.push_back(std::move(table));
   return out;
 }

@@ -8,9 +8,9 @@
 #include <algorithm>
 #include <set>
 
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
+#include "base/failure.hpp"
+#include "base/units.hpp"
+#include "loading/input_file.hpp"
 
 namespace flatline::study {
 namespace {
@@ -66,19 +66,19 @@ struct UncountedTime {
     if (crashes.count == 1) {
       out.push_back(fmt::format(
           "One silence of {} is taken for a crash, and is no false alarm ({}, line {}).",
-          report::exact_time(crashes.longest.seconds(), 3), crashes.sender, crashes.line));
+          exact_time(crashes.longest.seconds(), 3), crashes.sender, crashes.line));
     } else if (crashes.count > 1) {
       out.push_back(fmt::format(
           "{} silences of more than {} are taken for crashes, and are no false alarms. The longest "
           "took {} ({}, line {}).",
-          crashes.count, report::exact_time(crashes.limit.seconds(), 3),
-          report::exact_time(crashes.longest.seconds(), 3), crashes.sender, crashes.line));
+          crashes.count, exact_time(crashes.limit.seconds(), 3),
+          exact_time(crashes.longest.seconds(), 3), crashes.sender, crashes.line));
     }
     if (endless.count == 0) return;
     out.push_back(fmt::format(
         "{} is not heard in the last {} of its file (after line {}){}. A silence without an end is "
         "taken for a crash.",
-        endless.sender, report::exact_time(endless.longest.seconds(), 3), endless.line,
+        endless.sender, exact_time(endless.longest.seconds(), 3), endless.line,
         endless.count > 1 ? fmt::format(", and {} more stop early", endless.count - 1) : ""));
   }
 };
@@ -120,8 +120,8 @@ void describe_pauses(const Observed& observed, std::vector<std::string>& out) {
       sum = std::min(sum + Duration{gap.length_ns}, kLongestTime);
   }
   if (sum.ns > 0)
-    out.push_back("The time between the runs or parts of a log (" +
-                  report::exact_time(sum.seconds(), 3) + ") does not count as watched.");
+    out.push_back("The time between the runs or parts of a log (" + exact_time(sum.seconds(), 3) +
+                  ") does not count as watched.");
 }
 
 void describe_files(const Observed& observed, trace::Kind used, std::vector<std::string>& out) {
@@ -135,7 +135,7 @@ void describe_files(const Observed& observed, trace::Kind used, std::vector<std:
   }
   std::vector<std::string> names;
   for (const TraceInput& file : observed.files()) {
-    if (!read.contains(file.path) && !is_empty_file(file.path) &&
+    if (!read.contains(file.path) && !loading::is_empty_file(file.path) &&
         std::ranges::count(observed.found().not_understood, file.path) == 0)
       names.push_back(file.path);
   }

@@ -7,16 +7,16 @@
 #include <numeric>
 #include <optional>
 
+#include "base/failure.hpp"
 #include "qos/contrast.hpp"
-#include "report/input/rows.hpp"
-#include "study/failure.hpp"
+#include "results/rows.hpp"
 
 namespace flatline::study {
 namespace {
 
-using report::Measure;
+using results::Measure;
 
-double time_of(const report::Row& row) {
+double time_of(const results::Row& row) {
   return row.of(Measure::detection_mean).mean;
 }
 
@@ -26,9 +26,9 @@ struct RowPair {
 };
 
 // Pairs rows by detection time alone, so that a setting with few alarms by luck is not favoured.
-std::vector<RowPair> row_pairs_in(const report::Rows& all) {
-  const std::vector<report::Row>& rows = all.rows;
-  const auto takes_part = [](const report::Row& row) {
+std::vector<RowPair> row_pairs_in(const results::Rows& all) {
+  const std::vector<results::Row>& rows = all.rows;
+  const auto takes_part = [](const results::Row& row) {
     return row.counts && std::isfinite(time_of(row)) && !row.always_suspects();
   };
   std::vector<RowPair> out;
@@ -87,7 +87,7 @@ results::Table traces_table(const std::vector<TraceResult>& traces) {
 }
 
 results::Table wins_table(const results::Table& pooled, const std::vector<TraceResult>& traces) {
-  const report::Rows rows = value_or_fail(report::read_rows(pooled), kFailed);
+  const results::Rows rows = value_or_fail(results::read_rows(pooled), kFailed);
   const std::vector<RowPair> row_pairs = row_pairs_in(rows);
   qos::Reach reach;
   reach.level =
@@ -98,7 +98,7 @@ results::Table wins_table(const results::Table& pooled, const std::vector<TraceR
        "ratio", "ratio_lo", "ratio_hi", "traces_with_fewer", "traces_with_more", "verdict"},
       {}};
   for (const RowPair& row_pair : row_pairs) {
-    const report::Row &own = rows.rows[row_pair.own], &other = rows.rows[row_pair.other];
+    const results::Row &own = rows.rows[row_pair.own], &other = rows.rows[row_pair.other];
     const qos::OverTime mine = in_all_traces(traces, row_pair.own);
     const qos::OverTime theirs = in_all_traces(traces, row_pair.other);
     const qos::Estimate ratio =
@@ -113,8 +113,8 @@ results::Table wins_table(const results::Table& pooled, const std::vector<TraceR
       more += apart > 0 ? 1 : 0;
     }
     // A faster setting that errs more often has not lost: that is the price of speed.
-    out.rows.push_back({own.label, report::knob_text(rows, own), own.cell, other.label,
-                        report::knob_text(rows, other), other.cell, time_of(own), time_of(other),
+    out.rows.push_back({own.label, results::knob_text(rows, own), own.cell, other.label,
+                        results::knob_text(rows, other), other.cell, time_of(own), time_of(other),
                         mistakes_in(mine), mistakes_in(theirs), results::cell_of(ratio.mean),
                         results::cell_of(ratio.lo), results::cell_of(ratio.hi), fewer, more,
                         std::string(ratio.hi.value_or(1) < 1 ? "beats" : "not_shown")});
@@ -126,9 +126,9 @@ report::PageTable spread_of(const results::Table& traces) {
   results::Table cells = traces;
   cells.columns.erase(cells.columns.begin());
   for (std::vector<results::Cell>& row : cells.rows) row.erase(row.begin());
-  const report::Rows all = value_or_fail(report::read_rows(cells), kInputOutput);
-  const std::vector<report::Row>& rows = all.rows;
-  const auto begins_again = [&](const report::Row& row) {
+  const results::Rows all = value_or_fail(results::read_rows(cells), kInputOutput);
+  const std::vector<results::Row>& rows = all.rows;
+  const auto begins_again = [&](const results::Row& row) {
     return row.cell == rows.front().cell && row.state == rows.front().state;
   };
   const auto count = static_cast<std::size_t>(std::ranges::count_if(rows, begins_again));
@@ -146,9 +146,8 @@ report::PageTable spread_of(const results::Table& traces) {
       times.push_back(time_of(rows[at]));
       rates.push_back(rows[at].mistakes() > 0 ? rows[at].of(Measure::mistake_rate).mean : 0);
     }
-    out.rows.push_back({rows[i].label, report::knob_text(all, rows[i]),
-                        range_of(times, report::readable_time),
-                        range_of(rates, report::plain_number)});
+    out.rows.push_back({rows[i].label, results::knob_text(all, rows[i]),
+                        range_of(times, readable_time), range_of(rates, plain_number)});
   }
   return out;
 }

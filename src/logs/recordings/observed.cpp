@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "flatline/base/check.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/alarm_count.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {
@@ -35,7 +35,7 @@ Observed::Observed(std::vector<TraceInput> files, const AlarmInput& input, bool 
   paths.reserve(files_.size());
   for (const TraceInput& file : files_) paths.push_back(file.path);
   const bool asks_for_alarms = input.kind ? input.kind == trace::Kind::alarms : input.may_be_quiet;
-  if (asks_for_alarms && std::ranges::all_of(paths, is_empty_file)) {
+  if (asks_for_alarms && std::ranges::all_of(paths, loading::is_empty_file)) {
     found_.alarms.emplace().form = "an empty log";
     found_.kinds = {trace::Kind::alarms};
     return;

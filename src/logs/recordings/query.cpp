@@ -7,9 +7,9 @@
 #include <numeric>
 #include <vector>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
+#include "loading/input_file.hpp"
 #include "trace/time/times.hpp"
 
 namespace flatline::study {
@@ -222,10 +222,10 @@ std::vector<ReplyRow> rows_of(const std::vector<Reply>& given, const Query& quer
   return rows;
 }
 
-Answer answer_of(const std::vector<Reply>& given, const Query& query, const std::string& unit) {
+report::Answer answer_of(const std::vector<Reply>& given, const Query& query, const std::string& unit) {
   const ReplyRow names{"time_" + unit, "level", "suspected", "deadline_" + unit};
   const std::vector<ReplyRow> rows = rows_of(given, query, digits_of(unit));
-  Answer answer;
+  report::Answer answer;
   report::PageTable table;
   table.columns.assign(names.begin(), names.end());
   answer.rows.columns = table.columns;
@@ -254,9 +254,9 @@ Query query_of(const Judged& judged, const std::string& times) {
           times};
 }
 
-Answer answer_queries(const Query& query, TraceInput input) {
+report::Answer answer_queries(const Query& query, TraceInput input) {
   const trace::Times times = value_or_fail(
-      trace::read_times(readable_path(query.times, "a list of times"), input.columns.unit),
+      trace::read_times(loading::readable_path(query.times, "a list of times"), input.columns.unit),
       kInvalid);
   const Beats read = read_beats(input);
   Query settled = query;
@@ -270,7 +270,7 @@ Answer answer_queries(const Query& query, TraceInput input) {
   check_numbers(read, settled.interval, input.path);
   check_reach(settled, times, read.beats.front().at, read.beats.back().at, input.path);
   const std::vector<Reply> given = replies(settled, times, read.beats);
-  Answer answer = answer_of(given, settled, times.unit);
+  report::Answer answer = answer_of(given, settled, times.unit);
   answer.remarks = {std::to_string(read.beats.size()) + " arrivals, " +
                     std::to_string(given.size()) + " questions"};
   for (const trace::Repair& repair : read.facts.repairs)

@@ -5,7 +5,7 @@
 
 #include "flatline/sim/run.hpp"
 #include "recordings/replay.hpp"
-#include "study/answer.hpp"
+#include "report/answer.hpp"
 
 namespace flatline::study {
 
@@ -19,6 +19,6 @@ struct Query {
 Query query_of(const Judged& judged, const std::string& times);
 
 /// One row per instant, in the order of their file. Throws Failure.
-Answer answer_queries(const Query& query, TraceInput input);
+report::Answer answer_queries(const Query& query, TraceInput input);
 
 }  // namespace flatline::study

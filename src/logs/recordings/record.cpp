@@ -12,6 +12,8 @@
 #include <map>
 #include <mutex>
 
+#include "base/failure.hpp"
+#include "base/months.hpp"
 #include "base/utf8.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/alarm_log.hpp"
@@ -20,10 +22,9 @@
 #include "recordings/left_out.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "recordings/silences.hpp"
-#include "study/dial.hpp"
-#include "study/failure.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
+#include "sweep/dial.hpp"
 
 namespace flatline::study {
 namespace {
@@ -33,7 +34,8 @@ namespace {
 std::optional<double> exact_wait_s(const scenario::Scenario& scenario) {
   if (scenario.team) return std::nullopt;
   const scenario::JudgedSetting& judged = scenario.detectors.front();
-  const auto silence = OrdinaryLink(scenario).silences(*judged.info, {judged.setting}).front();
+  const auto silence =
+      sweep::OrdinaryLink(scenario).silences(*judged.info, {judged.setting}).front();
   if (!silence) return std::nullopt;
   // The silence began with the last heartbeat, half an interval before the node stopped.
   return (*silence - scenario.push.interval / 2 + judged.check_every.value_or(Duration{}) / 2 +
@@ -130,7 +132,7 @@ std::optional<Blamed> blamed_in(const ByNode& by_node, std::int64_t nodes) {
   return out;
 }
 
-std::string bad_days_text(const AlarmTally& tally) {
+std::string bad_days_text(const conclusion::AlarmTally& tally) {
   std::vector<double> days;
   for (const auto& [day, alarms] : tally.by_day()) days.push_back(alarms);
   std::sort(days.begin(), days.end(), std::greater<>());
@@ -157,7 +159,7 @@ struct Record::Parts {
     extent = extent_of(log, product, given);
     cluster = extent.nodes;
     for (const std::string& remark : remarks_on(log))
-      notes.push_back(capital(remark) + (remark.ends_with('.') ? "" : "."));
+      notes.push_back(report::capital(remark) + (remark.ends_with('.') ? "" : "."));
     if (log.leader_changes) {
       notes.emplace_back("Every change of the leader counts, also after a restart or a crash.");
     } else if (log.alarms.empty()) {
@@ -262,7 +264,7 @@ struct Record::Parts {
   std::optional<Silences> silences;  // unless it is a log of alarms
   std::string form;
   AlarmExtent extent;
-  WatchedDays days;
+  conclusion::WatchedDays days;
   std::int64_t cluster = 1;  // the nodes that are watched at once
   std::vector<trace::Doubt> doubts;
   std::vector<std::string> notes;
@@ -294,17 +296,17 @@ Record::Record(std::shared_ptr<const Observed> observed,
   parts_ = parts;
 }
 
-Count Record::count(const Tried& setting, const Tried& ran) const {
+conclusion::Count Record::count(const Tried& setting, const Tried& ran) const {
   if (!parts_->silences) {
     const LongerWait wait = parts_->longer_wait(setting, ran);
     const trace::AlarmLog& log = observed().alarms();
-    Count out = count_beyond(log, wait.spared, points_to_timer(log, wait.ran_s));
+    conclusion::Count out = count_beyond(log, wait.spared, points_to_timer(log, wait.ran_s));
     out.may_be_more = wait.by_s < 0;
     return out;
   }
   const Silences& read = *parts_->silences;
   const Silences::Alarming alarming = parts_->alarming(read, setting);
-  Count out = tally_of(alarming.silences).count(parts_->days);
+  conclusion::Count out = tally_of(alarming.silences).count(parts_->days);
   out.bounds = {out.bounds.lo / alarming.judged, out.bounds.hi / alarming.judged};
   out.may_be_more = read.coarsest().ns > 0 && !replays(setting) &&
                     setting.tolerance.chance(read.coarsest().seconds()) > 0.5;
@@ -333,26 +335,26 @@ double Record::allowed(const scenario::Target& target) const {
          static_cast<double>(extent().nodes) * extent().seconds / kMonth;
 }
 
-report::Standing Record::as_read(const Count& count, const scenario::Target& target,
-                                 Bar bar) const {
-  const report::Standing held = hold(count, allowed(target), bar);
-  return held == report::Standing::missed && extent().may_allow_more(target)
-             ? report::Standing::beyond_evidence
+conclusion::Verdict Record::as_read(const conclusion::Count& count, const scenario::Target& target,
+                                    conclusion::Bar bar) const {
+  const conclusion::Verdict held = hold(count, allowed(target), bar);
+  return held == conclusion::Verdict::missed && extent().may_allow_more(target)
+             ? conclusion::Verdict::beyond_evidence
              : held;
 }
 
-report::Standing Record::standing(const Count& count, const scenario::Target& target,
-                                  Bar bar) const {
-  const report::Standing read = as_read(count, target, bar);
+conclusion::Verdict Record::standing(const conclusion::Count& count, const scenario::Target& target,
+                                     conclusion::Bar bar) const {
+  const conclusion::Verdict read = as_read(count, target, bar);
   const bool is_doubted =
-      read == report::Standing::met ? may_be_more(doubts()) : may_be_fewer(doubts());
-  return is_doubted ? report::Standing::beyond_evidence : read;
+      read == conclusion::Verdict::met ? may_be_more(doubts()) : may_be_fewer(doubts());
+  return is_doubted ? conclusion::Verdict::beyond_evidence : read;
 }
 
 std::vector<std::string> Record::cautions(const Tried& setting, const Tried& ran,
                                           const std::vector<scenario::Target>& targets) const {
   ByNode left, longest;
-  AlarmTally tally;
+  conclusion::AlarmTally tally;
   if (parts_->silences) {
     const Silences& read = *parts_->silences;
     const std::vector<Silence> alarming = parts_->alarming(read, setting).silences;

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "conclusion/verdict/limit.hpp"
 #include "product_study/tolerance.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/alarm_count.hpp"
 #include "recordings/observed.hpp"
-#include "study/limit.hpp"
 
 namespace flatline::study {
 
@@ -33,7 +33,7 @@ class Record {
 
   /// The false alarms that the setting would have made. `ran` is the setting that wrote a log of
   /// alarms; other records ignore it. A setting that waits longer never has more.
-  [[nodiscard]] Count count(const Tried& setting, const Tried& ran) const;
+  [[nodiscard]] conclusion::Count count(const Tried& setting, const Tried& ran) const;
 
   /// A cautious estimate of the false alarms in a record of this length, from the tail of its
   /// silences. It is for records that are too short for a proof, and it falls as the setting waits
@@ -44,10 +44,12 @@ class Record {
   [[nodiscard]] double allowed(const scenario::Target& target) const;
   /// How a count stands to a target. as_read() trusts the files, and standing() includes the doubts
   /// about them.
-  [[nodiscard]] report::Standing as_read(const Count& count, const scenario::Target& target,
-                                         Bar bar) const;
-  [[nodiscard]] report::Standing standing(const Count& count, const scenario::Target& target,
-                                          Bar bar) const;
+  [[nodiscard]] conclusion::Verdict as_read(const conclusion::Count& count,
+                                            const scenario::Target& target,
+                                            conclusion::Bar bar) const;
+  [[nodiscard]] conclusion::Verdict standing(const conclusion::Count& count,
+                                             const scenario::Target& target,
+                                             conclusion::Bar bar) const;
 
   /// Short warnings on what the count of this setting hides: one node that has most of the false
   /// alarms, or alarms that cluster on a few days. With `targets` it also tells whether that node

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "build_info.hpp"
 #include "sim/replay/record.hpp"
-#include "study/failure.hpp"
 #include "trace/heartbeats/recording.hpp"
 
 namespace flatline::study {

@@ -19,6 +19,6 @@ inline bool has_regular_alarms(const Record* record) {
 bool points_to_timer(const trace::AlarmLog& log, double wait_s);
 
 /// `regular_ones_stay` says whether such alarms are in Count::expected.
-Count count_beyond(const trace::AlarmLog& log, Duration spared, bool regular_ones_stay);
+conclusion::Count count_beyond(const trace::AlarmLog& log, Duration spared, bool regular_ones_stay);
 
 }  // namespace flatline::study

@@ -5,15 +5,15 @@
 #include <memory>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "detect/program.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/given_detector.hpp"
 #include "recordings/observed.hpp"
-#include "report/text/units.hpp"
 #include "results/sha256.hpp"
 #include "sim/replay/last_heartbeat.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {
@@ -119,7 +119,7 @@ Replay::Replay(Judged judged, std::vector<TraceInput> inputs)
   for (const auto& given : judged_.given) given->finish();
   for (const TraceInput& input : inputs_) digests_[input.path] = input.sha256();
   for (const LabelledFile& file : judged_.request.deadlines)
-    digests_[file.path] = file_sha256(file.path);
+    digests_[file.path] = loading::file_sha256(file.path);
   for (scenario::Scenario* scenario : {&judged_.plan.base, &judged_.world.scenario}) {
     scenario->name = "replay of " + trace_name(inputs_, 0);
     if (inputs_.size() > 1)
@@ -200,7 +200,7 @@ std::vector<std::string> Replay::remarks() const {
     longest = std::max(longest, part.scan.last - part.scan.first);
   }
   const Part& one = parts_.front();
-  std::string read = report::readable_count(static_cast<double>(arrivals)) + " arrivals over " +
+  std::string read = readable_count(static_cast<double>(arrivals)) + " arrivals over " +
                      rough_duration(longest);
   if (parts_.size() > 1)
     read += " from " + std::to_string(parts_.size()) + " senders" +

@@ -5,12 +5,12 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "product_study/load.hpp"
 #include "recordings/given_detector.hpp"
 #include "recordings/replay.hpp"
 #include "sim/external/programs.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -191,7 +191,7 @@ Judged judged_of(const ReplayRequest& asked) {
   ReplayRequest request = judged.request = with_named_programs(asked);
   for (const LabelledFile& file : asked.deadlines)
     judged.given.push_back(add_deadlines(file, request));
-  require_different_axes(request.axes);
+  loading::require_different_axes(request.axes);
   Written written{document_of(request.detectors), names_of(request.detectors), {}};
   for (const std::string& given : request.axes) {
     const std::string text = axis_in_unit(given, request.unit, written.document);
@@ -201,7 +201,7 @@ Judged judged_of(const ReplayRequest& asked) {
     written.document = value_or_fail(scenario::with_axis(written.document, text, "--axis"), kUsage);
   }
   for (const std::string& text : request.settings) {
-    const auto [key, value] = key_value(text, "--set");
+    const auto [key, value] = loading::key_value(text, "--set");
     if (key == "interval" || key == kInterval) {
       judged.interval = interval_of(value, request.unit, "--set " + text);
     }

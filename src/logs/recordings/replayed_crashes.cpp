@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "recordings/left_out.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 

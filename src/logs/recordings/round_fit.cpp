@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "report/text/units.hpp"
+#include "base/units.hpp"
 
 namespace flatline::study {
 namespace {
@@ -18,7 +18,7 @@ double room_of(const fit::Parameter& parameter) {
 
 void round_number(double& value, double share = kLeastShare) {
   for (int digits = 1; value > 0 && digits <= 3; ++digits) {
-    const double plain = report::in_digits(value, digits);
+    const double plain = in_digits(value, digits);
     if (std::abs(plain - value) > share * value) continue;
     value = plain;
     return;

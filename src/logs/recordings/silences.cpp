@@ -8,12 +8,12 @@
 #include <cmath>
 #include <tuple>
 
+#include "base/failure.hpp"
+#include "base/units.hpp"
 #include "recordings/alarm_log.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/likely_causes.hpp"
-#include "report/text/units.hpp"
 #include "sim/replay/shadow.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -41,8 +41,8 @@ std::optional<Duration> plain_timeout(const scenario::JudgedSetting& judged) {
 
 }  // namespace
 
-AlarmTally tally_of(const std::vector<Silence>& silences) {
-  AlarmTally out;
+conclusion::AlarmTally tally_of(const std::vector<Silence>& silences) {
+  conclusion::AlarmTally out;
   for (const Silence& one : silences) out.add(one.from, one.to, one.chance);
   return out;
 }
@@ -172,7 +172,7 @@ AlarmCauses Silences::causes() const {
   return {
       {fmt::format("The senders fell silent together {}, for up to {}. {} A longer timeout only "
                    "hides that.",
-                   so_many(std::ssize(shared_lengths_), "time"), report::exact_time(longest_s, 3),
+                   so_many(std::ssize(shared_lengths_), "time"), exact_time(longest_s, 3),
                    likely_causes(AlarmSymptom::many_at_once))},
       fmt::format(R"({{"at_once":{{"times":{},"longest_s":{}}}}})", shared_lengths_.size(),
                   longest_s),

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "conclusion/verdict/limit.hpp"
 #include "product_study/tolerance.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/observed.hpp"
 #include "recordings/tail.hpp"
-#include "study/limit.hpp"
 
 namespace flatline::study {
 
@@ -24,7 +24,7 @@ struct Silence {
 };
 
 /// REQUIRES: they are in the order of their ends.
-AlarmTally tally_of(const std::vector<Silence>& silences);
+conclusion::AlarmTally tally_of(const std::vector<Silence>& silences);
 
 class Silences {
  public:
@@ -61,7 +61,7 @@ class Silences {
   }
 
   [[nodiscard]] const std::vector<Node>& nodes() const { return nodes_; }
-  [[nodiscard]] const WatchedDays& days() const { return days_; }
+  [[nodiscard]] const conclusion::WatchedDays& days() const { return days_; }
   [[nodiscard]] const std::string& form() const { return form_; }
   /// The longest interval of any sender. A shorter stop need not show in the heartbeats.
   [[nodiscard]] Duration coarsest() const { return coarsest_; }
@@ -88,7 +88,7 @@ class Silences {
   double threshold_s_ = 0;              // the longest stop that is not among `longest_`
   std::set<std::pair<std::size_t, Duration>> shared_;  // the node and the end of each
   std::vector<Duration> shared_lengths_;               // one for each time that all were silent
-  WatchedDays days_;
+  conclusion::WatchedDays days_;
   std::string form_;
   Duration coarsest_{};
   std::int64_t heard_once_ = 0;

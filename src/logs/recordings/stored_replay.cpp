@@ -5,12 +5,12 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "base/failure.hpp"
 #include "base/open_input.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/column_options.hpp"
 #include "recordings/replay.hpp"
 #include "results/store.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
 
 namespace flatline::study {
 namespace {
@@ -43,7 +43,7 @@ bool is_stored_option(const std::string& option) {
 }
 
 bool has_digest(const fs::path& path, const std::string& sha256) {
-  return is_plain_file(path.string()) && file_sha256(path.string()) == sha256;
+  return is_plain_file(path.string()) && loading::file_sha256(path.string()) == sha256;
 }
 
 std::vector<StoredFile> files_in(const Json& replay) {
@@ -91,8 +91,8 @@ std::string replay_json(const std::string& name, const std::string& why,
   Json replay = named(inputs.front());
   for (std::size_t i = 1; i < inputs.size(); ++i) replay["more_traces"].push_back(named(inputs[i]));
   for (const LabelledFile& file : request.deadlines) {
-    replay["deadlines"].push_back(
-        Json{{"file", file.path}, {"sha256", file_sha256(file.path)}, {"label", file.label}});
+    replay["deadlines"].push_back(Json{
+        {"file", file.path}, {"sha256", loading::file_sha256(file.path)}, {"label", file.label}});
   }
   replay["options"] = replay_options(request, inputs.front());
   return Json{{"name", name}, {"why", why}, {"replay", replay}}.dump(

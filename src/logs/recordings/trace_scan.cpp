@@ -4,10 +4,10 @@
 #include <filesystem>
 #include <vector>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
+#include "loading/input_file.hpp"
 #include "recordings/left_out.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
 
 namespace flatline::study {
 
@@ -380,7 +380,7 @@ trace::Format TraceInput::format() const {
 }
 
 const std::string& TraceInput::sha256() const {
-  if (digest->empty()) *digest = file_sha256(path);
+  if (digest->empty()) *digest = loading::file_sha256(path);
   return *digest;
 }
 

@@ -1,15 +1,15 @@
-// Lets the core read the recordings that a scenario names (see study/add_ons.hpp).
+// Lets the core read the recordings that a scenario names (see loading/add_ons.hpp).
 
 #include <algorithm>
 #include <array>
 
 #include "base/open_input.hpp"
-#include "study/add_ons.hpp"
+#include "loading/add_ons.hpp"
 #include "trace/heartbeats/arrivals.hpp"
 #include "trace/table/rtt_matrix.hpp"
 #include "trace/time/durations.hpp"
 
-namespace flatline::study {
+namespace flatline::loading {
 namespace {
 
 // What trace::read_rtt_matrix reads, as a scenario's zones take it.
@@ -48,4 +48,4 @@ bool add_on::is_recording(const std::string& path) {
          trace::ArrivalReader::open(path, {}).ok();
 }
 
-}  // namespace flatline::study
+}  // namespace flatline::loading

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "product_study/load.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
@@ -51,7 +51,7 @@ std::vector<TypedSettings> combinations_of(const ReplayRequest& request,
   for (const std::string& text : request.axes)
     axes.push_back(value_or_fail(scenario::parse_axis(text), kUsage));
   for (const std::string& text : request.settings) {
-    const auto [key, value] = key_value(text, "--set");
+    const auto [key, value] = loading::key_value(text, "--set");
     axes.push_back({key, {value}});
   }
   std::vector<TypedSettings> out(1);

@@ -7,7 +7,7 @@
 #include <system_error>
 #include <utility>
 
-#include "study/failure.hpp"
+#include "base/failure.hpp"
 #include "trace/text/line_reader.hpp"
 #include "trace/time/instants.hpp"
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/failure.hpp"
 #include "recordings/left_out.hpp"
-#include "study/failure.hpp"
 #include "trace/alarms/alarms.hpp"
 
 namespace flatline::study {
@@ -115,8 +115,8 @@ void Scoreboard::count(std::size_t place, const sim::Arrival& beat, LocalInstant
   }
 }
 
-WatchedDays Scoreboard::days() const {
-  WatchedDays out = absent_;
+conclusion::WatchedDays Scoreboard::days() const {
+  conclusion::WatchedDays out = absent_;
   for (const Sender& one : senders_)
     out.add(one.last - first_ - one.watched - one.left_out, one.last - first_);
   return out;

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "conclusion/verdict/limit.hpp"
 #include "flatline/scenario/target.hpp"
 #include "sim/replay/shadow.hpp"
-#include "study/limit.hpp"
 #include "trace/heartbeats/arrivals.hpp"
 #include "watch/candidates.hpp"
 
@@ -37,9 +37,10 @@ class Scoreboard {
   /// Of one candidate over all senders.
   struct Total {
     /// Both tallies exclude silences that are long enough to count as crashes.
-    AlarmTally alarms;
-    AlarmTally with_common;  ///< Also counts the times in which the log is only guessed to be off.
-    double waited_s = 0;     ///< Sum over the sample of heartbeats.
+    conclusion::AlarmTally alarms;
+    conclusion::AlarmTally
+        with_common;      ///< Also counts the times in which the log is only guessed to be off.
+    double waited_s = 0;  ///< Sum over the sample of heartbeats.
     std::vector<double> too_long;  ///< For each target, the sampled waits that exceed it.
   };
 
@@ -74,7 +75,7 @@ class Scoreboard {
   [[nodiscard]] double guessed_s() const { return guessed_s_; }
   /// The judged time of senders in silences that count as crashes.
   [[nodiscard]] double crashed_s() const { return crashed_s_; }
-  [[nodiscard]] WatchedDays days() const;
+  [[nodiscard]] conclusion::WatchedDays days() const;
 
  private:
   struct Off {
@@ -104,7 +105,7 @@ class Scoreboard {
   std::size_t times_guessed_ = 0;
   LocalInstant guessed_from_ = LocalInstant::before_all();  // the start of the last guess
   double guessed_s_ = 0, crashed_s_ = 0;
-  WatchedDays absent_;  // the times of crashes, with a negative weight
+  conclusion::WatchedDays absent_;  // the times of crashes, with a negative weight
 };
 
 }  // namespace flatline::study

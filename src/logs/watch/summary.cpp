@@ -2,9 +2,10 @@
 
 #include <algorithm>
 
+#include "base/months.hpp"
 #include "base/text.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "watch/reports.hpp"
 
 namespace flatline::study {
@@ -26,17 +27,18 @@ bool is_fast_enough(const Scoreboard& board, const Scoreboard::Total& total, std
 
 // `just_now`: false alarms that the last heartbeats themselves have raised.
 void hold_against_targets(const Scoreboard& board, const Scoreboard::Total& total,
-                          std::int64_t just_now, const WatchedDays& days, const WatchSummary& all,
-                          WatchSummary::Row& row) {
+                          std::int64_t just_now, const conclusion::WatchedDays& days,
+                          const WatchSummary& all, WatchSummary::Row& row) {
   const double on_s = all.judged_s - board.crashed_s(), with_common_s = on_s + board.guessed_s();
   if (board.sampled() == 0 || on_s <= 0) return;
   row.wait_s = total.waited_s / board.sampled();
-  AlarmTally tally = board.counts_common() ? total.with_common : total.alarms;
+  conclusion::AlarmTally tally = board.counts_common() ? total.with_common : total.alarms;
   const double counted_s = board.counts_common() ? with_common_s : on_s;
   const Duration now = board.now() - board.first();
   for (; just_now > 0; --just_now) tally.add(now, now);
   row.most_monthly = tally.count(days).bounds.hi * kMonth / counted_s;
-  const Count count = tally.count_at_any_look(days), common = total.with_common.count(days);
+  const conclusion::Count count = tally.count_at_any_look(days),
+                          common = total.with_common.count(days);
   const std::size_t senders = board.senders().size();
   const auto heard = static_cast<double>(senders - all.silent_now.size());
   bool is_proved = all.has_limit, is_refuted = false;
@@ -47,10 +49,10 @@ void hold_against_targets(const Scoreboard& board, const Scoreboard::Total& tota
       continue;
     }
     const double each_second = target.most * monthly_per(target, senders) / kMonth;
-    is_proved =
-        is_proved && hold(count, each_second * counted_s, Bar::proof) == report::Standing::met;
-    is_refuted = is_refuted ||
-                 hold(common, each_second * with_common_s, Bar::proof) == report::Standing::missed;
+    is_proved = is_proved && hold(count, each_second * counted_s, conclusion::Bar::proof) ==
+                                 conclusion::Verdict::met;
+    is_refuted = is_refuted || hold(common, each_second * with_common_s, conclusion::Bar::proof) ==
+                                   conclusion::Verdict::missed;
     row.still_s = std::max({row.still_s, (count.bounds.hi / each_second - counted_s) / heard,
                             (common.bounds.lo / each_second - with_common_s) / heard});
   }
@@ -82,7 +84,7 @@ WatchSummary summary_of(const Scoreboard& board) {
     if (sender.arrived > 1 && board.silent_for(sender) > sender.usual_gap() * kFarLonger)
       out.silent_now.push_back(&sender);
   }
-  const WatchedDays days = board.days();
+  const conclusion::WatchedDays days = board.days();
   for (std::size_t row = 0; row < out.rows.size(); ++row) {
     hold_against_targets(board, board.totals()[row], just_now[row], days, out, out.rows[row]);
     if (out.rows[row].can_promise &&

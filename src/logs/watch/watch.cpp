@@ -6,10 +6,10 @@
 #include <climits>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/layout.hpp"
 #include "base/utf8.hpp"
 #include "live/metrics_server.hpp"
-#include "study/failure.hpp"
 #include "watch/growing_log.hpp"
 #include "watch/reports.hpp"
 

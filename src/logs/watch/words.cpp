@@ -2,12 +2,13 @@
 
 #include <algorithm>
 
+#include "base/rates.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "report/html/page_of_charts.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/text.hpp"
-#include "report/text/units.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "trace/time/instants.hpp"
 #include "watch/reports.hpp"
 
@@ -23,7 +24,7 @@ std::string harmless(std::string text) {
 
 std::string silence_text(const WatchSummary& summary) {
   const Scoreboard::Sender& sender = *summary.most_silent;
-  return "longest silence was " + report::readable_time(sender.longest_silence.seconds()) +
+  return "longest silence was " + readable_time(sender.longest_silence.seconds()) +
          (sender.name.empty() ? "" : ", on " + harmless(sender.name));
 }
 
@@ -53,8 +54,7 @@ std::string outlook_of(const WatchSummary& summary, const WatchSummary::Row& row
   if (row.can_promise) return "yes";
   if (!row.is_fast_enough) return "too slow";
   if (!summary.has_limit && row.wait_s) return "fast enough";
-  return row.still_s > 0 ? "after " + report::long_time(row.still_s) + " without an alarm"
-                         : "not yet";
+  return row.still_s > 0 ? "after " + long_time(row.still_s) + " without an alarm" : "not yet";
 }
 
 report::PageTable table_of(const Scoreboard& board, const WatchSummary& summary) {
@@ -63,10 +63,10 @@ report::PageTable table_of(const Scoreboard& board, const WatchSummary& summary)
   if (!board.targets().empty()) table.columns.emplace_back("can promise");
   for (std::size_t i = 0; i < summary.rows.size(); ++i) {
     const WatchSummary::Row& row = summary.rows[i];
-    table.rows.push_back({name_of(board.candidates(), i),
-                          row.wait_s ? report::readable_time(*row.wait_s) : "-",
-                          report::readable_count(static_cast<double>(row.alarms)),
-                          row.most_monthly ? "at most " + rounded_up(*row.most_monthly) : "-"});
+    table.rows.push_back(
+        {name_of(board.candidates(), i), row.wait_s ? readable_time(*row.wait_s) : "-",
+         readable_count(static_cast<double>(row.alarms)),
+         row.most_monthly ? "at most " + report::rounded_up(*row.most_monthly) : "-"});
     if (!board.targets().empty()) table.rows.back().push_back(outlook_of(summary, row));
   }
   return table;
@@ -119,13 +119,13 @@ std::string watch_table(const Scoreboard& board, const WatchContext& context, st
   if (summary.best) {
     sentences.push_back(promise_text(board, summary));
     sentences.push_back("A fault that hits all senders at once, less often than every " +
-                        report::long_time(summary.longest_s) + ", may not have shown yet.");
+                        long_time(summary.longest_s) + ", may not have shown yet.");
   }
   if (!summary.has_limit)
     sentences.emplace_back(
         "Add --at-most 1/month to learn when a setting can promise so few false alarms.");
   for (const std::string& note : context.notes)
-    sentences.push_back(harmless(capital(note)) + (note.ends_with('.') ? "" : "."));
+    sentences.push_back(harmless(report::capital(note)) + (note.ends_with('.') ? "" : "."));
   page.tables.push_back(table_of(board, summary));
   return report::plain_text(page, width);
 }

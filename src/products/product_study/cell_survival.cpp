@@ -7,19 +7,20 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "detect/program.hpp"
+#include "folders/older_folder.hpp"
+#include "folders/results_folder.hpp"
 #include "product_study/product.hpp"
 #include "product_study/product_folder.hpp"
 #include "product_study/survival.hpp"
 #include "results/consequence.hpp"
-#include "study/failure.hpp"
-#include "study/older_folder.hpp"
 #include "sweep/axes.hpp"
 
 namespace flatline::study {
 
-std::optional<systems::System> product_of(const report::Source& source) {
-  const std::string name = product_in(source);
+std::optional<systems::System> product_of(const results::Source& source) {
+  const std::string name = folders::product_in(source);
   if (!systems::System::is_known(name)) return std::nullopt;
   auto system = systems::System::find(name);
   if (!system || (!source.product && system.value().name() != source.name)) return std::nullopt;
@@ -27,13 +28,13 @@ std::optional<systems::System> product_of(const report::Source& source) {
 }
 
 std::shared_ptr<CellSurvival> CellSurvival::of(const std::string& folder) {
-  const auto source = report::read_source(folder);
+  const auto source = results::read_source(folder);
   const auto manifest = results::read_manifest(folder);
   if (!source || !manifest || source.value().replayed) return nullptr;
   const std::optional<systems::System> product = product_of(source.value());
   if (!product) return nullptr;
   try {
-    return std::make_shared<CellSurvival>(stored_plan(folder, manifest.value()),
+    return std::make_shared<CellSurvival>(folders::stored_plan(folder, manifest.value()),
                                           product->dial().state);
   } catch (const Failure&) {
     return nullptr;  // The stored rows can still be shown.
@@ -71,8 +72,8 @@ std::size_t CellSurvival::most_listed() const {
   return plan_.base.team ? kOfTeams : kOfOthers;
 }
 
-report::TableLots CellSurvival::beside(const report::TableLots& rows) {
-  return [this, rows](const report::UseLot& use) {
+results::TableLots CellSurvival::beside(const results::TableLots& rows) {
+  return [this, rows](const results::UseLot& use) {
     return rows([&](const results::Table& batch) {
       results::Table out = batch;
       out.columns.emplace_back("survives_s");

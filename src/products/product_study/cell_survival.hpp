@@ -8,8 +8,8 @@
 #include <optional>
 #include <string>
 
-#include "report/input/source.hpp"
 #include "report/text/text.hpp"
+#include "results/source.hpp"
 #include "sweep/plan.hpp"
 #include "systems/system.hpp"
 
@@ -17,7 +17,7 @@ namespace flatline::study {
 
 /// The product that the folder's command named. Only the product knows which state is its verdict;
 /// the stored scenario does not say.
-std::optional<systems::System> product_of(const report::Source& source);
+std::optional<systems::System> product_of(const results::Source& source);
 
 class CellSurvival {
  public:
@@ -30,7 +30,7 @@ class CellSurvival {
   [[nodiscard]] std::string text(std::int64_t cell);
   /// The same rows with a last column "survives_s". It is filled in the row of each verdict, for
   /// the first most_listed() cells. REQUIRES: this object outlives the result.
-  [[nodiscard]] report::TableLots beside(const report::TableLots& rows);
+  [[nodiscard]] results::TableLots beside(const results::TableLots& rows);
   /// A sentence if beside() leaves cells out; else empty.
   [[nodiscard]] std::string left_out() const;
 

@@ -2,17 +2,15 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
+#include "base/rates.hpp"
 #include "base/text.hpp"
 #include "product_study/load.hpp"
 #include "product_study/product.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {
-
-using report::readable_time;
 
 // Who suspects when the first heartbeat is missing shows how long crashes wait for that.
 std::string missing_heartbeat(const systems::System& system) {
@@ -75,14 +73,14 @@ report::PageTable steps_table(const systems::System& system, const std::vector<C
   table.columns = {"step", "takes", "over after", "99 % within", "at most", "what happens"};
   const auto add = [&](const std::string& name, const std::string& takes, const Noticed& over,
                        const std::string& what) {
-    table.rows.push_back({name, takes, report::format_with_seconds(over.p50),
-                          report::format_with_seconds(over.p99),
-                          report::format_with_seconds(over.most), what});
+    table.rows.push_back({name, takes, format_with_seconds(over.p50),
+                          format_with_seconds(over.p99),
+                          format_with_seconds(over.most), what});
   };
   const std::size_t verdict = steps_to_verdict(chain);
   for (std::size_t i = 0; i < chain.size(); ++i) {
     const systems::Stage& stage = chain[i].stage;
-    add(stage.title, report::format_with_seconds(chain[i].median), chain[i].over,
+    add(stage.title, format_with_seconds(chain[i].median), chain[i].over,
         stage.meaning + " (" + stage.source + ")");
     if (i + 1 != verdict) continue;
     table.marked = {table.rows.size()};
@@ -105,7 +103,7 @@ report::Waterfall picture_of(const systems::System& system, const std::vector<Ch
       ". The vertical line is the verdict: " + system.verdict() + ".";
   for (const ChainStep& step : chain) {
     const double slowest = is_of_team(system) ? step.over.p99 : step.over.most;
-    picture.steps.push_back({step.stage.title, report::format_with_seconds(step.median),
+    picture.steps.push_back({step.stage.title, format_with_seconds(step.median),
                              step.over.p50 - step.median, step.over.p50, slowest});
   }
   picture.verdict_s = chain[steps_to_verdict(chain) - 1].over.p50;

@@ -5,22 +5,22 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "product_study/load.hpp"
-#include "report/input/rows.hpp"
 #include "results/consequence.hpp"
-#include "study/failure.hpp"
-#include "sweep/cells_in_memory.hpp"
+#include "results/rows.hpp"
 #include "sweep/execute.hpp"
 #include "sweep/rows.hpp"
+#include "sweep/tables.hpp"
 
 namespace flatline::study {
 namespace {
 
 using Json = nlohmann::ordered_json;
 
-Noticed noticed_in(const report::Row& row) {
-  using report::Measure;
+Noticed noticed_in(const results::Row& row) {
+  using results::Measure;
   const auto seconds_of = [&](Measure measure) { return row.measured(measure).mean.value_or(0); };
   return {seconds_of(Measure::detection_mean), seconds_of(Measure::detection_p50),
           seconds_of(Measure::detection_p99), seconds_of(Measure::detection_max)};
@@ -28,10 +28,10 @@ Noticed noticed_in(const report::Row& row) {
 
 // `own_state`: that of a protocol which has its own.
 Crashes crashes_in(const results::Table& table, const std::string& own_state) {
-  const std::vector<report::Row> rows = value_or_fail(report::read_rows(table), kFailed).rows;
+  const std::vector<results::Row> rows = value_or_fail(results::read_rows(table), kFailed).rows;
   Crashes out;
   std::vector<std::string> states;
-  for (const report::Row& row : rows) {
+  for (const results::Row& row : rows) {
     states.push_back(row.state);
     out.states[row.state] = noticed_in(row);
   }
@@ -41,11 +41,11 @@ Crashes crashes_in(const results::Table& table, const std::string& own_state) {
 
 // Few nodes for a short time are enough: every moment is tried as that of a crash. In many worlds,
 // because a node that sends as often as its monitor looks keeps its phase for a whole run.
-LoadedScenario without_trouble(const systems::System& system,
+loading::LoadedScenario without_trouble(const systems::System& system,
                                const std::vector<std::string>& changes) {
   constexpr std::int64_t kHeartbeats = 100, kWorlds = 40, kFewNodes = 3;
   constexpr std::int64_t kMostPeers = 32, kPairsOfPeers = 3000, kFewestWorlds = 8;
-  Overrides quiet{{"/faults=[]"}, {}, {}};
+  loading::Overrides quiet{{"/faults=[]"}, {}, {}};
   quiet.set.insert(quiet.set.end(), changes.begin(), changes.end());
   const protocol::PushSettings push =
       load_text(system.scenario(), system.name(), {}, quiet).scenario.push;
@@ -75,7 +75,7 @@ Duration long_enough(const systems::System& system, const random::Distribution& 
 
 // What members do after a crash changes their world: only crashes that happen tell how soon. They
 // come one after the other, and among many members a few at a time.
-LoadedScenario with_crashes_alone(const systems::System& system,
+loading::LoadedScenario with_crashes_alone(const systems::System& system,
                                   const std::vector<std::string>& changes) {
   constexpr std::int64_t kCrashes = 200, kOneOutOf = 30, kSlotInDowns = 3;
   constexpr double kGolden = 0.6180339887;  // its multiples spread crashes over all phases
@@ -114,7 +114,7 @@ LoadedScenario with_crashes_alone(const systems::System& system,
                         {"recover_after", format_duration(down)},
                         {"notice", random.closes ? "closed" : "none"}}}});
   }
-  Overrides only_crashes{changes, {}, {}};
+  loading::Overrides only_crashes{changes, {}, {}};
   only_crashes.set.push_back("/duration=" + format_duration(slot * count + down * kSlotInDowns));
   only_crashes.set.push_back("/faults=" + faults.dump());
   return load_text(system.scenario(), system.name(), {}, only_crashes);
@@ -124,7 +124,7 @@ LoadedScenario with_crashes_alone(const systems::System& system,
 
 Crashes crashes_of(const systems::System& system, const std::vector<std::string>& changes) {
   const bool is_of_protocol = system.dial().judge->of_team();
-  const LoadedScenario loaded =
+  const loading::LoadedScenario loaded =
       is_of_protocol ? with_crashes_alone(system, changes) : without_trouble(system, changes);
   const std::array plans{plan_of(loaded, false)};
   Crashes crashes;
@@ -133,7 +133,7 @@ Crashes crashes_of(const systems::System& system, const std::vector<std::string>
                              crashes = crashes_in(sweep::cells_with(plans[0], world, {{{}, tally}}),
                                                   system.dial().state);
                            },
-                           {sweep::suitable_engine(plans[0]), 1, nullptr, {}});
+                           {{}, sweep::suitable_engine(plans[0])});
   return crashes;
 }
 

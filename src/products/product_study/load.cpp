@@ -5,14 +5,14 @@
 #include <map>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
+#include "loading/add_ons.hpp"
+#include "loading/input_file.hpp"
+#include "loading/loading.hpp"
 #include "product_study/product.hpp"
 #include "scenario/node.hpp"
 #include "sim/external/programs.hpp"
-#include "study/add_ons.hpp"
-#include "study/failure.hpp"
-#include "study/input_file.hpp"
-#include "study/loading.hpp"
 
 namespace flatline::study {
 namespace {
@@ -47,12 +47,12 @@ std::vector<std::string> places_of(const scenario::Document& document, const std
   if (places.ok()) return std::move(places).value();
   Problems problems = places.problems();
   std::vector<std::string> names = setting_names(system);
-  names.emplace_back(kRoundTrip);
+  names.emplace_back(loading::kRoundTrip);
   Problem& problem = problems.front();
   std::erase_if(names, [&](const std::string& name) { return is_of_relative(system, name); });
   if (!problem.suggestion.empty() && is_of_relative(system, problem.suggestion))
     problem.suggestion.clear();
-  const std::string nearest = suggest_name(problem, key, names);
+  const std::string nearest = loading::suggest_name(problem, key, names);
   problem.message = with_own_names(std::move(problem.message), system);
   if (problem.kind == Problem::Kind::unknown_name)
     problem.expected = own_names(std::move(names), nearest);
@@ -65,10 +65,10 @@ bool concerns_product(const std::string& place) {
          place.starts_with("/detectors/");
 }
 
-scenario::Document with_setting(scenario::Document document, const std::string& text, Where where,
+scenario::Document with_setting(scenario::Document document, const std::string& text, loading::Where where,
                                 systems::System& system) {
-  const auto [key, value] = in_scenario_words(text);
-  bool matters = where == Where::scenario;
+  const auto [key, value] = loading::in_scenario_words(text);
+  bool matters = where == loading::Where::scenario;
   for (const std::string& place : places_of(document, key, system)) {
     require_own_name(system, place, "--set", text);
     // The product's own timers of TCP go with it.
@@ -89,7 +89,7 @@ scenario::Document with_setting(scenario::Document document, const std::string& 
 }
 
 // A column of whole nanoseconds below its name, as fits write them.
-std::vector<std::int64_t> durations_in(const SideFile& file) {
+std::vector<std::int64_t> durations_in(const report::SideFile& file) {
   std::vector<std::int64_t> out;
   const char* const end = file.text.data() + file.text.size();
   for (const char* at = file.text.data() + file.text.find('\n') + 1; at < end; ++at) {
@@ -128,15 +128,15 @@ scenario::Document with_asked_crashes(scenario::Document document,
   return document;
 }
 
-LoadedScenario loaded(scenario::Document document, const scenario::ReadOptions& options,
-                      const Overrides& overrides, std::optional<systems::System> system) {
+loading::LoadedScenario loaded(scenario::Document document, const scenario::ReadOptions& options,
+                      const loading::Overrides& overrides, std::optional<systems::System> system) {
   if (system) {
     document = with_asked_crashes(std::move(document), overrides.set);
     document = with_asked_crashes(std::move(document), overrides.axes);
     for (const std::string& setting : overrides.set)
       document = with_setting(std::move(document), setting, overrides.where, *system);
   } else {
-    document = with_overrides(std::move(document), overrides.set);
+    document = loading::with_overrides(std::move(document), overrides.set);
   }
   return with_product(validated(std::move(document), "", options, overrides), std::move(system));
 }
@@ -155,19 +155,19 @@ std::vector<std::string> take_for_programs(std::vector<std::string>& texts) {
 }
 
 // A product knows nothing of --program, so programs join its finished scenario.
-LoadedScenario load_beside_programs(const systems::System& product, Overrides overrides) {
+loading::LoadedScenario load_beside_programs(const systems::System& product, loading::Overrides overrides) {
   if (sim::named_programs().empty()) return load(product, std::move(overrides));
-  const Overrides own{take_for_programs(overrides.set), take_for_programs(overrides.axes), ""};
-  const LoadedScenario alone = load(product, std::move(overrides));
-  scenario::Document document = with_overrides(with_programs(alone.document), own.set);
+  const loading::Overrides own{take_for_programs(overrides.set), take_for_programs(overrides.axes), ""};
+  const loading::LoadedScenario alone = load(product, std::move(overrides));
+  scenario::Document document = loading::with_overrides(loading::with_programs(alone.document), own.set);
   return with_product(validated(std::move(document), alone.folder, alone.options, own),
                       product_of(alone));
 }
 
 }  // namespace
 
-LoadedScenario load(const systems::System& product, Overrides overrides) {
-  require_different_axes(overrides.axes);
+loading::LoadedScenario load(const systems::System& product, loading::Overrides overrides) {
+  loading::require_different_axes(overrides.axes);
   require_own_settings(product, "--set", overrides.set);
   require_own_settings(product, "--axis", overrides.axes);
   systems::System system = with_settings(product, overrides.set);
@@ -188,23 +188,23 @@ LoadedScenario load(const systems::System& product, Overrides overrides) {
 }
 
 scenario::ReadOptions read_options() {
-  return add_on::file_readers();
+  return loading::add_on::file_readers();
 }
 
-LoadedScenario load(const std::string& given, const Overrides& overrides) {
+loading::LoadedScenario load(const std::string& given, const loading::Overrides& overrides) {
   if (is_system(given)) return load_beside_programs(system_named(given), overrides);
-  ScenarioFile file = read_scenario_file(require_input(given));
+  loading::ScenarioFile file = loading::read_scenario_file(require_input(given));
   if (file.document.root().find("system") != nullptr)
     return load_beside_programs(
         value_or_fail(systems::System::parse(file.text, file.path), kInvalid), overrides);
   return load_file(std::move(file), overrides);
 }
 
-LoadedScenario load_text(const std::string& text, const std::string& name,
-                         const std::vector<SideFile>& files, const Overrides& overrides,
+loading::LoadedScenario load_text(const std::string& text, const std::string& name,
+                         const std::vector<report::SideFile>& files, const loading::Overrides& overrides,
                          std::optional<systems::System> system) {
   std::map<std::string, random::RecordedTimes> durations;
-  for (const SideFile& file : files) durations[file.name] = durations_in(file);
+  for (const report::SideFile& file : files) durations[file.name] = durations_in(file);
   scenario::ReadOptions options = read_options();
   options.read_durations = [durations,
                             from_disk = options.read_durations](const std::string& path) {

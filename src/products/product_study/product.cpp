@@ -9,17 +9,17 @@
 #include <system_error>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/open_input.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "flatline/scenario/scenario.hpp"
+#include "init/starter.hpp"
+#include "loading/shipped.hpp"
 #include "product_study/load.hpp"
 #include "results/store.hpp"
 #include "scenario/node.hpp"
 #include "scenario/time_range.hpp"
-#include "study/failure.hpp"
-#include "study/shipped.hpp"
-#include "study/starter.hpp"
 
 namespace flatline::study {
 namespace {
@@ -102,7 +102,7 @@ systems::System system_named(const std::string& name) {
 
 std::string require_input(const std::string& input) {
   std::error_code error;
-  std::string path = found_file(input);
+  std::string path = loading::found_file(input);
   if (path == "-" || path == kStdinPath || is_in_memory(path) ||
       std::filesystem::exists(path, error))
     return path;
@@ -110,9 +110,9 @@ std::string require_input(const std::string& input) {
   if (read.ok()) return path;
   Problem problem = read.problems().front();
   problem.expected = "a file, or a name in flatline list systems or flatline list scenarios";
-  if (input == kStarterFile) problem.expected = "a scenario file; to write one: flatline init";
+  if (input == init::kStarterFile) problem.expected = "a scenario file; to write one: flatline init";
   std::vector<std::string> names = systems::System::names();
-  const std::vector<std::string> scenarios = shipped_scenarios();
+  const std::vector<std::string> scenarios = loading::shipped_scenarios();
   names.insert(names.end(), scenarios.begin(), scenarios.end());
   problem.suggestion = nearest_name(input, names);
   const bool is_like_one = !systems::System::names_like(input).empty();
@@ -145,7 +145,7 @@ systems::System with_settings(const systems::System& system, std::vector<std::st
   std::vector<std::string> others, names;
   std::string source = "--set";
   for (const std::string& text : set) {
-    auto setting = key_value(text, "--set");
+    auto setting = loading::key_value(text, "--set");
     if (!system.has(setting.first)) {
       require_no_mistake(system, "--set", text);
       others.push_back(text);
@@ -270,9 +270,9 @@ std::string set_by(const std::string& input, const std::string& name) {
     std::optional<systems::System> system;
     if (is_system(input)) system = system_named(input);
     if (system && system->has(name)) return name;
-    if (!system && !is_plain_file(found_file(input))) return "";
+    if (!system && !is_plain_file(loading::found_file(input))) return "";
     const std::string text =
-        system ? system->scenario() : value_or_fail(results::read_text(found_file(input)), kUsage);
+        system ? system->scenario() : value_or_fail(results::read_text(loading::found_file(input)), kUsage);
     const auto places = value_or_fail(
         value_or_fail(scenario::Document::parse(text, input), kUsage).places(name), kUsage);
     const std::string own = system ? own_name(*system, places.front()) : "";

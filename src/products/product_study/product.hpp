@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "flatline/scenario/target.hpp"
-#include "study/answer.hpp"
+#include "report/html/page_of_charts.hpp"
 #include "systems/system.hpp"
 
 namespace flatline::study {

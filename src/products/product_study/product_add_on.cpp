@@ -1,21 +1,21 @@
-// Gives the core, which does not link the products, access to them (see study/add_ons.hpp).
+// Gives the core, which does not link the products, access to them (see loading/add_ons.hpp).
 
 #include <memory>
 #include <utility>
 
 #include "base/text.hpp"
+#include "loading/add_ons.hpp"
 #include "product_study/cell_survival.hpp"
 #include "product_study/load.hpp"
 #include "product_study/product.hpp"
 #include "product_study/product_folder.hpp"
 #include "product_study/store_outage.hpp"
-#include "study/add_ons.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
 namespace {
 
-class SystemNotes final : public ProductNotes {
+class SystemNotes final : public loading::ProductNotes {
  public:
   explicit SystemNotes(systems::System system) : system_(std::move(system)) {}
 
@@ -57,15 +57,20 @@ class SystemNotes final : public ProductNotes {
 
 }  // namespace
 
-std::optional<systems::System> product_of(const LoadedScenario& loaded) {
+std::optional<systems::System> product_of(const loading::LoadedScenario& loaded) {
   if (!loaded.product) return std::nullopt;
   return dynamic_cast<const SystemNotes&>(*loaded.product).system();
 }
 
-LoadedScenario with_product(LoadedScenario loaded, std::optional<systems::System> system) {
+loading::LoadedScenario with_product(loading::LoadedScenario loaded,
+                                     std::optional<systems::System> system) {
   loaded.product = system ? std::make_shared<const SystemNotes>(*std::move(system)) : nullptr;
   return loaded;
 }
+
+}  // namespace flatline::study
+
+namespace flatline::loading {
 
 bool add_on::is_product_name(const std::string& name) {
   return systems::System::is_known(name);
@@ -73,20 +78,20 @@ bool add_on::is_product_name(const std::string& name) {
 
 LoadedScenario add_on::load(const std::string& given, const Overrides& overrides,
                             const std::string& folder) {
-  return load_as_begun(given, folder, overrides);
+  return study::load_as_begun(given, folder, overrides);
 }
 
-std::string add_on::verdict_state(const report::Source& source) {
-  const auto product = product_of(source);
+std::string add_on::verdict_state(const results::Source& source) {
+  const auto product = study::product_of(source);
   return product ? product->dial().state : "";
 }
 
 std::optional<add_on::Survival> add_on::survival_in(const std::string& folder) {
-  const std::shared_ptr<CellSurvival> cells = CellSurvival::of(folder);
+  const auto cells = study::CellSurvival::of(folder);
   if (!cells) return std::nullopt;
   return Survival{[cells](std::int64_t cell) { return cells->text(cell); },
-                  [cells](const report::TableLots& rows) { return cells->beside(rows); },
+                  [cells](const results::TableLots& rows) { return cells->beside(rows); },
                   cells->left_out()};
 }
 
-}  // namespace flatline::study
+}  // namespace flatline::loading

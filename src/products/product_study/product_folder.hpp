@@ -4,7 +4,6 @@
 #include <string>
 
 #include "product_study/load.hpp"
-#include "study/answer.hpp"
 
 namespace flatline::study {
 
@@ -13,7 +12,7 @@ namespace flatline::study {
 std::string as_begun(const std::string& given, const std::string& folder);
 /// Loads that. If the same command began the folder while the product assumed other faults, the
 /// scenario keeps those faults, so that the work can go on.
-LoadedScenario load_as_begun(const std::string& given, const std::string& folder,
-                             Overrides overrides);
+loading::LoadedScenario load_as_begun(const std::string& given, const std::string& folder,
+                             loading::Overrides overrides);
 
 }  // namespace flatline::study

@@ -4,14 +4,15 @@
 #include <filesystem>
 #include <vector>
 
+#include "base/failure.hpp"
+#include "folders/older_folder.hpp"
 #include "product_study/product.hpp"
 #include "product_study/product_folder.hpp"
 #include "results/edition.hpp"
+#include "results/folder_notes.hpp"
 #include "results/own_files.hpp"
 #include "scenario/node.hpp"
 #include "scenario/places.hpp"
-#include "study/failure.hpp"
-#include "study/older_folder.hpp"
 
 namespace flatline::study {
 namespace {
@@ -73,25 +74,26 @@ std::string as_begun(const std::string& given, const std::string& folder) {
   std::error_code error;
   const bool was_handed_over =
       std::filesystem::exists(folder + "/" + results::folder_of_edition(1), error);
-  if (!was_handed_over && noted_in(folder).edition != 1) return given;
+  if (!was_handed_over && results::noted_in(folder).edition != 1) return given;
   const std::string former = system_named(given).former().name;
   return former.empty() ? given : former;
 }
 
-LoadedScenario load_as_begun(const std::string& given, const std::string& folder,
-                             Overrides overrides) {
+loading::LoadedScenario load_as_begun(const std::string& given, const std::string& folder,
+                                      loading::Overrides overrides) {
   const std::string input = as_begun(given, folder);
-  LoadedScenario today = load(input, overrides);
+  loading::LoadedScenario today = load(input, overrides);
   if (folder.empty() || !is_system(input) ||
-      !has_same_settings(noted_in(folder).command, given, overrides.set) ||
+      !has_same_settings(results::noted_in(folder).command, given, overrides.set) ||
       results::has_changed_scenario(folder))
     return today;
   try {
-    Overrides depth;
+    loading::Overrides depth;
     depth.down_to = overrides.down_to;
-    LoadedScenario then = load(folder + "/scenario.json", depth);
-    const Noted noted = noted_in(folder);
-    const bool is_older = noted.edition < results::kEdition || !earlier_rows(folder).empty();
+    loading::LoadedScenario then = load(folder + "/scenario.json", depth);
+    const results::Noted noted = results::noted_in(folder);
+    const bool is_older =
+        noted.edition < results::kEdition || !results::earlier_rows(folder).empty();
     const bool keeps_all = is_older &&
                            has_same_settings(noted.command, given, overrides.axes, " --axis") &&
                            was_watched_otherwise(then.scenario, today.scenario);

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "base/budgets.hpp"
 #include "product_study/load.hpp"
 #include "product_study/tolerance_curve.hpp"
 #include "product_study/tolerance_trials.hpp"
@@ -219,9 +220,10 @@ std::optional<double> Tolerance::survives_s() const {
 
 Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& state,
                        Interruption interruption, const sweep::ExecuteOptions& execute) {
-  constexpr double kWorkOfPairs = 0.035, kWorkOfAll = 0.35, kOfOtherRole = 0.3;
+  constexpr double kOfOtherRole = 0.3;
   InterruptionTrials trials(scenario, state, interruption, execute.stop);
-  const double work = trials.runs_all_nodes() ? kWorkOfAll : kWorkOfPairs;
+  const double work =
+      trials.runs_all_nodes() ? budget::kPausesOfTeamSeconds : budget::kPausesOfPairsSeconds;
   const std::optional<double> verdict_time = verdict_time_in(trials, work / 2);
   if (!verdict_time) return {};
   Tolerance tolerance;
@@ -240,7 +242,7 @@ Tolerance tolerance_of(const scenario::Scenario& scenario, const std::string& st
 Tolerance tolerance_of(const systems::System& system, Interruption interruption,
                        const sweep::ExecuteOptions& execute) {
   const auto shorter = interruption == Interruption::cut ? system.over_network() : std::nullopt;
-  const LoadedScenario loaded =
+  const loading::LoadedScenario loaded =
       load_text(shorter.value_or(system).scenario(), system.name(), {}, {});
   return tolerance_of(loaded.scenario, system.dial().state, interruption, execute);
 }

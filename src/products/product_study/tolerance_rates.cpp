@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/months.hpp"
 #include "base/plain_math.hpp"
 #include "product_study/tolerance_curve.hpp"
 #include "random/part.hpp"
-#include "study/months.hpp"
 
 namespace flatline::study {
 namespace {

@@ -7,12 +7,12 @@
 #include <cmath>
 #include <variant>
 
+#include "base/failure.hpp"
 #include "random/part.hpp"
 #include "results/consequence.hpp"
+#include "scenario/few_nodes.hpp"
+#include "scenario/small_cluster.hpp"
 #include "sim/outset.hpp"
-#include "study/failure.hpp"
-#include "study/few_nodes.hpp"
-#include "study/small_cluster.hpp"
 
 namespace flatline::study {
 namespace {

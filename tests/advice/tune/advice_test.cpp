@@ -31,7 +31,7 @@ Candidate etcd_at(int milliseconds, double monthly) {
 
 // The default and two longer timeouts, of which the last is longer than makers ship.
 Advice etcd_advice(const std::string& at_most, std::size_t chosen,
-                   Standing standing = Standing::met) {
+                   Verdict standing = Verdict::met) {
   Advice out;
   out.title = "etcd";
   out.dial = "election-timeout";
@@ -56,7 +56,7 @@ bool has_text(const std::vector<std::string>& texts, const std::string& part) {
       texts, [&](const std::string& text) { return text.find(part) != std::string::npos; });
 }
 
-bool pastes(const Answer& answer) {
+bool pastes(const report::Answer& answer) {
   return !answer.page.paste.empty() || answer.json.find(R"("snippet": null)") == std::string::npos;
 }
 
@@ -108,10 +108,10 @@ TEST_CASE("no time is rounded across the limit") {
 }
 
 TEST_CASE("the first sentence names the value, and the table marks it") {
-  const Answer kept = answer_of(etcd_advice("1/month", 0));
+  const report::Answer kept = answer_of(etcd_advice("1/month", 0));
   CHECK(kept.page.summary.front() == "Keep election-timeout at 1000 (1 s), the default.");
   CHECK(kept.page.paste.empty());
-  const Answer raised = answer_of(etcd_advice("0.4/month", 1));
+  const report::Answer raised = answer_of(etcd_advice("0.4/month", 1));
   CHECK(raised.page.summary.front().starts_with("Set election-timeout to 2500 (2.5 s)"));
   CHECK(raised.page.tables.front().marked == std::vector<std::size_t>{1});
   REQUIRE(raised.page.paste.size() == 1);
@@ -120,7 +120,7 @@ TEST_CASE("the first sentence names the value, and the table marks it") {
 }
 
 TEST_CASE("a setting that misses the target is not offered to paste") {
-  const Answer answer = answer_of(etcd_advice("0.1/month", 1, Standing::missed));
+  const report::Answer answer = answer_of(etcd_advice("0.1/month", 1, Verdict::missed));
   CHECK(answer.page.summary.front().starts_with("No setting meets your target."));
   CHECK_FALSE(pastes(answer));
   CHECK_FALSE(answer.targets_met);
@@ -128,17 +128,17 @@ TEST_CASE("a setting that misses the target is not offered to paste") {
 
 TEST_CASE("only evidence leads to lines beyond what makers ship") {
   Advice advice = etcd_advice("0.02/month", 2);
-  const Answer assumed = answer_of(advice);
+  const report::Answer assumed = answer_of(advice);
   CHECK(has_text({assumed.page.summary.front()}, "more than makers ship"));
   CHECK_FALSE(pastes(assumed));
   advice.basis = Basis::scenario;
-  const Answer measured = answer_of(advice);
+  const report::Answer measured = answer_of(advice);
   CHECK(has_text({measured.page.summary.front()}, "more than makers ship"));
   CHECK(pastes(measured));
 }
 
 TEST_CASE("an answer with many doubts fits the screen, and loses none of them") {
-  Advice advice = etcd_advice("0.4/month", 1, Standing::undecided);
+  Advice advice = etcd_advice("0.4/month", 1, Verdict::undecided);
   for (int file = 0; file < 12; ++file)
     advice.origin.doubts.push_back(
         {"The file node-" + std::to_string(file) +

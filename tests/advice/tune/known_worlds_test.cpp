@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "study/failure.hpp"
+#include "base/failure.hpp"
 #include "support/catch.hpp"
 #include "support/seeds.hpp"
 #include "support/worlds.hpp"
@@ -35,7 +35,7 @@ Reply ask(const World& world, std::uint64_t seed) {
   TuneRequest request;
   request.plans = {plan_of_world(world, seed)};
   request.targets = {scenario::parse_at_most(world.at_most).value()};
-  request.prefer = study::Preference::fast;
+  request.prefer = flatline::Preference::fast;
   if (world.within > 0)
     request.targets.push_back(scenario::parse_within(duration_text(world.within)).value());
   request.execute.engine = sweep::suitable_engine(request.plans.front());
@@ -43,7 +43,7 @@ Reply ask(const World& world, std::uint64_t seed) {
   Reply reply;
   const std::clock_t begin = std::clock();
   try {
-    const Answer answer = tune(request);
+    const report::Answer answer = tune(request);
     reply.is_met = answer.targets_met;
     reply.is_none = answer.json.find(R"("verdict": "missed")") != std::string::npos;
     for (std::size_t r = 0; r < answer.rows.rows.size(); ++r) {

@@ -107,7 +107,7 @@ Outcome tuned(const Case& one, std::uint64_t seed) {
   request.targets = {scenario::parse_at_most(format_number(one.monthly) + "/month").value()};
   request.execute.engine = sweep::Engine::stream;
   request.execute.jobs = 2;
-  const Answer answer = tune(request);
+  const report::Answer answer = tune(request);
   double timeout = 0, p99 = 0;
   for (std::size_t r = 0; r < answer.rows.rows.size(); ++r) {
     if (std::get<std::int64_t>(answer.rows.at(r, "chosen")) == 0) continue;

@@ -1,8 +1,9 @@
-#include "report/grid/grid.hpp"
+#include "conclusion/grid/grid.hpp"
 
+#include "base/rates.hpp"
 #include "report/charts/curves.hpp"
+#include "report/charts/grid_panels.hpp"
 #include "report/drawing/label_placer.hpp"
-#include "report/text/rates.hpp"
 #include "sample.hpp"
 #include "support/catch.hpp"
 
@@ -32,7 +33,8 @@ TEST_CASE("conditions never share a line, and have names that read well") {
   for (const std::uint32_t condition : {0U, 1U}) {
     for (const GridPanel& panel : panels_of(conclusion.grid, condition)) {
       REQUIRE(panel.lines.size() == 1);
-      for (const GridPoint* point : panel.lines[0].points) CHECK(point->condition == condition);
+      for (const MeasuredSetting* point : panel.lines[0].points)
+        CHECK(point->condition == condition);
     }
   }
 }

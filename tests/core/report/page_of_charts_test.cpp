@@ -43,9 +43,9 @@ ChartPage small_page() {
   page.title = "trace.csv";
   page.facts = {"10 heartbeats", "0 lost"};
   page.summary = {"First words.", "Second words."};
-  page.checks = {{Verdict::good, "law", "it fits"},
-                 {Verdict::bad, "clock", "it drifts"},
-                 {Verdict::neutral, "loss", "none"}};
+  page.checks = {{Tone::good, "law", "it fits"},
+                 {Tone::bad, "clock", "it drifts"},
+                 {Tone::neutral, "loss", "none"}};
   page.charts = {tail_chart()};
   PageTable table;
   table.heading = "Families";
@@ -193,7 +193,7 @@ TEST_CASE("hostile text stays text everywhere on a page of charts") {
   page.paste = page.codes = {{bad, bad, bad, false}};
   page.slider =
       Slider{"slider.svg", bad, {{1, bad, 1, 1, {1, 1, 1}, bad}, {2, bad, 2, 2, {}, bad}}};
-  page.checks = {{Verdict::bad, bad, bad}};
+  page.checks = {{Tone::bad, bad, bad}};
   LineChart chart = tail_chart();
   chart.heading = chart.caption = chart.x.name = chart.y.name = chart.beyond_text = bad;
   chart.beyond = 0.5;

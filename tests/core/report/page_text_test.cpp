@@ -13,8 +13,8 @@ ChartPage page() {
   ChartPage out;
   out.title = "db1";
   out.summary = {"Take 3 s."};
-  out.checks = {{Verdict::good, "delays follow a law", "gamma"},
-                {Verdict::bad, "no clock was set", "once"}};
+  out.checks = {{Tone::good, "delays follow a law", "gamma"},
+                {Tone::bad, "no clock was set", "once"}};
   PageTable table;
   table.heading = "Settings";
   table.lead = {"Each on the same link."};

@@ -2,7 +2,7 @@
 #include <cmath>
 #include <memory>
 
-#include "report/choice/conclusion.hpp"
+#include "conclusion/answer.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/robustness_words.hpp"
@@ -25,10 +25,8 @@ void check_says(const Conclusion& conclusion, const std::string& wanted) {
 }
 
 Conclusion with_time_limit() {
-  Asked asked;
-  asked.limits.push_back({Measure::detection_mean, 60, ""});
-  asked.judge = [](std::span<const Row>) { return Fit{}; };
-  return conclude(sample::conclusion().input, asked).value();
+  return as_shown(sample::conclusion().input,
+                  {.question = {.targets = conclusion::given_targets({"mean:60s"}, {})}});
 }
 
 TEST_CASE("a conclusion says why it has no choice") {
@@ -39,7 +37,7 @@ TEST_CASE("a conclusion says why it has no choice") {
   check_says(varied, "No setting was tried under every condition");
   c.grid.time_state = "replaced";
   for (GridDetector& detector : c.grid.detectors) detector.kind = "raft";
-  for (GridPoint& point : c.grid.points) {
+  for (MeasuredSetting& point : c.grid.points) {
     point.time = {};
     point.misses_crashes = true;
   }

@@ -1,3 +1,5 @@
+#include "base/failure.hpp"
+#include "conclusion/answer.hpp"
 #include "sample.hpp"
 
 #include <unistd.h>
@@ -106,11 +108,9 @@ results::Manifest manifest() {
 }
 
 Conclusion conclusion(const std::string& cells, const std::vector<std::string>& conditions) {
-  GridInput input{[lot = table(cells)](const UseLot& use) { return use(lot); }, {}, {}};
+  conclusion::MeasuredTable input{.cells = [lot = table(cells)](const results::UseLot& use) { return use(lot); }};
   input.source.conditions = conditions;
-  Result<Conclusion> out = conclude(std::move(input), {});
-  REQUIRE(out.ok());
-  return std::move(out).value();
+  return as_shown(std::move(input));
 }
 
 std::map<std::string, std::string> report(const std::string& cells, const results::Manifest& about,
@@ -128,16 +128,14 @@ std::map<std::string, std::string> report(const std::string& cells, const result
   for (const auto& [name, bytes] : given)
     REQUIRE(results::write_file((folder / name).string(), bytes).ok());
   std::map<std::string, std::string> out;
-  const auto page = [&]() -> Result<WrittenPage> {
-    Result<GridInput> input = grid_input(folder.string());
-    if (!input) return input.problems();
-    const Result<Conclusion> conclusion = conclude(std::move(input).value(), {});
-    if (!conclusion) return conclusion.problems();
-    return write_report(folder.string(), conclusion.value(), {}, std::nullopt, {});
-  };
-  if (const Result<WrittenPage> written = page(); written.ok()) {
-    for (const std::string& path : written.value().files.paths)
+  try {
+    const Conclusion shown = as_shown(conclusion::table_of_folder(folder.string(), std::nullopt));
+    const WrittenPage page =
+        value_or_fail(write_report(folder.string(), shown, {}, std::nullopt, {}), kInputOutput);
+    for (const std::string& path : page.files.paths)
       out[fs::path(path).filename().string()] = results::read_file(path).value();
+  } catch (const Failure&) {
+    out.clear();
   }
   fs::remove_all(folder);
   return out;

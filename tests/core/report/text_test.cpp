@@ -10,7 +10,7 @@ using namespace flatline::report;
 
 namespace {
 
-flatline::Result<std::string> text_of(const TableLots& lots) {
+flatline::Result<std::string> text_of(const results::TableLots& lots) {
   std::string text;
   const auto done = print_rows_of(
       {lots, {}, {}}, [&](std::string_view piece) { text += piece; }, TableStyle::plain);
@@ -19,7 +19,7 @@ flatline::Result<std::string> text_of(const TableLots& lots) {
 }
 
 flatline::Result<std::string> text_table(const flatline::results::Table& table) {
-  return text_of([&](const UseLot& use) { return use(table); });
+  return text_of([&](const results::UseLot& use) { return use(table); });
 }
 
 }  // namespace
@@ -111,7 +111,7 @@ TEST_CASE("a text table printed in lots is that of the whole table") {
   const flatline::results::Table whole = sample::table(sample::cells_csv(true));
   REQUIRE(whole.rows.size() > 3);
   for (const std::size_t most : {1u, 3u}) {
-    const TableLots lots = [&](const UseLot& use) {
+    const results::TableLots lots = [&](const results::UseLot& use) {
       for (std::size_t first = 0; first < whole.rows.size(); first += most) {
         flatline::results::Table lot{whole.columns, {}};
         for (std::size_t r = first; r < std::min(first + most, whole.rows.size()); ++r)
@@ -130,7 +130,7 @@ TEST_CASE("a text table is the same whether it waits in memory or is read once m
   const std::string once = text_table(lot).value();
   const auto printed = [&](std::size_t times, int expected_passes) {
     int passes = 0;
-    const TableLots lots = [&](const UseLot& use) {
+    const results::TableLots lots = [&](const results::UseLot& use) {
       ++passes;
       for (std::size_t i = 1; i < times; ++i) REQUIRE(use(lot).ok());
       return use(lot);

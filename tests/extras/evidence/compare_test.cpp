@@ -5,10 +5,10 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "base/failure.hpp"
 #include "evidence/compare_pairs.hpp"
 #include "flatline/scenario/scenario.hpp"
 #include "results/store.hpp"
-#include "study/failure.hpp"
 #include "support/catch.hpp"
 #include "support/temporary_folder.hpp"
 #include "sweep/rows.hpp"

@@ -1,4 +1,4 @@
-#include "study/few_nodes.hpp"
+#include "scenario/few_nodes.hpp"
 
 #include "product_study/load.hpp"
 #include "qos/measures.hpp"
@@ -17,9 +17,9 @@ double noticed_after(int members, bool of_sample) {
  "agent"}}, "faults": [{"crash": {"nodes": "agent", "mean_time_between": "1h", "down": "2m"}}],
  "duration": "20m"})";
   const auto loaded = flatline::study::load_text(text, "crashes", {}, {}, {});
-  sweep::World world = flatline::study::plan_of(loaded, false).world(0);
+  sweep::World world = flatline::loading::plan_of(loaded, false).world(0);
   if (of_sample) {
-    flatline::study::keep_few(world.scenario, 4);
+    flatline::scenario::keep_few(world.scenario, 4);
     REQUIRE(world.scenario.team->members.size() == 30);
     world.scenario.replications = 40;
   }

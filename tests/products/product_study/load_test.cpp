@@ -1,6 +1,6 @@
 #include "product_study/load.hpp"
 
-#include "study/failure.hpp"
+#include "base/failure.hpp"
 #include "support/catch.hpp"
 
 using namespace flatline;
@@ -17,8 +17,8 @@ constexpr const char* kScenario =
 }  // namespace
 
 TEST_CASE("a scenario in memory draws from files in memory") {
-  const std::vector<SideFile> files{{"delays.csv", "delay_ns\n1000000\n3000000\n"}};
-  const LoadedScenario loaded = load_text(kScenario, "fit", files, {{"timeout=5s"}, {}, "7"});
+  const std::vector<report::SideFile> files{{"delays.csv", "delay_ns\n1000000\n3000000\n"}};
+  const loading::LoadedScenario loaded = load_text(kScenario, "fit", files, {{"timeout=5s"}, {}, "7"});
   CHECK(loaded.scenario.seed == 7);
   CHECK(loaded.options.read_durations("delays.csv").value().all() ==
         std::vector<std::int64_t>{1'000'000, 3'000'000});

@@ -2,12 +2,12 @@
 
 #include <cmath>
 
+#include "base/failure.hpp"
 #include "product_study/load.hpp"
 #include "product_study/survival.hpp"
 #include "qos/measures.hpp"
 #include "results/judged_state.hpp"
 #include "sim/uncertainty/knowledge.hpp"
-#include "study/failure.hpp"
 #include "support/catch.hpp"
 
 namespace tolerance_test {
@@ -83,8 +83,7 @@ void check_rate(Scenario scenario, const std::string& state, double stops, doubl
     simulated =
         measures[flatline::qos::measure_index("false_alarms_per_node_month")].mean.value_or(0);
   };
-  sweep::execute_in_memory(std::span(&plan, 1), use,
-                           {sweep::suitable_engine(plan), 1, nullptr, {}});
+  sweep::execute_in_memory(std::span(&plan, 1), use, {{}, sweep::suitable_engine(plan)});
   CHECK(tolerance.monthly(scenario) / simulated == Approx(1).margin(within));
 }
 
@@ -102,7 +101,7 @@ TEST_CASE("plain detectors survive what their formulas say, to 1 %") {
   const Scenario two_steps = pushed(R"({"fixed_timeout": {"timeout": "5s"}, "dead_after": "10s"})");
   CHECK(survived(two_steps) == near(15 - 0.99));
   CHECK(survived(two_steps, "suspected") == near(5 - 0.99));
-  CHECK_THROWS_AS(survived(two_steps, "majority"), study::Failure);
+  CHECK_THROWS_AS(survived(two_steps, "majority"), Failure);
 }
 
 TEST_CASE("a cut costs a heartbeat more than a stop, and a tie counts against the setting") {
@@ -128,8 +127,7 @@ TEST_CASE("the curve ignores seed, losses and faults, and can be interrupted") {
   noisy.world.default_link.loss = flatline::world::Loss{0.5, {}};
   CHECK(survived(noisy) == survived(pushed(kFiveSeconds)));
   const std::atomic<bool> stop = true;
-  CHECK_THROWS_AS(study::tolerance_of(noisy, "", Interruption::stop, {{}, 1, &stop, {}}),
-                  study::Failure);
+  CHECK_THROWS_AS(study::tolerance_of(noisy, "", Interruption::stop, {{.stop = &stop}}), Failure);
 }
 
 TEST_CASE("an independent node survives the same pause in a fleet of any size") {
@@ -212,7 +210,7 @@ TEST_CASE("the rate agrees with a full simulation where monitors stop or one nod
 
 TEST_CASE("the rate of every product agrees with a full simulation", "[exhaustive]") {
   for (const std::string& name : flatline::systems::System::names()) {
-    study::LoadedScenario loaded = study::load(name, {});
+    loading::LoadedScenario loaded = study::load(name, {});
     auto& stops = loaded.scenario.world.faults.random_stalls;
     if (stops.empty()) continue;
     // The broker's own stops cause no alarm and give no ratio, so the clients stop instead.

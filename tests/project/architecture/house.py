@@ -7,6 +7,7 @@ Prints one line per violation, `path:line: [rule] what`, and ends with 1 if ther
 """
 
 import json
+import math
 import re
 import sys
 from pathlib import Path
@@ -27,38 +28,42 @@ GROUPS = {
         "scenario": "base random detect world protocol qos",
         "sim": "base random detect engine world protocol qos scenario",
         "rare": "base random detect world protocol qos scenario sim",
-        "results": "base",
+        "results": "base qos",
         "sweep": "base random detect engine world protocol qos scenario sim rare results",
-        "report": "base qos results",
-        "study": "base random detect world qos oracle scenario sim rare results sweep report",
-        "story": "base random detect world protocol qos scenario sim results sweep report study",
-        "conclusion": "base random detect world qos scenario sim rare results sweep report study story",
+        "init": "base scenario",
+        "loading": "base world qos scenario sim rare results sweep init",
+        "folders": "base world scenario sim rare results sweep loading",
+        "conclusion": "base random detect world qos scenario sim rare results sweep init loading folders",
+        "report": "base detect qos results loading conclusion",
+        "story": "base random detect world protocol qos scenario sim results sweep folders conclusion report",
     },
     "products": {
         "config": "base",
         "systems": "base detect scenario config",
-        "product_study": "base random detect world qos oracle scenario sim results sweep report study systems",
+        "product_study": "base random detect world qos oracle scenario sim results sweep init loading folders report "
+                         "systems",
     },
     "logs": {
         "trace": "base random",
         "fit": "base random world qos trace",
         "live": "base trace",
-        "scenario_readers": "base study trace",
-        "recordings": "base random detect qos scenario sim results sweep report study systems product_study trace fit",
-        "watch": "base detect qos scenario sim report study product_study trace live recordings",
+        "scenario_readers": "base loading trace",
+        "recordings": "base random detect qos scenario sim results sweep loading conclusion report systems "
+                      "product_study trace fit",
+        "watch": "base detect qos scenario sim conclusion report product_study trace live recordings",
     },
     "advice": {
-        "tune": "base random world qos oracle scenario sim rare results sweep report study story conclusion "
-                "systems product_study trace recordings",
-        "check": "base qos scenario results sweep report study conclusion config systems product_study trace "
+        "tune": "base random world qos oracle scenario sim rare results sweep loading conclusion report story systems "
+                "product_study trace recordings",
+        "check": "base qos scenario results sweep loading conclusion report config systems product_study trace "
                  "recordings tune",
     },
     "extras": {
-        "explain": "base detect qos oracle scenario results sweep report study story systems product_study",
-        "evidence": "base qos scenario sim results sweep report study product_study",
-        "shards": "base results sweep report study product_study",
-        "paper": "base detect world protocol qos oracle scenario sim results sweep report study product_study "
-                 "recordings",
+        "explain": "base detect qos oracle scenario results sweep loading report story systems product_study",
+        "evidence": "base qos scenario sim results sweep conclusion report product_study",
+        "shards": "base results sweep report product_study",
+        "paper": "base detect world protocol qos oracle scenario sim results sweep loading folders conclusion report "
+                 "product_study recordings",
     },
 }
 ARROWS = {room: uses for rooms in GROUPS.values() for room, uses in rooms.items()}
@@ -100,6 +105,24 @@ LOADER_HEADERS = re.compile(r"dlfcn\.h|link\.h")
 PURE_USES = {("stamps.cpp", "chrono"), ("capture.cpp", "arpa/inet.h")}
 SOCKET_HEADERS = re.compile(r"sys/socket\.h|netinet/.*|arpa/.*|netdb\.h|sys/epoll\.h|poll\.h|linux/.*")
 
+# The views show a finished conclusion. They may not measure, judge or choose.
+VIEWS = {"report", "story"}
+DECIDING_CALLS = re.compile(
+    r"(?<![\w.>])(?:\w+::)?(?:answer|choose|decide|decide_by_rows|evaluate|judge|pick|read_grid|rerun)\s*\(")
+
+# Amounts of work stand in these two tables: what a simulation may take, and what its steps cost.
+TABLES_OF_WORK = {"src/core/base/budgets.hpp", "src/core/sim/prices.hpp"}
+# These modules start simulations. In them, a number of this size is work, unless it turns seconds into nanoseconds.
+MEASURING = {"rare", "sweep", "folders", "conclusion", "story"}
+LEAST_WORK, MOST_WORK, SECOND = 1e8, 1e15, 1e9
+# A constant with such a name is a budget from this size on. In the group `logs` it is a time or a size of an input.
+LEAST_NAMED_WORK = 1e6
+NAMED_WORK = re.compile(r"\b(?!kNsPer|kSecondNs|kMonthNs)(?:k\w*(?:Ns|Work|Budget|Heartbeats|Beats)\w*|\w+_ns_?)"
+                        r"\s*(?:=(?!=)|\{)\s*(?P<value>[\d.e' *]+)[,;}]")
+NUMBER = r"\d[\d']*(?:\.\d+)?(?:e\d+)?"
+PRODUCT = re.compile(rf"(?<![\w.]){NUMBER}(?:\s*\*\s*{NUMBER})*(?![\w.])")
+OWN_BUDGET = re.compile(r"\bBudget(?:\s+\w+)?\s*[({]\s*\d|\bbudget::kSecond\b")
+
 # A type that two files define under one name gives the linker two bodies for one function, and it keeps either.
 NAMESPACE_OR_TYPE = re.compile(
     r"^namespace\b\s*(?P<namespace>[\w:]*)\s*\{"
@@ -136,6 +159,21 @@ def shared_types(code):
         if match["type"] and all(scopes):
             yield "::".join([*scopes, match["type"]]), code.count("\n", 0, match.start()) + 1
         scopes.append(match["namespace"])
+
+
+def value_of(product):
+    return math.prod(float(factor) for factor in product.replace("'", "").split("*"))
+
+
+def budgets_in(code, room):
+    """The matches in `code` that set an amount of work."""
+    yield from OWN_BUDGET.finditer(code)
+    for match in NAMED_WORK.finditer(code) if GROUP_OF.get(room) != "logs" else ():
+        if PRODUCT.fullmatch(match["value"].strip()) and value_of(match["value"]) >= LEAST_NAMED_WORK:
+            yield match
+    for match in PRODUCT.finditer(code) if room in MEASURING else ():
+        if LEAST_WORK <= value_of(match.group()) <= MOST_WORK and value_of(match.group()) != SECOND:
+            yield match
 
 
 class House:
@@ -226,6 +264,7 @@ class House:
             first = self.types.setdefault(name, path)
             if first != path:
                 self.report(path, line, "one-name", f"{first.relative_to(self.root)} defines {name} too")
+        self.check_floors(path, room, code)
         if room == "cli":
             return
         words = INCLUDE.sub(lambda m: " " * len(m.group()), code)
@@ -234,6 +273,16 @@ class House:
                 continue
             for word in pattern.finditer(words):
                 self.report(path, words.count("\n", 0, word.start()) + 1, rule, f"{word.group().strip()} in {room}")
+
+    def check_floors(self, path, room, code):
+        def report(match, rule, what):
+            self.report(path, code.count("\n", 0, match.start()) + 1, rule, f"{match.group().strip()} {what}")
+
+        for call in DECIDING_CALLS.finditer(code) if room in VIEWS else ():
+            report(call, "view", f"in {room}, which only shows a conclusion")
+        if str(path.relative_to(self.root)) not in TABLES_OF_WORK:
+            for budget in budgets_in(code, room):
+                report(budget, "budget", "is an amount of work; it belongs in base/budgets.hpp")
 
     def check_include(self, path, line, room, folder, mark, name):
         first = name.split("/")[0]
@@ -275,7 +324,7 @@ class House:
         header = self.root / "src" / GROUP_OF.get(owner, "") / owner / name.removeprefix(owner + "/")
         if folder.startswith("include"):
             self.report(path, line, "arrow", f'public headers include "flatline/..." and no "{name}"')
-        elif name == "build_info.hpp" and (room in ("cli", "study") or "study" in self.rooms[room][0]):
+        elif name == "build_info.hpp" and (room == "cli" or "sweep" in self.rooms[room][0] or room == "report"):
             return  # CMake makes it, for answers that name the version.
         elif not header.is_file():
             self.report(path, line, "arrow", f"there is no {name}")

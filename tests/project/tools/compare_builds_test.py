@@ -106,6 +106,16 @@ class Tool(program.ProgramTest):
         self.assertFalse((self.folder / "kept").exists())
 
     @slow
+    def test_a_sweep_is_compared_with_its_screen_and_its_page(self):
+        options = ("--questions", "1", "--first", "2", "--only", "question-2")
+        self.assertIn("1 equal, 0 different", self.compare(program.FLATLINE, *options, parts="sweeps")[1])
+        adds = self.script("adds", '"$flatline" "$@"; code=$?; echo More | tee -a out/report.html; exit $code')
+        code, said = self.compare(adds, *options, parts="sweeps")
+        self.assertEqual(code, 1)
+        self.assertIn("\n  sweep, only NEW: More\n", said)
+        self.assertIn("\n  out/report.html, only NEW: More\n", said)
+
+    @slow
     def test_a_sample_has_the_files_that_its_files_name(self):
         self.write("work/etc/main.conf", "include conf.d/*.conf\n")
         self.write("work/etc/conf.d/a.conf", "")

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "report/text/rates.hpp"
-#include "report/text/units.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "base/months.hpp"
+#include "base/rates.hpp"
+#include "base/units.hpp"
+#include "report/text/verdict_words.hpp"
 #include "systems/gaps.hpp"
 #include "tune/output/advice_writer.hpp"
 
@@ -83,7 +83,7 @@ void AdviceWriter::close_on_count() {
 }
 
 void AdviceWriter::close_on_recording() {
-  const bool is_refuted = advice_.standing == Standing::missed &&
+  const bool is_refuted = advice_.standing == Verdict::missed &&
                           advice_.choice().count->least > 0 &&
                           is_above_limit(advice_.choice().monthly.lo);
   // The lead has compared a chosen setting with the longest silence.
@@ -96,7 +96,7 @@ void AdviceWriter::close_on_recording() {
     say(out_.closing,
         fmt::format("The record alone would allow a shorter wait, but it cannot rule out {} ({}).",
                     advice_.kept_silence->what,
-                    report::round_time(advice_.kept_silence->length.seconds())));
+                    round_time(advice_.kept_silence->length.seconds())));
   } else if (advice_.record->kind() == trace::Kind::pauses) {
     say(out_.closing,
         "A log of pauses shows nothing of the network." +
@@ -123,7 +123,7 @@ void AdviceWriter::close_on_alarms() {
         extent.knows_nodes ? fmt::format("The log names {}. If you have more, add  --on N",
                                          so_many(extent.nodes, "node"))
                            : "The log names only sessions, so one node is assumed. Add  --on N",
-        advice_.standing == Standing::met ? Need::some : Need::always);
+        advice_.standing == Verdict::met ? Need::some : Need::always);
   if (!advice_.is_today_told)
     say(out_.closing,
         fmt::format("If the logged nodes did not have the default, add  --now {}=VALUE",
@@ -147,15 +147,15 @@ void AdviceWriter::close_on_length(double node_months, double nodes) {
   nodes = std::max(1.0, nodes);
   const double seconds = node_months * kMonth / nodes;
   // A longer record would not turn a miss into a pass.
-  if (advice_.standing == Standing::missed) return;
+  if (advice_.standing == Verdict::missed) return;
   if (const auto wanted_s = wanted_record_s(advice_)) {
     say(out_.closing,
         fmt::format("To prove your limit, watch {} without a false alarm.",
-                    watched_for(nodes, *wanted_s / nodes)),
+                    report::watched_for(nodes, *wanted_s / nodes)),
         Need::much);
   } else if (seconds < kFewWeeks) {
     say(out_.closing,
-        fmt::format("The record covers only {}, {}.", report::long_time(seconds),
+        fmt::format("The record covers only {}, {}.", long_time(seconds),
                     seconds < 2 * kDay ? "which promises nothing for a month"
                                        : "and may have missed a bad week"),
         Need::much);

@@ -4,13 +4,14 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "base/months.hpp"
 #include "base/text.hpp"
 #include "product_study/chain.hpp"
 #include "product_study/product.hpp"
 #include "report/text/robustness_words.hpp"
 #include "results/consequence.hpp"
-#include "study/dial.hpp"
-#include "study/months.hpp"
+#include "scenario/target_words.hpp"
+#include "sweep/dial.hpp"
 #include "tune/output/advice_json.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/views.hpp"
@@ -205,13 +206,13 @@ void add_targets(const Advice& advice, Json& out) {
   for (std::size_t t = 0; t < one.targets.size(); ++t) {
     const bool is_silence = t >= advice.targets.size();
     Json target = target_json(advice, t, portable_number);
-    target["met"] = one.targets[t].standing == Standing::met;
+    target["met"] = one.targets[t].standing == Verdict::met;
     target["standing"] = name_of(one.targets[t].standing);
     const bool asks_patience = is_silence || advice.targets[t].is_rate();
     target["rests_on"] = asks_patience && !is_silence ? basis_name(advice, one) : "simulated";
     out["targets"].push_back(target);
     if (is_missed) continue;
-    is_missed = one.targets[t].standing == Standing::missed;
+    is_missed = one.targets[t].standing == Verdict::missed;
     if (is_missed || t == 0 || asks_patience == (advice.prefer == Preference::fast))
       out["binds"] = target["target"];
   }
@@ -313,16 +314,15 @@ bool is_far_out(const systems::System& system) {
   // A default that nobody is known to change is no limit.
   constexpr double kOfDefaultAlone = 3;
   const auto shipped = system.shipped();
-  return shipped &&
-         size_of(system.dial_value()) >
-             size_of(shipped->values.back()) * (shipped->values.size() > 1 ? 1 : kOfDefaultAlone);
+  return shipped && sweep::size_of(system.dial_value()) >
+                        sweep::size_of(shipped->values.back()) *
+                            (shipped->values.size() > 1 ? 1 : kOfDefaultAlone);
 }
 
 bool offers_paste(const Advice& advice) {
-  if (!advice.chosen || !advice.choice().system || advice.standing == Standing::missed)
-    return false;
+  if (!advice.chosen || !advice.choice().system || advice.standing == Verdict::missed) return false;
   const Candidate& one = advice.choice();
-  if (advice.standing == Standing::met || advice.keeps()) return !is_unshipped(advice, one);
+  if (advice.standing == Verdict::met || advice.keeps()) return !is_unshipped(advice, one);
   for (std::size_t t = 0; t < advice.targets.size(); ++t) {
     if (advice.targets[t].is_rate() && one.targets[t].found.mean > advice.targets[t].most)
       return false;
@@ -342,7 +342,7 @@ std::vector<std::string> comment_on(const Advice& advice) {
   if (one.is_broken())
     out.emplace_back(one.defect == Defect::no_trust ? "It " + no_trust_text(advice) + "."
                                                     : "It makes very many false alarms.");
-  if (advice.standing != Standing::met)
+  if (advice.standing != Verdict::met)
     out.emplace_back("It is not proved that it meets all targets.");
   return out;
 }

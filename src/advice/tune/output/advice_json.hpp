@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "report/input/rows.hpp"
+#include "results/rows.hpp"
 #include "tune/output/advice_words.hpp"
 
 namespace flatline::study {
@@ -21,7 +21,7 @@ inline nlohmann::ordered_json estimate_json(const qos::Estimate& estimate, Numbe
 
 /// The same for a rate of false alarms. One of which only the ends are known has no value.
 inline nlohmann::ordered_json rate_json(const qos::Estimate& rate, NumberWriter number) {
-  const bool is_range = report::figure_of(rate).is_range();
+  const bool is_range = results::figure_of(rate).is_range();
   return estimate_json({is_range ? std::nullopt : rate.mean, rate.lo, rate.hi}, number);
 }
 

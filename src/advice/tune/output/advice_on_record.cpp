@@ -5,13 +5,14 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/months.hpp"
 #include "base/portable.hpp"
+#include "base/rates.hpp"
+#include "base/units.hpp"
 #include "base/words.hpp"
 #include "product_study/chain.hpp"
-#include "report/text/rates.hpp"
-#include "report/text/units.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/output/advice_writer.hpp"
 
 namespace flatline::study {
@@ -24,7 +25,7 @@ bool has_only_pauses(const Advice& advice) {
 // Two digits below two minutes, and whole seconds from there on.
 std::string silence_text(double seconds) {
   constexpr double kInMinutes = 120;
-  return seconds < kInMinutes ? report::round_time(seconds) : report::format_with_seconds(seconds);
+  return seconds < kInMinutes ? round_time(seconds) : format_with_seconds(seconds);
 }
 
 // The longest time between two heartbeats that makes no false alarm.
@@ -68,7 +69,7 @@ std::string comparison_with_named(const Advice& advice) {
         fmt::format("{} ({})", silence.what, survives_text(silence.length.seconds()));
     is_mentioned = is_mentioned && usual.find(named) != std::string::npos;
     if (silence.is_of_timers && !judged.found.mean) continue;  // A caution says why it is no pause.
-    (judged.standing == Standing::met ? met : missed).push_back(named);
+    (judged.standing == Verdict::met ? met : missed).push_back(named);
   }
   if (is_mentioned) return usual;
   if (met.empty() && missed.empty()) return "";
@@ -123,7 +124,7 @@ std::string AdviceWriter::margin_sentence(const Candidate& one) const {
 
 // A record cannot prove what a rare limit needs, but its reader has to plan with some figure.
 std::string AdviceWriter::assumed_need(const Candidate& one) const {
-  if (advice_.standing == Standing::met || !one.survives_s || advice_.seen ||
+  if (advice_.standing == Verdict::met || !one.survives_s || advice_.seen ||
       (!is_above_limit(one.monthly.mean) && !is_above_limit(one.estimate)))
     return "";
   const double node_months = recorded_node_months(advice_);
@@ -146,7 +147,7 @@ std::string AdviceWriter::assumed_need(const Candidate& one) const {
       "Assumed, not measured: if longer silences get rarer at the pace of this record, your limit "
       "needs {} about {}, or silences that are {} times shorter.",
       is_timeout ? "a timeout of" : "a setting that outlasts silences of", silence_text(*needed_s),
-      rounded_up(shorter));
+      report::rounded_up(shorter));
 }
 
 }  // namespace flatline::study

@@ -7,15 +7,16 @@
 #include <algorithm>
 #include <numeric>
 
+#include "base/months.hpp"
+#include "base/rates.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
 #include "product_study/chain.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/text.hpp"
-#include "report/text/units.hpp"
+#include "report/text/verdict_words.hpp"
 #include "results/consequence.hpp"
-#include "study/dial.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "scenario/target_words.hpp"
+#include "sweep/dial.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/trial_setting.hpp"
@@ -23,15 +24,14 @@
 namespace flatline::study {
 namespace {
 
-report::Estimate plotted_rate(const Advice& advice, const Candidate& one) {
+Estimate plotted_rate(const Advice& advice, const Candidate& one) {
   const qos::Estimate& e = one.monthly;
   if (one.on_machines) return {*e.mean, one.on_machines->front(), one.on_machines->back()};
   if (advice.basis == Basis::assumed || advice.basis == Basis::count)
-    return {is_rate_unknown(advice, one) ? report::kAbsent : e.mean.value_or(0)};
+    return {is_rate_unknown(advice, one) ? kAbsent : e.mean.value_or(0)};
   // Without an observed alarm, only the upper bound is drawn.
-  if (!(e.mean > 0)) return {report::kAbsent, report::kAbsent, e.hi.value_or(report::kAbsent)};
-  return {*e.mean, low_end(e.lo.value_or(report::kAbsent), *e.mean),
-          e.hi.value_or(report::kAbsent)};
+  if (!(e.mean > 0)) return {kAbsent, kAbsent, e.hi.value_or(kAbsent)};
+  return {*e.mean, report::low_end(e.lo.value_or(kAbsent), *e.mean), e.hi.value_or(kAbsent)};
 }
 
 // A label in a chart has room for "timeout" of "cluster.fault_detection.follower_check.timeout".
@@ -78,7 +78,7 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
     if (one.detection_p99.mean && (is_chosen || !one.always_suspects)) all.push_back(&one);
   }
   const auto place = [&](const Candidate* one) {
-    return is_dial ? size_of(*one->dial) : one->detection_mean.mean.value_or(0);
+    return is_dial ? sweep::size_of(*one->dial) : one->detection_mean.mean.value_or(0);
   };
   std::ranges::stable_sort(all, {}, place);
   out.chosen = all.size() / 2;
@@ -97,14 +97,13 @@ std::optional<report::Slider> slider_of(const Advice& advice) {
     const std::string whose = one->is_now               ? ", current"
                               : one->default_of.empty() ? ""
                                                         : ", " + one->default_of;
-    out.stops.push_back(
-        {place(one), name, one->detection_mean.mean.value_or(report::kAbsent),
-         *one->detection_p99.mean, plotted_rate(advice, *one),
-         one->rank < Candidate::kAside ? name + whose : "",
-         one->survives_s ? survives_text(one->survives_s) : "",
-         time_text(advice, one->detection_p99.mean),
-         report::format_with_seconds(one->detection_mean.mean.value_or(report::kAbsent)),
-         one->estimate.value_or(report::kAbsent)});
+    out.stops.push_back({place(one), name, one->detection_mean.mean.value_or(kAbsent),
+                         *one->detection_p99.mean, plotted_rate(advice, *one),
+                         one->rank < Candidate::kAside ? name + whose : "",
+                         one->survives_s ? survives_text(one->survives_s) : "",
+                         time_text(advice, one->detection_p99.mean),
+                         format_with_seconds(one->detection_mean.mean.value_or(kAbsent)),
+                         one->estimate.value_or(kAbsent)});
   }
   return out.stops.size() < 2 ? std::nullopt : std::optional(out);
 }
@@ -159,7 +158,7 @@ std::string main_cause(const Candidate& one) {
       std::distance(one.by_cause.begin(), std::ranges::max_element(one.by_cause)));
   return fmt::format("The main cause of the false alarms with {}: {} ({}).", name_of(one),
                      report::cause_in_words(qos::name_of(static_cast<qos::Cause>(most))),
-                     report::readable_percent(static_cast<double>(one.by_cause.at(most)) / all));
+                     readable_percent(static_cast<double>(one.by_cause.at(most)) / all));
 }
 
 std::string variant_sentence(const Advice& advice, const Variant& variant) {
@@ -206,14 +205,14 @@ void add_decision_record(const Advice& advice, report::ChartPage& page) {
   std::vector<std::string> change;
   if (now != nullptr) change.push_back(describe("Today", *now, other));
   if (other != nullptr)
-    change.push_back(describe(advice.standing == Standing::missed ? "The nearest" : "The proposal",
-                              *other, now));
+    change.push_back(
+        describe(advice.standing == Verdict::missed ? "The nearest" : "The proposal", *other, now));
   std::vector<std::string> targets(page.facts.begin() + 1, page.facts.end());
   if (advice.losses)
     targets.push_back(
         fmt::format("the least lost time, if a false alarm costs {} and a node crashes every {}",
-                    report::exact_time(advice.losses->false_alarm.seconds()),
-                    report::span_said(advice.losses->between_crashes.seconds())));
+                    exact_time(advice.losses->false_alarm.seconds()),
+                    span_said(advice.losses->between_crashes.seconds())));
   const std::string asked =
       fmt::format("{}, with {}. {}", advice.title, page.facts.front(),
                   targets.empty() ? "No target was given."
@@ -293,19 +292,18 @@ std::vector<std::string> asked_for(const Advice& advice) {
       out.push_back(
           fmt::format("{} limited to {} {}", rates.alarms(), rates.limit(), rates.unit()));
     } else {
-      out.push_back("must detect 99 % of crashes within " +
-                    report::format_with_seconds(target.most));
+      out.push_back("must detect 99 % of crashes within " + format_with_seconds(target.most));
     }
   }
   for (const systems::Silence& silence : advice.survives)
-    out.push_back(fmt::format("must survive {} ({})", silence.what,
-                              report::round_time(silence.length.seconds())));
+    out.push_back(
+        fmt::format("must survive {} ({})", silence.what, round_time(silence.length.seconds())));
   return out;
 }
 
-Answer answer_of(const Advice& advice) {
+report::Answer answer_of(const Advice& advice) {
   const Sentences sentences = sentences_of(advice);
-  Answer answer;
+  report::Answer answer;
   report::ChartPage& page = answer.page;
   page.kind = "flatline tune";
   page.title = advice.title;
@@ -368,7 +366,7 @@ Answer answer_of(const Advice& advice) {
   const bool has_limit =
       !advice.targets.empty() || !advice.survives.empty() || advice.weighs_losses;
   const bool cannot_work = advice.chosen && advice.choice().defect == Defect::no_trust;
-  answer.targets_met = !(has_limit || cannot_work) || advice.standing == Standing::met;
+  answer.targets_met = !(has_limit || cannot_work) || advice.standing == Verdict::met;
   return answer;
 }
 

@@ -5,14 +5,15 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/months.hpp"
+#include "base/rates.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "base/words.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
-#include "report/text/units.hpp"
+#include "report/text/verdict_words.hpp"
 #include "results/consequence.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/output/advice_writer.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/shown_figures.hpp"
@@ -24,7 +25,7 @@ namespace {
 
 bool is_too_slow(const Advice& advice, const Candidate& one) {
   for (std::size_t t = 0; t < advice.targets.size(); ++t) {
-    if (!advice.targets[t].is_rate() && one.targets[t].standing != Standing::met) return true;
+    if (!advice.targets[t].is_rate() && one.targets[t].standing != Verdict::met) return true;
   }
   return false;
 }
@@ -87,7 +88,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   // If the sentences so far have also spoken of another setting, "it" could be either.
   const bool follows_base = base_ != nullptr && base_ != &one &&
                             (advice_.calls_base_broken ||
-                             (advice_.standing == Standing::met && is_unshipped(advice_, *base_)));
+                             (advice_.standing == Verdict::met && is_unshipped(advice_, *base_)));
   const bool is_swept = !advice_.sweep_headline.empty();
   const bool follows_other = follows_base || (!one.tripped_by.empty() && is_swept);
   std::string facts =
@@ -100,22 +101,21 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
   if (!is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one));
   say_other_times(one);
   const bool is_in_table = is_offer_from_record() ||
-                           (advice_.basis == Basis::assumed && advice_.standing == Standing::met);
+                           (advice_.basis == Basis::assumed && advice_.standing == Verdict::met);
   if (!one.always_suspects || one.monthly.mean)
     say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);
   if (is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one), Need::little);
-  say(out_.lead, report::worst_group_sentence(one.worst_group, one.average * report::kOnceAMonth,
+  say(out_.lead, report::worst_group_sentence(one.worst_group, one.average * kOnceAMonth,
                                               asked_period(advice_)));
   if (one.worst_group.empty() && one.average > 0 && for_report(one.monthly).is_range())
     say(out_.lead,
-        report::unknown_group_sentence(one.average * report::kOnceAMonth, asked_period(advice_)));
-  if (advice_.standing == Standing::met)
-    say(out_.lead, report::slow_group_sentence(advice_.groups));
+        report::unknown_group_sentence(one.average * kOnceAMonth, asked_period(advice_)));
+  if (advice_.standing == Verdict::met) say(out_.lead, report::slow_group_sentence(advice_.groups));
   if (advice_.headroom)
     say(out_.lead, report::headroom_sentence(*advice_.headroom, advice_.candidates.size() > 1));
   if (advice_.is_fragile)
     say(out_.lead, "This choice is fragile. To allow for worse faults, add --headroom " +
-                       format_number(report::kUsualHeadroom) + ".");
+                       format_number(conclusion::kUsualHeadroom) + ".");
   say(out_.lead, report::incident_sentence(advice_.incident), Need::much);
   const std::string needed = assumed_need(one);
   const bool is_by_estimate =
@@ -126,13 +126,13 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
     say(out_.lead,
         fmt::format("False alarms and undetected crashes then cost each node {} {} a month.",
                     advice_.basis == Basis::recording ? "at most" : "about",
-                    report::round_time(*one.time_lost_s)),
+                    round_time(*one.time_lost_s)),
         Need::some);
   if (advice_.other_end) say(out_.lead, other_end(advice_.candidates[*advice_.other_end]));
-  if (advice_.standing == Standing::missed && target_count() > 0 &&
-      one.defect != Defect::no_trust && !advice_.unexplained && !has_other_cause())
+  if (advice_.standing == Verdict::missed && target_count() > 0 && one.defect != Defect::no_trust &&
+      !advice_.unexplained && !has_other_cause())
     say(out_.lead, other_settings_sentence(advice_), Need::much);
-  if (advice_.standing != Standing::met && base_ != nullptr && base_->is_now &&
+  if (advice_.standing != Verdict::met && base_ != nullptr && base_->is_now &&
       base_->monthly.mean < one.monthly.mean && is_too_slow(advice_, *base_))
     say(out_.lead, fmt::format("The current {} makes fewer false alarms, but it is too slow.",
                                name_of(*base_, &one)));
@@ -142,7 +142,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
       one.detection_p99.mean > kNotablySlower * *base_->detection_p99.mean)
     say(out_.lead,
         fmt::format("The price: a crash goes undetected {} times as long as {}.",
-                    rounded(*one.detection_p99.mean / *base_->detection_p99.mean),
+                    report::rounded(*one.detection_p99.mean / *base_->detection_p99.mean),
                     base_->is_now               ? "with the current setting"
                     : base_->default_of.empty() ? "with your setting"
                                                 : "with the default"),
@@ -178,10 +178,10 @@ std::string AdviceWriter::headline_for_offer(const Candidate& one) const {
 
 // The search has found nothing better than a broken setting, which is still no advice to keep it.
 std::string AdviceWriter::headline_for_broken(const Candidate& one, const std::string& name) const {
-  const bool is_missed = advice_.standing == Standing::missed;
+  const bool is_missed = advice_.standing == Verdict::missed;
   if (target_count() > 0)
     return fmt::format("As it is, {} {} {}.{}", name,
-                       advice_.standing == Standing::met ? "meets" : "may meet", your_targets(),
+                       advice_.standing == Verdict::met ? "meets" : "may meet", your_targets(),
                        caveat(one));
   if (advice_.weighs_losses) return fmt::format("As it is, {} loses the least time.", name);
   if (one.count && !is_missed) return fmt::format("As it is, {} is broken.{}", name, caveat(one));
@@ -191,9 +191,9 @@ std::string AdviceWriter::headline_for_broken(const Candidate& one, const std::s
 std::string AdviceWriter::headline(const Candidate& one) const {
   const std::string name = name_of(one, base_);
   if (system_ != nullptr && !system_->fixed().empty()) {
-    const char* does = advice_.standing == Standing::met      ? "meets"
-                       : advice_.standing == Standing::missed ? "misses"
-                                                              : "may meet";
+    const char* does = advice_.standing == Verdict::met      ? "meets"
+                       : advice_.standing == Verdict::missed ? "misses"
+                                                             : "may meet";
     return target_count() == 0 ? system_->fixed()
                                : fmt::format("As it is, {} {} {}. {}", name, does, your_targets(),
                                              system_->fixed());
@@ -209,26 +209,26 @@ std::string AdviceWriter::headline(const Candidate& one) const {
     std::string order = order_of(advice_);
     order[0] = small_letter(order[0]);
     return fmt::format("Until you know the cause, {}.{}", order,
-                       one.standing == Standing::missed && target_count() > 0
+                       one.standing == Verdict::missed && target_count() > 0
                            ? fmt::format(" It misses {}.", your_targets())
                            : "");
   }
   if (one.defect == Defect::no_trust) return fmt::format("As it is, {} cannot work.", name);
-  const bool is_missed = advice_.standing == Standing::missed && target_count() > 0;
+  const bool is_missed = advice_.standing == Verdict::missed && target_count() > 0;
   if (advice_.form != Advice::Form::choices && advice_.keeps() && one.is_broken() && !is_missed)
     return headline_for_broken(one, name);
   const std::string beyond =
       is_unshipped(advice_, one) ? ", which is " + beyond_text(*one.system) : "";
   if (is_missed) {
     const auto holds = [](const JudgedFigure& target) {
-      return target.standing == Standing::met || target.is_by_one_off;
+      return target.standing == Verdict::met || target.is_by_one_off;
     };
-    if (!one.tripped_by.empty() && one.standing == Standing::missed &&
+    if (!one.tripped_by.empty() && one.standing == Verdict::missed &&
         std::ranges::all_of(one.targets, holds))
       return fmt::format(
           "No setting meets {0}, because of {1}. Apart from {1}, the best is {2}{3}.",
           your_targets(), one.tripped_by, name, beyond);
-    if (one.is_broken() && one.standing != Standing::missed)
+    if (one.is_broken() && one.standing != Verdict::missed)
       return fmt::format("No usable setting meets {}. The nearest is {}{}.", your_targets(), name,
                          beyond);
     if (advice_.candidates.size() == 1)
@@ -242,15 +242,15 @@ std::string AdviceWriter::headline(const Candidate& one) const {
     return fmt::format("You asked about {}.", name);
   if (advice_.form == Advice::Form::choices) return headline_for_axis(one, name);
   if (!beyond.empty() && !advice_.keeps() && advice_.basis == Basis::assumed &&
-      advice_.standing == Standing::undecided)
+      advice_.standing == Verdict::undecided)
     return fmt::format("No setting is proved to meet {}. The nearest is {}{}.", your_targets(),
                        name, beyond);
   if (!beyond.empty() && !advice_.keeps())
     return fmt::format(
         "{} would need {}{}. Measure before you go there.",
-        target_count() > 0 || advice_.weighs_losses ? capital(your_targets()) : "You", name,
+        target_count() > 0 || advice_.weighs_losses ? report::capital(your_targets()) : "You", name,
         beyond);
-  if (advice_.basis == Basis::recording && advice_.standing != Standing::met &&
+  if (advice_.basis == Basis::recording && advice_.standing != Verdict::met &&
       is_above_limit(one.estimate))
     return fmt::format(
         "No setting is likely to meet your limit. The nearest is {}, which may not be enough.",
@@ -281,15 +281,16 @@ std::string AdviceWriter::caveat(const Candidate& one) const {
                   : " A somewhat longer wait would spare few of these alarms, so look for their "
                     "cause.";
   }
-  if (advice_.standing == Standing::met && !advice_.keeps() && base_ != nullptr &&
+  if (advice_.standing == Verdict::met && !advice_.keeps() && base_ != nullptr &&
       is_unshipped(advice_, *base_))
-    return fmt::format(" {} is {}.", capital(base_->is_now ? "the current value" : "your value"),
+    return fmt::format(" {} is {}.",
+                       report::capital(base_->is_now ? "the current value" : "your value"),
                        beyond_text(*base_->system));
-  if (advice_.standing == Standing::met) return "";
-  if (target_count() > 0 && one.standing == Standing::met && one.system && fails_check(*one.system))
+  if (advice_.standing == Verdict::met) return "";
+  if (target_count() > 0 && one.standing == Verdict::met && one.system && fails_check(*one.system))
     return fmt::format(" That meets {} as simulated, but check would not pass it; see below.",
                        your_targets());
-  if (!advice_.origin.doubts.empty() && advice_.standing == Standing::undecided &&
+  if (!advice_.origin.doubts.empty() && advice_.standing == Verdict::undecided &&
       (one.count ? holds_as_read(one) : true))
     return " That holds only if the files were read rightly; see the doubt below.";
   switch (advice_.basis) {
@@ -310,7 +311,7 @@ std::string AdviceWriter::caveat(const Candidate& one) const {
       if (is_above_limit(one.monthly.mean)) return " That is probably not enough.";
       return " That is an estimate, with a margin: a count at the current setting cannot prove it.";
     case Basis::scenario:
-      if (advice_.standing == Standing::undecided)
+      if (advice_.standing == Verdict::undecided)
         return " That may be enough, but the simulation cannot prove it.";
       break;
     case Basis::recording:
@@ -338,7 +339,7 @@ bool AdviceWriter::is_above_limit(const std::optional<double>& monthly) const {
 bool AdviceWriter::holds_as_read(const Candidate& one) const {
   return std::ranges::all_of(advice_.targets, [&](const scenario::Target& target) {
     return !target.is_rate() || !advice_.record ||
-           advice_.record->as_read(*one.count, target, Bar::proof) == Standing::met;
+           advice_.record->as_read(*one.count, target, conclusion::Bar::proof) == Verdict::met;
   });
 }
 
@@ -356,10 +357,10 @@ void AdviceWriter::say_other_times(const Candidate& one) {
   }
   for (std::size_t s = 0; s < advice_.survives.size(); ++s) {
     if (advice_.survives[s].is_cut)
-      say(out_.lead, fmt::format("It survives a cut of the network of {}; {} takes {}.",
-                                 survives_text(one.targets[advice_.targets.size() + s].found.mean),
-                                 advice_.survives[s].what,
-                                 report::round_time(advice_.survives[s].length.seconds())));
+      say(out_.lead,
+          fmt::format("It survives a cut of the network of {}; {} takes {}.",
+                      survives_text(one.targets[advice_.targets.size() + s].found.mean),
+                      advice_.survives[s].what, round_time(advice_.survives[s].length.seconds())));
   }
 }
 
@@ -367,7 +368,7 @@ std::string AdviceWriter::watched_text() const {
   const AlarmExtent& extent = advice_.record->extent();
   if (advice_.basis == Basis::recording && !advice_.origin.known.empty())
     return advice_.origin.known;
-  return report::long_time(extent.seconds) +
+  return long_time(extent.seconds) +
          (extent.nodes > 1 && extent.knows_nodes ? fmt::format(" on {} nodes", extent.nodes) : "");
 }
 
@@ -388,13 +389,13 @@ std::string AdviceWriter::rate_sentence(const Candidate& one) const {
       return limit.empty() &&
                      machines.value_or(systems::Machines::usual) == systems::Machines::usual
                  ? ""
-                 : fmt::format("{}, on {}: {}{}.", capital(rates_.alarms()),
+                 : fmt::format("{}, on {}: {}{}.", report::capital(rates_.alarms()),
                                machines ? std::string(name_of(*machines)) + " machines"
                                         : "the assumed pauses",
                                assumed_phrase(advice_, one, one.monthly.mean.value_or(0)), limit);
     }
     case Basis::scenario:
-      return fmt::format("{}: {}{}.", capital(rates_.alarms()), rate, limit);
+      return fmt::format("{}: {}{}.", report::capital(rates_.alarms()), rate, limit);
     case Basis::count:
       return fmt::format("{} {} {}{}{}.", advice_.record ? logged_text() + ", or" : "You count",
                          rates_.counted(*base_->monthly.mean), rates_.unit(),
@@ -446,7 +447,7 @@ std::string beyond_text(const systems::System& system) {
 
 std::string given_up_sentence(const systems::Silence& silence) {
   return fmt::format("What you give up: {} ({}) will make false alarms.", silence.what,
-                     report::round_time(silence.length.seconds()));
+                     round_time(silence.length.seconds()));
 }
 
 Sentences sentences_of(const Advice& advice) {

@@ -5,13 +5,14 @@
 
 #include <algorithm>
 
+#include "base/months.hpp"
+#include "base/units.hpp"
 #include "base/words.hpp"
 #include "recordings/regular_alarms.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/units.hpp"
+#include "report/text/verdict_words.hpp"
 #include "results/consequence.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/output/advice_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/shown_figures.hpp"
@@ -103,7 +104,7 @@ void add_simulated_columns(const Advice& advice, const Candidates& rows, report:
   const RateWords rates(advice);
   const bool as_sweep = has_rates_of_sweep(advice);
   const auto cell = [&](const qos::Estimate& monthly) {
-    return report::rate_figure(asked_period(advice), for_report(monthly, sweep_factor(advice)));
+    return rate_figure(asked_period(advice), for_report(monthly, sweep_factor(advice)));
   };
   if (as_sweep) table.group = rates.alarms() + rates.scope();
   add_column(rows, "simulated", table, [&](const Candidate& one) -> std::string {
@@ -195,7 +196,7 @@ report::PageTable table_of(const Advice& advice, int rank) {
   if (std::ranges::any_of(rows, [](const Candidate* one) { return one->time_lost_s.has_value(); }))
     add_column(rows, advice.nodes > 1 ? "time lost a month per node" : "time lost a month", table,
                [](const Candidate& one) {
-                 return one.time_lost_s ? report::round_time(*one.time_lost_s) : "not known";
+                 return one.time_lost_s ? round_time(*one.time_lost_s) : "not known";
                });
   add_rate_columns(advice, rows, table);
   return table;

@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/rates.hpp"
 #include "base/words.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
+#include "report/text/verdict_words.hpp"
 #include "results/consequence.hpp"
-#include "study/verdict_words.hpp"
 #include "tune/output/reasons.hpp"
 #include "tune/output/shown_figures.hpp"
 
@@ -20,7 +20,7 @@ namespace {
 
 // The tightest time limit that `seconds` meets, or NaN.
 double limit_above(const Advice& advice, double seconds) {
-  double limit = report::kAbsent;
+  double limit = kAbsent;
   for (const scenario::Target& target : advice.targets) {
     if (!target.is_rate() && seconds <= target.most) limit = std::fmin(limit, target.most);
   }
@@ -32,7 +32,7 @@ double limit_above(const Advice& advice, double seconds) {
 std::string count_text(double alarms) {
   constexpr double kMany = 10;
   if (is_hardly_any(alarms)) return "none";
-  return alarms >= kMany ? report::readable_count(std::round(alarms)) : rounded(alarms);
+  return alarms >= kMany ? readable_count(std::round(alarms)) : report::rounded(alarms);
 }
 
 std::string order_of(const Advice& advice) {
@@ -66,7 +66,7 @@ std::string time_text(const Advice& advice, const std::optional<double>& seconds
 }
 
 std::string facts_of(const Advice& advice, const Candidate& candidate) {
-  const report::Estimate p99 = for_report(candidate.detection_p99);
+  const Estimate p99 = for_report(candidate.detection_p99);
   const std::string time = advice.sweep_headline.empty()
                                ? time_text(advice, p99.mean)
                                : report::format_detection_time(p99, limit_above(advice, p99.mean));

@@ -46,7 +46,7 @@ class RateWords {
   std::string alarms_ = "false alarms", period_ = "a month", whose_;
   double times_ = 1, limit_ = 0, rarest_ = 0;
   double sweep_factor_ = 0;  // from monthly rates to those of `sweep`; 0 without its words
-  report::RatePeriod asked_period_;
+  RatePeriod asked_period_;
   bool is_assumed_ = false;
 };
 

@@ -7,7 +7,7 @@
 namespace flatline::study {
 
 /// `is_concluded`: the conclusion of a sweep has judged the choice. REQUIRES: advice.chosen.
-Standing standing_of_answer(const TuneRequest& request, const Advice& advice, bool is_concluded);
+Verdict standing_of_answer(const TuneRequest& request, const Advice& advice, bool is_concluded);
 
 /// For alarms that may have another cause than silences: names the setting that outlasts their
 /// lengths. As long as that setting may meet the targets, the answer is not `missed`.

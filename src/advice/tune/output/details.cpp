@@ -7,14 +7,15 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/budgets.hpp"
+#include "base/months.hpp"
+#include "base/rates.hpp"
 #include "base/words.hpp"
 #include "product_study/product.hpp"
 #include "product_study/store_outage.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/traffic_words.hpp"
+#include "report/text/verdict_words.hpp"
 #include "scenario/remarks.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/rows.hpp"
 #include "tune/output/advice_words.hpp"
@@ -37,7 +38,7 @@ bool sweeps_loss(const TuneRequest& request) {
 std::string world_text(const TuneRequest& request, const Advice& advice) {
   const scenario::Scenario& scenario = request.base();
   const Duration interval = advice.chosen ? advice.choice().interval : scenario.push.interval;
-  std::vector<std::string> parts{"a heartbeat every " + said(detect::Value(interval))};
+  std::vector<std::string> parts{"a heartbeat every " + report::said(detect::Value(interval))};
   for (const auto& fault : list_of(scenario.world.faults)) {
     const std::string kind = fault.kind == world::FaultKind::stall ? "pauses" : "outages";
     if (fault.silences() && !std::ranges::contains(parts, kind)) parts.push_back(kind);
@@ -47,7 +48,7 @@ std::string world_text(const TuneRequest& request, const Advice& advice) {
     parts.emplace_back("losses in bursts");
   } else if (!sweeps_loss(request) && scenario.world.links.empty()) {
     const double lost = loss ? loss->probability : 0;
-    parts.push_back(lost > 0 ? report::plain_number(100 * lost) + " % loss" : "no loss");
+    parts.push_back(lost > 0 ? plain_number(100 * lost) + " % loss" : "no loss");
   }
   return joined(parts, " and ");
 }
@@ -94,7 +95,7 @@ void add_cautions(const TuneRequest& request, Advice& advice) {
   }
   for (const systems::Silence& silence : request.survives) {
     if (!silence.is_of_timers) continue;
-    all.push_back(capital(silence.what) +
+    all.push_back(report::capital(silence.what) +
                   (only_answers(request)
                        ? " still answers pings, because that needs no timer. A frozen one does not."
                        : " delays the timer that sends the heartbeats, which counts as a pause."));
@@ -107,12 +108,12 @@ void add_cautions(const TuneRequest& request, Advice& advice) {
 // search may find.
 std::optional<report::BeatChart> first_mistake(const std::vector<const TrialSetting*>& settings,
                                                const Advice& advice) {
-  constexpr double kSearchNs = 3e8, kLeastExpected = 0.3;
+  constexpr double kLeastExpected = 0.3;
   for (std::size_t i = *advice.chosen + 1; i-- > 0;) {
     const Candidate& one = advice.candidates[i];
     if (one.rank > Candidate::kAside) continue;
     const auto [setup, range] = settings[i]->setup_and_range();
-    const double node_s = kSearchNs / ns_of_node_second(setup.scenario(), 1);
+    const double node_s = budget::kAlarmOfTuneNs / ns_of_node_second(setup.scenario(), 1);
     if (one.monthly.mean.value_or(0) * node_s < kLeastExpected * kMonth) continue;
     sweep::World world{{}, setup.scenario(), {}, {{0, range.setting(0)}}};
     const double length_s = node_s / static_cast<double>(watched_at_once(world.scenario));
@@ -136,7 +137,7 @@ void add_causes(const TuneRequest& request, const Question& question, TrialOptio
                 Advice& advice) {
   options.is_rough = true;
   const TuneRequest simulated = as_simulated(request);
-  SettingEvaluator fitted(simulated, question, options, Bar::proof);
+  SettingEvaluator fitted(simulated, question, options, conclusion::Bar::proof);
   for (std::size_t i = 0; i <= *advice.chosen; ++i) {
     if (advice.candidates[i].rank >= Candidate::kAside) continue;
     advice.candidates[i].by_cause = advice.basis == Basis::assumed
@@ -159,7 +160,7 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
   }
   if (advice.evidence)
     advice.assumed = fmt::format("The scenario was fitted to a record of {}.{}{}",
-                                 report::long_time(advice.evidence->record.seconds()),
+                                 long_time(advice.evidence->record.seconds()),
                                  advice.assumed.empty() ? "" : " ", advice.assumed);
   for (const std::size_t asked : advice.asked) {
     if (!advice.candidates[asked].detection_mean.mean)
@@ -181,7 +182,7 @@ void add_assumptions(const TuneRequest& request, const TrialOptions& options, Ad
   if (times > kStrange || times < 1 / kStrange)
     advice.cautions.push_back(fmt::format(
         "You count {} times {} false alarms than the {} makes, so yours may have other causes.",
-        rounded(std::max(times, 1 / times)), times > 1 ? "more" : "fewer",
+        report::rounded(std::max(times, 1 / times)), times > 1 ? "more" : "fewer",
         evidence ? "recording" : "scenario"));
   advice.asides.push_back(fmt::format(
       "If you know how long the alarms last:  --seen \"{}: 5s to 30s\"", request.seen->text));

@@ -9,8 +9,8 @@
 #include "base/text.hpp"
 #include "product_study/chain.hpp"
 #include "product_study/product.hpp"
-#include "study/dial.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
+#include "sweep/dial.hpp"
 #include "tune/output/advice_words.hpp"
 #include "tune/settings/trial_setting.hpp"
 
@@ -20,11 +20,13 @@ std::string shipped_text(const systems::System& system) {
   const std::vector<detect::Value> values = system.shipped()->values;
   // A product that writes a time as a bare number of milliseconds has its range written so too.
   const NamedValue own = named_value(system, system.dial().name);
-  const bool is_bare =
-      own.full != own.brief && parse_number(own.brief).value() > 2 * size_of(system.dial_value());
+  const bool is_bare = own.full != own.brief &&
+                       parse_number(own.brief).value() > 2 * sweep::size_of(system.dial_value());
   const auto text = [&](const detect::Value& value) {
     const auto* time = std::get_if<Duration>(&value);
-    return is_bare ? system.written(value) : time != nullptr ? set_time(*time) : said(value);
+    return is_bare           ? system.written(value)
+           : time != nullptr ? set_time(*time)
+                             : report::said(value);
   };
   return values.size() == 1 ? text(values.front())
                             : text(values.front()) + " to " + text(values.back());

@@ -5,11 +5,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/months.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/verdict_words.hpp"
 #include "results/consequence.hpp"
 #include "scenario/target_period.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/output/advice_words.hpp"
 #include "tune/output/shown_figures.hpp"
 
@@ -31,7 +32,7 @@ RateWords::RateWords(const Advice& advice)
   const bool is_of_all =
       unit != nullptr ? unit->of_cluster() : system != nullptr && advice.axis != "nodes";
   if (advice.nodes > 1)
-    whose_ = is_of_all ? fmt::format(" on all {} nodes", report::readable_count(nodes))
+    whose_ = is_of_all ? fmt::format(" on all {} nodes", readable_count(nodes))
                        : " per " + (system != nullptr ? system->watched() : "node");
   times_ = is_of_all ? nodes : 1;
   if (unit != nullptr) {
@@ -49,40 +50,40 @@ RateWords::RateWords(const Advice& advice)
 // Neither an assumption nor a simulation supports a smaller number.
 double RateWords::least() const {
   constexpr double kLeast = 0.001;
-  return limit_ > 0 ? std::min(kLeast, report::in_digits(limit_, 1)) : kLeast;
+  return limit_ > 0 ? std::min(kLeast, in_digits(limit_, 1)) : kLeast;
 }
 
 std::string RateWords::rough(double monthly) const {
-  if (monthly * times_ < least()) return "fewer than " + report::plain_number(least());
+  if (monthly * times_ < least()) return "fewer than " + plain_number(least());
   return (is_assumed_ ? "about " : "at least ") + number(monthly);
 }
 
 std::string RateWords::number(double monthly) const {
   constexpr double kRounding = 1.001;
   const double rate = monthly * times_;
-  if (rate < least()) return "<" + report::plain_number(least());
+  if (rate < least()) return "<" + plain_number(least());
   const int digits = is_assumed_ ? 1 : 2;
-  double shown = report::in_digits(rate, digits);
+  double shown = in_digits(rate, digits);
   const double step = std::pow(10, std::floor(std::log10(rate)) + 1 - digits);
   if (limit_ > 0 && rate > limit_ * kRounding && shown <= limit_ * kRounding) shown += step;
   if (limit_ > 0 && rate <= limit_ && shown > limit_ * kRounding) shown -= step;
-  return report::plain_number(report::in_digits(shown, digits));
+  return plain_number(in_digits(shown, digits));
 }
 
 std::string RateWords::counted(double monthly) const {
-  return rounded(monthly * times_);
+  return report::rounded(monthly * times_);
 }
 
 std::string RateWords::bound(double monthly) const {
   const double rate = std::max(monthly, rarest_) * times_;
-  return limit_ > 0 && rate <= limit_ && rate > 0.9 * limit_ ? report::plain_number(limit_)
-                                                             : rounded_up(rate);
+  return limit_ > 0 && rate <= limit_ && rate > 0.9 * limit_ ? plain_number(limit_)
+                                                             : report::rounded_up(rate);
 }
 
 std::string RateWords::interval(const qos::Estimate& monthly) const {
   if (!monthly.hi) return "not known";
-  const double lo = low_end(monthly.lo.value_or(0), monthly.mean.value_or(0));
-  return fmt::format("{} to {}", rounded(lo * times_), bound(*monthly.hi));
+  const double lo = report::low_end(monthly.lo.value_or(0), monthly.mean.value_or(0));
+  return fmt::format("{} to {}", report::rounded(lo * times_), bound(*monthly.hi));
 }
 
 std::string RateWords::period() const {
@@ -96,7 +97,7 @@ std::string RateWords::unit() const {
 std::string RateWords::phrase(const qos::Estimate& monthly) const {
   if (!monthly.mean && !monthly.hi) return "not known";
   if (sweep_factor_ > 0)
-    return report::rate_phrase(asked_period_, for_report(monthly, sweep_factor_)) + whose_;
+    return rate_phrase(asked_period_, for_report(monthly, sweep_factor_)) + whose_;
   if (is_assumed_ || !monthly.hi) return rough(monthly.mean.value_or(0)) + " " + unit();
   if (!(monthly.mean > 0) || *monthly.hi < rarest_)
     return fmt::format("at most {} {}", bound(*monthly.hi), unit());
@@ -104,7 +105,7 @@ std::string RateWords::phrase(const qos::Estimate& monthly) const {
 }
 
 std::string RateWords::limit() const {
-  return limit_ > 0 ? report::plain_number(limit_) : "";
+  return limit_ > 0 ? plain_number(limit_) : "";
 }
 
 std::string limit_clause(const Advice& advice) {

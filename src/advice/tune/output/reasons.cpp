@@ -7,13 +7,13 @@
 #include <algorithm>
 #include <array>
 
+#include "base/months.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "product_study/survival.hpp"
 #include "recordings/alarm_log.hpp"
 #include "recordings/likely_causes.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
 #include "tune/output/advice_words.hpp"
 #include "tune/output/spare_sentences.hpp"
 #include "tune/settings/setting_rules.hpp"
@@ -26,7 +26,7 @@ std::string defect_text(const Advice& advice, const Candidate& one) {
   if (one.defect == Defect::no_trust) return no_trust_text(advice);
   if (one.defect == Defect::no_pause) return "survives no pause at all";
   const bool is_hourly = one.defect == Defect::hourly;
-  const std::string nodes = report::readable_count(static_cast<double>(advice.nodes));
+  const std::string nodes = readable_count(static_cast<double>(advice.nodes));
   return fmt::format("makes more than one false alarm {}{}", is_hourly ? "an hour" : "a day",
                      advice.nodes == 1 ? ""
                      : is_hourly       ? " on all " + nodes + " nodes together"
@@ -35,7 +35,7 @@ std::string defect_text(const Advice& advice, const Candidate& one) {
 
 bool misses_rate(const Advice& advice, const Candidate& one) {
   for (std::size_t t = 0; t < advice.targets.size(); ++t) {
-    if (advice.targets[t].is_rate() && one.targets[t].standing == Standing::missed) return true;
+    if (advice.targets[t].is_rate() && one.targets[t].standing == Verdict::missed) return true;
   }
   return false;
 }
@@ -107,7 +107,7 @@ void add_defects(const TuneRequest& request, Advice& advice) {
   if (one.is_broken() && one.defect != Defect::no_trust && !misses_rate(advice, one) &&
       !opens_with_causes) {
     const bool follows_warning =
-        advice.standing == Standing::missed || (advice.keeps() && !request.has_wish());
+        advice.standing == Verdict::missed || (advice.keeps() && !request.has_wish());
     advice.reasons.push_back((follows_warning ? "It " : "But it ") + defect_text(advice, one) +
                              ".");
   }
@@ -127,8 +127,8 @@ void add_defects(const TuneRequest& request, Advice& advice) {
   if (is_short || is_shorter(*base.system, wait_s))
     advice.reasons.push_back(fmt::format(
         "The makers of {} want {} to span at least {} round trips, which is {} here.{}",
-        request.system->name(), advice.dial, rounded(request.system->dial().round_trips),
-        report::readable_time(*wait_s), is_short ? " This setting is shorter." : ""));
+        request.system->name(), advice.dial, report::rounded(request.system->dial().round_trips),
+        readable_time(*wait_s), is_short ? " This setting is shorter." : ""));
 }
 
 bool is_logged_cycle(const Advice& advice) {
@@ -143,9 +143,8 @@ bool is_logged_cycle(const Advice& advice) {
 std::vector<std::string> why_no_wait_helps(const Advice& advice) {
   constexpr double kRounding = 1.2, kMost = 1e6;
   const UnexplainedCount& count = *advice.unexplained;
-  const std::string every =
-      fmt::format("A node has one every {}", report::round_time(count.every_s));
-  const std::string silence = report::round_time(count.silence_s);
+  const std::string every = fmt::format("A node has one every {}", round_time(count.every_s));
+  const std::string silence = round_time(count.silence_s);
   const systems::System* system = advice.system();
   const std::string sign =
       count.silence_s > kRounding * count.every_s
@@ -156,7 +155,7 @@ std::vector<std::string> why_no_wait_helps(const Advice& advice) {
           : fmt::format("You count {} times as many as {} would make.",
                         count.times_assumed > kMost
                             ? "over a million"
-                            : report::readable_count(report::in_digits(count.times_assumed, 1)),
+                            : readable_count(in_digits(count.times_assumed, 1)),
                         system == nullptr    ? "the scenario"
                         : system->machines() ? "rough machines"
                                              : "the assumed faults");

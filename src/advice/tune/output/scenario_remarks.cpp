@@ -6,10 +6,10 @@
 
 #include <algorithm>
 
+#include "base/units.hpp"
 #include "rare/estimate.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/traffic_words.hpp"
-#include "report/text/units.hpp"
 #include "sweep/axes.hpp"
 #include "tune/output/advice_words.hpp"
 #include "tune/output/views.hpp"
@@ -75,15 +75,15 @@ void add_condition_remarks(const TuneRequest& request, const TrialOptions& optio
     for (std::size_t i = 0; i < searched.all.size(); ++i) {
       const Shown& other = searched.all[i];
       const auto own = under_each[i].find(condition);
-      if (own == under_each[i].end() || question.standing(own->second) != Standing::met) continue;
+      if (own == under_each[i].end() || question.standing(own->second) != Verdict::met) continue;
       const double gain = question.rank(chosen) - question.rank(own->second);
       if (!(gain > most_gain)) continue;
       most_gain = gain;
       sentence = fmt::format(
           "With {} alone, {} would lose {} a month, not {}. If that guess is wrong, it loses {}.",
           condition, name_of(other.setting.candidate, &advice.choice()),
-          report::round_time(question.rank(own->second)), report::round_time(question.rank(chosen)),
-          report::round_time(question.rank(other.figures)));
+          round_time(question.rank(own->second)), round_time(question.rank(chosen)),
+          round_time(question.rank(other.figures)));
     }
   }
   if (!sentence.empty()) advice.cautions.push_back(sentence);

@@ -3,8 +3,9 @@
 
 #include <string>
 
-#include "report/text/rates.hpp"
-#include "study/verdict_words.hpp"
+#include "base/rates.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/advice.hpp"
 #include "tune/output/views.hpp"
 #include "tune/settings/candidate_name.hpp"
@@ -15,10 +16,8 @@ inline bool is_always_suspecting(const Candidate& one) {
   return one.always_suspects && !one.detection_p99.mean && !one.detection_mean.mean;
 }
 
-inline report::Estimate for_report(const qos::Estimate& estimate, double factor = 1) {
-  const auto scale = [&](std::optional<double> end) {
-    return end ? *end * factor : report::kAbsent;
-  };
+inline Estimate for_report(const qos::Estimate& estimate, double factor = 1) {
+  const auto scale = [&](std::optional<double> end) { return end ? *end * factor : kAbsent; };
   return {scale(estimate.mean), scale(estimate.lo), scale(estimate.hi)};
 }
 
@@ -26,12 +25,12 @@ inline report::Estimate for_report(const qos::Estimate& estimate, double factor 
 inline double sweep_factor(const Advice& advice) {
   const scenario::Target* limit = first_rate_limit(advice);
   const bool is_of_all = limit != nullptr && limit->of_cluster();
-  return report::kOnceAMonth * (is_of_all ? static_cast<double>(advice.nodes) : 1);
+  return kOnceAMonth * (is_of_all ? static_cast<double>(advice.nodes) : 1);
 }
 
-inline report::RatePeriod asked_period(const Advice& advice) {
+inline RatePeriod asked_period(const Advice& advice) {
   const scenario::Target* limit = first_rate_limit(advice);
-  return limit != nullptr ? rate_period_of(*limit) : report::RatePeriod{};
+  return limit != nullptr ? rate_period_of(*limit) : RatePeriod{};
 }
 
 }  // namespace flatline::study

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/open_input.hpp"
 #include "base/text.hpp"
 #include "product_study/load.hpp"
 #include "product_study/product.hpp"
-#include "study/failure.hpp"
 #include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
@@ -81,13 +81,13 @@ bool is_setting(const systems::System& system, const std::string& name) {
   return name == system.dial().name || (!parameter.name.empty() && parameter.is_setting);
 }
 
-std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& overrides) {
+std::vector<detect::Value> dial_values_of(const std::string& input, loading::Overrides& overrides) {
   if (overrides.axes.empty() || !can_be_read_twice(input)) return {};
-  Overrides rest = overrides;
+  loading::Overrides rest = overrides;
   rest.axes.clear();
   const std::optional<systems::System> product = product_of(load(input, rest));
   if (!product) return {};
-  require_different_axes(overrides.axes);
+  loading::require_different_axes(overrides.axes);
   const auto axis = std::find_if(
       overrides.axes.begin(), overrides.axes.end(),
       [&](const std::string& text) { return text.starts_with(product->dial().name + "="); });
@@ -98,13 +98,13 @@ std::vector<detect::Value> dial_values_of(const std::string& input, Overrides& o
   return out;
 }
 
-std::vector<Choice> choices_of(const std::string& input, Overrides& overrides,
+std::vector<Choice> choices_of(const std::string& input, loading::Overrides& overrides,
                                const std::string& now) {
   if (overrides.axes.size() != 1 || !can_be_read_twice(input)) return {};
   const std::string axis = overrides.axes.front();
   const std::string name = axis.substr(0, axis.find('='));
-  const Overrides given = overrides;
-  Overrides rest = overrides;
+  const loading::Overrides given = overrides;
+  loading::Overrides rest = overrides;
   rest.axes.clear();
   const std::optional<systems::System> product = product_of(load(input, rest));
   if (!product || !product->has(name)) return {};
@@ -112,7 +112,7 @@ std::vector<Choice> choices_of(const std::string& input, Overrides& overrides,
   (void)with_settings(*product, rest.set);
   std::vector<Choice> out;
   const auto add = [&](const systems::System& system, const std::string& value) {
-    const LoadedScenario one = load_text(system.scenario(), system.name(), {}, rest, system);
+    const loading::LoadedScenario one = load_text(system.scenario(), system.name(), {}, rest, system);
     out.push_back({name, value, "", system, plan_of(one, false)});
   };
   for (const auto& [value, system] : along(*product, axis)) add(system, value);

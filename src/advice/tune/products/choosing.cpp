@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "recordings/regular_alarms.hpp"
-#include "study/dial.hpp"
+#include "sweep/dial.hpp"
 #include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {
@@ -73,7 +73,7 @@ class Picker {
   // The alarms that a step is chosen by. Regular ones may remain at any step, so Count::most cannot
   // tell the steps apart.
   double remaining(std::size_t i) {
-    const Count count = evaluator_.count(id(i));
+    const conclusion::Count count = evaluator_.count(id(i));
     return has_regular_alarms_ ? count.expected : count.most;
   }
 
@@ -275,8 +275,9 @@ class Picker {
   bool is_far_beyond_record(std::size_t i) {
     constexpr double kFar = 10, kFarEnough = 3;
     const auto shipped = system(i) ? system(i)->shipped() : std::nullopt;
-    const bool is_at_end = shipped && shipped->values.size() > 1 &&
-                           size_of(system(i)->dial_value()) >= size_of(shipped->values.back());
+    const bool is_at_end =
+        shipped && shipped->values.size() > 1 &&
+        sweep::size_of(system(i)->dial_value()) >= sweep::size_of(shipped->values.back());
     const std::optional<Duration> longest = request_.record->longest_silence();
     if (!longest) return is_at_end;
     const std::optional<double> survives = evaluator_.tolerance(id(i)).survives_s();
@@ -428,8 +429,7 @@ class Picker {
 
 std::size_t best_among(const std::vector<Candidate>& steps, const Question& question) {
   const auto shortfall = [](const Candidate& one) {
-    return std::pair(one.standing,
-                     one.standing == Standing::met ? 0 : one.monthly.mean.value_or(0));
+    return std::pair(one.standing, one.standing == Verdict::met ? 0 : one.monthly.mean.value_or(0));
   };
   const auto least = shortfall(*std::ranges::min_element(steps, {}, shortfall));
   std::vector<Figures> figures(steps.size());

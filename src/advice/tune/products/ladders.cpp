@@ -8,7 +8,7 @@
 #include <map>
 
 #include "base/round_numbers.hpp"
-#include "study/dial.hpp"
+#include "sweep/dial.hpp"
 #include "systems/gaps.hpp"
 #include "tune/settings/space.hpp"
 
@@ -21,10 +21,10 @@ std::vector<detect::Value> values_within(const detect::ParameterInfo& dial,
   constexpr std::size_t kFiner = 11;
   const detect::Value &from = *below.candidate.dial, &to = *above.candidate.dial;
   if (!(from < to)) return {};
-  std::vector<detect::Value> out = even_values(dial, from, to, kFiner);
+  std::vector<detect::Value> out = sweep::even_values(dial, from, to, kFiner);
   std::erase_if(out, [&](const detect::Value& value) {
     return value <= from || value >= to ||
-           std::fabs(report::in_digits(size_of(value), 2) / size_of(value) - 1) > 1e-9;
+           std::fabs(in_digits(sweep::size_of(value), 2) / sweep::size_of(value) - 1) > 1e-9;
   });
   return out;
 }
@@ -41,7 +41,8 @@ systems::System start_of(const TuneRequest& request) {
 
 std::vector<detect::Value> round_values(const SettingRange& range) {
   const detect::ParameterInfo& dial = range.judged.info->parameters[*range.dial];
-  const double from = size_of(range.values.front()), to = size_of(range.values.back());
+  const double from = sweep::size_of(range.values.front()),
+               to = sweep::size_of(range.values.back());
   if (range.given || from <= 0 || (dial.max > 0 && dial.max <= 1)) return range.values;
   std::vector<detect::Value> out;
   if (std::holds_alternative<Duration>(range.values.front())) {
@@ -161,7 +162,8 @@ Ladder ladder_of_product(const TuneRequest& request,
   for (const detect::Value& value : ascending(given)) {
     const auto system = value == start.dial_value() ? std::optional(start) : start.dialled(value);
     if (system) out.steps.push_back(evaluator.add(make_step(*system)));
-    if (size_of(value) <= size_of(start.dial_value()) && system) out.start = out.steps.size() - 1;
+    if (sweep::size_of(value) <= sweep::size_of(start.dial_value()) && system)
+      out.start = out.steps.size() - 1;
   }
   if (!out.steps.empty()) return out;
   const SettingEvaluator::Id own = evaluator.add(make_step(start));
@@ -169,7 +171,7 @@ Ladder ladder_of_product(const TuneRequest& request,
       request.survives.empty() ? systems::has_gaps(start)
                                : std::ranges::all_of(request.survives, &systems::Silence::is_cut);
   for (const systems::System& system : start.steps()) {
-    if (size_of(system.dial_value()) < from.least_dial) continue;
+    if (sweep::size_of(system.dial_value()) < from.least_dial) continue;
     // No cut is survived by waiting for longer than the other side does.
     if (asks_only_cuts && system.dial_value() > start.dial_value() && system.over_network()) break;
     out.steps.push_back(evaluator.add(make_step(system)));

@@ -9,8 +9,8 @@
 
 #include "base/round_numbers.hpp"
 #include "base/text.hpp"
-#include "report/text/units.hpp"
-#include "study/dial.hpp"
+#include "base/units.hpp"
+#include "sweep/dial.hpp"
 #include "tune/settings/candidate_name.hpp"
 #include "tune/settings/setting_rules.hpp"
 
@@ -63,7 +63,7 @@ class SpareSearch {
     const bool is_open = evaluator_.basis() == Basis::assumed && dial_values_in(request_).empty() &&
                          !today_.pace().interval.empty() && !request_.system->is_given(pace.name);
     return SpareHeartbeat{
-        {*one.system, turned, size_of(*one.dial)},
+        {*one.system, turned, sweep::size_of(*one.dial)},
         is_open && (evaluator_.is_quiet(*id) || !evaluator_.is_quiet(chosen_)),
         fmt::format("To survive a lost heartbeat and still be quick enough, take {}.",
                     name_of(one, &evaluator_.setting(chosen_).candidate))};
@@ -85,7 +85,7 @@ class SpareSearch {
     if (lost->survived == 0) {
       const double times = kRoom * lost->next.seconds() / lost->timeout.seconds();
       system = system->dialled(
-          in_milliseconds(report::in_digits(times * size_of(system->dial_value()), 2)));
+          in_milliseconds(in_digits(times * sweep::size_of(system->dial_value()), 2)));
     }
     if (!system || fails_check(*system)) return std::nullopt;
     const SettingEvaluator::Id id = add(*system);

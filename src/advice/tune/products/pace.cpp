@@ -7,12 +7,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/months.hpp"
 #include "base/round_numbers.hpp"
 #include "base/text.hpp"
 #include "product_study/load.hpp"
 #include "report/text/traffic_words.hpp"
-#include "study/dial.hpp"
-#include "study/months.hpp"
+#include "sweep/dial.hpp"
 #include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {
@@ -113,7 +113,7 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
   const detect::Value usual_dial = usual.system.usual_dial_value();
   const auto least_dial = [&](double interval_s) {
     constexpr double kRounding = 0.999;
-    return kRounding * size_of(usual_dial) *
+    return kRounding * sweep::size_of(usual_dial) *
            (std::holds_alternative<Duration>(usual_dial) ? interval_s / usual_s : 1);
   };
   const auto start_with = [&](const Paced& one) {
@@ -126,9 +126,9 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
     const std::size_t place = pick_only(request, question, evaluator, ladder);
     const SettingEvaluator::Id id = ladder.steps[place];
     // Only --within has pressed the dial this far down, so a shorter interval serves better.
-    const bool is_pressed = &start == &usual && place != ladder.start && !request.prefer &&
-                            !request.losses &&
-                            size_of(*evaluator.setting(id).candidate.dial) < least_dial(usual_s);
+    const bool is_pressed =
+        &start == &usual && place != ladder.start && !request.prefer && !request.losses &&
+        sweep::size_of(*evaluator.setting(id).candidate.dial) < least_dial(usual_s);
     if (is_pressed || !evaluator.is_quick(id)) return Reach::nothing;
     if (fails_check(*evaluator.setting(id).candidate.system)) return Reach::doubted;
     return evaluator.survives_enough(id) && evaluator.is_quiet(id) ? Reach::all_targets
@@ -158,7 +158,7 @@ std::optional<Traffic> traffic_of(const systems::System& system, std::size_t nod
 
 std::string traffic_sentence(const Traffic& traffic, std::size_t nodes) {
   const auto count = static_cast<double>(nodes);
-  const std::string messages = report::plain_number(report::in_digits(traffic.messages_per_s, 2));
+  const std::string messages = plain_number(in_digits(traffic.messages_per_s, 2));
   return fmt::format("Traffic: {} message{} and {} a second{}, or {} a month{}.", messages,
                      messages == "1" ? "" : "s", report::format_bytes(traffic.bytes_per_s),
                      nodes > 1 ? " in all" : "",

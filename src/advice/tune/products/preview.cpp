@@ -5,13 +5,14 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/months.hpp"
+#include "base/rates.hpp"
+#include "base/units.hpp"
 #include "build_info.hpp"
 #include "product_study/product.hpp"
-#include "report/text/rates.hpp"
-#include "report/text/units.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "sim/forecast.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
 #include "tune/settings/setting_rules.hpp"
 
 namespace flatline::study {
@@ -49,14 +50,14 @@ std::optional<double> wait_for(const std::function<double(double)>& forecast, do
 }
 
 std::string outlook(double wait_s, double within_s) {
-  const std::string allowed = "the " + report::readable_time(within_s) + " that you allow";
+  const std::string allowed = "the " + readable_time(within_s) + " that you allow";
   if (wait_s > within_s) return "That is more than " + allowed + ".";
   return "That is less than " + allowed + ", but the product may need longer.";
 }
 
 }  // namespace
 
-Answer preview(const TuneRequest& request) {
+report::Answer preview(const TuneRequest& request) {
   const systems::System& system = *request.system;
   const auto forecast = sim::forecast_of(request.base());
   const Limits limits = limits_of(request);
@@ -71,7 +72,7 @@ Answer preview(const TuneRequest& request) {
     if (silence.is_of_timers && only_answers(request)) continue;
     if (wait_s) wait_s = std::max(*wait_s, silence.length.seconds());
   }
-  Answer answer;
+  report::Answer answer;
   report::ChartPage& page = answer.page;
   page.kind = "flatline tune --preview";
   page.title = system.title();
@@ -80,23 +81,23 @@ Answer preview(const TuneRequest& request) {
   answer.rows.columns = {"system", "title", "nodes", "wait_s", "false_alarms_per_node_month"};
   const std::string alarms = "a healthy " + system.watched() + " is " + system.verdict();
   const auto said_rate = [](double per_second) {
-    return per_second > 0 ? report::times_said(per_second) : "never";
+    return per_second > 0 ? times_said(per_second) : "never";
   };
   const std::string allowed =
-      (limits.monthly || request.survives.empty() || !wait_s ? report::limit_said(monthly / kMonth)
+      (limits.monthly || request.survives.empty() || !wait_s ? limit_said(monthly / kMonth)
                                                              : said_rate(forecast(*wait_s))) +
       " at most";
   if (!wait_s) {
     page.summary = {"No wait of up to a day is likely to ensure that " + alarms + " " + allowed +
                     "."};
   } else if (is_by_time) {
-    page.summary = {"With a wait of " + report::readable_time(*wait_s) + ", " + alarms +
-                    " roughly " + said_rate(forecast(*wait_s)) + "."};
+    page.summary = {"With a wait of " + readable_time(*wait_s) + ", " + alarms + " roughly " +
+                    said_rate(forecast(*wait_s)) + "."};
   } else if (*wait_s <= kShortestWait) {
     page.summary = {"The formulas know no fault that comes often enough to limit the setting."};
   } else {
     page.summary = {
-        "The setting must outlast silences of about " + report::round_time(*wait_s) + ".",
+        "The setting must outlast silences of about " + round_time(*wait_s) + ".",
         "Then " + alarms + " " + allowed + ", and a crash is detected after that time or later."};
     if (limits.within_s) page.summary.push_back(outlook(*wait_s, *limits.within_s));
   }

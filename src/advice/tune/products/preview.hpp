@@ -7,6 +7,6 @@ namespace flatline::study {
 
 /// Estimates from formulas how long a product must wait to keep to the limit of false alarms, and
 /// whether that is soon enough. It names no setting. REQUIRES: the request has a product.
-Answer preview(const TuneRequest& request);
+report::Answer preview(const TuneRequest& request);
 
 }  // namespace flatline::study

@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <set>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "product_study/product.hpp"
 #include "recordings/alarm_setting.hpp"
-#include "study/failure.hpp"
 #include "tune/request/logged_cluster.hpp"
 #include "tune/request/set_values.hpp"
 #include "tune/settings/trial_setting.hpp"
@@ -72,7 +72,7 @@ void take_logged_dial(const trace::AlarmLog& log, const systems::System& system,
 }
 
 std::vector<Choice> choices_along(const systems::System& now, const std::vector<std::string>& axes,
-                                  const Overrides& rest) {
+                                  const loading::Overrides& rest) {
   if (axes.empty()) return {};
   if (axes.size() > 1)
     fail(kUsage,
@@ -100,7 +100,7 @@ std::vector<Choice> choices_along(const systems::System& now, const std::vector<
 TuneRequest request_on_alarms(const AlarmTuneRequest& request,
                               std::shared_ptr<const Observed> observed) {
   const trace::AlarmLog& log = observed->alarms();
-  Overrides rest{request.overrides.set, {}, request.overrides.seed, {}};
+  loading::Overrides rest{request.overrides.set, {}, request.overrides.seed, {}};
   const systems::System product = system_of(request, *observed);
   require_own_settings(product, "--set", rest.set);
   require_own_settings(product, "--axis", request.overrides.axes);
@@ -148,7 +148,7 @@ TuneRequest request_on_alarms(const AlarmTuneRequest& request,
   if (std::string note = note_on_size(system, *out.record); !note.empty())
     out.origin.left_aside.push_back(std::move(note));
 
-  const LoadedScenario loaded = load(system, rest);
+  const loading::LoadedScenario loaded = load(system, rest);
   out.plans = {plan_of(loaded, false)};
   out.system = product_of(loaded);
   out.set_besides = rest.set;

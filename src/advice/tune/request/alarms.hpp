@@ -18,7 +18,7 @@ struct AlarmTuneRequest {
   /// How to read the log. Without a product, the log itself must show which product wrote it.
   AlarmInput input;
   std::vector<std::string> now;  ///< NAME=VALUE: the settings behind the alarms; empty: defaults.
-  Overrides overrides;           ///< --set and --axis: of the product.
+  loading::Overrides overrides;  ///< --set and --axis: of the product.
   std::vector<scenario::Target> targets;
   std::optional<Duration> time = {};  ///< How long it was watched, if the log does not show it.
   std::optional<std::int64_t> nodes = {};  ///< The number of nodes, if the log does not show it.

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
-#include "study/failure.hpp"
-#include "study/question_plan.hpp"
+#include "loading/question_plan.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/never_trusted.hpp"
 #include "tune/settings/space.hpp"
@@ -42,7 +42,7 @@ void plan_with_estimate(TuneRequest& request) {
   const sweep::Plan& given = request.plans.front();
   if (request.system || request.plans.size() != 1 || declines_estimate(given)) return;
   sweep::Plan plan =
-      with_estimate(given, given.base.down_to.value_or(depth_for(given, request.targets)));
+      with_estimate(given, given.base.down_to.value_or(loading::depth_for(given, request.targets)));
   if (plan.not_estimable.empty()) request.plans.front() = shortened(std::move(plan));
 }
 

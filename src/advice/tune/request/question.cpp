@@ -5,9 +5,10 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/months.hpp"
+#include "conclusion/choice/choosing.hpp"
 #include "qos/intervals.hpp"
-#include "report/choice/choosing.hpp"
-#include "study/months.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/settings/space.hpp"
 
 namespace flatline::study {
@@ -73,26 +74,26 @@ Question question_of(const TuneRequest& request) {
   return question;
 }
 
-Standing Question::standing(const Figures& figures, std::optional<bool> of_rates) const {
-  Standing worst = Standing::met;
+Verdict Question::standing(const Figures& figures, std::optional<bool> of_rates) const {
+  Verdict worst = Verdict::met;
   for (std::size_t t = 0; t < asked.size(); ++t) {
     if (!asked[t].decides || (of_rates && asked[t].target.is_rate() != *of_rates)) continue;
-    if (is_tripped(figures, t)) return Standing::missed;
+    if (is_tripped(figures, t)) return Verdict::missed;
     worst = std::max(worst, standing_of_target(figures, t));
   }
   return worst;
 }
 
-Standing Question::standing_of_target(const Figures& figures, std::size_t t) const {
-  return std::max(standing_of(asked[t].target, figures.asked[t], asked[t].rarest),
-                  t < figures.at_best.size() ? figures.at_best[t] : Standing::met);
+Verdict Question::standing_of_target(const Figures& figures, std::size_t t) const {
+  return std::max(conclusion::verdict_of(asked[t].target, figures.asked[t], asked[t].rarest),
+                  t < figures.at_best.size() ? figures.at_best[t] : Verdict::met);
 }
 
 bool Question::is_tripped(const Figures& figures, std::size_t t) const {
   return counts_one_offs && asked[t].target.is_rate() && !figures.tripped_by.empty();
 }
 
-Standing Question::standing_of_wish(const Figures& figures, std::size_t t) const {
+Verdict Question::standing_of_wish(const Figures& figures, std::size_t t) const {
   const Asked& one = asked[t];
   if (!one.is_beyond) return standing_of_target(figures, t);
   // The record refutes a limit only with at least one real silence. A lower rate comes from the
@@ -100,7 +101,7 @@ Standing Question::standing_of_wish(const Figures& figures, std::size_t t) const
   constexpr double kRounding = 1e-3;
   const double least = qos::garwood(1, kNoneSeen / *one.rarest).lo * (1 - kRounding);
   const double lo = figures.asked[t].lo.value_or(0);
-  return lo >= least && lo > one.wished ? Standing::missed : Standing::beyond_evidence;
+  return lo >= least && lo > one.wished ? Verdict::missed : Verdict::beyond_evidence;
 }
 
 bool Question::is_beyond() const {
@@ -111,7 +112,7 @@ bool Question::is_refuted(const Figures& figures) const {
   for (std::size_t t = 0; t < asked.size(); ++t) {
     // Without a time limit, a longer timeout would meet the rate.
     const bool has_time = !asked[t].decides;
-    if (has_time && standing_of_wish(figures, t) == Standing::missed) return true;
+    if (has_time && standing_of_wish(figures, t) == Verdict::missed) return true;
   }
   return false;
 }
@@ -121,7 +122,7 @@ bool Question::is_within(const Figures& figures, std::optional<bool> of_rates) c
     const bool is_rate = asked[t].target.is_rate();
     if (!asked[t].decides || (of_rates && is_rate != *of_rates)) continue;
     const bool holds = is_rate ? figures.asked[t].mean.value_or(0) <= asked[t].target.most
-                               : standing_of_target(figures, t) == Standing::met;
+                               : standing_of_target(figures, t) == Verdict::met;
     if (!holds || is_tripped(figures, t)) return false;
   }
   return true;
@@ -157,32 +158,28 @@ std::size_t Question::best_of(const std::vector<Rival>& rivals) const {
     const auto cost = [&](const Rival& one) { return rank(*one.figures); };
     return static_cast<std::size_t>(std::ranges::min_element(rivals, {}, cost) - rivals.begin());
   }
-  report::Grid grid;
+  conclusion::Grid grid;
   for (const auto& [figures, kind] : rivals) {
-    report::GridPoint& point = grid.points.emplace_back();
+    conclusion::MeasuredSetting& point = grid.points.emplace_back();
     point.index = point.detector = static_cast<std::uint32_t>(grid.detectors.size());
     grid.detectors.emplace_back().kind = kind;
     // If each range offers its longest wait, the times differ only by the gaps of its values.
     const bool is_at_limit = prefer == Preference::quiet && !negligible;
     const Figures& timed = is_at_limit ? *rivals.front().figures : *figures;
-    point.time.mean = timed.detection_p99.mean.value_or(report::kAbsent);
+    point.time.mean = timed.detection_p99.mean.value_or(kAbsent);
     const bool is_none = prefer == Preference::quiet && is_negligible(figures->monthly);
     point.rate.mean = is_none ? 0 : figures->monthly.mean.value_or(0) / kMonth;
     point.messages = 1 / figures->interval.seconds();
   }
-  return report::pick(grid, prefer, report::candidates_in(grid.points))->index;
+  return conclusion::pick(grid, prefer, conclusion::candidates_in(grid.points))->index;
 }
 
-Judging judging_for(const scenario::Scenario& scenario, const Question& question) {
-  Judging judging = judging_of(scenario, true);
+conclusion::Question judging_for(const scenario::Scenario& scenario, const Question& question) {
+  conclusion::Question judging = conclusion::question_for(scenario, true);
   judging.targets.clear();
   for (const Asked& asked : question.asked) judging.targets.push_back(asked.target);
   judging.prefer = question.prefer;
   return judging;
-}
-
-Effort effort_of(const TuneRequest& request) {
-  return {request.execute.jobs, request.execute.stop, {}, false, false};
 }
 
 }  // namespace flatline::study

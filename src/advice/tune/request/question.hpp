@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "conclusion/doubts.hpp"
-#include "conclusion/standing.hpp"
+#include "conclusion/verdict/judge.hpp"
+#include "conclusion/verdict/question.hpp"
 #include "tune/settings/figures.hpp"
 #include "tune/tune.hpp"
 
@@ -37,13 +37,13 @@ struct Question {
 
   /// How a setting stands. `of_rates` selects the targets: true for false alarms, false for
   /// detection times, and nothing for all.
-  [[nodiscard]] Standing standing(const Figures& figures,
-                                  std::optional<bool> of_rates = std::nullopt) const;
+  [[nodiscard]] Verdict standing(const Figures& figures,
+                                 std::optional<bool> of_rates = std::nullopt) const;
   /// The same for one target, apart from one-off faults.
-  [[nodiscard]] Standing standing_of_target(const Figures& figures, std::size_t t) const;
+  [[nodiscard]] Verdict standing_of_target(const Figures& figures, std::size_t t) const;
   /// The same for the user's own limit. A record that is too short to prove the limit may still
   /// refute it.
-  [[nodiscard]] Standing standing_of_wish(const Figures& figures, std::size_t t) const;
+  [[nodiscard]] Verdict standing_of_wish(const Figures& figures, std::size_t t) const;
   /// Whether a one-off fault makes the setting miss this target.
   [[nodiscard]] bool is_tripped(const Figures& figures, std::size_t t) const;
   /// Whether any target is rarer than the record can tell.
@@ -70,7 +70,6 @@ struct Question {
 
 Question question_of(const TuneRequest& request);
 
-Judging judging_for(const scenario::Scenario& scenario, const Question& question);
-Effort effort_of(const TuneRequest& request);
+conclusion::Question judging_for(const scenario::Scenario& scenario, const Question& question);
 
 }  // namespace flatline::study

@@ -4,13 +4,13 @@
 #include <functional>
 #include <map>
 
+#include "base/failure.hpp"
+#include "base/rates.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "product_study/product.hpp"
-#include "report/text/rates.hpp"
-#include "report/text/units.hpp"
+#include "report/text/verdict_words.hpp"
 #include "scenario/node.hpp"
-#include "study/failure.hpp"
-#include "study/verdict_words.hpp"
 #include "tune/request/set_values.hpp"
 #include "tune/settings/trial_setting.hpp"
 
@@ -61,7 +61,7 @@ void add_silences(const TraceInput& input, const Retold& retold, std::vector<Dur
 
 std::string known_text(const Kind& kind, const std::vector<Duration>& records) {
   const auto [least, most] = std::minmax_element(records.begin(), records.end());
-  const std::string time = report::long_time(most->seconds());
+  const std::string time = long_time(most->seconds());
   if (records.size() == 1) return time + " of " + kind.one;
   const bool is_even = least->seconds() > 0.9 * most->seconds();
   return kind.many + " " + std::to_string(records.size()) + " hosts, " +
@@ -211,7 +211,7 @@ void require_recorded_delays(const Fitted& fitted, const std::string& name,
                              const std::vector<std::string>& set) {
   const auto replaces = std::find_if(set.begin(), set.end(), [](const std::string& text) {
     const std::string key = text.substr(0, text.find('='));
-    return key == kRoundTrip || key == "delay" || key == "/link/delay";
+    return key == loading::kRoundTrip || key == "delay" || key == "/link/delay";
   });
   if (replaces == set.end()) return;
   const auto document = value_or_fail(scenario::Document::parse(fitted.scenario, name), kInvalid);
@@ -250,14 +250,14 @@ void add_remarks_of(std::size_t which, const std::vector<FitRequest>& traces,
 }  // namespace
 
 Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::string>& detectors,
-                  const Overrides& given, const std::optional<systems::System>& system) {
+                  const loading::Overrides& given, const std::optional<systems::System>& system) {
   if (system) {
     require_own_settings(*system, "--set", given.set);
     require_own_settings(*system, "--axis", given.axes);
   }
   std::vector<FitRequest> traces = one_for_each_host(files);
   Recorded out;
-  Overrides overrides = given;
+  loading::Overrides overrides = given;
   out.cluster = cluster_in(overrides.set);
   if (system) {
     if (system->dial().judge->of_team()) {
@@ -292,7 +292,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
   std::map<Duration, std::string> intervals;  // with one sender each
   Kind kind;
   const std::vector<Fitted> fits = fits_of(traces, out.origin.remarks);
-  Overrides all = overrides;
+  loading::Overrides all = overrides;
   // A product brings its own interval.
   const std::vector<std::string> common =
       system ? std::vector<std::string>{} : common_setting(traces, fits);
@@ -304,7 +304,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
     const trace::Format format = trace.input.format();
     const std::string& name = trace.input.path;
     require_recorded_delays(fitted, name, overrides.set);
-    const LoadedScenario loaded =
+    const loading::LoadedScenario loaded =
         load_text(system ? watched_by(*out.system, fitted.scenario, name) : fitted.scenario, name,
                   fitted.answer.files, all, out.system);
     out.plans.push_back(plan_of(loaded, true));
@@ -342,7 +342,7 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
   if (traces.size() > kRemarked && longest.ns > 0) {
     out.origin.remarks.push_back(
         std::to_string(traces.size()) + " logs; the longest pause of all, " +
-        report::readable_time(longest.seconds()) + ", is in " + longest_in);
+        readable_time(longest.seconds()) + ", is in " + longest_in);
   }
   out.origin.known = known_text(kind, records);
   out.origin.source = kind.source;

@@ -23,7 +23,7 @@ struct Recorded {
 /// own detector and heartbeats to the recorded network. `overrides` are those of the command line.
 /// Throws Failure. REQUIRES: the detectors exist.
 Recorded recorded(const std::vector<FitRequest>& traces, const std::vector<std::string>& detectors,
-                  const Overrides& overrides,
+                  const loading::Overrides& overrides,
                   const std::optional<systems::System>& system = std::nullopt);
 
 }  // namespace flatline::study

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/months.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "oracle/chen_configurator.hpp"
-#include "report/text/units.hpp"
-#include "study/months.hpp"
-#include "study/plain_link.hpp"
+#include "product_study/plain_link.hpp"
 
 namespace flatline::study {
 namespace {
@@ -68,7 +68,7 @@ std::string chen_sentence(const TuneRequest& request, const scenario::JudgedSett
     chosen = oracle::configure_nfd_e(wanted, variance_of(delay), lost);
   }
   if (!chosen) return "";
-  const auto text = [](double seconds) { return report::readable_time(seconds); };
+  const auto text = [](double seconds) { return readable_time(seconds); };
   return "Chen, Toueg and Aguilera's procedure gives interval " + text(chosen->interval) + " and " +
          (name == "nfd_s" ? "shift " : "safety_margin ") + text(chosen->shift) +
          " for crashes that are all detected within " + text(wanted.detection_time) +

@@ -11,7 +11,7 @@
 #include <numeric>
 #include <utility>
 
-#include "study/dial.hpp"
+#include "sweep/dial.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
@@ -27,7 +27,7 @@ std::optional<Place> least_missing(const Found& found, const Question& question)
   constexpr double kInfinite = std::numeric_limits<double>::infinity();
   // An undecided setting is nearer than one that surely misses.
   std::optional<Place> nearest;
-  std::pair least{Standing::missed, kInfinite};
+  std::pair least{Verdict::missed, kInfinite};
   // Of those without any false alarm the slowest is the safest, if a time was asked for.
   const bool is_bounded =
       std::any_of(question.asked.begin(), question.asked.end(),
@@ -48,7 +48,7 @@ std::optional<Place> least_missing(const Found& found, const Question& question)
         worst = std::max(worst, value / std::max(1e-12, question.asked[t].target.most));
       }
       const std::pair own{question.standing(seen), worst};
-      const bool is_in_time = question.standing(seen, false) == Standing::met;
+      const bool is_in_time = question.standing(seen, false) == Verdict::met;
       if (own > least || (own == least && !(is_bounded && is_in_time))) continue;
       least = own;
       nearest = {l, i};
@@ -123,7 +123,7 @@ bool Narrower::wants_quiet() const {
 bool Narrower::meets(const Figures& figures, std::optional<bool> of_rates) const {
   const bool is_of_times = of_rates.has_value() && !*of_rates;
   return (is_of_times || !figures.always_suspects) &&
-         question_.standing(figures, of_rates) == Standing::met;
+         question_.standing(figures, of_rates) == Verdict::met;
 }
 
 // Within a range the slower setting is the quieter one, whatever two estimates say by chance.
@@ -149,7 +149,7 @@ std::optional<Narrower::Bracket> Narrower::bracket_on(std::size_t range) const {
   const auto end = std::ranges::find_if(figures, [&](const Figures& one) {
     const bool is_enough = !wants_quiet() || question_.is_negligible(one.monthly);
     return !one.always_suspects &&
-           (question_.standing(one, false) == Standing::missed || (is_enough && meets(one, true)));
+           (question_.standing(one, false) == Verdict::missed || (is_enough && meets(one, true)));
   });
   if (end == figures.begin() || end == figures.end()) return std::nullopt;
   const auto last = static_cast<std::size_t>(end - figures.begin());
@@ -207,9 +207,9 @@ std::vector<detect::Value> Narrower::finer_values(const Bracket& bracket) const 
                 kFineGap;
   if (!is_wide_gap) return {};
   const auto new_from = [&](std::size_t from) {
-    std::vector<detect::Value> out =
-        range.allowed(even_values(range.judged.info->parameters[*range.dial], range.values[from],
-                                  range.values[bracket.last], kFinerValues));
+    std::vector<detect::Value> out = range.allowed(
+        sweep::even_values(range.judged.info->parameters[*range.dial], range.values[from],
+                           range.values[bracket.last], kFinerValues));
     std::erase_if(out, [&](const detect::Value& value) {
       return std::ranges::contains(range.values, value);
     });
@@ -226,7 +226,7 @@ bool Narrower::needs_precision(const Bracket& bracket) const {
   for (std::size_t i = bracket.first; i <= bracket.last; ++i) {
     const Figures& one = found_.at({bracket.range, i});
     const bool is_open =
-        i < bracket.last && question_.standing(one) != Standing::missed && !meets(one, true);
+        i < bracket.last && question_.standing(one) != Verdict::missed && !meets(one, true);
     const bool matters = detection_p99_s(passed) / detection_p99_s(one) > kNarrow || !meets(passed);
     if (is_open && matters && question_.is_within(one, true) && may_improve(one)) return true;
   }
@@ -250,7 +250,7 @@ std::optional<SettingRange> Narrower::next_look_at(const Bracket& bracket) const
 
 bool Narrower::has_hope() const {
   return std::ranges::any_of(promising(), [&](const Bracket& bracket) {
-    return question_.standing(found_.at({bracket.range, bracket.last}), true) != Standing::missed;
+    return question_.standing(found_.at({bracket.range, bracket.last}), true) != Verdict::missed;
   });
 }
 
@@ -287,8 +287,9 @@ void Narrower::extend(std::size_t number) {
   const detect::ParameterInfo& dial = range.judged.info->parameters[*range.dial];
   const detect::Value last = range.values.back();
   range.values.clear();
-  for (const detect::Value& value : values_around(dial, last, kReachOfOtherEnd, kFurtherValues)) {
-    if (last < value) range.values.push_back(rounder(dial, value).back());
+  for (const detect::Value& value :
+       sweep::values_around(dial, last, kReachOfOtherEnd, kFurtherValues)) {
+    if (last < value) range.values.push_back(sweep::rounder(dial, value).back());
   }
   range.values = range.allowed(ascending(range.values));
   if (!range.values.empty()) look_at({number}, {range});
@@ -311,10 +312,11 @@ Place Narrower::rounded(Place place) const {
   const SettingRange& range = found_.ranges[place.line];
   if (!range.dial || range.given) return place;
   const detect::Value& value = range.values[place.value];
-  std::vector<detect::Value> round = rounder(range.judged.info->parameters[*range.dial], value);
+  std::vector<detect::Value> round =
+      sweep::rounder(range.judged.info->parameters[*range.dial], value);
   const std::optional<detect::Value> time = time_asked(question_, value);
   if (time) round.insert(round.begin(), *time);
-  const Standing own = question_.standing(found_.at(place));
+  const Verdict own = question_.standing(found_.at(place));
   for (const detect::Value& one : round) {
     const auto at = std::ranges::find(range.values, one);
     if (at == range.values.end()) continue;

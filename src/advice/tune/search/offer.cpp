@@ -27,7 +27,7 @@ bool is_quieter(const Figures& one, const Figures& faster) {
 // are hardly quieter than the one before.
 std::vector<Offered> best_of(const std::vector<Offered>& all) {
   const auto p99 = [](const Offered& one) {
-    return one.figures.detection_p99.mean.value_or(report::kAbsent);
+    return one.figures.detection_p99.mean.value_or(kAbsent);
   };
   std::vector<qos::CostPair> costs;
   for (const Offered& one : all) costs.push_back({p99(one), one.figures.monthly.mean.value_or(0)});

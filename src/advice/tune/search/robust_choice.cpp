@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "base/words.hpp"
-#include "conclusion/headroom.hpp"
-#include "conclusion/incidents.hpp"
-#include "conclusion/node_groups.hpp"
+#include "conclusion/caveats/incidents.hpp"
+#include "conclusion/trials/headroom.hpp"
+#include "conclusion/trials/node_groups.hpp"
 #include "rare/scripted.hpp"
-#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/trials/cell_figures.hpp"
@@ -48,9 +48,9 @@ std::string conditions_of(const sweep::Plan& plan) {
 
 }  // namespace
 
-std::string why_no_headroom(const TuneRequest& request, Standing standing) {
+std::string why_no_headroom(const TuneRequest& request, Verdict standing) {
   if (request.targets.empty()) return "it needs --within or --at-most";
-  if (standing != Standing::met) return "it needs a setting that surely meets the targets";
+  if (standing != Verdict::met) return "it needs a setting that surely meets the targets";
   if (request.seen || !request.survives.empty()) return "--seen and --survives choose without it";
   return "this scenario needs a grid for it, and flatline sweep";
 }
@@ -63,7 +63,7 @@ Place proved_by_run(const TuneRequest& request, const Question& question,
   const ClusterSetup& setup = narrower.setup_of(chosen.line);
   for (std::size_t i = chosen.value; i < std::min(range.size(), chosen.value + kMostSteps); ++i) {
     const Figures& own = narrower.found().at({chosen.line, i});
-    if (question.standing(own) != Standing::met) continue;
+    if (question.standing(own) != Verdict::met) continue;
     bool is_close = false;
     for (std::size_t t = 0; t < own.asked.size(); ++t)
       is_close |=
@@ -73,17 +73,17 @@ Place proved_by_run(const TuneRequest& request, const Question& question,
     for (sweep::World& world : worlds) world.scenario = rare::without_one_offs(world.scenario);
     const Figures run =
         under_all_conditions(setup, estimated_figures(worlds, options, {}), options);
-    if (question.standing(run, true) == Standing::met) return {chosen.line, i};
+    if (question.standing(run, true) == Verdict::met) return {chosen.line, i};
   }
   return chosen;
 }
 
-report::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
-                                  const TrialOptions& options, const Narrower& narrower,
-                                  Place& chosen) {
+conclusion::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
+                                      const TrialOptions& options, const Narrower& narrower,
+                                      Place& chosen) {
   if (request.on_look) request.on_look("looking for headroom");
   const Found& found = narrower.found();
-  Contest contest;
+  conclusion::Contest contest;
   std::vector<Place> places;
   const auto add = [&](Place place) {
     const Figures& own = found.at(place);
@@ -96,33 +96,34 @@ report::Headroom move_to_headroom(const TuneRequest& request, const Question& qu
     for (std::size_t i = 0; i < found.figures[l].size(); ++i) {
       const Figures& own = found.at({l, i});
       if (&own != &found.at(chosen) && narrower.is_coarse({l, i}) && !own.always_suspects &&
-          question.standing(own) == Standing::met)
+          question.standing(own) == Verdict::met)
         add({l, i});
     }
   }
-  contest.worlds_of = [&](const Contest::Numbers& some) {
+  contest.worlds_of = [&](const conclusion::Contest::Numbers& some) {
     std::vector<scenario::JudgedSetting> settings;
     settings.reserve(some.size());
     for (const std::size_t s : some)
       settings.push_back(found.ranges[places[s].line].setting(places[s].value));
     return worlds_at(request, narrower.setup_of(places[some.front()].line), settings, options);
   };
-  contest.best_of = [&](const Contest::Numbers& some) {
-    if (std::ranges::contains(some, std::size_t{0})) return Contest::Numbers{0};
+  contest.best_of = [&](const conclusion::Contest::Numbers& some) {
+    if (std::ranges::contains(some, std::size_t{0})) return conclusion::Contest::Numbers{0};
     std::vector<Question::Rival> rivals;
     rivals.reserve(some.size());
     for (const std::size_t s : some) rivals.push_back(found.rival(places[s]));
-    return Contest::Numbers{some[question.best_of(rivals)]};
+    return conclusion::Contest::Numbers{some[question.best_of(rivals)]};
   };
-  const HeadroomChoice choice = choose_with_headroom(
-      contest, *request.base().headroom, judging_for(request.base(), question), effort_of(request));
+  const conclusion::HeadroomChoice choice =
+      choose_with_headroom(contest, *request.base().headroom, judging_for(request.base(), question),
+                           request.execute.silent());
   chosen = places[choice.setting];
   return choice.headroom;
 }
 
 void add_robustness(const TuneRequest& request, const TrialOptions& options, const Shown& chosen,
                     const Selection& searched, Advice& out) {
-  const Standing standing = out.standing;
+  const Verdict standing = out.standing;
   std::tie(out.headroom, out.groups, out.incident) =
       std::tie(searched.told.headroom, searched.told.groups, searched.told.incident);
   if (request.base().headroom && !out.headroom)
@@ -131,19 +132,19 @@ void add_robustness(const TuneRequest& request, const TrialOptions& options, con
   // The user's count has changed the faults, and the hosts of a recording are no conditions.
   if (request.seen || request.evidence() || request.base().team) return;
   const Figures& figures = chosen.figures;
-  const Judging judging = judging_for(request.base(), question_of(request));
-  const Effort effort = effort_of(request);
+  const conclusion::Question judging = judging_for(request.base(), question_of(request));
+  const sweep::Control control = request.execute.silent();
   const std::vector<sweep::World> worlds =
       worlds_at(request, *chosen.setting.setup, {chosen.setting.range->judged}, options);
-  if (!searched.is_swept) out.groups = group_rates(worlds, judging, figures.rate_state, effort);
+  if (!searched.is_swept) out.groups = group_rates(worlds, judging, figures.rate_state, control);
   if (!searched.is_swept && figures.monthly.mean && figures.detection_p99.mean &&
       worlds.size() == 1)
-    out.incident = incident_in(worlds.front(), figures.rate_state, *figures.detection_p99.mean,
-                               figures.average);
-  if (!out.headroom && standing == Standing::met && searched.all.size() > 1 &&
+    out.incident = conclusion::incident_in(worlds.front(), figures.rate_state,
+                                           *figures.detection_p99.mean, figures.average);
+  if (!out.headroom && standing == Verdict::met && searched.all.size() > 1 &&
       is_estimated(request) && std::ranges::any_of(judging.targets, &scenario::Target::is_rate))
-    out.is_fragile = is_fragile(worlds, judging, effort);
-  if (effort.stop != nullptr && *effort.stop) fail(kInterrupted, "interrupted; nothing was saved");
+    out.is_fragile = is_fragile(worlds, judging, control);
+  if (control.is_stopped()) fail(kInterrupted, "interrupted; nothing was saved");
 }
 
 }  // namespace flatline::study

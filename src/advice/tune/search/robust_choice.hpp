@@ -9,9 +9,9 @@ namespace flatline::study {
 
 /// Chooses again, among the settings that the search has tried. REQUIRES: the scenario asks for
 /// headroom, and `chosen` meets the targets.
-report::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
-                                  const TrialOptions& options, const Narrower& narrower,
-                                  Place& chosen);
+conclusion::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
+                                      const TrialOptions& options, const Narrower& narrower,
+                                      Place& chosen);
 
 /// The search pools its estimates, and so proves rates that are too close to their limit for one
 /// `run`. This gives the next setting that such a run proves too, or else `chosen`. REQUIRES:
@@ -20,7 +20,7 @@ Place proved_by_run(const TuneRequest& request, const Question& question,
                     const TrialOptions& options, const Narrower& narrower, Place chosen);
 
 /// A clause, for a choice that was made without the headroom that the scenario asks for.
-std::string why_no_headroom(const TuneRequest& request, Standing standing);
+std::string why_no_headroom(const TuneRequest& request, Verdict standing);
 
 /// Completes what the search knows of its choice. `searched` may be empty. Throws Failure.
 void add_robustness(const TuneRequest& request, const TrialOptions& options, const Shown& chosen,

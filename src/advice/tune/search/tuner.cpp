@@ -7,12 +7,12 @@
 #include <memory>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/words.hpp"
-#include "conclusion/node_groups.hpp"
+#include "conclusion/trials/node_groups.hpp"
 #include "rare/scripted.hpp"
-#include "study/dial.hpp"
-#include "study/failure.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/dial.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/search/narrower.hpp"
 #include "tune/search/robust_choice.hpp"
@@ -60,16 +60,17 @@ Place last_of(const Narrower& narrower) {
 // The names of the groups that even the last setting never trusts.
 std::string never_trusted_by(const TuneRequest& request) {
   const sweep::Plan& plan = request.plans.front();
-  return joined(never_trusted_names(sweep::world_of_cell(plan, plan.cells - 1), ""), " and ");
+  return joined(conclusion::never_trusted_names(sweep::world_of_cell(plan, plan.cells - 1), ""),
+                " and ");
 }
 
 // Where no setting meets all targets, the longest wait that is quick enough is named.
 void take_quick_end(const Question& question, Selection& selection) {
   const auto is_quick = [&](const Figures& one) {
-    return !one.always_suspects && question.standing(one, false) == Standing::met;
+    return !one.always_suspects && question.standing(one, false) == Verdict::met;
   };
   const Figures& own = selection.all[selection.chosen].figures;
-  if (question.standing(own) != Standing::missed && !question.is_refuted(own)) return;
+  if (question.standing(own) != Verdict::missed && !question.is_refuted(own)) return;
   if (is_quick(own)) return;
   for (std::size_t i = 0; i < selection.all.size(); ++i) {
     if (is_quick(selection.all[i].figures)) selection.chosen = i;
@@ -134,16 +135,16 @@ class ScenarioSearch {
     std::optional<Narrower> found(at(interval)), undecided;
     while (!found->best() && interval.seconds() > shortest_s) {
       const std::optional<Place> nearest = undecided ? std::nullopt : found->nearest();
-      if (nearest && question_.standing(found->found().at(*nearest)) != Standing::missed)
+      if (nearest && question_.standing(found->found().at(*nearest)) != Verdict::missed)
         undecided.emplace(*found);
       too_long = interval;
-      interval = std::get<Duration>(rounder(interval_parameter(), interval / 2).front());
+      interval = std::get<Duration>(sweep::rounder(interval_parameter(), interval / 2).front());
       found.emplace(at(interval));
     }
     if (!found->best() && undecided) return *std::move(undecided);
     while (found->best() && too_long.seconds() > kNear * interval.seconds()) {
       const std::vector<detect::Value> three =
-          values_between(interval_parameter(), interval, too_long, 2);
+          sweep::values_between(interval_parameter(), interval, too_long, 2);
       if (three.size() < 3) break;
       const Duration middle = std::get<Duration>(three[1]);
       Narrower here = at(middle);
@@ -161,9 +162,9 @@ class ScenarioSearch {
     const Duration interval = longest.setup_of(0).interval();
     Selection out = selection_of(std::move(longest));
     for (const std::int64_t percent : {97, 92, 80}) {
-      if (!has_passed || question_.standing(out.all[out.chosen].figures) == Standing::met) break;
-      out = selection_of(
-          at(std::get<Duration>(rounder(interval_parameter(), interval / 100 * percent).front())));
+      if (!has_passed || question_.standing(out.all[out.chosen].figures) == Verdict::met) break;
+      out = selection_of(at(std::get<Duration>(
+          sweep::rounder(interval_parameter(), interval / 100 * percent).front())));
     }
     return out;
   }
@@ -180,7 +181,7 @@ class ScenarioSearch {
     }
     // Then people ask how slow a setting would have to be.
     if (!best) narrower.extend(chosen->line);
-    std::optional<report::Headroom> headroom;
+    std::optional<conclusion::Headroom> headroom;
     if (best && !request_.targets.empty() && !request_.seen && is_estimated(request_)) {
       chosen = proved_by_run(request_, question_, options_, narrower, *chosen);
       if (request_.base().headroom)
@@ -206,7 +207,7 @@ class ScenarioSearch {
     const SettingRange& range = found.ranges[chosen.line];
     if (range.size() == 1) return among_other_ranges(narrower, chosen);
     const auto setup = std::make_shared<const ClusterSetup>(narrower.setup_of(chosen.line));
-    const bool is_quiet = question_.standing(found.at(chosen), true) == Standing::met;
+    const bool is_quiet = question_.standing(found.at(chosen), true) == Verdict::met;
     Selection out;
     out.is_listed = range.given;
     for (std::size_t i = 0; i < range.size(); ++i) {
@@ -284,7 +285,7 @@ Selection best_setting(const TuneRequest& request, const Question& question,
   recurring.counts_one_offs = false;
   const Figures& own = out.all[out.chosen].figures;
   // If no setting in time outlasts a one-off fault, the best one apart from that fault is named.
-  const bool is_tripped = !own.tripped_by.empty() && question.standing(own) == Standing::missed;
+  const bool is_tripped = !own.tripped_by.empty() && question.standing(own) == Verdict::missed;
   return is_tripped ? ScenarioSearch(request, recurring, options).select() : out;
 }
 

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <utility>
 
-#include "study/months.hpp"
+#include "base/months.hpp"
 
 namespace flatline::study {
 namespace {

@@ -7,13 +7,15 @@
 #include <string>
 #include <vector>
 
+#include "conclusion/verdict/verdict.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/qos/cause.hpp"
 #include "flatline/scenario/target.hpp"
 #include "qos/intervals.hpp"
-#include "report/input/asked.hpp"
 
 namespace flatline::study {
+
+using conclusion::Verdict;
 
 /// False alarms per heartbeat of a setting that nobody should run.
 inline constexpr double kUseless = 0.1;
@@ -41,7 +43,7 @@ struct Figures : MainFigures {
   std::vector<qos::Estimate> asked;  ///< One for each target.
   /// For each target, the verdict that its figure cannot improve, as after a lost majority. Empty
   /// for a recording.
-  std::vector<report::Standing> at_best;
+  std::vector<Verdict> at_best;
   bool always_suspects = false;  ///< It suspects at more than one heartbeat in ten.
   /// It suspects healthy nodes most of the time, or never trusts some. So it misses every target.
   bool distrusts = false, never_trusts = false;

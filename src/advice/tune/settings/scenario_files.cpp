@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "base/failure.hpp"
 #include "results/store.hpp"
-#include "study/failure.hpp"
 #include "tune/settings/setting.hpp"
 
 namespace flatline::study {
@@ -40,7 +40,7 @@ scenario::Scenario alone(const TuneRequest& request, const SettingRange& line,
 // What a scenario names, as it was recorded or as it lies on disk.
 std::string text_of_file(const TuneRequest& request, std::size_t host, const std::string& path) {
   if (host < request.origin.files.size()) {
-    for (const SideFile& file : request.origin.files[host]) {
+    for (const report::SideFile& file : request.origin.files[host]) {
       if (file.name == path) return file.text;
     }
   }
@@ -49,12 +49,12 @@ std::string text_of_file(const TuneRequest& request, std::size_t host, const std
 
 }  // namespace
 
-std::vector<SideFile> scenario_files(const TuneRequest& request, const ClusterSetup& site,
+std::vector<report::SideFile> scenario_files(const TuneRequest& request, const ClusterSetup& site,
                                      const SettingRange& line) {
   std::vector<sweep::World> worlds;
   for (const WeightedWorld& met : site.worlds) worlds.push_back(met.world);
   const bool has_hosts = request.plans.size() > 1 && request.plans.size() == worlds.size();
-  std::vector<SideFile> out, drawn_from;
+  std::vector<report::SideFile> out, drawn_from;
   for (std::size_t w = 0; w < (has_hosts ? worlds.size() : 1); ++w) {
     const std::string host = has_hosts ? "host-" + std::to_string(w + 1) + "-" : "";
     const std::string text = scenario::resolved_json(alone(request, line, worlds[w]));

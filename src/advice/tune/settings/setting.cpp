@@ -7,8 +7,8 @@
 #include <utility>
 #include <variant>
 
+#include "base/failure.hpp"
 #include "base/text.hpp"
-#include "study/failure.hpp"
 
 namespace flatline::study {
 namespace {

@@ -56,8 +56,8 @@ void set_interval(ClusterSetup& setup, Duration interval);
 
 /// Scenario files with the range's setting: one file, or one for each host in order. `flatline run`
 /// gives the same figures from them, as exactly as their duration allows.
-std::vector<SideFile> scenario_files(const TuneRequest& request, const ClusterSetup& setup,
-                                     const SettingRange& range);
+std::vector<report::SideFile> scenario_files(const TuneRequest& request, const ClusterSetup& setup,
+                                             const SettingRange& range);
 
 /// Sets a value of ClusterSetup::chosen, or adds it.
 void choose_value(ClusterSetup& setup, const std::string& name, const std::string& value);

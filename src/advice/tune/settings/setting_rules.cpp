@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "report/text/units.hpp"
+#include "base/units.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
@@ -15,7 +15,7 @@ std::optional<double> wait_for_round_trips_s(const TuneRequest& request) {
   const double round_trips = request.system->dial().round_trips;
   // A model of a record may have whole round trips as its delays.
   if (round_trips <= 0 || !delay || request.evidence()) return std::nullopt;
-  return report::in_digits(round_trips * 2 * random::compile(*delay).value().mean_seconds(), 3);
+  return in_digits(round_trips * 2 * random::compile(*delay).value().mean_seconds(), 3);
 }
 
 bool is_shorter(const systems::System& system, const std::optional<double>& wait_s) {

@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "base/evenly.hpp"
+#include "base/failure.hpp"
 #include "base/text.hpp"
-#include "conclusion/worsening.hpp"
+#include "conclusion/trials/worsening.hpp"
 #include "scenario/node_sample.hpp"
-#include "study/dial.hpp"
-#include "study/failure.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/counted_checks.hpp"
+#include "sweep/dial.hpp"
 #include "tune/settings/setting.hpp"
 
 namespace flatline::study {
@@ -102,7 +102,7 @@ std::vector<SettingRange> given_lines(const TuneRequest& request, const ClusterS
         (may_differ &&
          worlds_with[setting_key({}, cell.detector, cell.judged)].size() < site.worlds.size()))
       continue;
-    const auto dial = dial_of(*cell.judged.info);
+    const auto dial = sweep::dial_of(*cell.judged.info);
     JudgedSetting rest = cell.judged;
     const auto value = dial ? std::exchange(rest.setting[*dial], std::nullopt) : std::nullopt;
     const auto [at, is_new] = line_of.emplace(setting_key({}, cell.detector, rest), lines.size());
@@ -163,7 +163,7 @@ void add_detectors(std::vector<SettingRange>& lines, const ClusterSetup& site, s
         std::any_of(lines.begin(), lines.begin() + static_cast<std::ptrdiff_t>(own),
                     [&](const SettingRange& l) { return l.judged.info == judged.info; });
     if (is_there) continue;
-    const auto dial = dial_of(*judged.info);
+    const auto dial = sweep::dial_of(*judged.info);
     std::vector<detect::Value> values{*judged.setting[*dial]};
     lines.push_back({number, site.scenario().detectors.size(), std::move(judged), dial,
                      std::move(values), false, false});
@@ -184,7 +184,7 @@ void add_intervals(std::vector<ClusterSetup>& sites, bool is_cheap, Duration lon
   const auto around = [&](const ClusterSetup& site) {
     const Duration most = is_cheap ? longest : std::min(longest, site.interval() * 5);
     const Duration least = is_cheap ? longest / 4 : site.interval() / 5;
-    return values_between(interval, std::max(microseconds(1), std::min(least, most)), most,
+    return sweep::values_between(interval, std::max(microseconds(1), std::min(least, most)), most,
                           is_cheap ? 140 : 12);
   };
   const std::vector<detect::Value> values = around(own.front());
@@ -236,7 +236,7 @@ Space with_lines(const TuneRequest& request, std::vector<ClusterSetup> sites, Du
 
   const std::size_t count = std::clamp(kAllValues / space.lines.size(), kFewestValues, kMostValues);
   std::size_t site = space.sites.size();
-  std::optional<OrdinaryLink> link;
+  std::optional<sweep::OrdinaryLink> link;
   for (SettingRange& line : space.lines) {
     if (!line.dial) continue;
     if (line.given) {
@@ -281,15 +281,15 @@ std::vector<detect::Value> slider_stops(const SettingRange& line, const detect::
   constexpr std::size_t kStops = 150, kCostlyStops = 24;
   constexpr double kSliderReach = 2.5;
   const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
-  const std::vector<detect::Value> far = values_around(dial, value, kSliderReach, 2);
+  const std::vector<detect::Value> far = sweep::values_around(dial, value, kSliderReach, 2);
   return line.allowed(
-      even_values(dial, far.front(), far.back(), line.each_costs ? kCostlyStops : kStops));
+      sweep::even_values(dial, far.front(), far.back(), line.each_costs ? kCostlyStops : kStops));
 }
 
 std::vector<detect::Value> rounded_values(const SettingRange& line, std::size_t most) {
   std::vector<detect::Value> out = thinned(line.values, most);
   for (detect::Value& value : out) {
-    const detect::Value round = rounder(line.judged.info->parameters[*line.dial], value).back();
+    const detect::Value round = sweep::rounder(line.judged.info->parameters[*line.dial], value).back();
     if (!line.allowed({round}).empty()) value = round;
   }
   return ascending(std::move(out));
@@ -320,7 +320,7 @@ std::vector<ClusterSetup> sites_of(const TuneRequest& request) {
       conditions.resize(sites.size(), 0);
       sample_in_proportion(world.scenario);
       world.scenario.evidence = evidence;
-      come_more_often(world.scenario, request.times, request.more_often);
+      conclusion::come_more_often(world.scenario, request.times, request.more_often);
       std::string system;
       for (std::size_t a = 0; summary_of(plan).entries.is_system && a < world.values.size(); ++a)
         system += (scenario::is_axis_of_ways(plan.world_axes[a]) ? "" : world.values[a]) + "\n";

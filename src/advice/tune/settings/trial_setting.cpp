@@ -8,14 +8,14 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/failure.hpp"
+#include "base/rates.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "product_study/chain.hpp"
-#include "report/text/rates.hpp"
-#include "report/text/units.hpp"
+#include "report/text/verdict_words.hpp"
 #include "scenario/node_sample.hpp"
-#include "study/dial.hpp"
-#include "study/failure.hpp"
-#include "study/verdict_words.hpp"
+#include "sweep/dial.hpp"
 #include "tune/settings/setting.hpp"
 #include "tune/settings/space.hpp"
 
@@ -69,7 +69,7 @@ NamedValue plain_value(const std::string& name, const std::string& text) {
 // A value in the words of an answer.
 std::string value_text(const detect::Value& value) {
   const auto* time = std::get_if<Duration>(&value);
-  return time != nullptr ? set_time(*time) : said(value);
+  return time != nullptr ? set_time(*time) : report::said(value);
 }
 
 // Takes the times and counts of "pull" from `read`, and the counter that follows from them.
@@ -90,7 +90,7 @@ void take_pull(const scenario::Scenario& read, sweep::World& world) {
 std::optional<std::vector<std::string>> set_in_protocol(const std::string& text,
                                                         const std::string& name,
                                                         ClusterSetup& setup) {
-  const auto [typed, value] = key_value(text, "--now");
+  const auto [typed, value] = loading::key_value(text, "--now");
   const std::string source = "--now " + text;
   for (WeightedWorld& weighted : setup.worlds) {
     scenario::Scenario& scenario = weighted.world.scenario;
@@ -125,7 +125,7 @@ std::optional<std::vector<std::string>> set_in_protocol(const std::string& text,
 // Sets what one --now names: a parameter of a detector, the interval, or a key of the protocol.
 // The first cell of the setup is today's detector.
 void apply_now_option(const std::string& text, ClusterSetup& setup) {
-  const auto [name, value] = key_value(text, "--now");
+  const auto [name, value] = loading::key_value(text, "--now");
   std::vector<sweep::Cell>& cells = setup.worlds.front().world.cells;
   std::vector<std::string> names;
   for (sweep::Cell& cell : cells) {
@@ -168,8 +168,7 @@ void require_setting(const std::string& text, const std::string& dial) {
 std::string set_time(Duration time) {
   const bool is_whole = time >= minutes(2) && time < hours(2) && time.ns % seconds(1).ns == 0;
   constexpr int kAllDigits = 15;
-  return is_whole ? report::format_with_seconds(time.seconds())
-                  : report::exact_time(time.seconds(), kAllDigits);
+  return is_whole ? format_with_seconds(time.seconds()) : exact_time(time.seconds(), kAllDigits);
 }
 
 bool TrialSetting::is_same(const TrialSetting& other) const {
@@ -342,7 +341,7 @@ systems::System with_now(const systems::System& system, const std::vector<std::s
   std::vector<std::pair<std::string, std::string>> settings;
   for (const std::string& text : now) {
     require_setting(text, system.dial().name);
-    settings.push_back(key_value(text, "--now"));
+    settings.push_back(loading::key_value(text, "--now"));
     if (settings.back().first == system.dial().parameter && !system.has(settings.back().first))
       fail(kUsage, fmt::format("--now {0}: {1} sets this by {2}; expected --now {2}=VALUE", text,
                                system.name(), system.dial().name));
@@ -365,7 +364,7 @@ TrialSetting todays_setting(const TuneRequest& request) {
     apply_now_option(text, setup);
   }
   const sweep::Cell first = setup.worlds.front().world.cells.front();
-  const SettingRange range{0, first.detector, first.judged, dial_of(*first.judged.info), {}};
+  const SettingRange range{0, first.detector, first.judged, sweep::dial_of(*first.judged.info), {}};
   for (WeightedWorld& weighted : setup.worlds) weighted.world.cells.clear();
   TrialSetting out = trial_setting(request, std::make_shared<const ClusterSetup>(std::move(setup)),
                                    range, range.judged);

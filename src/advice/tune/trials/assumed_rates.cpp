@@ -6,11 +6,12 @@
 #include <cmath>
 #include <utility>
 
+#include "base/failure.hpp"
+#include "base/months.hpp"
 #include "qos/scaled.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "scenario/node_sample.hpp"
-#include "study/failure.hpp"
-#include "study/months.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/trials/setting_evaluator.hpp"
 #include "tune/trials/trial_worlds.hpp"
 #include "world/link_rules.hpp"

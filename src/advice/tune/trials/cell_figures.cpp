@@ -8,38 +8,39 @@
 #include <span>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/words.hpp"
-#include "conclusion/lot_judge.hpp"
+#include "conclusion/verdict/judge.hpp"
 #include "qos/scaled.hpp"
 #include "rare/estimate.hpp"
-#include "report/input/rows.hpp"
 #include "results/consequence.hpp"
+#include "results/rows.hpp"
 #include "scenario/lost_majority.hpp"
 #include "scenario/node_sample.hpp"
-#include "study/failure.hpp"
-#include "sweep/cells_in_memory.hpp"
 #include "sweep/measure.hpp"
+#include "sweep/rows_in_memory.hpp"
 
 namespace flatline::study {
 namespace {
 
-using report::Measure;
+using results::Measure;
 
 // The rows of one cell, a state each.
 class CellRows {
  public:
-  explicit CellRows(std::span<const report::Row> rows) : rows_(rows) {
-    for (const report::Row& row : rows) states_.push_back(row.state);
+  explicit CellRows(std::span<const results::Row> rows) : rows_(rows) {
+    for (const results::Row& row : rows) states_.push_back(row.state);
   }
 
-  [[nodiscard]] const report::Row* find(const std::string& state) const {
+  [[nodiscard]] const results::Row* find(const std::string& state) const {
     const auto at = results::decisive_state(states_, state);
     return at ? &rows_[*at] : nullptr;
   }
 
-  [[nodiscard]] Figures figures(const TrialOptions& options, const Judging& judging) const {
-    const report::Row& timed = or_usual(options.state);
-    const report::Row& rated = or_usual(options.state_of_rates());
+  [[nodiscard]] Figures figures(const TrialOptions& options,
+                                const conclusion::Question& judging) const {
+    const results::Row& timed = or_usual(options.state);
+    const results::Row& rated = or_usual(options.state_of_rates());
     Figures out;
     static_cast<MainFigures&>(out) = main_figures(timed, options);
     out.monthly = main_figures(rated, options).monthly;
@@ -47,15 +48,14 @@ class CellRows {
     if (!options.shows_average) out.worst_group = rated.worst_group;
     out.time_state = timed.state;
     out.rate_state = rated.state;
-    const LotJudge judge(rows_, judging);
     for (std::size_t t = 0; t < judging.targets.size(); ++t) {
       // As in a sweep, a setting without the state misses the target.
       constexpr double kNoSuchState = std::numeric_limits<double>::infinity();
-      const TargetJudged one = judge.judge({0, rows_.size()}, t);
+      const conclusion::Judgement one = judge(rows_, judging, t);
       out.asked.push_back(one.row ? one.measured : qos::Estimate{{}, kNoSuchState, kNoSuchState});
       // For a product, so many false alarms give a warning beside the verdict on the targets.
       const bool only_warns = options.is_of_product && one.row && rows_[*one.row].always_suspects();
-      out.at_best.push_back(only_warns ? Standing::met : one.at_best);
+      out.at_best.push_back(only_warns ? Verdict::met : one.at_best);
     }
     out.never_trusts = rated.never_trusts() || timed.never_trusts();
     out.distrusts = out.never_trusts || rated.mostly_suspects();
@@ -63,11 +63,11 @@ class CellRows {
     const std::vector<double> shares = rated.cause_shares();
     for (std::size_t c = 0; c < std::min(shares.size(), qos::kCauses); ++c)
       out.by_cause[c] = std::llround(kCauseParts * shares[c]);
-    const report::Row* majority = find("majority");
+    const results::Row* majority = find("majority");
     if (options.state.empty() && majority != nullptr && majority != &rated)
       out.majority = main_figures(*majority, options);
     out.counted_because = rated.counted_because;
-    out.method = rated.estimated.empty()       ? Method::count
+    out.method = rated.down_to.empty()         ? Method::count
                  : out.counted_because.empty() ? Method::estimate
                                                : Method::short_count;
     std::vector<std::string> tripping = rated.tripping_faults;
@@ -77,13 +77,13 @@ class CellRows {
   }
 
  private:
-  [[nodiscard]] const report::Row& or_usual(const std::string& state) const {
-    const report::Row* row = find(state);
+  [[nodiscard]] const results::Row& or_usual(const std::string& state) const {
+    const results::Row* row = find(state);
     if (row == nullptr) row = find("");
     return row != nullptr ? *row : rows_.front();
   }
 
-  static MainFigures main_figures(report::Row row, const TrialOptions& options) {
+  static MainFigures main_figures(results::Row row, const TrialOptions& options) {
     if (!options.shows_average)
       row.measures[static_cast<std::size_t>(Measure::alarms_of_node)] =
           row.judged(Measure::alarms_of_node);
@@ -91,7 +91,7 @@ class CellRows {
             row.measured(Measure::alarms_of_node)};
   }
 
-  std::span<const report::Row> rows_;
+  std::span<const results::Row> rows_;
   std::vector<std::string> states_;
 };
 
@@ -137,18 +137,17 @@ Figures in_cluster(const ClusterSetup& setup, const std::vector<Figures>& each, 
 
 }  // namespace
 
-results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
-                        const std::vector<sweep::WantedRate>& wanted) {
-  auto cells = sweep::cells_in_memory(plan, options.execute, wanted);
-  if (!cells) fail_as_interrupted(options);
-  return *std::move(cells);
+results::Rows rows_of_plan(const sweep::Plan& plan, const TrialOptions& options,
+                           const std::vector<sweep::WantedRate>& wanted) {
+  auto rows = sweep::rows_in_memory(plan, options.execute, wanted);
+  if (!rows) fail_as_interrupted(options);
+  return *std::move(rows);
 }
 
-std::vector<Figures> figures_in(const results::Table& cells, const sweep::Plan& plan,
+std::vector<Figures> figures_in(results::Rows table, const sweep::Plan& plan,
                                 const TrialOptions& options) {
-  report::Rows table = value_or_fail(report::read_rows(cells), kFailed);
-  for (report::Row& row : table.rows) row = report::without_one_offs(std::move(row));
-  Judging judging;
+  for (results::Row& row : table.rows) row = results::without_one_offs(std::move(row));
+  conclusion::Question judging;
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     if (plan.worlds[w].coupled && !scenario::lost_majority(plan.world(w).scenario).empty())
       judging.lost_majority.insert(static_cast<std::int64_t>(plan.worlds[w].first_cell));
@@ -158,12 +157,9 @@ std::vector<Figures> figures_in(const results::Table& cells, const sweep::Plan& 
     if (!results::decisive_state(table.states, target.state)) fail_without_state(target);
     judging.targets.push_back(std::move(target));
   }
-  std::vector<report::Row>& rows = table.rows;
   std::vector<Figures> out;
-  for (std::size_t first = 0, last = 0; first < rows.size(); first = last) {
-    while (last < rows.size() && rows[last].cell == rows[first].cell) ++last;
-    out.push_back(CellRows(std::span(rows).subspan(first, last - first)).figures(options, judging));
-  }
+  for (const std::span<results::Row> rows : by_setting(table.rows))
+    out.push_back(CellRows(rows).figures(options, judging));
   return out;
 }
 
@@ -184,7 +180,7 @@ std::vector<Figures> estimated_figures(std::vector<sweep::World> worlds,
   plan.base.down_to = options.down_to;
   for (std::size_t w = 0; w < worlds.size(); ++w)
     plan.worlds[w].estimate_ns = rare::expected_ns(worlds[w].scenario, worlds[w].cells.size());
-  return figures_in(cells_of(plan, options, wanted), plan, options);
+  return figures_in(rows_of_plan(plan, options, wanted), plan, options);
 }
 
 std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>>& groups,
@@ -198,16 +194,19 @@ std::vector<Figures> counted_figures(const std::vector<std::vector<sweep::World>
   };
   if (sweep::execute_in_memory(plans, add, options.execute).outcome != sweep::Outcome::finished)
     fail_as_interrupted(options);
-  std::vector<results::Table> tables(groups.size());
-  sweep::Cores(std::max(1U, options.execute.jobs) - 1).for_each(groups.size(), [&](std::size_t g) {
+  std::vector<results::Rows> tables(groups.size());
+  sweep::Cores(options.execute.further_jobs()).for_each(groups.size(), [&](std::size_t g) {
     sweep::World world = plans[g].world(0);
     for (const sweep::World& host : std::span(groups[g]).subspan(1))
       world.scenario.duration += host.scenario.duration;
     // The crash experiments then get the work that they have in a sweep that estimates.
     if (options.is_patient) world.scenario.down_to = options.down_to;
     sweep::Measured measured{{{}, std::move(sums[g])}};
-    measure(world, {.one_offs = false, .rates = false, .is_patient = options.is_patient}, measured);
-    tables[g] = sweep::cells_with(plans[g], world, measured);
+    sweep::Budget unlimited;
+    measure(world, {.one_offs = false, .rates = false, .is_patient = options.is_patient}, measured,
+            unlimited, {})
+        .value();
+    tables[g] = sweep::stored_rows(plans[g], world, measured);
   });
   std::vector<Figures> out;
   for (std::size_t g = 0; g < tables.size(); ++g) {

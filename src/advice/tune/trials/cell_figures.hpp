@@ -3,20 +3,19 @@
 
 #include <vector>
 
-#include "report/grid/grid.hpp"
-#include "results/table.hpp"
+#include "results/rows.hpp"
 #include "sweep/estimated.hpp"
 #include "tune/trials/trial.hpp"
 
 namespace flatline::study {
 
-/// cells.csv of a plan. Throws Failure(kInterrupted).
-results::Table cells_of(const sweep::Plan& plan, const TrialOptions& options,
-                        const std::vector<sweep::WantedRate>& wanted = {});
+/// Throws Failure(kInterrupted).
+results::Rows rows_of_plan(const sweep::Plan& plan, const TrialOptions& options,
+                           const std::vector<sweep::WantedRate>& wanted = {});
 
 /// The figures of each cell of such a table. Throws Failure(kInvalid) if no cell has the state that
 /// a target names.
-std::vector<Figures> figures_in(const results::Table& cells, const sweep::Plan& plan,
+std::vector<Figures> figures_in(results::Rows table, const sweep::Plan& plan,
                                 const TrialOptions& options);
 
 /// The worst figures of a setting, from those under each condition of its setup. The entries of one

@@ -6,12 +6,13 @@
 #include <algorithm>
 #include <cmath>
 
-#include "conclusion/worsening.hpp"
+#include "base/failure.hpp"
+#include "base/months.hpp"
+#include "base/units.hpp"
+#include "conclusion/trials/worsening.hpp"
 #include "random/part.hpp"
-#include "report/text/units.hpp"
-#include "study/failure.hpp"
-#include "study/months.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/settings/trial_setting.hpp"
 
 namespace flatline::study {
@@ -46,10 +47,10 @@ void select_by_lengths(const Seen& seen, const scenario::Scenario& scenario, con
   constexpr double kNotable = 0.1;
   const Duration interval = scenario.push.interval;
   const double silence_s = now.detection_mean.mean.value_or(0) + interval.seconds() / 2;
-  const std::vector<Worsening> faults = random_silences_of(scenario);
+  const std::vector<conclusion::Worsening> faults = conclusion::random_silences_of(scenario);
   std::vector<double> monthly;
   double most = 0;
-  for (const Worsening& fault : faults) {
+  for (const conclusion::Worsening& fault : faults) {
     monthly.push_back(fault.monthly *
                       share_of_lengths(*fault.silence, seen.lengths, silence_s, interval));
     most = std::max(most, monthly.back());
@@ -57,8 +58,8 @@ void select_by_lengths(const Seen& seen, const scenario::Scenario& scenario, con
   const Duration first = seen.lengths.front().from;
   if (most == 0)
     fail(kInvalid, "no fault of the scenario makes a node silent for " +
-                       report::round_time(first.seconds() + silence_s) + ", as a false alarm of " +
-                       report::round_time(first.seconds()) + " with " + seen.now +
+                       round_time(first.seconds() + silence_s) + ", as a false alarm of " +
+                       round_time(first.seconds()) + " with " + seen.now +
                        " does; expected a scenario with pauses or partitions of that length");
   for (std::size_t f = 0; f < faults.size(); ++f) {
     out.more_often.push_back(monthly[f] >= kNotable * most);

@@ -7,14 +7,15 @@
 #include <span>
 #include <utility>
 
+#include "base/months.hpp"
+#include "base/rates.hpp"
 #include "qos/scaled.hpp"
 #include "rare/estimate.hpp"
 #include "rare/one_offs.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 #include "scenario/node_sample.hpp"
-#include "study/months.hpp"
+#include "scenario/target_words.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/trials/cell_figures.hpp"
@@ -333,7 +334,7 @@ TrialOptions options_for(const TuneRequest& request, const Question& question) {
     // Off the grid, the limit counts if it is rarer than the scenario's "down_to".
     depth = std::min(depth, scenario::parse_down_to(*request.base().down_to).value());
   }
-  options.down_to = report::format_depth(depth * report::kOnceAMonth);
+  options.down_to = format_depth(depth * kOnceAMonth);
   options.only_counts = declines_estimate(request.plans.front());
   // The user's count, the time that is lost and a limit per cluster concern all nodes alike.
   const auto limit = std::ranges::find_if(request.targets, &scenario::Target::is_rate);

@@ -6,8 +6,9 @@
 #include <cmath>
 #include <numeric>
 
+#include "base/months.hpp"
 #include "qos/scaled.hpp"
-#include "study/months.hpp"
+#include "scenario/target_words.hpp"
 
 namespace flatline::study {
 namespace {

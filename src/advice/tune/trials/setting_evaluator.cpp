@@ -10,9 +10,10 @@
 #include <set>
 #include <utility>
 
+#include "base/months.hpp"
 #include "qos/scaled.hpp"
 #include "recordings/regular_alarms.hpp"
-#include "study/months.hpp"
+#include "scenario/target_words.hpp"
 #include "sweep/cores.hpp"
 #include "tune/trials/replayed_figures.hpp"
 
@@ -26,12 +27,13 @@ bool tells_only_count(const trace::AlarmLog& log) {
           count_beyond(log, {}).most > static_cast<double>(beyond_timeout_in(log)));
 }
 
-Basis basis_of(const TuneRequest& request, Bar bar) {
+Basis basis_of(const TuneRequest& request, conclusion::Bar bar) {
   if (request.seen) return Basis::count;
   if (!request.record)
     return request.system && !request.evidence() ? Basis::assumed : Basis::scenario;
   if (request.record->kind() != trace::Kind::alarms) return Basis::recording;
-  const bool is_scaled = bar == Bar::proof && tells_only_count(request.record->observed().alarms());
+  const bool is_scaled =
+      bar == conclusion::Bar::proof && tells_only_count(request.record->observed().alarms());
   return is_scaled ? Basis::count : Basis::alarms;
 }
 
@@ -61,7 +63,7 @@ std::int64_t whole_events(const Seen& seen) {
 }  // namespace
 
 SettingEvaluator::SettingEvaluator(const TuneRequest& request, const Question& question,
-                                   const TrialOptions& options, Bar bar)
+                                   const TrialOptions& options, conclusion::Bar bar)
     : request_(request),
       question_(question),
       options_(options),
@@ -218,13 +220,14 @@ bool SettingEvaluator::is_more_fragile(Id id) {
   return here && today && *here < kNoise * *today;
 }
 
-Count SettingEvaluator::recorded_count(Id id) {
+conclusion::Count SettingEvaluator::recorded_count(Id id) {
   if (basis_ == Basis::alarms && is_more_fragile(id)) {
-    Count today = count(today_);
+    conclusion::Count today = count(today_);
     today.may_be_more = true;
     return today;
   }
-  Count out = request_.record->count(tried(id), tried(basis_ == Basis::recording ? id : today_));
+  conclusion::Count out =
+      request_.record->count(tried(id), tried(basis_ == Basis::recording ? id : today_));
   // A log without lengths cannot tell crashes from false alarms, so all of its alarms count.
   if (basis_ == Basis::count) out.expected = out.most;
   if (basis_ != Basis::recording || !needs_network(id)) return out;
@@ -298,10 +301,11 @@ const std::optional<UnexplainedCount>& SettingEvaluator::unexplained() {
 // Scales today's count to another setting. The count proves only that a longer wait makes no more
 // false alarms, and a shorter one no fewer. The rest is an estimate, unless the wait outlasts all
 // alarm lengths that the user gave.
-Count SettingEvaluator::scaled_count(Id id) {
+conclusion::Count SettingEvaluator::scaled_count(Id id) {
   if (id == today_)
-    return request_.seen ? plain_count(whole_events(*request_.seen)) : recorded_count(id);
-  Count out = count(today_);
+    return request_.seen ? conclusion::plain_count(whole_events(*request_.seen))
+                         : recorded_count(id);
+  conclusion::Count out = count(today_);
   if (unexplained()) {
     out.least = out.bounds.lo = 0;
     out.may_be_more = true;
@@ -319,7 +323,7 @@ Count SettingEvaluator::scaled_count(Id id) {
           ? std::max(by_lengths, std::min(1.0, *assumed_rate(id).mean * *node_months_ / out.most))
           : std::max(by_lengths, share_of_today(id));
   if (has_lengths() && by_lengths == 0) {
-    Count none = plain_count(0);
+    conclusion::Count none = conclusion::plain_count(0);
     none.expected = none.most = share * out.most;
     none.bounds.hi += none.most;
     return none;
@@ -331,7 +335,7 @@ Count SettingEvaluator::scaled_count(Id id) {
   const bool is_timer =
       log != nullptr && points_to_timer(*log, figures(today_).detection_p99.mean.value_or(0));
   out.expected = out.least + (out.most - out.least) * (is_timer ? 1 : std::min(1.0, share));
-  out.bounds.lo = plain_count(std::llround(out.least)).bounds.lo;
+  out.bounds.lo = conclusion::plain_count(std::llround(out.least)).bounds.lo;
   return out;
 }
 
@@ -339,7 +343,7 @@ double SettingEvaluator::not_outlasted(Id id) {
   return request_.seen ? share_by_lengths(id) * count(today_).most : count(id).least;
 }
 
-Count SettingEvaluator::count(Id id) {
+conclusion::Count SettingEvaluator::count(Id id) {
   if (!entries_[id].count)
     entries_[id].count = basis_ == Basis::count ? scaled_count(id) : recorded_count(id);
   return *entries_[id].count;
@@ -358,7 +362,7 @@ qos::Estimate SettingEvaluator::monthly(Id id) {
     return worst;
   }
   if (id != today_ && unexplained()) return {};
-  const Count all = count(id);
+  const conclusion::Count all = count(id);
   return qos::times(
       {all.expected, all.bounds.lo, all.may_be_more ? std::nullopt : std::optional(all.bounds.hi)},
       1 / *node_months_);
@@ -371,7 +375,8 @@ double SettingEvaluator::allowed(const scenario::Target& target) const {
 
 bool SettingEvaluator::can_prove() const {
   return !node_months_ || std::ranges::all_of(request_.targets, [&](const auto& target) {
-    return !target.is_rate() || hold(plain_count(0), allowed(target), bar_) == Standing::met;
+    return !target.is_rate() ||
+           hold(conclusion::plain_count(0), allowed(target), bar_) == Verdict::met;
   });
 }
 

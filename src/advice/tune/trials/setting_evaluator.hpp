@@ -21,7 +21,7 @@ class SettingEvaluator {
 
   /// REQUIRES: the arguments outlive this.
   SettingEvaluator(const TuneRequest& request, const Question& question,
-                   const TrialOptions& options, Bar bar);
+                   const TrialOptions& options, conclusion::Bar bar);
 
   /// A setting that was added before keeps its id. `figures`: results that a search already has.
   /// A log of alarms or a count belongs to the setting with `is_now`, or else to the first one.
@@ -89,7 +89,7 @@ class SettingEvaluator {
   const Tolerance& tolerance(Id id, Interruption interruption = Interruption::stop,
                              const std::string& state = "");
   /// REQUIRES: node_months().
-  Count count(Id id);
+  conclusion::Count count(Id id);
   /// False alarms a month of one node.
   qos::Estimate monthly(Id id);
   /// The causes of the false alarms. REQUIRES: Basis::assumed.
@@ -109,7 +109,7 @@ class SettingEvaluator {
     bool is_estimated_longer = false, is_timed_longer = false;
     std::optional<scenario::Scenario> scenario = {};
     std::map<std::pair<Interruption, std::string>, Tolerance> tolerances = {};
-    std::optional<Count> count = {};
+    std::optional<conclusion::Count> count = {};
     std::optional<Tried> tried = {};
     std::optional<std::string> tripped_by = {};
     std::optional<qos::Estimate> assumed = {};
@@ -135,8 +135,8 @@ class SettingEvaluator {
   const ByMachines& assumed_on_machines(Id id, const systems::System& system);
   std::optional<ByMachines> on_machines(Id id);
   bool is_more_fragile(Id id);
-  Count recorded_count(Id id);
-  Count scaled_count(Id id);
+  conclusion::Count recorded_count(Id id);
+  conclusion::Count scaled_count(Id id);
   double share_of_today(Id id);
   double share_by_lengths(Id id);
   [[nodiscard]] double allowed(const scenario::Target& target) const;
@@ -150,7 +150,7 @@ class SettingEvaluator {
   const TuneRequest& request_;
   const Question& question_;
   TrialOptions options_;
-  Bar bar_;
+  conclusion::Bar bar_;
   Basis basis_ = Basis::scenario;
   bool counts_pauses_apart_ = false;  // Tolerances count the pauses, and trials all else.
   std::optional<double> node_months_;

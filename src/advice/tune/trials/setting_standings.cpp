@@ -5,10 +5,11 @@
 #include <tuple>
 #include <utility>
 
+#include "base/months.hpp"
 #include "product_study/store_outage.hpp"
 #include "qos/scaled.hpp"
 #include "rare/scripted.hpp"
-#include "study/months.hpp"
+#include "scenario/target_words.hpp"
 #include "tune/settings/setting_rules.hpp"
 #include "tune/trials/setting_evaluator.hpp"
 #include "tune/trials/trial_worlds.hpp"
@@ -52,7 +53,7 @@ double SettingEvaluator::time_lost(Id id) {
 }
 
 JudgedFigure SettingEvaluator::judged_time(Id id, std::size_t t) {
-  if (has_no_time(figures(id))) return {{}, Standing::undecided};
+  if (has_no_time(figures(id))) return {{}, Verdict::undecided};
   return {figures(id).asked[t], question_.standing_of_target(figures(id), t)};
 }
 
@@ -70,35 +71,35 @@ const std::string& SettingEvaluator::tripped_by(Id id) {
 JudgedFigure SettingEvaluator::judged_rate(Id id, std::size_t t) {
   const scenario::Target& target = request_.targets[t];
   if (basis_ == Basis::scenario) {
-    const Standing standing = question_.standing_of_wish(figures(id), t);
+    const Verdict standing = question_.standing_of_wish(figures(id), t);
     // A doubt about the files can overturn a rate that seems to be met.
     const auto& evidence = request_.base().evidence;
-    const bool is_doubted = standing == Standing::met && (may_be_more(request_.origin.doubts) ||
-                                                          (evidence && !evidence->doubt.empty()));
-    return {figures(id).asked[t], is_doubted ? Standing::undecided : standing};
+    const bool is_doubted = standing == Verdict::met && (may_be_more(request_.origin.doubts) ||
+                                                         (evidence && !evidence->doubt.empty()));
+    return {figures(id).asked[t], is_doubted ? Verdict::undecided : standing};
   }
   if (basis_ == Basis::assumed) {
     const bool is_usual = target.state.empty() || target.state == options_.state;
     const qos::Estimate found =
         times(is_usual ? monthly(id) : assumed_rate(id, target.state, scenario(id)),
               1 / monthly_per(target, request_.nodes()));
-    return {found, standing_of(target, found, std::nullopt)};
+    return {found, conclusion::verdict_of(target, found, std::nullopt)};
   }
   JudgedFigure out{times(monthly(id), *node_months_ * target.most / allowed(target)),
                    hold(count(id), allowed(target), bar_)};
-  const Standing as_read = out.standing;
+  const Verdict as_read = out.standing;
   if (request_.record && !request_.seen)
     out.standing = request_.record->standing(count(id), target, bar_);
-  if (out.standing == Standing::met || out.standing == Standing::missed) return out;
+  if (out.standing == Verdict::met || out.standing == Verdict::missed) return out;
   // If a recording leaves the target open, it is too short, unless a doubt is the cause.
   const bool is_short =
-      (basis_ == Basis::recording && out.standing == as_read) || bar_ == Bar::count;
-  out.standing = is_short ? Standing::beyond_evidence : Standing::undecided;
+      (basis_ == Basis::recording && out.standing == as_read) || bar_ == conclusion::Bar::count;
+  out.standing = is_short ? Verdict::beyond_evidence : Verdict::undecided;
   return out;
 }
 
 JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& silence) {
-  if (silence.is_of_timers && only_answers(request_)) return {{}, Standing::met};
+  if (silence.is_of_timers && only_answers(request_)) return {{}, Verdict::met};
   const auto survived =
       silence.is_cut
           ? tolerance(id, Interruption::cut).survives_s()
@@ -106,7 +107,7 @@ JudgedFigure SettingEvaluator::judged_silence(Id id, const systems::Silence& sil
                               survived_outage_s(scenario(id), setting(id).candidate.system))
                 .survives_s();
   const bool holds = !survived || *survived >= silence.length.seconds();
-  return {{survived, {}, {}}, holds ? Standing::met : Standing::missed};
+  return {{survived, {}, {}}, holds ? Verdict::met : Verdict::missed};
 }
 
 bool SettingEvaluator::is_quick(Id id) {
@@ -119,7 +120,7 @@ bool SettingEvaluator::is_quick(Id id) {
         first.mean && *first.mean <= target.most &&
         first.hi > std::max(target.most, kFarAbove * *first.mean))
       time_longer(id);
-    if (question_.standing_of_target(figures(id), t) == Standing::met) continue;
+    if (question_.standing_of_target(figures(id), t) == Verdict::met) continue;
     // A large team may have too few crashes for any upper bound, whatever its setting is.
     const qos::Estimate& time = figures(id).asked[t];
     if (time.hi || !time.mean || *time.mean > target.most) return false;
@@ -135,7 +136,7 @@ bool SettingEvaluator::never_trusts(Id id) {
 
 bool SettingEvaluator::is_too_noisy(Id id) {
   for (std::size_t t = 0; t < request_.targets.size(); ++t) {
-    if (request_.targets[t].is_rate() && judged_rate(id, t).standing == Standing::missed)
+    if (request_.targets[t].is_rate() && judged_rate(id, t).standing == Verdict::missed)
       return true;
   }
   return false;
@@ -147,7 +148,7 @@ std::optional<LostHeartbeats> SettingEvaluator::lost_heartbeats(Id id) {
 
 bool SettingEvaluator::survives_enough(Id id) {
   return std::ranges::all_of(request_.survives, [&](const systems::Silence& silence) {
-    return judged_silence(id, silence).standing == Standing::met;
+    return judged_silence(id, silence).standing == Verdict::met;
   });
 }
 
@@ -160,24 +161,24 @@ bool SettingEvaluator::is_quiet(Id id) {
     if (!tripped_by(id).empty()) return false;
     bool holds = false;
     if (basis_ == Basis::scenario) {
-      holds = question_.standing(figures(id), true) == Standing::met;
+      holds = question_.standing(figures(id), true) == Verdict::met;
     } else if (basis_ == Basis::assumed) {
       const JudgedFigure first = judged_rate(id, t);
       const bool is_likely =
-          first.standing == Standing::undecided && first.found.mean <= target.most;
+          first.standing == Verdict::undecided && first.found.mean <= target.most;
       if (is_likely) estimate_network_longer(id);
-      holds = judged_rate(id, t).standing == Standing::met ||
+      holds = judged_rate(id, t).standing == Verdict::met ||
               (is_likely && has_only_counted_bound(id, t));
     } else if (basis_ == Basis::count) {
       // Use the upper bound of the count, because the count may have been low by chance.
-      const Count today = count(today_);
+      const conclusion::Count today = count(today_);
       // The user's lengths scale only those faults of a scenario that last about as long.
       const bool is_apart = !counts_pauses_apart_ && has_lengths();
       const double share = is_apart ? share_by_lengths(id) : count(id).expected / today.most;
       holds = share * today.bounds.hi <= allowed(target) &&
-              (!is_apart || question_.standing_of_target(figures(id), t) == Standing::met);
+              (!is_apart || question_.standing_of_target(figures(id), t) == Verdict::met);
     } else {
-      holds = hold(count(id), allowed(target), bar_) == Standing::met;
+      holds = hold(count(id), allowed(target), bar_) == Verdict::met;
     }
     if (!holds) return false;
   }
@@ -225,17 +226,17 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
     const bool is_rate = request_.targets[t].is_rate();
     JudgedFigure& one = out.targets.emplace_back(is_rate ? judged_rate(id, t) : judged_time(id, t));
     if (is_rate && !out.tripped_by.empty())
-      one.is_by_one_off = std::exchange(one.standing, Standing::missed) == Standing::met;
+      one.is_by_one_off = std::exchange(one.standing, Verdict::missed) == Verdict::met;
   }
   for (const systems::Silence& silence : request_.survives)
     out.targets.push_back(judged_silence(id, silence));
   for (JudgedFigure& one : out.targets) {
-    if (found.distrusts) one.standing = Standing::missed;
+    if (found.distrusts) one.standing = Verdict::missed;
     if (found.never_trusts) one.found = {};
     out.standing = std::max(out.standing, one.standing);
   }
   if (found.never_trusts) {
-    out.standing = Standing::missed;
+    out.standing = Verdict::missed;
     out.on_machines.reset();
     out.survives_s.reset();
     if (!node_months_) out.monthly = {};

@@ -9,20 +9,18 @@
 #include <memory>
 #include <utility>
 
+#include "base/failure.hpp"
 #include "base/shell.hpp"
-#include "conclusion/decision.hpp"
-#include "conclusion/further_crashes.hpp"
-#include "conclusion/whole_curves.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/shortlist.hpp"
+#include "conclusion/answer.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/shortlist.hpp"
+#include "loading/question_plan.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/one_off_words.hpp"
-#include "study/dial.hpp"
-#include "study/failure.hpp"
-#include "study/question_plan.hpp"
-#include "study/verdict_words.hpp"
+#include "report/text/verdict_words.hpp"
 #include "sweep/axes.hpp"
+#include "sweep/dial.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "tune/settings/setting.hpp"
 #include "tune/trials/cell_figures.hpp"
@@ -33,23 +31,23 @@ namespace {
 // Whether the scenario lists the values to try. If it does not, `tune` chooses the values itself.
 bool has_grid(const sweep::Plan& plan) {
   const auto is_free = [](const scenario::DetectorEntry& one) {
-    return !one.by_protocol && dial_of(*one.info).has_value();
+    return !one.by_protocol && sweep::dial_of(*one.info).has_value();
   };
   return !plan.base.sweep.axes.empty() || !std::ranges::all_of(plan.base.detectors, is_free);
 }
 
 // The unlisted value of a sweep, or else its next step, with the options of `tune`.
-std::string step_of(const report::Conclusion& c) {
-  using Step = report::NextStep::Kind;
-  if (const std::optional<report::Unlisted>& value = c.unlisted()) {
+std::string step_of(const conclusion::Conclusion& c) {
+  using Step = conclusion::NextStep::Kind;
+  if (const std::optional<conclusion::MeasuredSetting>& value = c.unlisted()) {
     const char* gain = c.next && c.next->kind == Step::headroom_value ? "has the headroom"
-                       : value->time_s < c.choice.best->time.mean     ? "is faster"
+                       : value->time.mean < c.choice.best->time.mean  ? "is faster"
                                                                       : "is quieter";
     const std::string better =
         is_proved(c.choice) ? fmt::format("{} is not listed, but meets your targets too, and {}. ",
-                                          capital(value->setting), gain)
+                                          report::capital(value->named->name), gain)
                             : "";
-    return better + "To list that value, add  --axis " + for_shell(value->axis);
+    return better + "To list that value, add  --axis " + for_shell(value->named->axis);
   }
   if (c.next && c.next->kind == Step::estimate)
     return "To estimate rarer false alarms, add  --set down_to=" + c.next->add.back();
@@ -69,7 +67,7 @@ std::shared_ptr<SweptGrid> grid_of(const TuneRequest& request, const sweep::Plan
   sweep::Plan plan = shortened(given);
   plan.base.targets = request.targets;
   plan.base.prefer = request.prefer;
-  return std::make_shared<SweptGrid>(with_needed_estimate(std::move(plan)), options);
+  return std::make_shared<SweptGrid>(loading::with_needed_estimate(std::move(plan)), options);
 }
 
 SweptGrid::SweptGrid(sweep::Plan plan, TrialOptions options)
@@ -92,7 +90,7 @@ bool SweptGrid::has(const ClusterSetup& setup, const SettingRange& range, std::s
 
 void SweptGrid::measure() {
   if (!figures_.empty()) return;
-  table_ = cells_of(plan_, options_);
+  table_ = rows_of_plan(plan_, options_);
   figures_ = figures_in(table_, plan_, options_);
 }
 
@@ -135,34 +133,36 @@ std::optional<SweepChoice> SweptGrid::choose(const TuneRequest& request, const S
   }
   if (request.on_look) request.on_look("simulating the grid");
   measure();
-  const Judging judging = judging_of(plan_.base, true);
-  const Effort effort = effort_of(request);
-  if (take_times(further_times(plan_, table_, judging, effort), table_))
+  const sweep::Control control = request.execute.silent();
+  const conclusion::MeasuredTable measured = conclusion::table_of_rows(plan_, table_);
+  conclusion::Conclusion c =
+      conclusion::answer(measured, conclusion::question_for(plan_.base, true), control);
+  if (c.input.rows != measured.rows) {  // It has timed more crashes.
+    table_ = *c.input.rows;
     figures_ = figures_in(table_, plan_, options_);
-  const auto batches = [&](const report::UseLot& use) { return use(table_); };
-  report::Conclusion c = conclude(plan_, batches, judging, effort);
-  if (!c.choice.best) return SweepChoice{{}, Standing::missed, report::verdict_sentences(c)};
+  }
+  if (!c.choice.best) return SweepChoice{{}, Verdict::missed, report::verdict_sentences(c)};
   const auto place = place_of_cell.find(static_cast<std::size_t>(c.choice.best->cell));
   if (place == place_of_cell.end()) return std::nullopt;
   // No value can be quieter than one whose false alarms are too rare to have a figure.
-  if (!declines_estimate(plan_) && (c.headroom || !is_quietest_unknown(c))) {
+  if (!declines_estimate(plan_) && (c.robustness.headroom || !is_quietest_unknown(c))) {
     if (request.on_look) request.on_look("trying values that are not listed");
-    add_curves(c, plan_, for_rows(judging, c.input), effort);
+    c = with_unlisted_values(std::move(c), control);
   }
-  if (effort.stop != nullptr && *effort.stop) fail(kInterrupted, "interrupted; nothing was saved");
+  if (control.is_stopped()) fail(kInterrupted, "interrupted; nothing was saved");
   std::vector cautions{report::outlasting_sentences(c), report::never_trusted_sentence(c),
                        report::two_holders_sentence(c)};
   std::erase(cautions, "");
-  const Standing own = c.choice.best->verdict.standing;
+  const Verdict own = c.choice.best->judged.verdict;
   // Where a record proves nothing, tune's own headline says so.
   return SweepChoice{place->second,
-                     own == Standing::met && !is_proved(c.choice) ? Standing::missed : own,
+                     own == Verdict::met && !is_proved(c.choice) ? Verdict::missed : own,
                      fmt::format("{}", fmt::join(cautions, " ")),
-                     own == Standing::beyond_evidence ? "" : report::opening_sentences(c),
+                     own == Verdict::beyond_evidence ? "" : report::opening_sentences(c),
                      step_of(c),
-                     c.headroom,
-                     c.groups,
-                     c.incident};
+                     c.robustness.headroom,
+                     c.caveats.groups,
+                     c.caveats.incident};
 }
 
 }  // namespace flatline::study

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "report/choice/conclusion.hpp"
-#include "results/table.hpp"
+#include "conclusion/conclusion.hpp"
+#include "results/rows.hpp"
 #include "tune/settings/space.hpp"
 #include "tune/trials/trial.hpp"
 
@@ -22,13 +22,13 @@ std::shared_ptr<SweptGrid> grid_of(const TuneRequest& request, const sweep::Plan
 /// What a sweep says of its choice.
 struct SweepChoice {
   std::optional<Place> place;  ///< Empty if the sweep finds no setting usable.
-  Standing standing = Standing::missed;
+  Verdict standing = Verdict::missed;
   std::string cautions;  ///< On one-off faults and useless settings. May be empty, like the rest.
   std::string headline = {};
   std::string step = {};  ///< On a value that is not listed, or on how to decide an open verdict.
-  std::optional<report::Headroom> headroom = {};
-  std::vector<report::GroupRate> groups = {};
-  std::optional<report::Incident> incident = {};
+  std::optional<conclusion::Headroom> headroom = {};
+  std::vector<conclusion::GroupRate> groups = {};
+  std::optional<conclusion::Incident> incident = {};
 };
 
 /// The grid is measured when its first figures are needed.
@@ -54,7 +54,7 @@ class SweptGrid {
   sweep::Plan plan_;
   TrialOptions options_;
   std::map<std::string, std::vector<std::size_t>> cells_;  // of each setting, one per condition
-  results::Table table_;
+  results::Rows table_;
   std::vector<Figures> figures_;  // by cell; empty until it is measured
 };
 

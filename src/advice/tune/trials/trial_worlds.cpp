@@ -8,17 +8,18 @@
 #include <numeric>
 #include <utility>
 
+#include "base/budgets.hpp"
+#include "base/months.hpp"
 #include "base/words.hpp"
+#include "conclusion/table/one_offs.hpp"
 #include "flatline/sim/run.hpp"
 #include "random/part.hpp"
 #include "rare/obstacles.hpp"
 #include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
-#include "report/adapter/one_offs.hpp"
+#include "scenario/few_nodes.hpp"
+#include "scenario/small_cluster.hpp"
 #include "sim/prices.hpp"
-#include "study/few_nodes.hpp"
-#include "study/months.hpp"
-#include "study/small_cluster.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/measure.hpp"
 #include "sweep/reported_rows.hpp"
@@ -32,9 +33,8 @@ using scenario::Scenario;
 
 constexpr std::size_t kNodes = 32;  // that are simulated of many equal ones, in one run or several
 constexpr double kFewestBeats = 2e5, kFewestOfPair = 200;
-// The work of all counts of a trial, in nanoseconds of a core with 2 GHz. Without a limit to
-// decide, they get a part of it.
-constexpr double kCountNs = 2.5e9, kPartWithoutLimit = 0.2;
+// Without a limit to decide, the counts of a trial get a part of their budget.
+constexpr double kPartWithoutLimit = 0.2;
 
 // Whether a fault is scheduled or follows the time of day. Only whole runs then represent the
 // scenario.
@@ -103,7 +103,6 @@ void set_length(Scenario& scenario, double node_seconds, double share) {
 // The ordinary run gives the detection times, and checks the estimate. It may keep the scenario's
 // length, as far as that needs it.
 void set_ordinary_run(Scenario& scenario, bool keeps_length, double share) {
-  constexpr double kMostBeats = 4e6;
   if (scenario.team) {
     // Crash experiments give its detection times.
     const std::int64_t intervals = keeps_length ? 1000 : 100;
@@ -117,7 +116,8 @@ void set_ordinary_run(Scenario& scenario, bool keeps_length, double share) {
   const double interval_s = scenario.push.interval.seconds();
   const double own = pairs * scenario.replications * scenario.duration.seconds() / interval_s;
   const double each =
-      share * std::clamp(keeps_length ? own : 0, kFewestBeats, kMostBeats) / (pairs * runs);
+      share * std::clamp(keeps_length ? own : 0, kFewestBeats, budget::kTuneTimingHeartbeats) /
+      (pairs * runs);
   const double length_s =
       std::min(std::max(each, kFewestOfPair) * interval_s, (kLongestTime / 2).seconds());
   scenario.replications = static_cast<std::uint32_t>(runs);
@@ -150,7 +150,7 @@ sweep::World trial_world(const WeightedWorld& weighted, const std::vector<sweep:
     // The crashes that a product has only for timing are no part of its life.
     std::erase_if(scenario.world.faults.random_crashes,
                   [](const world::RandomCrashes& one) { return one.is_timing_only; });
-    const double work = kCountNs * (options.monthly > 0 ? 1 : kPartWithoutLimit) /
+    const double work = budget::kTuneCountsNs * (options.monthly > 0 ? 1 : kPartWithoutLimit) /
                         static_cast<double>(run.conditions);
     const double affordable = work / ns_of_node_second(scenario, run.judges);
     double wanted = seconds_to_count(scenario, run.purpose, options);
@@ -225,7 +225,8 @@ Method method_for(const std::vector<ClusterSetup>& setups, const TrialOptions& o
       count_ns += seconds_to_count(few, Purpose::count, options) * ns_of_node_second(few, 1);
     }
   }
-  if (reach == rare::Reach::nothing || (is_refused && count_ns <= kCountNs)) return Method::count;
+  if (reach == rare::Reach::nothing || (is_refused && count_ns <= budget::kTuneCountsNs))
+    return Method::count;
   return reach == rare::Reach::all ? Method::estimate : Method::estimate_and_count;
 }
 
@@ -273,7 +274,7 @@ std::vector<std::string> tripping_one_offs(const ClusterSetup& setup,
     const auto add = [&](const std::vector<std::vector<std::string>>& tripped) {
       for (const sim::JudgedRow& row : judged_rows(world)) {
         for (const std::string& fault : tripped[row.tallied]) {
-          const std::string name = report::format_triggering_fault(fault);
+          const std::string name = results::format_triggering_fault(fault);
           if (name_of(row.state) == state && !std::ranges::contains(names[row.setting], name))
             names[row.setting].push_back(name);
         }

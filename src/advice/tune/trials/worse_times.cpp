@@ -6,19 +6,19 @@
 #include <memory>
 #include <utility>
 
-#include "conclusion/worsening.hpp"
+#include "conclusion/trials/worsening.hpp"
 
 namespace flatline::study {
 namespace {
 
 using scenario::Scenario;
-using Aspect = report::Margin::Aspect;
+using Aspect = conclusion::Margin::Aspect;
 
 constexpr int kLonger = 2;
 
 bool lengthen_silences(Scenario& scenario) {
   bool has_any = false;
-  for (const Worsening& one : worsenings_of(scenario)) {
+  for (const conclusion::Worsening& one : conclusion::worsenings_of(scenario)) {
     if (one.aspect != Aspect::length || !one.silence) continue;
     // A fault that would fill its period stays as it is.
     Scenario longer = scenario;
@@ -36,7 +36,7 @@ bool lose_more(Scenario& scenario) {
   const auto& loss = scenario.world.default_link.loss;
   const double lost = loss ? loss->probability : 0;
   return lost > 0 && lost * kTimes <= kMostLoss && (lost * 10 > kMostLoss) == (kTimes < 10) &&
-         worsen(scenario, steady_loss(), kTimes);
+         worsen(scenario, conclusion::steady_loss(), kTimes);
 }
 
 bool lose_some(Scenario& scenario) {
@@ -48,7 +48,7 @@ bool lose_some(Scenario& scenario) {
 
 bool slow_down(Scenario& scenario) {
   return (scenario.world.default_link.delay || scenario.world.zones) &&
-         scale_delays(scenario.world, 5);
+         conclusion::scale_delays(scenario.world, 5);
 }
 
 struct WorseTime {
@@ -91,7 +91,7 @@ std::vector<Variant> in_worse_times(const TuneRequest& request, const Question& 
     std::vector<Duration> silences = request.origin.silences;
     for (Duration& one : silences) one = one * (worse.apply == lengthen_silences ? kLonger : 1);
     if (own.silences != nullptr) own.silences = &silences;
-    SettingEvaluator evaluator(simulated, question, own, Bar::proof);
+    SettingEvaluator evaluator(simulated, question, own, conclusion::Bar::proof);
     const SettingEvaluator::Id id =
         evaluator.add({setting.candidate, std::make_shared<const ClusterSetup>(std::move(setup)),
                        std::move(range), worse.what});

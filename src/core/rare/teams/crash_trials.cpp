@@ -10,6 +10,7 @@
 #include <utility>
 #include <variant>
 
+#include "base/budgets.hpp"
 #include "random/kept_laws.hpp"
 #include "rare/episodes.hpp"
 #include "rare/model_queries.hpp"
@@ -26,10 +27,9 @@ namespace {
 // A calm team that has not elected a leader or noticed a crash after so many paces never will.
 constexpr std::int64_t kMostPaces = 5000;
 // In crashes. With few more than kCrashesForBound, the upper bound is just the slowest crash. So
-// the trials continue beyond kEnough, up to kMost, while their work is below kCheapNs, or
-// below kPatientNs if a verdict waits for the bound.
+// the trials continue beyond kEnough, up to kMost, while their work is below
+// budget::kCheapCrashesNs, or below budget::kPatientCrashesNs if a verdict waits for the bound.
 constexpr std::uint32_t kEnough = 450, kMost = 2000;
-constexpr double kCheapNs = 6e7, kPatientNs = 1e9;
 
 // Members that crash together.
 struct Victims {
@@ -388,8 +388,9 @@ std::optional<Duration> measure_patience(TeamWorld& team, const OpenEndedWorld& 
 
 double expected_crashes_ns(const scenario::Scenario& scenario) {
   constexpr double kOfMember = 8e3, kOverTcp = 6;  // in a trial
-  return std::max(kCheapNs, kEnough * kOfMember * static_cast<double>(scenario.push.to.size()) *
-                                (world::has_tcp(scenario.world) ? kOverTcp : 1));
+  return std::max(budget::kCheapCrashesNs, kEnough * kOfMember *
+                                               static_cast<double>(scenario.push.to.size()) *
+                                               (world::has_tcp(scenario.world) ? kOverTcp : 1));
 }
 
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
@@ -411,7 +412,7 @@ std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
     experiments.give_past(std::clamp(budget_ns / kEnough / calm.work - 1, 0.0,
                                      static_cast<double>(team.members.size())));
   }
-  const double cheap_ns = is_patient ? kPatientNs : kCheapNs;
+  const double cheap_ns = is_patient ? budget::kPatientCrashesNs : budget::kCheapCrashesNs;
   qos::Tally all;
   for (std::uint32_t number = 0; number == 0 || experiments.work() < budget_ns; ++number) {
     const std::uint32_t crashes = experiments.crashes();

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <variant>
 
+#include "base/budgets.hpp"
 #include "base/plain_math.hpp"
 #include "base/time_units.hpp"
 #include "qos/scaled.hpp"
@@ -24,10 +25,9 @@ namespace {
 
 using scenario::Scenario;
 
-// Nanoseconds of work. The usual budget keeps a grid of 15 worlds within about 20 s. A large team
-// gets more, because an interval needs some hundred trials, whatever each one costs.
-constexpr double kUsualBudget = 1.4e9, kMostBudget = 2e10, kTrialsInBudget = 1500;
-constexpr double kLongBudget = 6e9;  // for Precision::side_at_length
+// A large team gets more than the usual budget, because an interval needs some hundred trials,
+// whatever each one costs.
+constexpr double kTrialsInBudget = 1500;
 
 Scenario without_faults(Scenario scenario) {
   scenario.world.faults = {};
@@ -144,8 +144,10 @@ class TeamEstimate {
     if (!add_runs(TeamStrata::kCounted, 2)) return false;
     const double of_trial = work_ / 2 * (team_.warm_up + patience_ * 2).seconds() /
                             (team_.warm_up + count_length_).seconds();
-    budget_ = std::clamp(kTrialsInBudget * of_trial / static_cast<double>(in_a_row_),
-                         team_.scenario.team ? kUsualBudget : 3 * kUsualBudget, kMostBudget);
+    budget_ =
+        std::clamp(kTrialsInBudget * of_trial / static_cast<double>(in_a_row_),
+                   team_.scenario.team ? budget::kTeamEstimateNs : 3 * budget::kTeamEstimateNs,
+                   budget::kMostTeamEstimateNs);
     const std::vector<LengthBand>& bands = faults_.bands();
     const double wanted = kForced + kOfBand * static_cast<double>(bands.size());
     // The bounds allow for what few trials may hide, so a loose bound needs fewer to begin with.
@@ -159,7 +161,7 @@ class TeamEstimate {
     constexpr double kForCrashes = 3;
     usual_budget_ = budget_;
     if (!struck_.scenario.world.faults.random_crashes.empty() && team_.judged_share == 1)
-      budget_ = std::min(kForCrashes * budget_, kMostBudget);
+      budget_ = std::min(kForCrashes * budget_, budget::kMostTeamEstimateNs);
     const double budget_s = usual_budget_ / of_trial * (team_.warm_up + patience_ * 2).seconds();
     // Most trials miss the leader, but they have to find each fault that can end its term.
     const double first = team_.has_past()
@@ -275,8 +277,9 @@ class TeamEstimate {
     if (!goal.is_wanted || hi < kLowest * task_.down_to || hi <= kSmoothRatio * lo) return 0;
     if (goal.precision >= Precision::side) {
       if (lo >= goal.limit || hi < goal.limit) return 0;
-      return std::max(kForLimit,
-                      goal.precision == Precision::side_at_length ? kLongBudget / budget_ : 0);
+      return std::max(kForLimit, goal.precision == Precision::side_at_length
+                                     ? budget::kLongTeamEstimateNs / budget_
+                                     : 0);
     }
     if (goal.precision == Precision::rough)
       return hi > kRough * lo && hi >= task_.down_to ? for_smooth : 0;
@@ -372,7 +375,8 @@ class TeamEstimate {
   std::vector<Spent> spent_;                 // by stratum
   std::vector<bool> is_harmful_;             // by band
   double watched_up_ = 1, monitors_up_ = 1;  // shares of the time
-  double work_ = 0, budget_ = kMostBudget, usual_budget_ = kMostBudget;
+  double work_ = 0, budget_ = budget::kMostTeamEstimateNs,
+         usual_budget_ = budget::kMostTeamEstimateNs;
 };
 
 }  // namespace
@@ -415,14 +419,15 @@ double expected_team_ns(const Scenario& scenario, std::size_t settings) {
   constexpr double kOfMember = 2e4, kUsualShare = 0.5;  // in a trial
   const auto members = static_cast<double>(scenario.push.to.size());
   if (scenario.team)
-    return kUsualShare *
-           std::clamp(kTrialsInBudget * members * kOfMember, kUsualBudget, kMostBudget);
+    return kUsualShare * std::clamp(kTrialsInBudget * members * kOfMember, budget::kTeamEstimateNs,
+                                    budget::kMostTeamEstimateNs);
   // Gossip mostly uses its whole budget. These are the costs of one round for a pair.
   constexpr double kRounds = 25'000, kOfNews = 60, kOfJudging = 300, kOfSetting = 80;
   const double of_member =
       kOfNews * members + judged_members(scenario, settings) *
                               (kOfJudging + kOfSetting * static_cast<double>(settings));
-  return std::clamp(kRounds * members * of_member, kUsualShare * 3 * kUsualBudget, kMostBudget);
+  return std::clamp(kRounds * members * of_member, kUsualShare * 3 * budget::kTeamEstimateNs,
+                    budget::kMostTeamEstimateNs);
 }
 
 }  // namespace flatline::rare

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <array>
 
+#include "base/rates.hpp"
 #include "flatline/qos/cause.hpp"
 #include "report/drawing/bar_chart.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/text.hpp"
 
 namespace flatline::report {

@@ -116,9 +116,9 @@ Svg draw(const Chart& chart, const std::vector<Curve>& curves, double width) {
 }  // namespace
 
 std::vector<std::size_t> rows_with_curves(const Rows& rows,
-                                          const std::vector<GridPoint>& settings) {
+                                          const std::vector<MeasuredSetting>& settings) {
   std::vector<std::size_t> all;
-  for (const GridPoint& point : settings) {
+  for (const MeasuredSetting& point : settings) {
     if (const auto row = row_of(rows, point)) all.push_back(*row);
   }
   const bool has_all =

@@ -96,13 +96,13 @@ std::optional<Chart> alarm_chart(const ShownAlarm& alarm, const std::string& fil
   return chart;
 }
 
-std::vector<GridPoint> episode_settings(const Conclusion& conclusion) {
+std::vector<MeasuredSetting> episode_settings(const Conclusion& conclusion) {
   const Grid& grid = conclusion.grid;
   if (!conclusion.choice.best) return {};
-  const GridPoint& best = grid.points[conclusion.choice.best->index];
+  const MeasuredSetting& best = grid.points[conclusion.choice.best->index];
   if (!(best.time.mean > 0) || std::isinf(best.time.mean)) return {};
   const std::optional<Pulling>& pull = grid.facts.pull;
-  const auto shares_world = [&](const GridPoint& point) {
+  const auto shares_world = [&](const MeasuredSetting& point) {
     for (std::size_t p = 0; p < grid.values.size(); ++p) {
       // The waits of pings over one connection share a world.
       if (grid.facts.disconnects() && pull && p == pull->wait.axis) continue;
@@ -114,20 +114,20 @@ std::vector<GridPoint> episode_settings(const Conclusion& conclusion) {
   // Shows a much faster setting of the best detector. Of each other detector, shows the setting
   // whose detection time is nearest to the best setting's.
   constexpr double kMuchFaster = 0.35;
-  std::vector<const GridPoint*> nearest(grid.detectors.size(), nullptr);
-  for (const GridPoint& point : grid.points) {
+  std::vector<const MeasuredSetting*> nearest(grid.detectors.size(), nullptr);
+  for (const MeasuredSetting& point : grid.points) {
     const bool is_own = point.detector == best.detector;
-    const auto distance = [&](const GridPoint& one) {
+    const auto distance = [&](const MeasuredSetting& one) {
       return std::fabs(std::log(one.time.mean / best.time.mean / (is_own ? kMuchFaster : 1)));
     };
-    const GridPoint*& known = nearest[point.detector];
+    const MeasuredSetting*& known = nearest[point.detector];
     if (shares_world(point) && (known == nullptr || distance(point) < distance(*known)))
       known = &point;
   }
   std::swap(nearest.front(), nearest[best.detector]);
   constexpr std::size_t kMostShown = 4;
-  std::vector<GridPoint> out{best};
-  for (const GridPoint* point : nearest) {
+  std::vector<MeasuredSetting> out{best};
+  for (const MeasuredSetting* point : nearest) {
     if (point != nullptr && out.size() < kMostShown) out.push_back(*point);
   }
   return out;

@@ -8,9 +8,9 @@
 #include <tuple>
 #include <vector>
 
+#include "conclusion/grid/grid.hpp"
 #include "flatline/base/time.hpp"
 #include "report/drawing/svg.hpp"
-#include "report/grid/grid.hpp"
 #include "report/story/story_view.hpp"
 
 namespace flatline::report {
@@ -30,7 +30,7 @@ struct Chart {
 };
 
 /// The row that a point has its rate from; nothing if `rows` lacks it.
-std::optional<std::size_t> row_of(const Rows& rows, const GridPoint& point);
+std::optional<std::size_t> row_of(const Rows& rows, const MeasuredSetting& point);
 
 /// "87 % by stalls of the watched node, 10 % by lost messages": what made most of a row's false
 /// alarms; empty if it had none.
@@ -46,7 +46,7 @@ struct Curve {
   std::vector<double> share;  ///< Share of crash instants detected within `seconds`.
 };
 /// The rows of these settings whose distributions a page shows. Indices in Rows::rows, ascending.
-std::vector<std::size_t> rows_with_curves(const Rows& rows, const std::vector<GridPoint>& settings);
+std::vector<std::size_t> rows_with_curves(const Rows& rows, const std::vector<MeasuredSetting>& settings);
 
 /// Reads detection.csv lot by lot and keeps the distributions of some rows.
 class CurveReader {

@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/rates.hpp"
 #include "report/charts/curves.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/scene.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

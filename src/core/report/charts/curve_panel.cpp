@@ -5,14 +5,14 @@
 #include <tuple>
 #include <utility>
 
+#include "base/rates.hpp"
+#include "conclusion/curves/lines.hpp"
 #include "report/charts/curve_paths.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/drawing/label_placer.hpp"
 #include "report/drawing/thinning.hpp"
-#include "report/grid/dial_lines.hpp"
-#include "report/grid/grid_counter.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {
@@ -55,7 +55,7 @@ class PanelPainter {
 
  private:
   struct Placed {
-    const GridPoint* point;
+    const MeasuredSetting* point;
     const ShownLine* line;
     Pixel at;
     bool is_marked;  // otherwise a small dot without a label
@@ -71,7 +71,7 @@ class PanelPainter {
   }
 
   [[nodiscard]] bool is_in_strip(const ShownLine& line) const {
-    return std::any_of(line.points.begin(), line.points.end(), [&](const GridPoint* p) {
+    return std::any_of(line.points.begin(), line.points.end(), [&](const MeasuredSetting* p) {
       return curves_.is_drawn(*p) && curves_.is_below(*p);
     });
   }
@@ -97,7 +97,7 @@ class PanelPainter {
     std::size_t note_lines = 0;
     for (const ShownPanel& panel : curves_.panels) {
       note_lines = std::max(note_lines, strip_note(curves_, panel, plot_).size());
-      const GridPoint* const current = curves_.current_in(panel);
+      const MeasuredSetting* const current = curves_.current_in(panel);
       const bool has_guest =
           current != nullptr && !current->always_suspects && curves_.is_below(*current);
       rows = std::max(rows, (has_guest ? 1 : 0) +
@@ -124,7 +124,7 @@ class PanelPainter {
     if (is_in_strip(line)) ++strip_rows_;
     std::vector<Placed> own;
     double length = 0;
-    for (const GridPoint* point : line.points) {
+    for (const MeasuredSetting* point : line.points) {
       if (!curves_.is_drawn(*point)) continue;
       const Pixel at{paths_.across().at(point->time.mean),
                      curves_.is_below(*point) ? strip_y : upright().at(point->rate.mean)};
@@ -192,8 +192,8 @@ class PanelPainter {
       return std::ranges::contains(line.points, panel_.choice);
     });
     if (chosen == panel_.lines.end()) return;
-    for (std::vector<const GridPoint*> run : paths_.runs_of(*chosen)) {
-      std::erase_if(run, [](const GridPoint* point) { return point->is_assumed; });
+    for (std::vector<const MeasuredSetting*> run : paths_.runs_of(*chosen)) {
+      std::erase_if(run, [](const MeasuredSetting* point) { return point->is_assumed; });
       if (run.size() < 2) continue;
       scene_.shapes.push_back({ShapeRole::band, paths_.band_of(run), chosen->series});
       return;
@@ -235,11 +235,10 @@ class PanelPainter {
     std::vector<std::pair<Pixel, std::string>> all;
     all.reserve(listed.size() + line.curve.size());
     for (const Placed& one : listed) all.emplace_back(one.at, point_tip(grid_, *one.point));
-    for (const DialPoint& point : line.curve) {
-      if (point.is_listed || !curves_.is_drawn(point.at) || curves_.is_below(point.at)) continue;
-      all.emplace_back(
-          Pixel{paths_.across().at(point.at.time.mean), upright().at(point.at.rate.mean)},
-          point_tip(grid_, point.at, unlisted_name(grid_, point)));
+    for (const MeasuredSetting& point : line.curve) {
+      if (point.is_listed || !curves_.is_drawn(point) || curves_.is_below(point)) continue;
+      all.emplace_back(Pixel{paths_.across().at(point.time.mean), upright().at(point.rate.mean)},
+                       point_tip(grid_, point, unlisted_name(grid_, point)));
     }
     if (all.empty()) return;
     std::ranges::stable_sort(all, {}, [](const auto& one) { return one.first.x; });
@@ -262,18 +261,18 @@ class PanelPainter {
     add_path(worse_points(line), ShapeRole::faint, line.series);
   }
 
-  [[nodiscard]] std::vector<const GridPoint*> worse_points(const ShownLine& line) const {
+  [[nodiscard]] std::vector<const MeasuredSetting*> worse_points(const ShownLine& line) const {
     if (curves_.with_worse_line == nullptr || !std::ranges::contains(line.points, panel_.choice))
       return {};
-    std::vector<const GridPoint*> worse;
-    for (const GridPoint& point : curves_.with_worse_line->worse_line) {
+    std::vector<const MeasuredSetting*> worse;
+    for (const MeasuredSetting& point : curves_.with_worse_line->margins.worse_line) {
       if (point.condition == panel_.condition && curves_.is_drawn(point)) worse.push_back(&point);
     }
     return worse;
   }
 
-  void add_path(const std::vector<const GridPoint*>& run, ShapeRole role, int series) {
-    for (auto& path : paths_.paths_of(run, false, [](const GridPoint& p) {
+  void add_path(const std::vector<const MeasuredSetting*>& run, ShapeRole role, int series) {
+    for (auto& path : paths_.paths_of(run, false, [](const MeasuredSetting& p) {
            return p.rate.has_mean() ? p.rate.mean : p.rate.hi;
          })) {
       const std::vector<Pixel> beyond = CurvePaths::cut_off_below(path, reach_y());
@@ -316,7 +315,7 @@ class PanelPainter {
   // The setting may belong to another panel, or to none. One that suspects all the time stands at
   // the upper edge.
   [[nodiscard]] std::optional<Pixel> place_of_current() const {
-    const GridPoint* const current = curves_.current_in(panel_);
+    const MeasuredSetting* const current = curves_.current_in(panel_);
     if (current == nullptr) return std::nullopt;
     for (const Placed& one : points_) {
       if (one.point->cell == current->cell) return one.at;
@@ -330,7 +329,7 @@ class PanelPainter {
   }
 
   void label_answer() {
-    const GridPoint* const current = curves_.current_in(panel_);
+    const MeasuredSetting* const current = curves_.current_in(panel_);
     const bool stays =
         current != nullptr && panel_.choice != nullptr && current->cell == panel_.choice->cell;
     const std::optional<Pixel> diamond = stays ? std::nullopt : place_of_current();

@@ -21,12 +21,13 @@ class CurvePaths {
 
   // Splits a line into runs of consecutive points that have a rate. A measured curve also has the
   // points whose bound lies below the axis, so that it reaches the axis.
-  [[nodiscard]] std::vector<std::vector<const GridPoint*>> runs_of(const ShownLine& line) const {
-    std::vector<const GridPoint*> all =
-        line.curve.empty() ? line.points : std::vector<const GridPoint*>();
-    for (const DialPoint& point : line.curve) all.push_back(&point.at);
-    std::vector<std::vector<const GridPoint*>> runs(1);
-    for (const GridPoint* point : all) {
+  [[nodiscard]] std::vector<std::vector<const MeasuredSetting*>> runs_of(
+      const ShownLine& line) const {
+    std::vector<const MeasuredSetting*> all =
+        line.curve.empty() ? line.points : std::vector<const MeasuredSetting*>();
+    for (const MeasuredSetting& point : line.curve) all.push_back(&point);
+    std::vector<std::vector<const MeasuredSetting*>> runs(1);
+    for (const MeasuredSetting* point : all) {
       if (std::ranges::contains(line.apart, point)) continue;
       if (curves_.is_drawn(*point) &&
           (point->rate.has_mean() || (!line.curve.empty() && point->rate.hi < curves_.rate_lo))) {
@@ -42,12 +43,12 @@ class CurvePaths {
   // The path through the rates of a run. Where the rates fall below the axis, the path follows the
   // axis if `follows_axis` is set, and is interrupted otherwise.
   template <typename RateOf>
-  std::vector<std::vector<Pixel>> paths_of(const std::vector<const GridPoint*>& run,
+  std::vector<std::vector<Pixel>> paths_of(const std::vector<const MeasuredSetting*>& run,
                                            bool follows_axis, RateOf rate_of) const {
     const double per_log = (plot_.top - plot_.bottom) / std::log(curves_.rate_hi / curves_.rate_lo);
     std::vector<std::vector<Pixel>> paths(1);
     std::optional<Pixel> before;
-    for (const GridPoint* point : run) {
+    for (const MeasuredSetting* point : run) {
       constexpr double kFarBelow = 1e-3;
       const double share = std::max(kFarBelow, rate_of(*point) / curves_.rate_lo);
       const Pixel at{across().at(point->time.mean),
@@ -77,11 +78,11 @@ class CurvePaths {
   }
 
   // Where a confidence interval has no end, the band reaches the edge of the plot.
-  [[nodiscard]] std::vector<Pixel> band_of(const std::vector<const GridPoint*>& run) const {
-    std::vector<Pixel> band = paths_of(run, true, [&](const GridPoint& p) {
+  [[nodiscard]] std::vector<Pixel> band_of(const std::vector<const MeasuredSetting*>& run) const {
+    std::vector<Pixel> band = paths_of(run, true, [&](const MeasuredSetting& p) {
                                 return p.rate.has_hi() ? p.rate.hi : curves_.rate_hi;
                               }).front();
-    const std::vector<Pixel> lower = paths_of(run, true, [](const GridPoint& p) {
+    const std::vector<Pixel> lower = paths_of(run, true, [](const MeasuredSetting& p) {
                                        return p.rate.has_lo() ? p.rate.lo : 0;
                                      }).front();
     band.insert(band.end(), lower.rbegin(), lower.rend());

@@ -2,9 +2,10 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "conclusion/grid/grid_roles.hpp"
 #include "report/charts/curves.hpp"
-#include "report/grid/grid_counter.hpp"
-#include "report/grid/grid_roles.hpp"
+#include "report/charts/grid_panels.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/robustness_words.hpp"
 
@@ -40,7 +41,7 @@ std::string what_is_not_drawn(const Curves& curves) {
 
 }  // namespace
 
-std::string point_tip(const Grid& grid, const GridPoint& point, const std::string& name) {
+std::string point_tip(const Grid& grid, const MeasuredSetting& point, const std::string& name) {
   const bool is_seen = point.rate.has_mean() || point.is_estimated;
   return (name.empty() ? setting_name(grid, point) : name) + "\n" +
          time_words(grid, time_cell(point)) + "\na " + alarm_word(grid) + " " +
@@ -49,15 +50,15 @@ std::string point_tip(const Grid& grid, const GridPoint& point, const std::strin
          (point.messages > 0 ? "\n" + messages_cell(point) + " messages a second" : "");
 }
 
-std::string unlisted_name(const Grid& grid, const DialPoint& point) {
-  const GridDetector& detector = grid.detectors[point.at.detector];
+std::string unlisted_name(const Grid& grid, const MeasuredSetting& point) {
+  const GridDetector& detector = grid.detectors[point.detector];
   const Parameter& dial = grid.table.parameters[detector.dial.value_or(detector.named.front())];
   const std::optional<std::size_t> other = detector.line;
   return dial.name + " " + parameter_value(dial, format_number(point.value, 4)) +
-         (other ? ", " + knob_name(grid, *other, grid.value_of(point.at, *other)) : "");
+         (other ? ", " + knob_name(grid, *other, grid.value_of(point, *other)) : "");
 }
 
-std::string dial_label(const Grid& grid, const GridPoint& point) {
+std::string dial_label(const Grid& grid, const MeasuredSetting& point) {
   const GridDetector& detector = grid.detectors[point.detector];
   if (!detector.dial) return "";
   const bool is_threshold = grid.table.parameters[*detector.dial].name == "threshold";
@@ -86,7 +87,7 @@ std::string curves_caption(const Curves& curves) {
     out += curves.choice_word.empty() ? " The ring marks the setting that the answer describes."
                                       : " The ring marks the " + curves.choice_word + " setting.";
   const auto has_diamond = [&](const ShownPanel& panel) {
-    const GridPoint* const current = curves.current_in(panel);
+    const MeasuredSetting* const current = curves.current_in(panel);
     return current != nullptr && (panel.choice == nullptr || panel.choice->cell != current->cell);
   };
   if (std::ranges::any_of(curves.panels, has_diamond))
@@ -113,7 +114,7 @@ std::string curves_caption(const Curves& curves) {
                          : "but only counted for " + plural(counted, "setting") + ".");
   }
   if (curves.with_worse_line != nullptr) {
-    const Headroom& headroom = *curves.with_worse_line->headroom;
+    const Headroom& headroom = *curves.with_worse_line->robustness.headroom;
     out += std::string(" The faint line has the rates of the ") +
            (grid.facts.is_run ? "ring" : "choice") + "'s line if " +
            format_worse_faults(headroom, headroom.asked) +

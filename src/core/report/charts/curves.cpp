@@ -8,13 +8,14 @@
 #include <utility>
 
 #include "base/evenly.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/shortlist.hpp"
-#include "report/grid/dial_lines.hpp"
-#include "report/grid/grid_counter.hpp"
-#include "report/grid/grid_roles.hpp"
+#include "base/rates.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/shortlist.hpp"
+#include "conclusion/curves/lines.hpp"
+#include "conclusion/grid/grid_counter.hpp"
+#include "conclusion/grid/grid_roles.hpp"
+#include "report/charts/grid_panels.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {
@@ -33,10 +34,10 @@ std::vector<std::size_t> evenly_with(std::size_t count, std::size_t most,
 }
 
 // The setting to mark under one condition.
-const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
+const MeasuredSetting* choice_in(const Conclusion& c, std::size_t condition) {
   const bool holds_for_all =
       c.choice.best && (c.choice.ground == Ground::met || c.asked.limits.empty() ||
-                        std::ranges::none_of(c.grid.points, is_met));
+                        std::ranges::none_of(c.grid.points, conclusion::is_met));
   if (holds_for_all) return &*c.choice.best;
   for (const ConditionChoice& one : c.by_condition) {
     if (one.condition == condition && one.choice.best) return &*one.choice.best;
@@ -45,15 +46,16 @@ const GridPoint* choice_in(const Conclusion& c, std::size_t condition) {
 }
 
 ShownPanel shown_panel(const Grid& grid, GridPanel panel, std::size_t condition,
-                       const GridPoint* chosen, const GridPoint* survivor, const Shortlist& rows) {
+                       const MeasuredSetting* chosen, const MeasuredSetting* survivor,
+                       const Shortlist& rows) {
   ShownPanel out{panel.title, condition, panel.detector, {}, 0, nullptr};
   if (grid.conditions.size() > 1 && has_panels_by_condition(grid))
     out.title += (out.title.empty() ? "With " : ", with ") + grid.conditions[condition];
   std::optional<std::size_t> chosen_line;
   std::set<std::size_t> named_lines;
   for (std::size_t l = 0; l < panel.lines.size() && chosen != nullptr; ++l) {
-    const GridPoint& first = *panel.lines[l].points.front();
-    for (const GridPoint* point : panel.lines[l].points) {
+    const MeasuredSetting& first = *panel.lines[l].points.front();
+    for (const MeasuredSetting* point : panel.lines[l].points) {
       if (point->condition == chosen->condition || has_panels_by_condition(grid)) {
         if (is_same_setting(grid, *point, *chosen)) out.choice = point;
       }
@@ -105,8 +107,9 @@ void colour_lines(std::vector<ShownPanel>& panels) {
 void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std::size_t most,
                 const Conclusion& conclusion) {
   const Grid& grid = *curves.grid;
-  const std::optional<GridPoint>& survivor = conclusion.choice.survivor;
-  const Shortlist rows = &grid == &conclusion.grid ? shortlist_of(conclusion) : Shortlist{};
+  const std::optional<MeasuredSetting>& survivor = conclusion.choice.survivor;
+  const Shortlist rows =
+      &grid == &conclusion.grid ? conclusion.alternatives.shortlist : Shortlist{};
   const std::size_t each = std::max<std::size_t>(1, most / conditions.size());
   for (const std::size_t condition : conditions) {
     std::vector<ShownPanel> all;
@@ -132,7 +135,7 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
   colour_lines(curves.panels);
   for (ShownPanel& panel : curves.panels) {
     for (ShownLine& line : panel.lines) {
-      const DialLine* whole = measured_line(conclusion.lines, *line.points.front());
+      const MeasuredLine* whole = measured_line(conclusion.curves.lines, *line.points.front());
       if (whole == nullptr || &grid != &conclusion.grid ||
           whole->listed().size() != line.points.size())
         continue;
@@ -146,7 +149,7 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
 double slowest_of_interest(const Curves& curves) {
   double slowest = curves.within;
   for (const ShownPanel& panel : curves.panels) {
-    for (const GridPoint* point : {panel.choice, panel.survivor, curves.current_in(panel)}) {
+    for (const MeasuredSetting* point : {panel.choice, panel.survivor, curves.current_in(panel)}) {
       if (point != nullptr && curves.is_drawn(*point))
         slowest = std::fmax(slowest, point->time.mean);
     }
@@ -154,7 +157,7 @@ double slowest_of_interest(const Curves& curves) {
       if (line.best != nullptr && curves.is_drawn(*line.best))
         slowest = std::fmax(slowest, line.best->time.mean);
       double first_below = kAbsent;
-      for (const GridPoint* point : line.points) {
+      for (const MeasuredSetting* point : line.points) {
         if (!curves.is_drawn(*point)) continue;
         if (curves.is_below(*point)) {
           first_below = std::fmin(first_below, point->time.mean);
@@ -163,30 +166,30 @@ double slowest_of_interest(const Curves& curves) {
         }
       }
       slowest = std::fmax(slowest, first_below);
-      for (const DialPoint& point : line.curve) {
-        if (curves.is_drawn(point.at) && !curves.is_below(point.at))
-          slowest = std::fmax(slowest, point.at.time.mean);
+      for (const MeasuredSetting& point : line.curve) {
+        if (curves.is_drawn(point) && !curves.is_below(point))
+          slowest = std::fmax(slowest, point.time.mean);
       }
     }
   }
   return slowest;
 }
 
-std::vector<const GridPoint*> points_of_curves(const Curves& curves) {
-  std::vector<const GridPoint*> out;
+std::vector<const MeasuredSetting*> points_of_curves(const Curves& curves) {
+  std::vector<const MeasuredSetting*> out;
   for (const ShownPanel& panel : curves.panels) {
     for (const ShownLine& line : panel.lines) {
-      for (const DialPoint& point : line.curve) out.push_back(&point.at);
+      for (const MeasuredSetting& point : line.curve) out.push_back(&point);
     }
   }
-  std::erase_if(out, [&](const GridPoint* point) { return !curves.is_drawn(*point); });
+  std::erase_if(out, [&](const MeasuredSetting* point) { return !curves.is_drawn(*point); });
   return out;
 }
 
 void set_bounds(const Curves& curves, ShownPanel& panel) {
   panel.least_bound = panel.greatest_bound = kAbsent;
   for (const ShownLine& line : panel.lines) {
-    for (const GridPoint* point : line.points) {
+    for (const MeasuredSetting* point : line.points) {
       if (!curves.is_drawn(*point) || !curves.is_below(*point)) continue;
       const double bound = std::fmax(point->rate.hi, curves.grid->down_to);
       panel.least_bound = std::fmin(panel.least_bound, bound);
@@ -199,10 +202,10 @@ void set_ranges(Curves& curves) {
   const Grid& grid = *curves.grid;
   if (!grid.points.empty())
     curves.reach = grid.facts.rarest * (grid.is_of_cluster ? grid.points.front().watched : 1);
-  const std::vector<const GridPoint*> points = shown_points(curves);
-  curves.draws_always_suspecting = std::ranges::all_of(points, &GridPoint::always_suspects);
+  const std::vector<const MeasuredSetting*> points = shown_points(curves);
+  curves.draws_always_suspecting = std::ranges::all_of(points, &MeasuredSetting::always_suspects);
   double time_lo = curves.within, rate_lo = curves.most, rate_hi = curves.most, bound = kAbsent;
-  for (const GridPoint* point : points) {
+  for (const MeasuredSetting* point : points) {
     if (!curves.is_drawn(*point)) {
       ++(point->always_suspects && !curves.draws_always_suspecting ? curves.always_suspecting
                                                                    : curves.untimed);
@@ -215,12 +218,12 @@ void set_ranges(Curves& curves) {
     if (!point->rate.has_mean()) bound = std::fmax(bound, point->rate.hi);
   }
   if (curves.drawn == 0) return;
-  std::vector<const GridPoint*> others = points_of_curves(curves);
+  std::vector<const MeasuredSetting*> others = points_of_curves(curves);
   for (const ShownPanel& panel : curves.panels) {
-    const GridPoint* const current = curves.current_in(panel);
+    const MeasuredSetting* const current = curves.current_in(panel);
     if (current != nullptr && curves.is_drawn(*current)) others.push_back(current);
   }
-  for (const GridPoint* point : others) {
+  for (const MeasuredSetting* point : others) {
     time_lo = std::fmin(time_lo, point->time.mean);
     rate_lo = std::fmin(rate_lo, point->rate.mean);
     rate_hi = std::fmax(rate_hi, point->rate.mean);
@@ -235,7 +238,7 @@ void set_ranges(Curves& curves) {
   curves.rate_hi = std::max(rate_hi * kRoomAbove, curves.rate_lo * kNarrowestRates);
   curves.time_lo = time_lo / kTimeRoom;
   curves.time_hi = slowest_of_interest(curves) * kTimeRoom;
-  for (const GridPoint* point : points) {
+  for (const MeasuredSetting* point : points) {
     if (point->time.mean * kInsideEdge > curves.time_hi && std::isfinite(point->time.mean) &&
         curves.is_below(*point))
       ++curves.slow;
@@ -245,8 +248,8 @@ void set_ranges(Curves& curves) {
 
 }  // namespace
 
-std::vector<const GridPoint*> shown_points(const Curves& curves) {
-  std::vector<const GridPoint*> out;
+std::vector<const MeasuredSetting*> shown_points(const Curves& curves) {
+  std::vector<const MeasuredSetting*> out;
   for (const ShownPanel& panel : curves.panels) {
     for (const ShownLine& line : panel.lines)
       out.insert(out.end(), line.points.begin(), line.points.end());
@@ -254,17 +257,17 @@ std::vector<const GridPoint*> shown_points(const Curves& curves) {
   return out;
 }
 
-const GridPoint* Curves::current_in(const ShownPanel& panel) const {
+const MeasuredSetting* Curves::current_in(const ShownPanel& panel) const {
   if (!current) return nullptr;
-  const GridPoint* point = &current->worst;
-  for (const GridPoint& own : current->points) {
+  const MeasuredSetting* point = &current->worst.value();
+  for (const MeasuredSetting& own : current->points) {
     if (own.condition == panel.condition && !panel.has_fronts) point = &own;
   }
   const bool has_rate = point->rate.has_mean() || point->rate.hi > 0;
   return point->always_suspects || (has_rate && std::isfinite(point->time.mean)) ? point : nullptr;
 }
 
-bool Curves::is_drawn(const GridPoint& point) const {
+bool Curves::is_drawn(const MeasuredSetting& point) const {
   return point.time.mean > 0 && std::isfinite(point.time.mean) &&
          (point.rate.has_mean() || point.rate.hi > 0) &&
          (draws_always_suspecting || !point.always_suspects) &&
@@ -296,7 +299,7 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, bool is_for_pri
     out.most = kOnceAMonth;
     out.wanted = "quiet enough";
   }
-  if (&grid == &conclusion.grid && conclusion.worse_line.size() > 1)
+  if (&grid == &conclusion.grid && conclusion.margins.worse_line.size() > 1)
     out.with_worse_line = &conclusion;
   add_panels(out, evenly(grid.conditions.size(), most_conditions), most_panels, conclusion);
   set_ranges(out);
@@ -323,7 +326,7 @@ ShownPanel with_fewer_points(ShownPanel panel) {
   constexpr std::size_t kMostPointsOfLine = 120;
   for (ShownLine& line : panel.lines) {
     const std::vector<std::size_t> kept = evenly(line.points.size(), kMostPointsOfLine);
-    const std::vector<const GridPoint*> all = std::exchange(line.points, {});
+    const std::vector<const MeasuredSetting*> all = std::exchange(line.points, {});
     for (std::size_t i = 0; i < all.size(); ++i) {
       if (all[i] == panel.choice || all[i] == line.best ||
           std::binary_search(kept.begin(), kept.end(), i))

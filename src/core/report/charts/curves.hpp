@@ -10,21 +10,23 @@
 #include <string>
 #include <vector>
 
-#include "report/choice/conclusion.hpp"
-#include "report/choice/current.hpp"
+#include "conclusion/choice/current.hpp"
+#include "report/charts/grid_panels.hpp"
 #include "report/drawing/label_placer.hpp"
 #include "report/drawing/scale.hpp"
 #include "report/drawing/scene.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 
 struct ShownLine : GridLine {
   int series = 0;  ///< Its colour. One heartbeat interval has the same colour in all panels.
   /// The measured curve through `points`, by rising dial. Empty if only those were measured.
-  std::vector<DialPoint> curve = {};
+  std::vector<MeasuredSetting> curve = {};
   // Only for a front:
-  const GridPoint* best = nullptr;           ///< Gets a ring and its name.
-  std::vector<const GridPoint*> apart = {};  ///< Those of `points` that do not lie on the front.
+  const MeasuredSetting* best = nullptr;  ///< Gets a ring and its name.
+  std::vector<const MeasuredSetting*> apart =
+      {};  ///< Those of `points` that do not lie on the front.
 };
 
 struct ShownPanel {
@@ -33,10 +35,10 @@ struct ShownPanel {
   std::optional<std::size_t> detector;  ///< As in GridPanel.
   std::vector<ShownLine> lines;
   std::size_t hidden_lines = 0;
-  const GridPoint* choice = nullptr;
-  const GridPoint* survivor = nullptr;  ///< See Choice::survivor.
+  const MeasuredSetting* choice = nullptr;
+  const MeasuredSetting* survivor = nullptr;  ///< See Choice::survivor.
   bool has_fronts = false;  ///< Each line joins the settings that no other of its own beats.
-  std::vector<const GridPoint*> named = {};  ///< The points that the answer's table names.
+  std::vector<const MeasuredSetting*> named = {};  ///< The points that the answer's table names.
   /// The least and the greatest upper bound among the rates in its strip. NaN: it has none there.
   double least_bound = kAbsent, greatest_bound = kAbsent;
 };
@@ -51,7 +53,7 @@ struct Curves {
   std::string wanted;                           ///< The label of the corner.
   bool is_asked = false;                        ///< The corner shows the user's targets.
   const Conclusion* with_worse_line = nullptr;  ///< Set if it has a line for a worse world.
-  std::optional<CurrentFigures> current;        ///< Every panel marks it.
+  std::optional<Current> current;               ///< Every panel marks it.
   std::string choice_word;                      ///< Begins its label: "recommended". May be empty.
   bool names_states = false;                    ///< The limits judge several states.
   bool has_bands = true;
@@ -59,7 +61,7 @@ struct Curves {
   Palette palette = Palette::lines;
   double most_height = HUGE_VAL;  ///< Of a panel, in pixels. A panel with many lines may need more.
   /// Owns the points that combine the worst figures of all conditions. May be null.
-  std::shared_ptr<const std::deque<GridPoint>> worst_cases;
+  std::shared_ptr<const std::deque<MeasuredSetting>> worst_cases;
   bool is_for_print = false;  ///< Labels of rates are not folded, even in a narrow panel.
 
   // All panels have the same axes.
@@ -74,10 +76,10 @@ struct Curves {
   /// Whether a rate with this upper bound may exceed the limit.
   [[nodiscard]] bool is_in_doubt(double bound) const { return bound > most * (1 + 1e-4); }
   /// The current setting under the panel's condition. Null if it has no place on the chart.
-  [[nodiscard]] const GridPoint* current_in(const ShownPanel& panel) const;
-  [[nodiscard]] bool is_drawn(const GridPoint& point) const;
+  [[nodiscard]] const MeasuredSetting* current_in(const ShownPanel& panel) const;
+  [[nodiscard]] bool is_drawn(const MeasuredSetting& point) const;
   /// Whether the point lies in the strip: the band below the axis for rates too low to plot.
-  [[nodiscard]] bool is_below(const GridPoint& point) const {
+  [[nodiscard]] bool is_below(const MeasuredSetting& point) const {
     return !(point.rate.mean >= rate_lo);
   }
 };
@@ -90,18 +92,18 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, bool is_for_pri
 /// `whole` with this panel in place of its own, and with axes that fit the panel.
 Curves with_only(const Curves& whole, ShownPanel panel);
 
-std::vector<const GridPoint*> shown_points(const Curves& curves);
+std::vector<const MeasuredSetting*> shown_points(const Curves& curves);
 /// Thins out long lines, whose points could not be told apart. Keeps the choice.
 ShownPanel with_fewer_points(ShownPanel panel);
 
 /// What the page says of the point under the pointer.
-std::string point_tip(const Grid& grid, const GridPoint& point, const std::string& name = {});
+std::string point_tip(const Grid& grid, const MeasuredSetting& point, const std::string& name = {});
 
 /// Names a point that was measured between the listed ones: "timeout 7 s, every 1 s".
-std::string unlisted_name(const Grid& grid, const DialPoint& point);
+std::string unlisted_name(const Grid& grid, const MeasuredSetting& point);
 
 /// The value of the point's dial: "5 s". Empty if its detector has none.
-std::string dial_label(const Grid& grid, const GridPoint& point);
+std::string dial_label(const Grid& grid, const MeasuredSetting& point);
 
 /// The parameter that varies along each line. REQUIRES: the panel has a detector.
 std::size_t dial_of(const Grid& grid, const ShownPanel& panel);

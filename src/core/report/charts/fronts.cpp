@@ -7,21 +7,22 @@
 #include <set>
 
 #include "base/evenly.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/contenders.hpp"
 #include "qos/pareto.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/contenders.hpp"
-#include "report/grid/grid_counter.hpp"
+#include "report/charts/grid_panels.hpp"
+#include "report/text/alarm_words.hpp"
 
 namespace flatline::report {
 namespace {
 
 // The best setting and the choice are drawn even if they are not on the front. They may have won by
 // their headroom or their messages.
-ShownLine front_line(std::string name, const Candidates& own, const GridPoint* best,
-                     const GridPoint* choice) {
+ShownLine front_line(std::string name, const conclusion::Candidates& own,
+                     const MeasuredSetting* best, const MeasuredSetting* choice) {
   std::vector<qos::CostPair> costs;
   costs.reserve(own.size());
-  for (const GridPoint* point : own)
+  for (const MeasuredSetting* point : own)
     costs.push_back({point->always_suspects ? kAbsent : point->time.mean, measured_rate(*point)});
   const std::vector<bool> is_unbeaten = qos::pareto_front(costs);
   std::vector<std::size_t> order(own.size());
@@ -31,7 +32,7 @@ ShownLine front_line(std::string name, const Candidates& own, const GridPoint* b
   ShownLine line;
   line.name = std::move(name);
   line.best = best;
-  const GridPoint* slower = nullptr;
+  const MeasuredSetting* slower = nullptr;
   for (const std::size_t i : order) {
     const bool is_named = own[i] == best || own[i] == choice;
     // A setting that is noisier, and hardly faster, would only add a step to the line.
@@ -51,39 +52,39 @@ ShownLine front_line(std::string name, const Candidates& own, const GridPoint* b
 }
 
 // Replaces a front by the lower edge of its measured curves, if all of them are measured.
-void follow_curves(const Conclusion& c, const Candidates& own, ShownLine& front) {
+void follow_curves(const Conclusion& c, const conclusion::Candidates& own, ShownLine& front) {
   constexpr double kNoise = 1.5;
   std::set<std::int64_t> cells;
-  for (const GridPoint* point : own) cells.insert(point->cell);
-  std::vector<std::pair<const DialLine*, const DialPoint*>> all;
-  for (const DialLine& line : c.lines) {
-    const GridPoint& first = line.points.front().at;
+  for (const MeasuredSetting* point : own) cells.insert(point->cell);
+  std::vector<std::pair<const MeasuredLine*, const MeasuredSetting*>> all;
+  for (const MeasuredLine& line : c.curves.lines) {
+    const MeasuredSetting& first = line.points.front();
     if (!cells.contains(first.cell)) continue;
     if (!line.is_measured() && measured_rate(first) > std::fmax(c.grid.down_to, 0)) return;
-    for (const DialPoint& point : line.points) {
-      if (!point.at.always_suspects && point.at.time.has_mean()) all.emplace_back(&line, &point);
+    for (const MeasuredSetting& point : line.points) {
+      if (!point.always_suspects && point.time.has_mean()) all.emplace_back(&line, &point);
     }
   }
   if (all.empty()) return;
-  std::ranges::stable_sort(all, {}, [](const auto& one) { return one.second->at.time.mean; });
-  const DialLine* lowest = nullptr;
+  std::ranges::stable_sort(all, {}, [](const auto& one) { return one.second->time.mean; });
+  const MeasuredLine* lowest = nullptr;
   std::set<std::int64_t> on_edge;
   for (const auto& [line, point] : all) {
     if (lowest != nullptr && line != lowest &&
-        !(kNoise * measured_rate(point->at) < measured_rate(front.curve.back().at)))
+        !(kNoise * measured_rate(*point) < measured_rate(front.curve.back())))
       continue;
     // A noisier line that is hardly faster would only add a spike.
-    if (line != lowest && !front.curve.empty() && !is_faster(front.curve.front().at, point->at)) {
+    if (line != lowest && !front.curve.empty() && !is_faster(front.curve.front(), *point)) {
       front.curve.clear();
       on_edge.clear();
     }
     lowest = line;
     front.curve.push_back(*point);
-    if (point->is_listed) on_edge.insert(point->at.cell);
-    if (!point->at.rate.has_mean()) break;
+    if (point->is_listed) on_edge.insert(point->cell);
+    if (!point->rate.has_mean()) break;
   }
-  Candidates marks = own;
-  std::erase_if(marks, [&](const GridPoint* point) {
+  conclusion::Candidates marks = own;
+  std::erase_if(marks, [&](const MeasuredSetting* point) {
     return !on_edge.contains(point->cell) && point != front.best &&
            !(c.choice.best && point->cell == c.choice.best->cell);
   });
@@ -93,7 +94,7 @@ void follow_curves(const Conclusion& c, const Candidates& own, ShownLine& front)
 
 // Keeps as many lines as there are colours, and among them that of the choice.
 Curves fronts_in_one_panel(const Curves& whole, std::vector<ShownLine> lines,
-                           const GridPoint* choice, std::size_t in_all) {
+                           const MeasuredSetting* choice, std::size_t in_all) {
   constexpr auto kColours = static_cast<std::size_t>(kSeriesCount);
   const std::vector<std::size_t> kept =
       evenly(lines.size(), kColours - (lines.size() > kColours ? 1 : 0));
@@ -114,13 +115,13 @@ Curves fronts_in_one_panel(const Curves& whole, std::vector<ShownLine> lines,
 
 FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
                             const std::vector<Contender>& contenders) {
-  const auto settings = std::make_shared<const std::deque<GridPoint>>(settings_of(c.grid));
+  const auto settings = std::make_shared<const std::deque<MeasuredSetting>>(settings_of(c.grid));
   std::vector<ShownLine> lines;
-  const GridPoint* choice = nullptr;
+  const MeasuredSetting* choice = nullptr;
   for (const Contender& one : contenders) {
-    Candidates own;
-    const GridPoint* best = nullptr;
-    for (const GridPoint& point : *settings) {
+    conclusion::Candidates own;
+    const MeasuredSetting* best = nullptr;
+    for (const MeasuredSetting& point : *settings) {
       if (point.detector == one.best.detector) own.push_back(&point);
       if (point.index == one.best.index) best = &point;
     }
@@ -145,20 +146,20 @@ FrontChart contender_fronts(const Conclusion& c, const Curves& whole,
 }
 
 FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
-  const GridPoint* choice = c.choice.best ? &c.grid.points[c.choice.best->index] : nullptr;
+  const MeasuredSetting* choice = c.choice.best ? &c.grid.points[c.choice.best->index] : nullptr;
   std::vector<ShownLine> lines;
   for (const ConditionChoice& one : c.by_condition) {
-    Candidates own;
-    for (const GridPoint& point : c.grid.points) {
+    conclusion::Candidates own;
+    for (const MeasuredSetting& point : c.grid.points) {
       if (point.condition == one.condition) own.push_back(&point);
     }
     lines.push_back(front_line(c.grid.conditions[one.condition], own, best_under(c, one), choice));
     follow_curves(c, own, lines.back());
   }
   return {"conditions.svg",
-          (c.asked.preferred ? "The choice" : "The best setting") + under(c.grid, "each"),
+          (c.robustness.chosen ? "The choice" : "The best setting") + under(c.grid, "each"),
           "Each line shows the fewest false alarms at each detection time" + under(c.grid, "one") +
-              ". A ring marks " + (c.asked.preferred ? "the choice" : "the best setting") +
+              ". A ring marks " + (c.robustness.chosen ? "the choice" : "the best setting") +
               " there. The filled label is the choice for all " + condition_word(c.grid) +
               "s, under its worst one.",
           fronts_in_one_panel(whole, std::move(lines), choice, c.grid.conditions.size())};
@@ -169,7 +170,7 @@ FrontChart condition_fronts(const Conclusion& c, const Curves& whole) {
 std::vector<FrontChart> front_charts_of(const Conclusion& c, const Curves& whole) {
   std::vector<FrontChart> out;
   if (whole.panels.size() < 2 || c.grid.facts.is_run) return out;
-  if (const std::vector<Contender> contenders = contenders_of(c); contenders.size() > 1)
+  if (const std::vector<Contender> contenders = c.alternatives.contenders; contenders.size() > 1)
     out.push_back(contender_fronts(c, whole, contenders));
   if (!c.by_condition.empty()) out.push_back(condition_fronts(c, whole));
   std::erase_if(out, [](const FrontChart& one) { return one.curves.drawn == 0; });

@@ -6,12 +6,12 @@
 #include <map>
 
 #include "base/evenly.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/conclusion.hpp"
-#include "report/grid/grid_counter.hpp"
-#include "report/grid/grid_roles.hpp"
+#include "base/rates.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/conclusion.hpp"
+#include "conclusion/grid/grid_roles.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/rough_rates.hpp"
 
 namespace flatline::report {
@@ -26,7 +26,8 @@ GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
                              const std::string& content) {
   GridTable table{panel.title, panel.condition, {{{corner, ""}}}};
   for (const ShownLine& line : panel.lines) {
-    const auto [least, most] = std::ranges::minmax_element(line.points, {}, &GridPoint::messages);
+    const auto [least, most] =
+        std::ranges::minmax_element(line.points, {}, &MeasuredSetting::messages);
     constexpr double kAlike = 1.1;
     std::string cost;
     if ((*least)->messages > 0) {
@@ -45,7 +46,7 @@ GridTable table_with_heading(const ShownPanel& panel, const std::string& corner,
 std::vector<double> heat_steps(const Curves& curves) {
   constexpr std::size_t kShades = 7;
   std::vector<double> rates;
-  for (const GridPoint* point : shown_points(curves)) {
+  for (const MeasuredSetting* point : shown_points(curves)) {
     if (point->rate.mean > 0 && !point->always_suspects) rates.push_back(point->rate.mean);
   }
   std::vector<double> steps(kShades, 0.0);
@@ -60,7 +61,7 @@ std::vector<double> heat_steps(const Curves& curves) {
   return steps;
 }
 
-std::string heat_of(const GridPoint& point, const std::vector<double>& steps) {
+std::string heat_of(const MeasuredSetting& point, const std::vector<double>& steps) {
   const auto is_above = [&](double step) {
     return point.always_suspects || point.rate.mean > step;
   };
@@ -74,9 +75,9 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
   const std::size_t dial = dial_of(grid, panel);
   GridTable table =
       table_with_heading(panel, grid.table.parameters[dial].name, alarm_word(grid) + "s");
-  std::map<double, std::vector<const GridPoint*>> by_value;
+  std::map<double, std::vector<const MeasuredSetting*>> by_value;
   for (std::size_t l = 0; l < panel.lines.size(); ++l) {
-    for (const GridPoint* point : panel.lines[l].points)
+    for (const MeasuredSetting* point : panel.lines[l].points)
       by_value.try_emplace(grid.value_of(*point, dial).number, panel.lines.size(), nullptr)
           .first->second[l] = point;
   }
@@ -85,8 +86,8 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
   std::size_t useful_rows = kMostDialRows, place = 0;
   for (const auto& [value, points] : by_value) {
     ++place;
-    if (std::ranges::any_of(points,
-                            [](const GridPoint* p) { return p != nullptr && p->rate.has_mean(); }))
+    if (std::ranges::any_of(
+            points, [](const MeasuredSetting* p) { return p != nullptr && p->rate.has_mean(); }))
       useful_rows = std::max(useful_rows, place + kQuietRows);
   }
   const std::vector<std::size_t> kept =
@@ -94,14 +95,14 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
   is_thinned = is_thinned || kept.size() < by_value.size();
   std::size_t number = 0;
   for (const auto& [value, points] : by_value) {
-    const bool is_named = std::ranges::any_of(points, [&](const GridPoint* point) {
+    const bool is_named = std::ranges::any_of(points, [&](const MeasuredSetting* point) {
       return point != nullptr &&
              (point == panel.choice || std::ranges::contains(panel.named, point));
     });
     if (!std::binary_search(kept.begin(), kept.end(), number++) && !is_named) continue;
     std::vector<GridCell>& row = table.rows.emplace_back(1 + points.size());
     for (std::size_t l = 0; l < points.size(); ++l) {
-      const GridPoint* point = points[l];
+      const MeasuredSetting* point = points[l];
       if (point == nullptr) continue;
       row.front().text = exact_value(grid, dial, grid.value_of(*point, dial));
       row[l + 1] = {
@@ -118,7 +119,7 @@ GridTable setting_table(const Conclusion& conclusion, const ShownPanel& panel, b
 
 GridTables setting_tables(const Curves& curves, const Conclusion& conclusion) {
   const Grid& grid = *curves.grid;
-  const auto is_tripped = [](const GridPoint& point) { return point.tripped != 0; };
+  const auto is_tripped = [](const MeasuredSetting& point) { return point.tripped != 0; };
   // A mark on most cells would tell nothing.
   const auto tripped = std::ranges::count_if(grid.points, is_tripped);
   const bool marks_trips = tripped > 0 && 4 * tripped <= 3 * std::ssize(grid.points);

@@ -12,7 +12,7 @@ namespace {
 constexpr double kTightMargin = 2, kLargestDrawn = 10;
 
 std::string margin_label(const Margin& margin) {
-  const std::string name = capitalised(margin.trouble) + ": ";
+  const std::string name = capitalised(margin.fault) + ": ";
   const std::string worse = margin.aspect == Margin::Aspect::rate     ? "more frequent"
                             : margin.aspect == Margin::Aspect::length ? "longer"
                                                                       : "higher";
@@ -60,7 +60,7 @@ Svg draw_margins(const std::vector<Margin>& margins, const Chart& chart, double 
 }  // namespace
 
 Chart margins_chart(const Conclusion& conclusion) {
-  const std::vector<Margin>& margins = conclusion.doubts.margins;
+  const std::vector<Margin>& margins = conclusion.margins.of_faults;
   Chart chart{
       "margins.svg",
       "How much worse faults and loss may be",

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "report/input/rows.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 

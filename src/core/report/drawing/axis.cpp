@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.hpp"
-#include "report/text/units.hpp"
+#include "base/units.hpp"
 
 namespace flatline::report {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/units.hpp"
 #include "flatline/base/check.hpp"
-#include "report/text/units.hpp"
 
 namespace flatline::report {
 namespace {

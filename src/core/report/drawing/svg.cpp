@@ -4,11 +4,11 @@
 
 #include "base/layout.hpp"
 #include "base/text.hpp"
+#include "base/units.hpp"
 #include "base/utf8.hpp"
 #include "report/drawing/chart_layout.hpp"
 #include "report/html/page_assets.hpp"
 #include "report/text/columns.hpp"
-#include "report/text/units.hpp"
 
 namespace flatline::report {
 namespace {

@@ -6,14 +6,15 @@
 #include <utility>
 
 #include "base/words.hpp"
+#include "conclusion/choice/contenders.hpp"
+#include "conclusion/choice/shortlist.hpp"
 #include "report/charts/fronts.hpp"
+#include "report/charts/grid_panels.hpp"
 #include "report/charts/grid_tables.hpp"
-#include "report/choice/contenders.hpp"
-#include "report/choice/shortlist.hpp"
 #include "report/drawing/line_chart.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/story/story_page.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/review_note.hpp"
 
@@ -177,7 +178,7 @@ struct CurveSections {
 
 // Where rates fall steeply, a front has only a point or two above the strip.
 bool has_no_curve(const Curves& fronts) {
-  const auto is_on_axis = [&](const GridPoint* point) {
+  const auto is_on_axis = [&](const MeasuredSetting* point) {
     return fronts.is_drawn(*point) && !fronts.is_below(*point);
   };
   return std::ranges::all_of(fronts.panels.front().lines, [&](const ShownLine& line) {
@@ -292,7 +293,7 @@ std::string source_html(const Conclusion& conclusion) {
 std::string states_shown(const Report& report) {
   const Grid& grid = report.conclusion.grid;
   std::map<std::string, std::set<std::string>> labels;
-  for (const GridPoint& point : grid.points) {
+  for (const MeasuredSetting& point : grid.points) {
     if (const auto at = row_of(report.rows, point))
       labels[report.rows.rows[*at].state].insert(detector_title(grid.detectors[point.detector]));
   }
@@ -381,7 +382,7 @@ std::vector<std::string> timeline_names(const Report& report) {
   for (std::string& name : names) {
     const auto first = std::find_if(
         grid.points.begin(), grid.points.end(),
-        [&](const GridPoint& point) { return grid.detectors[point.detector].label == name; });
+        [&](const MeasuredSetting& point) { return grid.detectors[point.detector].label == name; });
     if (first == grid.points.end()) continue;
     const std::string& condition = grid.conditions[first->condition];
     name = setting_name(grid, *first) + (condition.empty() ? "" : ", with " + condition);
@@ -439,7 +440,7 @@ ReportPage page_of(const Report& report) {
   page.main_chart = sections.main_file;
   body += shown(report.judged_states) + sections.others;
   const std::string margins =
-      conclusion.doubts.margins.empty() ? "" : shown(in_palette(Palette::others, {margins_chart(conclusion)}));
+      conclusion.margins.of_faults.empty() ? "" : shown(in_palette(Palette::others, {margins_chart(conclusion)}));
   const std::string heading = "Every setting, and what its messages cost";
   body += tables_html(grid, settings, "heat_map", heading);
   if (!settings.tables.empty())

@@ -16,7 +16,7 @@ namespace flatline::report {
 
 /// A setting, and the share of each of Rows::causes in its false alarms.
 struct CausesOf {
-  GridPoint point;
+  MeasuredSetting point;
   std::vector<double> shares;
 };
 
@@ -24,7 +24,7 @@ struct CausesOf {
 struct Report {
   const Conclusion& conclusion;
   const std::vector<Episode>& episodes;
-  std::vector<GridPoint> featured;  ///< The few settings that are shown in detail.
+  std::vector<MeasuredSetting> featured;  ///< The few settings that are shown in detail.
   Rows rows = {};                   ///< All rows of a small table, and a sample of a large one.
   std::vector<CausesOf> causes = {};
   std::vector<Curve> distributions = {};

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "base/units.hpp"
 #include "flatline/base/result.hpp"
-#include "report/text/units.hpp"
 #include "results/own_files.hpp"
 #include "results/table.hpp"
 
@@ -168,11 +168,11 @@ struct Findings {
   std::vector<Finding> settings;
 };
 
-enum class Verdict { good, bad, neutral };
+enum class Tone { good, bad, neutral };
 
 /// A line of the list at the top: a tick or a cross, what was asked, what was found.
 struct Check {
-  Verdict verdict = Verdict::neutral;
+  Tone verdict = Tone::neutral;
   std::string what;
   std::string found;
 };

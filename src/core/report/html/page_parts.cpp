@@ -42,13 +42,13 @@ struct Mark {
   std::string_view path;
 };
 
-Mark mark_of(Verdict verdict) {
+Mark mark_of(Tone verdict) {
   switch (verdict) {
-    case Verdict::good:
+    case Tone::good:
       return {"good", "Good: ", "M3 10l4.5 4.5L16 5"};
-    case Verdict::bad:
+    case Tone::bad:
       return {"bad", "Bad: ", "M4 4l11 11M15 4L4 15"};
-    case Verdict::neutral:
+    case Tone::neutral:
       break;
   }
   return {"neutral", "Neither good nor bad: ", "M4 9.5h11"};

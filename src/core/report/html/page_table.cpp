@@ -4,10 +4,10 @@
 #include <set>
 
 #include "base/evenly.hpp"
-#include "report/grid/grid_counter.hpp"
 #include "report/html/page.hpp"
-#include "report/input/rows.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
+#include "results/rows.hpp"
 
 namespace flatline::report {
 namespace {
@@ -22,7 +22,7 @@ struct RowColumn {
 };
 
 std::vector<RowColumn> columns_of(const Report& report,
-                                  const std::map<std::size_t, const GridPoint*>& points) {
+                                  const std::map<std::size_t, const MeasuredSetting*>& points) {
   const auto time = [](Measure m) {
     return [m](const Row& row, std::size_t) { return readable_time(row.of(m).mean); };
   };
@@ -41,7 +41,7 @@ std::vector<RowColumn> columns_of(const Report& report,
        [&](const Row&, std::size_t i) {
          const auto point = points.find(i);
          const bool is_judged = point != points.end() && !report.conclusion.asked.limits.empty();
-         return std::string(is_judged ? standing_word(point->second->verdict.standing) : "");
+         return std::string(is_judged ? verdict_name(point->second->judged.verdict) : "");
        },
        true},
       {"state",
@@ -95,7 +95,7 @@ std::vector<RowColumn> columns_of(const Report& report,
 std::vector<std::size_t> shown_rows(const Report& report) {
   const std::vector<Row>& rows = report.rows.rows;
   std::set<std::int64_t> cells;
-  for (const GridPoint& point : report.featured) cells.insert(point.cell);
+  for (const MeasuredSetting& point : report.featured) cells.insert(point.cell);
   const std::size_t states = std::max<std::size_t>(1, report.rows.states.size());
   const std::size_t most = rows.size() <= kMostShownRows
                                ? rows.size()
@@ -136,7 +136,7 @@ std::string note_of(const Report& report, std::size_t shown) {
 
 }  // namespace
 
-std::optional<std::size_t> row_of(const Rows& rows, const GridPoint& point) {
+std::optional<std::size_t> row_of(const Rows& rows, const MeasuredSetting& point) {
   // Cells rise in the table.
   const auto first = std::partition_point(rows.rows.begin(), rows.rows.end(),
                                           [&](const Row& row) { return row.cell < point.cell; });
@@ -147,8 +147,8 @@ std::optional<std::size_t> row_of(const Rows& rows, const GridPoint& point) {
 
 PageTable table_of(const Report& report) {
   const Conclusion& conclusion = report.conclusion;
-  std::map<std::size_t, const GridPoint*> points;
-  for (const GridPoint& point : conclusion.grid.points) {
+  std::map<std::size_t, const MeasuredSetting*> points;
+  for (const MeasuredSetting& point : conclusion.grid.points) {
     if (const auto row = row_of(report.rows, point)) points.emplace(*row, &point);
   }
   const std::vector<std::size_t> shown = shown_rows(report);

@@ -6,13 +6,14 @@
 #include <set>
 
 #include "base/evenly.hpp"
-#include "report/adapter/one_offs.hpp"
-#include "report/choice/shortlist.hpp"
-#include "report/grid/dial_lines.hpp"
+#include "conclusion/choice/shortlist.hpp"
+#include "conclusion/curves/lines.hpp"
+#include "conclusion/other_states.hpp"
 #include "report/html/page.hpp"
 #include "report/html/page_files.hpp"
 #include "report/text/conclusion_json.hpp"
 #include "report/text/review_note.hpp"
+#include "results/folder_notes.hpp"
 #include "results/store.hpp"
 
 namespace flatline::report {
@@ -37,7 +38,7 @@ Result<results::Table> read_table(const std::string& path) {
 std::set<std::int64_t> cells_to_keep(const Report& report) {
   const Grid& grid = report.conclusion.grid;
   std::set<std::int64_t> cells;
-  for (const GridPoint& point : report.featured) cells.insert(point.cell);
+  for (const MeasuredSetting& point : report.featured) cells.insert(point.cell);
   const std::size_t most =
       kMostWholeRows * grid.points.size() / std::max<std::size_t>(1, grid.rows);
   for (const std::size_t i : evenly(grid.points.size(), most)) cells.insert(grid.points[i].cell);
@@ -45,24 +46,10 @@ std::set<std::int64_t> cells_to_keep(const Report& report) {
 }
 
 Result<std::monostate> read_whole_rows(Report& report) {
-  const Conclusion& conclusion = report.conclusion;
-  const std::set<std::int64_t> cells = cells_to_keep(report);
-  RowsReader reader(conclusion.input.source.conditions);
-  const auto done = conclusion.input.cells([&](const results::Table& lot) {
-    results::Table kept{lot.columns, {}};
-    for (const std::vector<results::Cell>& row : lot.rows) {
-      const auto* cell = std::get_if<std::int64_t>(&row.front());
-      if (cell != nullptr && cells.contains(*cell)) kept.rows.push_back(row);
-    }
-    return reader.add(kept);
-  });
-  if (!done) return done;
-  report.rows = reader.take();
-  report.rows.parameters = conclusion.grid.table.parameters;
-  const Result<OneOffAlarms> one_offs = OneOffAlarms::read(conclusion.input, conclusion.asked);
-  if (!one_offs) return one_offs.problems();
-  for (Row& row : report.rows.rows) one_offs.value().take_out(row, report.rows.causes);
-  for (const GridPoint& point : report.featured) {
+  Result<Rows> rows = rows_of_cells(report.conclusion, cells_to_keep(report));
+  if (!rows) return rows.problems();
+  report.rows = std::move(rows).value();
+  for (const MeasuredSetting& point : report.featured) {
     if (const auto at = row_of(report.rows, point))
       report.causes.push_back({point, report.rows.rows[*at].cause_shares()});
   }
@@ -74,12 +61,10 @@ Result<std::monostate> read_later_states(Report& report) {
   const Conclusion& conclusion = report.conclusion;
   const std::vector<std::string>& states = conclusion.grid.table.states;
   if (std::count(states.begin(), states.end(), "first") == 0) return std::monostate{};
-  Asked unjudged;
-  unjudged.dial_of = conclusion.asked.dial_of;
   for (const std::string state : {"majority", "acted"}) {
     if (std::count(states.begin(), states.end(), state) == 0) continue;
     if (state == "acted" && conclusion.grid.state == state) continue;
-    const Result<Grid> grid = read_grid(conclusion.input, unjudged, state);
+    const Result<Grid> grid = grid_of_state(conclusion, state);
     if (!grid) return grid.problems();
     report.later_states.push_back(curves_chart(
         curves_of(grid.value(), conclusion), "latency_mistakes_" + state + ".svg",
@@ -91,20 +76,11 @@ Result<std::monostate> read_later_states(Report& report) {
 // Each further state with limits gets a chart with its own times, rates and limits.
 Result<std::monostate> read_judged_states(Report& report) {
   const Conclusion& conclusion = report.conclusion;
-  if (!conclusion.asked.has_further_limits()) return std::monostate{};
-  std::set<std::string> states;
-  for (const Limit& limit : conclusion.asked.limits) states.insert(limit.state);
-  states.erase(conclusion.grid.state_of_rate_limit);
-  for (const std::string& state : states) {
-    Asked own = conclusion.asked;
-    std::erase_if(own.limits, [&](const Limit& limit) { return limit.state != state; });
-    const Result<Grid> grid = read_grid(conclusion.input, own);
-    if (!grid) return grid.problems();
-    const std::string& name = grid.value().state;
-    if (name == conclusion.grid.state || !std::ranges::contains(grid.value().table.states, name))
-      continue;
-    report.judged_states.push_back(curves_chart(curves_of(grid.value(), conclusion),
-                                                "limits_of_" + name + ".svg", "The state " + name));
+  const Result<std::vector<Grid>> grids = grids_of_further_limits(conclusion);
+  if (!grids) return grids.problems();
+  for (const Grid& grid : grids.value()) {
+    report.judged_states.push_back(curves_chart(curves_of(grid, conclusion),
+                                                "limits_of_" + grid.state + ".svg", "The state " + grid.state));
   }
   return std::monostate{};
 }
@@ -132,18 +108,18 @@ Result<std::monostate> read_details(const std::string& folder, Report& report) {
 }
 
 // The trade-offs around the choice, or the choice under each condition, or else any few.
-std::vector<GridPoint> trade_offs_in(const Conclusion& conclusion) {
+std::vector<MeasuredSetting> trade_offs_in(const Conclusion& conclusion) {
   constexpr std::size_t kMostFeatured = 8;
   const Grid& grid = conclusion.grid;
   if (grid.points.size() <= kMostFeatured) return {grid.points.begin(), grid.points.end()};
-  std::vector<GridPoint> out;
+  std::vector<MeasuredSetting> out;
   if (conclusion.by_condition.empty()) out = conclusion.choice.trade_offs;
   for (const std::size_t i : evenly(conclusion.by_condition.size(), kMostFeatured / 2)) {
     const Choice& choice = conclusion.by_condition[i].choice;
     if (!choice.best) continue;
     const auto best =
         std::find_if(choice.trade_offs.begin(), choice.trade_offs.end(),
-                     [&](const GridPoint& point) { return point.index == choice.best->index; });
+                     [&](const MeasuredSetting& point) { return point.index == choice.best->index; });
     out.insert(out.end(), best == choice.trade_offs.begin() ? best : best - 1, best + 1);
   }
   if (!out.empty()) return out;
@@ -153,10 +129,10 @@ std::vector<GridPoint> trade_offs_in(const Conclusion& conclusion) {
 }
 
 // With every setting that the answer's table names.
-std::vector<GridPoint> featured_in(const Conclusion& conclusion) {
-  std::vector<GridPoint> out = trade_offs_in(conclusion);
-  for (const ShortRow& row : shortlist_of(conclusion)) {
-    if (row.is_listed() && std::ranges::count(out, row.at.index, &GridPoint::index) == 0)
+std::vector<MeasuredSetting> featured_in(const Conclusion& conclusion) {
+  std::vector<MeasuredSetting> out = trade_offs_in(conclusion);
+  for (const ShortRow& row : conclusion.alternatives.shortlist) {
+    if (row.is_listed() && std::ranges::count(out, row.at.index, &MeasuredSetting::index) == 0)
       out.push_back(conclusion.grid.points[row.at.index]);
   }
   return out;
@@ -176,11 +152,11 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
   if (const auto done = read_judged_states(report); !done) return done.problems();
   const ReportPage page = page_of(report);
   std::vector<results::OwnFile> files = files_of_page(page.html, page.charts);
-  files.insert(files.begin(), {kConclusionFile, conclusion_json(conclusion), true});
+  files.insert(files.begin(), {results::kConclusionFile, conclusion_json(conclusion), true});
   files.insert(files.begin(),
                {kSummaryFile, review_note(conclusion, story.simulated, page.main_chart), true});
-  if (const DialLines& lines = conclusion.lines; !lines.empty())
-    files.insert(files.begin(), {kCurvesFile, curves_csv(conclusion.grid, lines), true});
+  if (const MeasuredLines& lines = conclusion.curves.lines; !lines.empty())
+    files.insert(files.begin(), {conclusion::kCurvesFile, curves_csv(conclusion.grid, lines), true});
   return write_page_files(folder, files);
 }
 

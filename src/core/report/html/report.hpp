@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "flatline/base/result.hpp"
-#include "report/choice/conclusion.hpp"
 #include "report/html/page_of_charts.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 
@@ -25,6 +25,6 @@ struct Episode {
 
 /// The settings that episodes should show: the choice, and then a faster one and other detectors
 /// at the same interval. Empty if there is no choice, or it has no detection time.
-std::vector<GridPoint> episode_settings(const Conclusion& conclusion);
+std::vector<MeasuredSetting> episode_settings(const Conclusion& conclusion);
 
 }  // namespace flatline::report

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "report/text/units.hpp"
+#include "base/units.hpp"
 
 namespace flatline::report {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "report/choice/conclusion.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "report/html/page_of_charts.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <cmath>
 
-#include "report/choice/choosing.hpp"
-#include "report/grid/grid_counter.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/rough_rates.hpp"
 
 namespace flatline::report {
 
-FigureColumn FigureColumn::of_time(const Conclusion& c, const GridPoint& setting) {
+FigureColumn FigureColumn::of_time(const Conclusion& c, const MeasuredSetting& setting) {
   FigureColumn out(c.grid, false, time_limit(c.grid, c.asked));
   out.choose_time_unit(setting);
   out.heading_ = has_two_states(c.grid)
@@ -19,7 +19,7 @@ FigureColumn FigureColumn::of_time(const Conclusion& c, const GridPoint& setting
   return out;
 }
 
-FigureColumn FigureColumn::of_rate(const Conclusion& c, const GridPoint& setting) {
+FigureColumn FigureColumn::of_rate(const Conclusion& c, const MeasuredSetting& setting) {
   const Grid& grid = c.grid;
   FigureColumn out(grid, true, rate_limit(grid, c.asked));
   const bool is_bound = !setting.rate.has_mean() && setting.is_estimated;
@@ -31,7 +31,7 @@ FigureColumn FigureColumn::of_rate(const Conclusion& c, const GridPoint& setting
   return out;
 }
 
-FigureColumn FigureColumn::of_limit(const Conclusion& c, const GridPoint& setting,
+FigureColumn FigureColumn::of_limit(const Conclusion& c, const MeasuredSetting& setting,
                                     std::size_t limit) {
   const Limit& own = c.asked.limits[limit];
   FigureColumn out(c.grid, own.is_rate(), own.most * unit_of(own));
@@ -55,26 +55,26 @@ FigureColumn FigureColumn::of_limit(const Conclusion& c, const GridPoint& settin
   return out;
 }
 
-void FigureColumn::choose_time_unit(const GridPoint& setting) {
+void FigureColumn::choose_time_unit(const MeasuredSetting& setting) {
   constexpr double kManySeconds = 600, kFewMilliseconds = 0.1;
   const double mean = figure_in(setting).mean, own_s = std::isfinite(mean) ? mean : most_;
   if (own_s >= kManySeconds || own_s < (most_ >= 1 ? kFewMilliseconds : 1))
     of_time_ = time_unit(own_s);
 }
 
-Estimate FigureColumn::figure_in(const GridPoint& point) const {
+Estimate FigureColumn::figure_in(const MeasuredSetting& point) const {
   if (!limit_) return is_rate_ ? point.rate : point.time;
   return point.by_limit[*limit_];
 }
 
-std::string FigureColumn::cell(const GridPoint& point) const {
-  GridPoint own = point;
-  (is_rate_ ? own.rate : own.time) = figure_in(point);
+std::string FigureColumn::cell(const MeasuredSetting& point) const {
+  MeasuredSetting own = point;
+  (is_rate_ ? own.rate : own.time).set(figure_in(point));
   if (!is_rate_) {
     if (!std::isfinite(own.time.mean)) return time_cell(own);
     const double seconds = seconds_rounded_up(own.time.mean);
     const double shown =
-        own.time.mean <= most_ * kRoundingOfLimit ? std::min(seconds, most_) : seconds;
+        own.time.mean <= most_ * conclusion::kRoundingOfLimit ? std::min(seconds, most_) : seconds;
     return plain_number(shown / of_time_.seconds) + " " + std::string(of_time_.name);
   }
   const bool has_bound = own.is_estimated && own.rate.hi > 0 && std::isfinite(own.rate.hi);

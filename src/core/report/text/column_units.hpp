@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <string>
 
-#include "report/choice/conclusion.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 
@@ -13,29 +13,29 @@ namespace flatline::report {
 /// limit has one. REQUIRES: the conclusion outlives this.
 class FigureColumn {
  public:
-  static FigureColumn of_time(const Conclusion& conclusion, const GridPoint& setting);
-  static FigureColumn of_rate(const Conclusion& conclusion, const GridPoint& setting);
+  static FigureColumn of_time(const Conclusion& conclusion, const MeasuredSetting& setting);
+  static FigureColumn of_rate(const Conclusion& conclusion, const MeasuredSetting& setting);
   /// REQUIRES: Asked::has_further_limits().
-  static FigureColumn of_limit(const Conclusion& conclusion, const GridPoint& setting,
+  static FigureColumn of_limit(const Conclusion& conclusion, const MeasuredSetting& setting,
                                std::size_t limit);
 
   /// With its line breaks: "false alarms\\nof one node\\na year".
   [[nodiscard]] const std::string& heading() const { return heading_; }
   /// "2.4 s" or "8,400". A bound has its "<", and a rough rate its "~".
-  [[nodiscard]] std::string cell(const GridPoint& point) const;
+  [[nodiscard]] std::string cell(const MeasuredSetting& point) const;
   /// Empty if there is none.
   [[nodiscard]] std::string limit() const;
 
  private:
   FigureColumn(const Grid& grid, bool is_rate, double most)
       : grid_(&grid), is_rate_(is_rate), most_(most) {}
-  void choose_time_unit(const GridPoint& setting);
-  [[nodiscard]] Estimate figure_in(const GridPoint& point) const;
+  void choose_time_unit(const MeasuredSetting& setting);
+  [[nodiscard]] Estimate figure_in(const MeasuredSetting& point) const;
 
   const Grid* grid_;
   bool is_rate_;
   double most_;                       // in seconds, or per second
-  std::optional<std::size_t> limit_;  // in GridPoint::by_limit
+  std::optional<std::size_t> limit_;  // in MeasuredSetting::by_limit
   std::string heading_;
   TimeUnit of_time_{"s", 1};
   RatePeriod period_;

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "base/words.hpp"
-#include "report/choice/comparison.hpp"
-#include "report/grid/grid_counter.hpp"
+#include "conclusion/choice/comparison.hpp"
+#include "report/text/alarm_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -42,7 +42,7 @@ std::string with_verb(const std::vector<std::string>& names, const char* one, co
 }  // namespace
 
 std::string comparison_sentence(const Conclusion& c) {
-  const Comparison comparison = compare_detectors(c);
+  const Comparison comparison = c.alternatives.comparison;
   if (comparison.others.empty()) return "";
   const Grid& grid = c.grid;
   const auto those = [&](Outcome first, Outcome last) {

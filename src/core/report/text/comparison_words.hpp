@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "report/choice/conclusion.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 

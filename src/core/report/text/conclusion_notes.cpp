@@ -4,15 +4,15 @@
 #include <cmath>
 #include <map>
 
+#include "base/rates.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/contenders.hpp"
-#include "report/choice/shortlist.hpp"
-#include "report/grid/grid_counter.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/contenders.hpp"
+#include "conclusion/choice/shortlist.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/fleet_words.hpp"
 #include "report/text/one_off_words.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
 #include "report/text/traffic_words.hpp"
 
@@ -83,19 +83,19 @@ void add_only_counted(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
   const auto& best = c.choice.best;
   if (!best) return;
-  const auto because = [&](const GridPoint& point) {
+  const auto because = [&](const MeasuredSetting& point) {
     return " only counted, because " + grid.reasons_to_count[point.counted_because] + ".";
   };
   if (best->counted_because != 0)
     return out.cautions.add("The rate of this setting is" + because(*best));
-  const bool is_proved = report::is_proved(c.choice);
-  if (c.counts_loss)
+  const bool is_proved = conclusion::is_proved(c.choice);
+  if (c.caveats.counts_loss)
     out.cautions.add(
         "For this protocol and these links, false alarms from loss and delay alone are "
         "only counted.");
-  const auto might_win = [&](const GridPoint& point) {
+  const auto might_win = [&](const MeasuredSetting& point) {
     const bool is_open = c.asked.limits.empty() ? !(point.rate.lo > kOnceAMonth)
-                                                : point.verdict.standing == Standing::undecided;
+                                                : point.judged.verdict == Verdict::undecided;
     return point.counted_because != 0 && is_open && (!is_proved || is_faster(point, *best));
   };
   const auto first = std::find_if(grid.points.begin(), grid.points.end(), might_win);
@@ -108,7 +108,8 @@ void add_only_counted(const Conclusion& c, ConclusionWords& out) {
 // What the figures of the choice cannot show by themselves.
 void add_crashes_and_splits(const Conclusion& c, ConclusionWords& out) {
   const auto& best = c.choice.best;
-  const std::size_t splitting = count_points(c.grid, [](const GridPoint& p) { return p.splits; });
+  const std::size_t splitting =
+      count_points(c.grid, [](const MeasuredSetting& p) { return p.splits; });
   if (splitting > 0) {
     const bool is_own = !best || best->splits;
     (is_own ? out.cautions : out.details)
@@ -118,7 +119,7 @@ void add_crashes_and_splits(const Conclusion& c, ConclusionWords& out) {
                   ? ""
                   : " A split team raises few new false alarms, so the count is too low."));
   }
-  if (best && c.has_forgetful_monitor && std::isinf(best->time.mean))
+  if (best && c.caveats.has_forgetful_monitor && std::isinf(best->time.mean))
     out.cautions.add(
         "A monitor that restarts has forgotten the nodes, and never notices one that died "
         "meanwhile. "
@@ -131,9 +132,9 @@ void add_crashes_and_splits(const Conclusion& c, ConclusionWords& out) {
 
 // A single setting that always suspects is usual in a grid. A whole detector is a mistake.
 void add_useless_detectors(const Grid& grid, ConclusionWords& out) {
-  std::map<std::uint32_t, const GridPoint*> useless;
-  for (const GridPoint& point : grid.points) useless.emplace(point.detector, &point);
-  for (const GridPoint& point : grid.points) {
+  std::map<std::uint32_t, const MeasuredSetting*> useless;
+  for (const MeasuredSetting& point : grid.points) useless.emplace(point.detector, &point);
+  for (const MeasuredSetting& point : grid.points) {
     if (!point.always_suspects) useless.erase(point.detector);
   }
   std::vector<std::string> names;
@@ -150,7 +151,7 @@ void add_useless_detectors(const Grid& grid, ConclusionWords& out) {
 }
 
 // "With timeout 1 s and 2 other settings, ". Empty if the grid has no such setting.
-std::string with_settings(const Grid& grid, bool GridPoint::*flag) {
+std::string with_settings(const Grid& grid, bool MeasuredSetting::*flag) {
   const auto first = std::ranges::find_if(grid.points, flag);
   if (first == grid.points.end()) return "";
   const auto others = static_cast<std::size_t>(std::ranges::count_if(grid.points, flag)) - 1;
@@ -162,38 +163,45 @@ std::string with_settings(const Grid& grid, bool GridPoint::*flag) {
 }
 
 // Says whose rates the answer shows, if the groups of nodes differ.
-void add_worst_group(const Conclusion& c, const GridPoint& best, ConclusionWords& out) {
+void add_worst_group(const Conclusion& c, const MeasuredSetting& best, ConclusionWords& out) {
   constexpr double kNotablyWorse = 1.3;
   const Grid& grid = c.grid;
   if (grid.is_of_cluster) return;
-  std::vector<GridPoint> shown{best};
-  for (const ShortRow& row : shortlist_of(c)) shown.push_back(row.at);
-  const auto is_unknown = [](const GridPoint& one) {
-    return one.group == 0 && one.rate.is_range();
+  std::vector<MeasuredSetting> shown{best};
+  for (const ShortRow& row : c.alternatives.shortlist) shown.push_back(row.at);
+  // The rows of a current setting that no axis lists are not in the table.
+  const auto group_of = [](const MeasuredSetting& one) {
+    return one.cell < 0 ? "" : one.node_rate.group();
+  };
+  const auto is_unknown = [&](const MeasuredSetting& one) {
+    return group_of(one).empty() && one.rate.is_range();
   };
   if (grid.has_worst_groups && std::ranges::any_of(shown, is_unknown))
     return out.cautions.add(unknown_group_sentence(best.average, grid.period));
   // A choice without a rate has no worst group, but the other rows of the table may.
-  std::erase_if(shown,
-                [&](const GridPoint& one) { return one.group == 0 && !one.rate.has_mean(); });
-  const auto is_other = [&](const GridPoint& one) { return one.group != shown.front().group; };
+  std::erase_if(shown, [&](const MeasuredSetting& one) {
+    return group_of(one).empty() && !one.rate.has_mean();
+  });
+  const auto is_other = [&](const MeasuredSetting& one) {
+    return group_of(one) != group_of(shown.front());
+  };
   if (shown.empty() || (!best.rate.has_mean() && std::ranges::any_of(shown, is_other))) return;
   const bool differs = !(shown.front().rate.mean < kNotablyWorse * shown.front().average);
   (differs ? out.cautions : out.details)
-      .add(worst_group_sentence(grid.groups[shown.front().group], best.average, grid.period));
+      .add(worst_group_sentence(group_of(shown.front()), best.average, grid.period));
 }
 
 // The rate of one node is that of the worst group, and the sum of many is what an operator sees.
-void add_nodes(const Conclusion& c, const GridPoint& best, ConclusionWords& out) {
+void add_nodes(const Conclusion& c, const MeasuredSetting& best, ConclusionWords& out) {
   constexpr double kSeveral = 1.5, kMany = 30;
   const Grid& grid = c.grid;
   add_worst_group(c, best, out);
-  if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.groups));
+  if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.caveats.groups));
   if (c.input.source.understates)
     out.cautions.add(
         "These rates of an earlier flatline may be too low for this scenario. For today's, sweep "
         "again with a new --out.");
-  out.add_minor(incident_sentence(c.incident));
+  out.add_minor(incident_sentence(c.caveats.incident));
   if (is_fleet(c)) return out.add_minor(fleet_sentence(c, best));
   if (!best.cluster_rate.has_mean() || !(best.watched > kSeveral) || grid.is_of_cluster) return;
   const bool is_asked =
@@ -205,10 +213,10 @@ void add_nodes(const Conclusion& c, const GridPoint& best, ConclusionWords& out)
 
 // A central monitor bears all the load, which the total of all nodes does not show.
 std::string busiest_sentence(const Conclusion& c) {
-  std::vector<GridPoint> points{*c.choice.best};
-  for (const Contender& one : contenders_of(c)) points.push_back(one.best);
+  std::vector<MeasuredSetting> points{*c.choice.best};
+  for (const Contender& one : c.alternatives.contenders) points.push_back(one.best);
   std::vector<std::string> protocols, parts;
-  for (const GridPoint& point : points) {
+  for (const MeasuredSetting& point : points) {
     if (std::isnan(point.busiest) || std::ranges::contains(protocols, protocol_of(c.grid, point)))
       continue;
     protocols.push_back(protocol_of(c.grid, point));
@@ -221,13 +229,13 @@ std::string busiest_sentence(const Conclusion& c) {
 }  // namespace
 
 std::string never_trusted_sentence(const Conclusion& c) {
-  const auto first = std::ranges::find_if(c.grid.points, &GridPoint::never_trusts);
+  const auto first = std::ranges::find_if(c.grid.points, &MeasuredSetting::never_trusts);
   if (first == c.grid.points.end()) return "";
-  const std::string with = with_settings(c.grid, &GridPoint::never_trusts);
+  const std::string with = with_settings(c.grid, &MeasuredSetting::never_trusts);
   if (!std::isnan(first->no_leader_share))
     return with + "the members cannot keep a single leader, even without faults.";
   constexpr std::size_t kMostNamed = 4;
-  std::vector<std::string> names = c.never_trusted;
+  std::vector<std::string> names = c.caveats.never_trusted;
   if (names.size() > kMostNamed) {
     names[kMostNamed - 1] = plural(names.size() + 1 - kMostNamed, "more group");
     names.resize(kMostNamed);
@@ -237,9 +245,9 @@ std::string never_trusted_sentence(const Conclusion& c) {
 }
 
 std::string two_holders_sentence(const Conclusion& c) {
-  const std::string with = with_settings(c.grid, &GridPoint::has_two_holders);
+  const std::string with = with_settings(c.grid, &MeasuredSetting::has_two_holders);
   if (with.empty()) return "";
-  const bool is_ruled_out = std::ranges::any_of(c.grid.points, &GridPoint::is_ruled_out);
+  const bool is_ruled_out = std::ranges::any_of(c.grid.points, &MeasuredSetting::is_ruled_out);
   return with + "a holder that is cut off serves on past the ttl, so the lease has two holders. " +
          (is_ruled_out ? "Such a setting is chosen last." : "Shorten give_up_after.");
 }
@@ -248,7 +256,7 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
   if (!c.input.source.complete && !c.input.source.name.empty())
     out.cautions.add("These results are incomplete: rows are missing.");
-  if (const std::optional<GridPoint>& best = c.choice.best) {
+  if (const std::optional<MeasuredSetting>& best = c.choice.best) {
     constexpr double kNotable = 0.01;
     if (best->no_leader_share > kNotable)
       out.cautions.add("Nobody leads for " +
@@ -258,7 +266,7 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
     if (compares_protocols(grid)) out.add_minor(busiest_sentence(c));
     // Without a choice, the answer itself names the nodes that are never trusted.
     out.cautions.add(never_trusted_sentence(c));
-    if (best->cause_share > 0 && c.has_empty_window &&
+    if (best->cause_share > 0 && c.caveats.has_empty_window &&
         grid.table.causes[best->cause] == name_of(qos::Cause::restart))
       out.cautions.add("The main cause of its " + alarm_word(grid) +
                        "s: the empty window after a restart (" +
@@ -280,15 +288,15 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
   add_idle_counter(c, out);
   if (grid.facts.misses_gray_failures) {
     out.cautions.add(kGrayCaution);
-  } else if (c.misses_gray_failures) {
+  } else if (c.caveats.misses_gray_failures) {
     out.cautions.add(
         "This setting misses gray failures, in which a service dies while its heartbeats go on. "
         "Other listed settings detect them.");
   }
   if (c.choice.best && c.choice.best->misses_crashes)
     out.details.add("Some crashed nodes were back before this setting detected them.");
-  const std::size_t always_suspecting =
-      count_points(grid, [](const GridPoint& p) { return p.always_suspects && !p.never_trusts; });
+  const std::size_t always_suspecting = count_points(
+      grid, [](const MeasuredSetting& p) { return p.always_suspects && !p.never_trusts; });
   if (always_suspecting > 0 && always_suspecting < grid.points.size())
     out.details.add(plural(always_suspecting, "setting") +
                     (always_suspecting == 1 ? " makes" : " make") + " a " + alarm_word(grid) +

@@ -6,12 +6,12 @@
 
 #include "base/layout.hpp"
 #include "base/words.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/contenders.hpp"
-#include "report/choice/current.hpp"
-#include "report/choice/shortlist.hpp"
-#include "report/grid/grid_counter.hpp"
-#include "report/grid/grid_roles.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/contenders.hpp"
+#include "conclusion/choice/current.hpp"
+#include "conclusion/choice/shortlist.hpp"
+#include "conclusion/grid/grid_roles.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/column_units.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/rough_rates.hpp"
@@ -23,7 +23,7 @@ namespace {
 constexpr const char *kMessagesHeading = "messages\na second", *kBriefHeading = "msg/s",
                      *kBytesHeading = "kB\na second";
 
-std::string shortened_name(const Conclusion& c, const GridPoint& point, std::string name) {
+std::string shortened_name(const Conclusion& c, const MeasuredSetting& point, std::string name) {
   const auto shorten = [&](const std::string& from, const std::string& to) {
     if (const std::size_t at = name.find(from); at != std::string::npos)
       name.replace(at, from.size(), to);
@@ -40,12 +40,12 @@ std::string shortened_name(const Conclusion& c, const GridPoint& point, std::str
 }
 
 // Whether a detector and its protocol's own verdict have equal figures, and the other one is shown.
-bool repeats_protocol(const Conclusion& c, const GridPoint& point) {
-  const auto is_own = [&](const GridPoint& one) {
+bool repeats_protocol(const Conclusion& c, const MeasuredSetting& point) {
+  const auto is_own = [&](const MeasuredSetting& one) {
     return c.grid.detectors[one.detector].name == protocol_of(c.grid, one);
   };
   return point.index != c.choice.best->index &&
-         std::ranges::any_of(c.grid.points, [&](const GridPoint& other) {
+         std::ranges::any_of(c.grid.points, [&](const MeasuredSetting& other) {
            return other.detector != point.detector &&
                   protocol_of(c.grid, other) == protocol_of(c.grid, point) &&
                   (is_own(point) ? other.index == c.choice.best->index : is_own(other)) &&
@@ -58,7 +58,7 @@ bool repeats_protocol(const Conclusion& c, const GridPoint& point) {
 // The best setting of each contender. Of very many, the nearest are kept.
 void add_contenders(const Conclusion& c, Shortlist& rows) {
   constexpr std::size_t kMostContenders = 12;
-  std::vector<Contender> all = contenders_of(c);
+  std::vector<Contender> all = c.alternatives.contenders;
   std::ranges::stable_sort(all, {}, [&](const Contender& one) {
     return std::tuple(one.ground, std::fmin(one.best.time.mean, HUGE_VAL));
   });
@@ -72,7 +72,7 @@ void add_contenders(const Conclusion& c, Shortlist& rows) {
 // rows take the place of the roles.
 Shortlist rows_to_show(const Conclusion& c, std::size_t few,
                        const std::optional<Earlier>& earlier) {
-  Shortlist rows = shortlist_of(c);
+  Shortlist rows = c.alternatives.shortlist;
   if (rows.empty()) return rows;
   const auto has_row = [&](const Contender& one) {
     return std::ranges::any_of(
@@ -84,13 +84,13 @@ Shortlist rows_to_show(const Conclusion& c, std::size_t few,
                        return cheapest != nullptr && is_cheaper(cheapest->at, row.at);
                      });
   const bool compares = compares_protocols(c.grid) || !c.by_condition.empty() ||
-                        !std::ranges::all_of(contenders_of(c), has_row);
+                        !std::ranges::all_of(c.alternatives.contenders, has_row);
   const auto is_spare = [&](const ShortRow& row) {
     return compares ? !row.has(Role::now) && !row.has(Role::unlisted)
                     : !saves && row.roles == std::vector{Role::cheapest};
   };
   rows.erase(std::remove_if(rows.begin() + 1, rows.end(), is_spare), rows.end());
-  const std::optional<Headroom>& headroom = c.headroom;
+  const std::optional<Headroom>& headroom = c.robustness.headroom;
   for (ShortRow& row : rows) {
     if (!saves) std::erase(row.roles, Role::cheapest);
     // Every preference takes the only setting, or the one that has the most of too little headroom.
@@ -99,12 +99,12 @@ Shortlist rows_to_show(const Conclusion& c, std::size_t few,
   }
   if (compares) add_contenders(c, rows);
   if (c.by_condition.empty() && c.grid.points.size() <= few) {
-    for (const GridPoint& point : c.grid.points) {
+    for (const MeasuredSetting& point : c.grid.points) {
       if (!repeats_protocol(c, point)) add_row(c.grid, point, {}, rows);
     }
   }
   if (earlier && earlier->here) add_row(c.grid, *earlier->here, {Role::before}, rows);
-  std::ranges::stable_sort(rows, is_sooner, &ShortRow::at);
+  std::ranges::stable_sort(rows, conclusion::is_sooner, &ShortRow::at);
   return rows;
 }
 
@@ -119,7 +119,7 @@ std::string tags_of(const Conclusion& c, const ShortRow& row, bool is_answer) {
                       : role == Role::now    ? "current"
                                              : name_of(role));
     is_implied = is_implied || role < Role::now ||
-                 (role == Role::unlisted && row.at.verdict.standing == Standing::met);
+                 (role == Role::unlisted && row.at.judged.verdict == Verdict::met);
   }
   if (!is_implied && (!c.asked.limits.empty() || row.at.is_ruled_out))
     tags.push_back(verdict_word(c, row.at));
@@ -128,7 +128,7 @@ std::string tags_of(const Conclusion& c, const ShortRow& row, bool is_answer) {
 
 // The time and the rate, or else one column for each limit.
 std::vector<FigureColumn> figure_columns(const Conclusion& c) {
-  const GridPoint& setting = c.choice.best ? *c.choice.best : c.grid.points.front();
+  const MeasuredSetting& setting = c.choice.best ? *c.choice.best : c.grid.points.front();
   if (!c.asked.has_further_limits() || !shows_all_limits(c))
     return {FigureColumn::of_time(c, setting), FigureColumn::of_rate(c, setting)};
   std::vector<FigureColumn> out;
@@ -147,8 +147,9 @@ bool shows_tie(const Conclusion& c, const Shortlist& rows) {
   const ShortRow *const fastest = row_with(rows, Role::fastest), *const quietest =
                                                                      row_with(rows, Role::quietest);
   return std::ranges::any_of(rows, [&](const ShortRow& row) {
-    const GridPoint& at = row.at;
-    if (!row.is_listed() || proved_among(c.asked, {&at}).empty() || c.lacks_headroom(at.cell))
+    const MeasuredSetting& at = row.at;
+    if (!row.is_listed() || proved_among(c.asked, {&at}).empty() ||
+        c.robustness.lacks_headroom(at.cell))
       return false;
     return (fastest != nullptr && is_sooner(at, fastest->at) &&
             times.cell(at) != times.cell(fastest->at)) ||
@@ -167,7 +168,7 @@ class TableWriter {
       table_.columns.push_back(column.heading());
       limits.push_back(column.limit());
     }
-    if (c.asked.survives) table_.columns.emplace_back("survives\npauses of");
+    if (c.input.survives) table_.columns.emplace_back("survives\npauses of");
     if (!c.input.source.replayed) table_.columns.emplace_back(kMessagesHeading);
     if (compares_protocols(c.grid)) table_.columns.emplace_back(kBytesHeading);
     table_.columns.emplace_back();
@@ -182,11 +183,11 @@ class TableWriter {
   }
 
   void add(const std::string& name, const ShortRow& row, bool is_marked) {
-    const GridPoint& point = row.at;
+    const MeasuredSetting& point = row.at;
     std::vector<std::string> cells{name};
     for (const FigureColumn& column : figures_) cells.push_back(column.cell(point));
     if (is_rough(point)) table_.note = rough_rate_note(c_.grid);
-    if (c_.asked.survives) cells.push_back(c_.asked.survives(point.cell));
+    if (c_.input.survives) cells.push_back(c_.input.survives(point.cell));
     if (!c_.input.source.replayed) cells.push_back(messages_cell(point));
     if (compares_protocols(c_.grid))
       cells.push_back(std::isfinite(point.bytes) ? plain_number(in_digits(point.bytes / 1000, 2))
@@ -201,17 +202,17 @@ class TableWriter {
     const Grid& grid = c_.grid;
     for (const ConditionChoice& one : c_.by_condition) {
       const std::string& name = grid.conditions[one.condition];
-      const GridPoint* best = best_under(c_, one);
+      const MeasuredSetting* best = best_under(c_, one);
       if (best == nullptr) {
         add_cells({name}, is_one_setting ? "cannot work" : "no choice");
-      } else if (is_one_setting || c_.asked.preferred) {
+      } else if (is_one_setting || c_.robustness.chosen) {
         add((is_one_setting ? "" : "the choice with ") + name, {*best}, false);
       } else {
         add(name + ": " + name_in_table(c_, *best), {*best}, false);
       }
     }
     table_.columns.front() = is_one_setting ? "" : "worst of all " + condition_word(grid) + "s";
-    if (!is_one_setting && !c_.asked.preferred) table_.columns.front() += ",\nthen best for each";
+    if (!is_one_setting && !c_.robustness.chosen) table_.columns.front() += ",\nthen best for each";
     if (c_.by_condition.size() < grid.conditions.size())
       table_.columns.front() += "\n(" + std::to_string(c_.by_condition.size()) + " of " +
                                 plural(grid.conditions.size(), condition_word(grid)) + " shown)";
@@ -233,15 +234,15 @@ class TableWriter {
 
 }  // namespace
 
-std::string name_in_table(const Conclusion& c, const GridPoint& point) {
+std::string name_in_table(const Conclusion& c, const MeasuredSetting& point) {
   return shortened_name(c, point, setting_name(c.grid, point));
 }
 
-std::string verdict_word(const Conclusion& c, const GridPoint& point) {
+std::string verdict_word(const Conclusion& c, const MeasuredSetting& point) {
   if (point.is_ruled_out) return "two holders";
-  if (c.lacks_headroom(point.cell)) return "no headroom";
-  const bool is_tripped = point.verdict.standing > point.verdict.recurring;
-  return std::string(standing_word(point.verdict.standing)) + (is_tripped ? " (one-off)" : "");
+  if (c.robustness.lacks_headroom(point.cell)) return "no headroom";
+  const bool is_tripped = point.judged.verdict > point.judged.recurring;
+  return std::string(verdict_name(point.judged.verdict)) + (is_tripped ? " (one-off)" : "");
 }
 
 PageTable on_single_lines(const PageTable& table, std::size_t width) {
@@ -309,7 +310,7 @@ PageTable short_table(const Conclusion& c, std::size_t few, const std::optional<
                                ? row.has(Role::unlisted)
                                : row.is_listed() && row.at.index == c.choice.best->index;
     table.add(
-        row.is_listed() ? name_in_table(c, row.at) : shortened_name(c, row.at, row.unlisted_name),
+        row.is_listed() ? name_in_table(c, row.at) : shortened_name(c, row.at, row.at.named->name),
         row, !is_run && is_answer);
   }
   if (c.current && !c.current->worst) table.add_cells({c.current->name, "unknown"}, "current");

@@ -7,11 +7,11 @@
 #include <functional>
 
 #include "base/words.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/current.hpp"
-#include "report/choice/shortlist.hpp"
-#include "report/grid/grid_counter.hpp"
-#include "report/grid/grid_roles.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/current.hpp"
+#include "conclusion/choice/shortlist.hpp"
+#include "conclusion/grid/grid_roles.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/comparison_words.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/doubt_words.hpp"
@@ -26,7 +26,7 @@ namespace {
 class ConclusionWriter {
  public:
   explicit ConclusionWriter(const Conclusion& c)
-      : c_(c), grid_(c.grid), choice_(c.choice), rows_(shortlist_of(c)) {}
+      : c_(c), grid_(c.grid), choice_(c.choice), rows_(c.alternatives.shortlist) {}
 
   // `has_rows`: the words follow a table of all rows, which has the figures.
   ConclusionWords words(bool has_rows) {
@@ -56,10 +56,10 @@ class ConclusionWriter {
   }
 
  private:
-  [[nodiscard]] const std::string& lost_majority() const { return c_.lost_majority; }
+  [[nodiscard]] const std::string& lost_majority() const { return c_.caveats.lost_majority; }
   [[nodiscard]] bool never_fails_over() const {
     return consequence_in(grid_, grid_.time_state).result != nullptr &&
-           std::ranges::all_of(grid_.points, [&](const GridPoint& point) {
+           std::ranges::all_of(grid_.points, [&](const MeasuredSetting& point) {
              return !point.time.has_mean() && (point.misses_crashes || !lost_majority().empty());
            });
   }
@@ -71,7 +71,7 @@ class ConclusionWriter {
     return grid_.facts.rarest > 0 ? "record" : c_.input.source.replayed ? "trace" : "run";
   }
 
-  void add_headline(const GridPoint& best) {
+  void add_headline(const MeasuredSetting& best) {
     out_.headline = headline(best);
     const std::string too_short = " " + basis() + " is too short to choose";
     if (only_current_holds(c_)) {
@@ -85,7 +85,7 @@ class ConclusionWriter {
                ? "meets"
                : "is proved to meet") +
           (c_.asked.limits.empty() ? " the limit of " + one_a_month() : " your limits") + ", but " +
-          value->setting + " does";
+          value->named->name + " does";
     } else if (is_too_short(c_)) {
       out_.headline = c_.asked.limits.empty() ? "The" + too_short + " a setting"
                                               : out_.headline + ": the" + too_short;
@@ -98,9 +98,9 @@ class ConclusionWriter {
   }
 
   // Only a limit on the time can be met, so nothing else may read as approval.
-  [[nodiscard]] std::string headline_beyond_record(const GridPoint& best) const {
+  [[nodiscard]] std::string headline_beyond_record(const MeasuredSetting& best) const {
     if (is_proved(choice_))
-      return c_.unlisted() ? "Recommended: " + c_.unlisted()->setting : recommendation(best);
+      return c_.unlisted() ? "Recommended: " + c_.unlisted()->named->name : recommendation(best);
     if (c_.asked.limits.empty()) return "The record is too short to choose a setting";
     // A limit that the record can tell allows some false alarms within its length.
     const bool may_fail = quiet_limit(grid_, c_.asked) >= grid_.facts.rarest;
@@ -112,7 +112,7 @@ class ConclusionWriter {
                : "No setting is likely to meet your limits";
   }
 
-  [[nodiscard]] std::string name(const GridPoint& point) const {
+  [[nodiscard]] std::string name(const MeasuredSetting& point) const {
     return name_in_sentence(grid_, point);
   }
   [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
@@ -121,13 +121,13 @@ class ConclusionWriter {
   [[nodiscard]] bool lists_settings() const { return grid_.facts.is_run && !is_single(); }
 
   // "Recommended: a heartbeat every 250 ms, with a timeout of 5 s"
-  [[nodiscard]] std::string recommendation(const GridPoint& point) const {
+  [[nodiscard]] std::string recommendation(const MeasuredSetting& point) const {
     return "Recommended: " + (pulling_of(grid_, point) != nullptr
                                   ? ping_recommendation(grid_, point)
                                   : described(point));
   }
 
-  [[nodiscard]] std::string described(const GridPoint& point) const {
+  [[nodiscard]] std::string described(const MeasuredSetting& point) const {
     const GridDetector& detector = grid_.detectors[point.detector];
     std::string every;
     std::vector<std::string> knobs;
@@ -153,7 +153,7 @@ class ConclusionWriter {
            (with.empty() ? "" : " with " + with);
   }
 
-  [[nodiscard]] std::string headline(const GridPoint& best) const {
+  [[nodiscard]] std::string headline(const MeasuredSetting& best) const {
     const std::string always = under(grid_, "every");
     switch (choice_.ground) {
       case Ground::met:
@@ -183,7 +183,7 @@ class ConclusionWriter {
     return seemingly_quiet(best);
   }
 
-  [[nodiscard]] std::string seemingly_quiet(const GridPoint& best) const {
+  [[nodiscard]] std::string seemingly_quiet(const MeasuredSetting& best) const {
     return std::string(choice_.faster ? "A fast setting" : "Fastest") +
            (best.rate.has_mean() ? " with few " + alarm_word(grid_) + "s"
                                  : " without a " + alarm_word(grid_)) +
@@ -191,16 +191,17 @@ class ConclusionWriter {
            ": " + name(best);
   }
 
-  [[nodiscard]] std::string format_time(const GridPoint& point) const {
+  [[nodiscard]] std::string format_time(const MeasuredSetting& point) const {
     return time_words(grid_, format_detection_time(point.time, time_limit(grid_, c_.asked)));
   }
 
   // Begins a sentence with its state, if the time and the rate are of different ones.
-  [[nodiscard]] static std::string in_state(const GridPoint& point, const std::string& state) {
+  [[nodiscard]] static std::string in_state(const MeasuredSetting& point,
+                                            const std::string& state) {
     return point.has_two_states ? "in the state " + state + ", " : "";
   }
 
-  [[nodiscard]] std::string format_alarms(const GridPoint& point) const {
+  [[nodiscard]] std::string format_alarms(const MeasuredSetting& point) const {
     if (!point.rate.has_mean() && !point.rate.has_hi())
       return "The run cannot tell its rate of " + alarm_word(grid_) + "s.";
     const std::string fate = grid_.facts.disconnects() ? "disconnected " : "called dead ";
@@ -228,7 +229,7 @@ class ConclusionWriter {
   }
 
   // Names the setting that the figures describe. Empty if the headline has named that setting.
-  [[nodiscard]] std::string introduction(const GridPoint& best) const {
+  [[nodiscard]] std::string introduction(const MeasuredSetting& best) const {
     const Ground ground = choice_.ground;
     if (only_current_holds(c_))
       return "No listed setting is proved to. The nearest is " + name(best) + ".";
@@ -238,7 +239,7 @@ class ConclusionWriter {
     if (lists_settings()) return "The rest is about " + name(best) + ".";
     if (is_beyond_record(grid_, c_.asked, choice_)) {
       if (is_proved(choice_)) return "";
-      return "The nearest is " + (c_.unlisted() ? c_.unlisted()->setting : name(best)) +
+      return "The nearest is " + (c_.unlisted() ? c_.unlisted()->named->name : name(best)) +
              ", which may not be enough.";
     }
     if (c_.unlisted() && !is_proved(choice_))
@@ -251,7 +252,7 @@ class ConclusionWriter {
     return "";
   }
 
-  [[nodiscard]] std::string time_sentence(const GridPoint& best) const {
+  [[nodiscard]] std::string time_sentence(const MeasuredSetting& best) const {
     if (!best.time.has_mean())
       return c_.asked.limits.empty() ? "" : "The run cannot tell its detection time.";
     if (std::isinf(best.time.mean)) return "It never detects some crashes.";
@@ -262,7 +263,7 @@ class ConclusionWriter {
                        in_state(best, grid_.time_state) + "it " + format_time(best) + ".");
   }
 
-  void add_answer(const GridPoint& best, bool has_rows) {
+  void add_answer(const MeasuredSetting& best, bool has_rows) {
     Sentences& answer = out_.answer;
     Sentences& figures = has_table(c_) || has_rows ? out_.figures : answer;
     answer.add(lost_majority());
@@ -271,18 +272,18 @@ class ConclusionWriter {
     answer.add(groups_sentence(best));
     // A table has no intervals, so the answer shows the one that leaves the verdict open.
     const bool is_open = choice_.ground == Ground::open && !c_.unlisted();
-    const bool is_rate = is_open && c_.asked.limits[best.verdict.limit].is_rate();
+    const bool is_rate = is_open && c_.asked.limits[best.judged.target].is_rate();
     const bool lacks_time = !std::isfinite(best.time.mean) && !lists_settings();
     ((is_open && !is_rate) || lacks_time ? answer : figures).add(time_sentence(best));
-    if (is_single() && !has_conditions() && c_.asked.survives)
-      figures.add("It survives a pause of " + c_.asked.survives(best.cell) + ".");
+    if (is_single() && !has_conditions() && c_.input.survives)
+      figures.add("It survives a pause of " + c_.input.survives(best.cell) + ".");
     (is_rate || is_too_short(c_) ? answer : figures).add(format_alarms(best));
     if (has_conditions())
       figures.add("These are its worst figures" +
                   under(grid_, std::to_string(grid_.conditions.size())) + "s.");
     figures.add(traffic_sentence(c_, best));
-    (c_.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
-        .add(lost_heartbeats_sentence(c_.lost_in_a_row));
+    (c_.caveats.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
+        .add(lost_heartbeats_sentence(c_.caveats.lost_in_a_row));
     if (!is_single() && !lists_settings() && best.time.has_mean()) answer.add(rule(best));
     if (fails_on_record(grid_, best) && !lists_settings() && !outlasts_record(c_))
       answer.add("It fails on " + longest_silence(grid_) + ".");
@@ -293,10 +294,10 @@ class ConclusionWriter {
   }
 
   // Names the groups that a choice leaves out, or that run another detector or lack its keys.
-  [[nodiscard]] std::string groups_sentence(const GridPoint& best) const {
+  [[nodiscard]] std::string groups_sentence(const MeasuredSetting& best) const {
     const results::WatchEntries& entries = grid_.facts.entries;
     std::set<std::string> others;
-    for (const GridPoint& point : grid_.points) {
+    for (const MeasuredSetting& point : grid_.points) {
       if (entries.is_system && is_same_setting(grid_, point, best) && name(point) != name(best))
         others.insert(entries.of(point.cell).group + " has " + name(point));
     }
@@ -312,15 +313,16 @@ class ConclusionWriter {
                      ": some entries of watch share nodes, so all are compared as alternatives.";
   }
 
-  [[nodiscard]] std::string may_stay(const GridPoint& best) const {
+  [[nodiscard]] std::string may_stay(const MeasuredSetting& best) const {
     const ShortRow* const now = row_with(rows_, Role::now);
     if (best.has_two_holders) return "";
     if (now == &rows_.front()) return "It is your current setting, so keep it.";
     if (now == nullptr || proved_among(c_.asked, {&now->at}).empty() ||
         fails_on_record(grid_, now->at) || (best.outlasts && !now->at.outlasts))
       return "";
-    const std::map<std::int64_t, bool>& tried = c_.has_headroom;
-    if (c_.asked.preferred && !(tried.contains(now->at.cell) && tried.at(now->at.cell))) return "";
+    const std::map<std::int64_t, bool>& tried = c_.robustness.has_headroom;
+    if (c_.robustness.chosen && !(tried.contains(now->at.cell) && tried.at(now->at.cell)))
+      return "";
     return "Your current setting is good enough too, so it may stay.";
   }
 
@@ -331,7 +333,7 @@ class ConclusionWriter {
     return "Asked: " + joined(limits, ", and ") + ".";
   }
 
-  [[nodiscard]] std::string rule(const GridPoint& best) const {
+  [[nodiscard]] std::string rule(const MeasuredSetting& best) const {
     if (is_beyond_record(grid_, c_.asked, choice_)) return rule_beyond_record(c_);
     if (choice_.ground == Ground::too_noisy) return "Try longer timeouts, or fix the faults.";
     if (c_.unlisted() && !is_proved(choice_)) return "";
@@ -340,19 +342,19 @@ class ConclusionWriter {
              " prove that any setting makes at most " + one_a_month() + ".";
     if (choice_.ground == Ground::quietest) return "No setting stayed below " + one_a_month() + ".";
     if (!is_proved(choice_)) return "";
-    const std::optional<Headroom>& headroom = c_.headroom;
+    const std::optional<Headroom>& headroom = c_.robustness.headroom;
     const std::string meets =
         (c_.asked.limits.empty() ? "surely makes at most " + one_a_month() : "meets your limits") +
         under(grid_, "every");
     if (choice_.meeting == 1) return "That is the only listed setting that surely " + meets + ".";
     if (headroom && headroom->is_short())
       return "No listed setting that " + meets + " has more headroom.";
-    const bool has_headroom = c_.asked.preferred && headroom;
+    const bool has_headroom = c_.robustness.chosen && headroom;
     const std::string which =
         "listed setting that " + meets + (has_headroom ? " with headroom" : "");
     if (is_quietest_unknown(c_) && !best.is_estimated)
       return "That is the fastest " + which + " and had no " + alarm_word(grid_) + ".";
-    if (rule_of(c_) == Preference::fast && !c_.asked.preferred &&
+    if (rule_of(c_) == Preference::fast && !c_.robustness.chosen &&
         (choice_.faster || choice_.is_simpler))
       return "No " + which + " is clearly faster.";
     const Preference prefer = rule_of(c_);
@@ -361,7 +363,7 @@ class ConclusionWriter {
                                " listed settings within your limits is clearly quieter";
       if (std::ranges::count_if(c_.asked.limits, &Limit::is_rate) > 1)
         return none + " where a limit is nearest.";
-      const auto has_fewer = [&](const GridPoint& one) {
+      const auto has_fewer = [&](const MeasuredSetting& one) {
         // A setting with only an upper bound may be anywhere below it.
         return is_met(one) && (measured_rate(one) < measured_rate(best) ||
                                (!best.rate.has_mean() && one.rate.mean < best.rate.hi));
@@ -384,7 +386,7 @@ class ConclusionWriter {
     if (grid_.points.empty()) {
       out_.headline = "The results hold no setting";
     } else if (choice_.settings > 0 &&
-               std::ranges::any_of(grid_.points, &GridPoint::never_trusts) && !choice_.best) {
+               std::ranges::any_of(grid_.points, &MeasuredSetting::never_trusts) && !choice_.best) {
       out_.headline = is_single() ? "The setting cannot work" : "None of these settings can work";
       out_.headline += under(grid_, "every");
       out_.answer.add(never_trusted_sentence(c_));
@@ -467,15 +469,16 @@ std::string earlier_sentences(const Conclusion& c, const Earlier& earlier) {
     out.add(choice + "is not in this grid.");
     return out.text();
   }
-  const GridPoint& here = *earlier.here;
-  const bool holds = standing_in(c, here) == Standing::met;
-  const bool fails = standing_in(c, here) == Standing::missed;
+  const MeasuredSetting& here = *earlier.here;
+  const bool holds = verdict_in(c, here) == Verdict::met;
+  const bool fails = verdict_in(c, here) == Verdict::missed;
   if (!earlier.was_proved) {
     out.add(choice + (holds ? "holds now." : fails ? "does not hold." : "is not proved."));
   } else {
     out.add(choice + (!holds ? (fails ? "no longer holds." : "is no longer proved.")
-                      : c.lacks_headroom(here.cell) ? "still holds, but lacks the headroom."
-                                                    : "still holds."));
+                      : c.robustness.lacks_headroom(here.cell)
+                          ? "still holds, but lacks the headroom."
+                          : "still holds."));
   }
   return out.text();
 }

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "report/choice/conclusion.hpp"
 #include "report/html/page_of_charts.hpp"
+#include "report/terms.hpp"
 #include "report/text/grid_words.hpp"
 
 namespace flatline::report {
@@ -50,9 +50,9 @@ std::string verdict_sentences(const Conclusion& conclusion);
 
 /// The last sweep of a scenario that has changed since. No file of a folder may depend on it.
 struct Earlier {
-  std::string changes;            ///< A sentence. Empty if nothing can be named.
-  std::string choice;             ///< Its name. Empty if that sweep had none.
-  std::optional<GridPoint> here;  ///< The same setting in the new grid.
+  std::string changes;                  ///< A sentence. Empty if nothing can be named.
+  std::string choice;                   ///< Its name. Empty if that sweep had none.
+  std::optional<MeasuredSetting> here;  ///< The same setting in the new grid.
   bool was_proved = false;
 };
 
@@ -68,9 +68,9 @@ bool shows_all_limits(const Conclusion& conclusion);
 /// there are at most `few`.
 PageTable short_table(const Conclusion& conclusion, std::size_t few,
                       const std::optional<Earlier>& earlier = {});
-std::string name_in_table(const Conclusion& conclusion, const GridPoint& point);
+std::string name_in_table(const Conclusion& conclusion, const MeasuredSetting& point);
 /// "met", "missed", "no headroom"
-std::string verdict_word(const Conclusion& conclusion, const GridPoint& point);
+std::string verdict_word(const Conclusion& conclusion, const MeasuredSetting& point);
 
 /// Narrows the columns of traffic, if a row of a short table does not fit on one line.
 PageTable on_single_lines(const PageTable& table, std::size_t width);

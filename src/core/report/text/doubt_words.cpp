@@ -2,28 +2,30 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 #include "base/plain_math.hpp"
+#include "base/rates.hpp"
 #include "base/shell.hpp"
+#include "base/shell_path.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/current.hpp"
-#include "report/choice/grid_gap.hpp"
-#include "report/grid/dial_lines.hpp"
-#include "report/grid/grid_counter.hpp"
-#include "report/grid/grid_roles.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/current.hpp"
+#include "conclusion/choice/grid_gap.hpp"
+#include "conclusion/curves/lines.hpp"
+#include "conclusion/grid/grid_roles.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/robustness_words.hpp"
 
 namespace flatline::report {
 namespace {
 
-std::string format_examples(const Doubts& doubts) {
-  if (doubts.has_only_examples) return "This rests on the example faults of flatline init.";
-  if (doubts.examples.empty()) return "";
-  return "The " + joined(doubts.examples, " and ") + " are still the examples of flatline init.";
+std::string format_examples(const conclusion::Assumptions& faults) {
+  if (faults.has_only_examples) return "This rests on the example faults of flatline init.";
+  if (faults.examples.empty()) return "";
+  return "The " + joined(faults.examples, " and ") + " are still the examples of flatline init.";
 }
 
 // "1.2 times as long", "slightly higher"
@@ -35,14 +37,14 @@ std::string format_worse(const Margin& margin) {
 }
 
 std::string with_verb(const Margin& margin) {
-  return margin.trouble + (margin.aspect == Margin::Aspect::level ? " is " : " are ") +
+  return margin.fault + (margin.aspect == Margin::Aspect::level ? " is " : " are ") +
          format_worse(margin);
 }
 
 // "pauses that are over 5 % longer"
 std::string format_slightly_worse(const Margin& margin) {
   const bool is_level = margin.aspect == Margin::Aspect::level;
-  return margin.trouble + (is_level ? " that is " : " that are ") +
+  return margin.fault + (is_level ? " that is " : " that are ") +
          (margin.factor > 1 ? "over " + plain_number(std::round(100 * (margin.factor - 1))) + " %"
                             : "slightly") +
          (is_level                                ? " higher"
@@ -70,7 +72,7 @@ std::string format_tried(const std::vector<Margin>& margins, double factor) {
 std::string format_margins(const Conclusion& c, std::size_t most) {
   std::vector<std::string> found, tight;
   double widest = 1, sure = HUGE_VAL;  // All margins that were not found are at least as wide.
-  for (const Margin& margin : c.doubts.margins) {
+  for (const Margin& margin : c.margins.of_faults) {
     if (margin.end != Margin::End::found) {
       sure = std::min(sure, margin.factor);
     } else if (found.size() < most) {
@@ -79,19 +81,19 @@ std::string format_margins(const Conclusion& c, std::size_t most) {
       widest = margin.factor;
     }
   }
-  if (c.doubts.margins.empty()) return "";
-  const std::vector<std::string>& unchanged = c.without_margin;
+  if (c.margins.of_faults.empty()) return "";
+  const std::vector<std::string>& unchanged = c.caveats.without_margin;
   const std::string unknown = unchanged.empty() ? "." : ": " + format_unchanged(unchanged) + ".";
   const std::string holds = std::isnan(quiet_limit(c.grid, c.asked))
                                 ? "No target limits " + alarm_word(c.grid) + "s. The time holds "
                                 : "It holds ";
-  const Margin& first = c.doubts.margins.front();
+  const Margin& first = c.margins.of_faults.front();
   if (found.empty() && (first.factor <= 1 || first.end == Margin::End::beyond))
-    return sure > 1 ? holds + "even if " + format_tried(c.doubts.margins, sure) + "."
+    return sure > 1 ? holds + "even if " + format_tried(c.margins.of_faults, sure) + "."
                     : "How much worse faults and loss may be is not fully known" + unknown;
   if (found.empty()) widest = first.factor;
   // A tight margin is a warning by itself. A wide one must not pass for that of all faults.
-  const bool is_tight = !found.empty() && widest < kUsualHeadroom;
+  const bool is_tight = !found.empty() && widest < conclusion::kUsualHeadroom;
   return (is_tight ? "Little margin: " + joined(tight, ", or ") + " can break " +
                          (c.asked.limits.empty() ? "that limit" : "your limit")
           : found.empty() ? holds + "at least until " + with_verb(first)
@@ -117,14 +119,49 @@ std::string format_gap(const Grid& grid, const GridGap& gap) {
 
 // Without a time limit, only the tail of the record can tell how long a wait should be.
 bool needs_tune(const Conclusion& c) {
-  return !c.doubts.tune_command.empty() && is_beyond_record(c.grid, c.asked, c.choice) &&
+  return !c.assumptions.tune_arguments.empty() && is_beyond_record(c.grid, c.asked, c.choice) &&
          std::ranges::all_of(c.asked.limits, &Limit::is_rate);
+}
+
+std::string tune_command(const std::vector<std::string>& arguments) {
+  std::string out = "flatline tune ";
+  out += arguments.front().empty() ? "RECORDING" : path_for_shell(arguments.front());
+  for (const std::string& word : arguments | std::views::drop(1)) out += " " + for_shell(word);
+  return out;
+}
+
+std::string sentence_on(const conclusion::WayToDecide& way) {
+  using Way = conclusion::WayToDecide::Kind;
+  if (way.kind == Way::settle_doubt) return "Settle the doubt about the record to know.";
+  if (way.kind == Way::longer_record) return "Record the network for longer to know.";
+  const std::string option =
+      way.replications ? " (--set replications=" + format_number(*way.replications) + ")"
+      : way.duration   ? " (--set duration=" + format_duration(*way.duration) + ")"
+                       : "";
+  if (way.kind == Way::whole_period)
+    return "Simulate a whole period of the faults to know" + option + ".";
+  const char* const what = way.kind == Way::more_crashes
+                               ? "Too few crashes were simulated; simulate "
+                           : way.kind == Way::longer_run ? "Simulate "
+                                                         : "Take a trace ";
+  return what + (way.times ? plain_number(*way.times) + " times as long" : "much longer") +
+         " to know" + option + ".";
+}
+
+// What to do if no option of the same command changes the outcome.
+std::string sentence_without_step(const Conclusion& c) {
+  const MeasuredSetting& best = *c.choice.best;
+  if (c.to_decide) return sentence_on(*c.to_decide);
+  if (best.time.has_mean() || c.caveats.never_crashing.empty()) return "";
+  return R"(No node crashes in this scenario, so it cannot tell the detection time: add a "crash" )"
+         R"(to "faults", such as {"crash": {"nodes": ")" +
+         c.caveats.never_crashing + R"(", "mean_time_between": "6h", "down": "2m"}}.)";
 }
 
 // What may help if even the nearest setting is too noisy.
 std::string way_out(const Conclusion& c) {
   constexpr double kNearLimit = 0.75;
-  const GridPoint& best = *c.choice.best;
+  const MeasuredSetting& best = *c.choice.best;
   if (c.asked.has_further_limits() || c.choice.settings == 1) return "";
   if (!(best.time.mean > kNearLimit * time_limit(c.grid, c.asked))) return "Try longer waits.";
   if (!(best.cause_share > 0) ||
@@ -137,11 +174,11 @@ std::string way_out(const Conclusion& c) {
 }  // namespace
 
 bool outlasts_record(const Conclusion& c) {
-  const std::optional<Unlisted>& value = c.unlisted();
+  const std::optional<MeasuredSetting>& value = c.unlisted();
   if (!value || !is_beyond_record(c.grid, c.asked, c.choice)) return false;
-  const GridPoint& best = *c.choice.best;
+  const MeasuredSetting& best = *c.choice.best;
   const double own = c.grid.value_of(best, c.grid.detectors[best.detector].dial.value()).number;
-  return own + value->time_s - best.time.mean > c.grid.facts.longest_silence_s;
+  return own + value->time.mean - best.time.mean > c.grid.facts.longest_silence_s;
 }
 
 std::string times_as(const Margin& margin) {
@@ -153,25 +190,25 @@ std::string times_as(const Margin& margin) {
 
 void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words) {
   const std::string headroom =
-      c.headroom ? headroom_sentence(*c.headroom, c.choice.settings > 1) : "";
+      c.robustness.headroom ? headroom_sentence(*c.robustness.headroom, c.choice.settings > 1) : "";
   // Headroom is open as long as the targets are, and the answer has said that.
   (is_proved(c.choice) ? words.room : words.details)
       .add(c.unlisted() && !is_proved(c.choice) ? "" : headroom);
-  const std::string tightest = c.asked.preferred ? "" : format_margins(c, 1);
+  const std::string tightest = c.robustness.chosen ? "" : format_margins(c, 1);
   words.room.add(tightest);
   if (const std::string all = format_margins(c, SIZE_MAX); all != tightest) words.details.add(all);
   if (const ShortRow* quieter = much_quieter(rows))
     words.room.add("For more room, take " + name_in_sentence(c.grid, quieter->at) +
                    ": add --prefer quiet.");
-  words.cautions.add(format_examples(c.doubts));
-  if (c.without_headroom)
+  words.cautions.add(format_examples(c.assumptions));
+  if (c.robustness.without_headroom)
     words.details.add("Without headroom, the choice is " +
-                      name_in_sentence(c.grid, *c.without_headroom) + ".");
+                      name_in_sentence(c.grid, *c.robustness.without_headroom) + ".");
   if (const ShortRow* quietest = row_with(rows, Role::quietest);
       quietest != nullptr && c.grid.down_to > 0) {
     // Neither the table nor the answer may seem to deny that a setting is the quietest.
-    const auto is_less = [&](const GridPoint& one) {
-      return is_met(one) && is_quieter(one, quietest->at) && !c.lacks_headroom(one.cell);
+    const auto is_less = [&](const MeasuredSetting& one) {
+      return is_met(one) && is_quieter(one, quietest->at) && !c.robustness.lacks_headroom(one.cell);
     };
     const bool shows_less = rule_of(c) == Preference::quiet
                                 ? std::ranges::any_of(settings_of(c.grid), is_less)
@@ -181,21 +218,21 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
     const std::string equal = "Rates below " + limit_said(c.grid.down_to) + " count as equal.";
     shows_less ? words.add_minor(equal) : words.details.add(equal);
   }
-  if (const std::optional<Unlisted>& value = c.unlisted()) {
-    words.details.add("To list " + value->setting + ", sweep with --axis " +
-                      for_shell(value->axis));
-  } else if (const auto gap = gap_beside_choice(c);
+  if (const std::optional<MeasuredSetting>& value = c.unlisted()) {
+    words.details.add("To list " + value->named->name + ", sweep with --axis " +
+                      for_shell(value->named->axis));
+  } else if (const auto gap = c.alternatives.gap;
              gap && !c.grid.facts.is_run &&
-             (!gap->neighbour || measured_line(c.lines, *c.choice.best) == nullptr)) {
+             (!gap->neighbour || measured_line(c.curves.lines, *c.choice.best) == nullptr)) {
     words.details.add(format_gap(c.grid, *gap) + ".");
   }
-  const GridPoint& best = *c.choice.best;
+  const MeasuredSetting& best = *c.choice.best;
   if (is_beyond_record(c.grid, c.asked, c.choice) || best.is_assumed ||
       (c.grid.facts.rarest > 0 && !best.rate.has_mean()))
     words.add_minor("Its rate rests on the fitted model alone, which may lack longer silences.");
-  if (!c.doubts.tune_command.empty() && !needs_tune(c))
+  if (!c.assumptions.tune_arguments.empty() && !needs_tune(c))
     words.details.add("To ask the recording alone, without your changes to the scenario: " +
-                      c.doubts.tune_command);
+                      tune_command(c.assumptions.tune_arguments));
 }
 
 std::string longest_silence(const Grid& grid) {
@@ -203,7 +240,7 @@ std::string longest_silence(const Grid& grid) {
 }
 
 std::string rule_beyond_record(const Conclusion& c) {
-  const GridPoint& best = *c.choice.best;
+  const MeasuredSetting& best = *c.choice.best;
   std::string out;
   if (!std::ranges::all_of(c.asked.limits, &Limit::is_rate)) {
     if (best.is_fast_enough)
@@ -229,20 +266,14 @@ std::string step_sentence(const Conclusion& c) {
   const std::optional<NextStep>& step = c.next;
   if (needs_tune(c))
     return "To estimate the margin for longer silences, ask the recording: " +
-           c.doubts.tune_command;
-  if (const Fit& fit = c.choice.best->verdict; !step) {
-    // No longer run narrows an estimate, or the times of a team.
-    const bool needs_more = c.choice.ground == Ground::open && c.asked.to_decide &&
-                            !(c.choice.best->is_estimated && c.asked.limits[fit.limit].is_rate()) &&
-                            !c.grid.facts.has_roles;
+           tune_command(c.assumptions.tune_arguments);
+  if (!step) {
     if (only_current_holds(c)) return "";
     if (c.choice.ground == Ground::nearest && !c.choice.best->seems_quiet) return way_out(c);
-    return needs_more ? capitalised(c.asked.to_decide(fit.limit, fit.measured)) + "."
-           : c.choice.best->time.has_mean() ? ""
-                                            : c.asked.no_crashes;
+    return sentence_without_step(c);
   }
   std::string options;
-  for (const std::string& word : c.next_options()) options += " " + for_shell(word);
+  for (const std::string& word : c.next->options()) options += " " + for_shell(word);
   const std::string again = c.grid.facts.is_run ? "run again with" : "sweep again with";
   const std::string cost =
       step->seconds < kLongSeconds
@@ -253,7 +284,8 @@ std::string step_sentence(const Conclusion& c) {
     case NextStep::Kind::unlisted_value:
       return "To list that value, " + again + options;
     case NextStep::Kind::headroom_value:
-      return "With " + c.safer.value().setting + " you get that headroom: " + again + options;
+      return "With " + c.curves.safer.value().named->name + " you get that headroom: " + again +
+             options;
     case NextStep::Kind::faster_values:
       return "With " + step->setting + ", you meet your limits: " + again + options;
     case NextStep::Kind::estimate:

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "report/choice/shortlist.hpp"
+#include "conclusion/choice/shortlist.hpp"
 #include "report/text/conclusion_words.hpp"
 
 namespace flatline::report {

@@ -2,9 +2,9 @@
 
 #include <cmath>
 
-#include "report/grid/grid_counter.hpp"
+#include "base/rates.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/traffic_words.hpp"
 
 namespace flatline::report {
@@ -26,13 +26,13 @@ std::string fleet_count(const RatePeriod& period, double per_second, Round round
 bool is_fleet(const Conclusion& c) {
   constexpr double kLargestCluster = 100;
   // An axis may add nodes to those of the scenario.
-  const std::optional<GridPoint>& best = c.choice.best;
+  const std::optional<MeasuredSetting>& best = c.choice.best;
   return !c.input.source.replayed &&
          (c.input.source.nodes > kLargestCluster || !format_sample(c).empty() ||
           (best && !best->is_of_pair && best->watched > kLargestCluster));
 }
 
-std::string format_fleet_rate(const Grid& grid, const GridPoint& point) {
+std::string format_fleet_rate(const Grid& grid, const MeasuredSetting& point) {
   const Estimate& rate = point.cluster_rate;
   const RatePeriod period = grid.period.name.empty() ? period_for(kOnceADay) : grid.period;
   const std::string most =
@@ -50,7 +50,7 @@ std::string format_fleet_rate(const Grid& grid, const GridPoint& point) {
                                   : " (" + least + " to " + most + ")");
 }
 
-std::string fleet_sentence(const Conclusion& c, const GridPoint& point) {
+std::string fleet_sentence(const Conclusion& c, const MeasuredSetting& point) {
   const Estimate& rate = point.cluster_rate;
   // With a target for the cluster, the answer has given this rate already.
   if (c.grid.is_of_cluster || !(rate.has_mean() || (rate.hi > 0 && std::isfinite(rate.hi))))
@@ -58,7 +58,7 @@ std::string fleet_sentence(const Conclusion& c, const GridPoint& point) {
   return capitalised(format_fleet_rate(c.grid, point)) + ".";
 }
 
-std::string traffic_sentence(const Conclusion& c, const GridPoint& point) {
+std::string traffic_sentence(const Conclusion& c, const MeasuredSetting& point) {
   if (!(point.messages > 0)) return "";
   const std::string sent = "All nodes together send " + messages_cell(point) +
                            (messages_cell(point) == "1" ? " message" : " messages");
@@ -71,7 +71,7 @@ std::string traffic_sentence(const Conclusion& c, const GridPoint& point) {
 
 std::string format_sample(const Conclusion& c) {
   const std::optional<std::int64_t> most = c.grid.facts.sample_nodes;
-  const GridInput& input = c.input;
+  const conclusion::MeasuredTable& input = c.input;
   if (input.watched_nodes == 0 && most)
     return "Of each group of alike nodes, at most " + std::to_string(*most) + " were simulated.";
   if (input.simulated_nodes == input.watched_nodes) return "";

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "report/choice/conclusion.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 
@@ -12,13 +12,13 @@ bool is_fleet(const Conclusion& conclusion);
 
 /// "the whole fleet has about 1,200 false alarms a day (1,100 to 1,300)". REQUIRES: the rate of the
 /// cluster has a mean or an upper end.
-std::string format_fleet_rate(const Grid& grid, const GridPoint& point);
+std::string format_fleet_rate(const Grid& grid, const MeasuredSetting& point);
 
 /// That rate as a sentence. Empty if it is unknown, or if it is the rate of the answer.
-std::string fleet_sentence(const Conclusion& conclusion, const GridPoint& point);
+std::string fleet_sentence(const Conclusion& conclusion, const MeasuredSetting& point);
 
 /// The messages of all nodes, and for a fleet their bytes.
-std::string traffic_sentence(const Conclusion& conclusion, const GridPoint& point);
+std::string traffic_sentence(const Conclusion& conclusion, const MeasuredSetting& point);
 
 /// "200 of 50,000 nodes were simulated." Empty if all were.
 std::string format_sample(const Conclusion& conclusion);

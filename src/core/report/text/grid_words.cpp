@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "report/choice/choosing.hpp"
-#include "report/grid/grid_counter.hpp"
-#include "report/text/rates.hpp"
+#include "base/rates.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "report/text/alarm_words.hpp"
 
 namespace flatline::report {
 namespace {
@@ -61,23 +61,23 @@ std::string time_heading(const Grid& grid, const std::string& gap) {
 
 std::string rate_unit(const Grid& grid) {
   if (grid.is_of_cluster || is_of_leader(grid)) return "the cluster";
-  const auto is_of_pair = [](const GridPoint& point) { return point.is_of_pair; };
+  const auto is_of_pair = [](const MeasuredSetting& point) { return point.is_of_pair; };
   return std::any_of(grid.points.begin(), grid.points.end(), is_of_pair) ? "one pair" : "one node";
 }
 
-std::string time_cell(const GridPoint& point) {
+std::string time_cell(const MeasuredSetting& point) {
   return format_detection_time(point.time.mean, kAbsent);
 }
 
 std::size_t only_counted(const Grid& grid) {
   return static_cast<std::size_t>(
       std::count_if(grid.points.begin(), grid.points.end(),
-                    [](const GridPoint& point) { return point.counted_because != 0; }));
+                    [](const MeasuredSetting& point) { return point.counted_because != 0; }));
 }
 
 bool has_two_states(const Grid& grid) {
   return std::any_of(grid.points.begin(), grid.points.end(),
-                     [](const GridPoint& point) { return point.has_two_states; });
+                     [](const MeasuredSetting& point) { return point.has_two_states; });
 }
 
 std::string missing_axis(const Parameter& parameter, const std::string& value) {
@@ -87,14 +87,14 @@ std::string missing_axis(const Parameter& parameter, const std::string& value) {
          ".setting=A,B.";
 }
 
-std::string rate_cell(const Grid& grid, const GridPoint& point) {
+std::string rate_cell(const Grid& grid, const MeasuredSetting& point) {
   if (point.never_trusts) return std::isnan(point.no_leader_share) ? "never trusted" : "no leader";
   if (point.always_suspects) return point.time.mean > 0 ? "too often" : "all the time";
   if (!point.rate.has_mean() && point.rate.has_hi() && !point.is_estimated) return "none seen";
   return rate_figure(grid.period, point.rate);
 }
 
-std::string messages_cell(const GridPoint& point) {
+std::string messages_cell(const MeasuredSetting& point) {
   constexpr int kDigits = 2;
   return plain_number(in_digits(point.messages, kDigits));
 }
@@ -105,8 +105,8 @@ std::string capitalised(std::string text) {
   return text;
 }
 
-std::string_view standing_word(Standing standing) {
-  return standing == Standing::beyond_evidence ? "unproven" : name_of(standing);
+std::string_view verdict_name(Verdict standing) {
+  return standing == Verdict::beyond_evidence ? "unproven" : name_of(standing);
 }
 
 std::string format_detection_time(double seconds, double limit_s) {
@@ -125,7 +125,7 @@ std::string format_detection_time(const Estimate& seconds, double limit_s) {
   return about + " (at most " + time_rounded_up(seconds.hi) + ")";
 }
 
-std::string time_cell(const Conclusion& conclusion, const GridPoint& point) {
+std::string time_cell(const Conclusion& conclusion, const MeasuredSetting& point) {
   return format_detection_time(point.time.mean, time_limit(conclusion.grid, conclusion.asked));
 }
 

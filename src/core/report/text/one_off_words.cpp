@@ -6,10 +6,10 @@
 
 #include "base/text.hpp"
 #include "base/words.hpp"
-#include "report/adapter/one_offs.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/conclusion.hpp"
-#include "report/grid/grid_counter.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/conclusion.hpp"
+#include "conclusion/table/one_offs.hpp"
+#include "report/text/alarm_words.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/outside_kind.hpp"
 
@@ -26,20 +26,20 @@ std::string format_faults(const std::vector<std::string>& names) {
 // The names of the faults that a setting can outlast.
 std::vector<std::string> one_off_names(const Conclusion& c) {
   std::vector<std::string> names;
-  for (const OneOffs& faults : c.input.source.one_offs) {
+  for (const results::OneOffs& faults : c.input.source.one_offs) {
     if (!std::ranges::contains(faults.causes, std::string(results::kRestart)))
       names.push_back(faults.name);
   }
   // An estimate also leaves out faults that repeat a few times.
   for (std::size_t i = 0; names.empty() && i < c.grid.trips.size(); ++i) {
     names = c.grid.trips[i];
-    std::erase(names, kRestarts);
+    std::erase(names, conclusion::kRestarts);
   }
   return names;
 }
 
 // Whether a fault that tripped nothing here could trip the setting at another moment.
-bool may_be_luck(const Conclusion& c, const GridPoint& point) {
+bool may_be_luck(const Conclusion& c, const MeasuredSetting& point) {
   return c.grid.facts.has_roles || c.input.source.earlier ||
          results::is_outside_kind(c.grid.detectors[point.detector].kind);
 }
@@ -47,16 +47,16 @@ bool may_be_luck(const Conclusion& c, const GridPoint& point) {
 std::string survivor_sentences(const Conclusion& c) {
   if (c.choice.settings == 1 || c.grid.facts.is_run) return "";
   if (!c.choice.survivor) return " No listed setting avoids them.";
-  const GridPoint& survivor = *c.choice.survivor;
+  const MeasuredSetting& survivor = *c.choice.survivor;
   std::string out =
       (may_be_luck(c, survivor) ? " The fastest setting that avoided them in this run is "
                                 : " The fastest setting that avoids them is ") +
       name_in_sentence(c.grid, survivor);
   if (survivor.time.has_mean()) out += " (" + time_cell(c, survivor) + ")";
   if (!c.asked.limits.empty())
-    out += survivor.verdict.standing == Standing::met      ? ", which meets your limits"
-           : survivor.verdict.standing == Standing::missed ? ", which misses your limits"
-                                                           : ", which may miss the targets";
+    out += survivor.judged.verdict == Verdict::met      ? ", which meets your limits"
+           : survivor.judged.verdict == Verdict::missed ? ", which misses your limits"
+                                                        : ", which may miss the targets";
   return out + ".";
 }
 
@@ -70,7 +70,7 @@ void add_one_offs_in_time(const Conclusion& c, ConclusionWords& out) {
                          : c.grid.time_measure == Measure::detection_p999 ? 0.0005
                                                                           : 0.005;
   std::vector<std::string> names;
-  for (const OneOffs& faults : c.input.source.one_offs) {
+  for (const results::OneOffs& faults : c.input.source.one_offs) {
     double touched = 0;
     for (const auto& [from, to] : faults.spans) touched += to - from + c.choice.best->time.mean;
     if (!std::ranges::contains(faults.causes, std::string(results::kRestart)) &&
@@ -89,13 +89,13 @@ void add_one_offs_in_time(const Conclusion& c, ConclusionWords& out) {
 
 }  // namespace
 
-std::string format_trips(const Grid& grid, const GridPoint& point) {
+std::string format_trips(const Grid& grid, const MeasuredSetting& point) {
   return format_faults(grid.trips[point.tripped]);
 }
 
 std::string outlasting_sentences(const Conclusion& c) {
   if (!c.choice.best) return "";
-  const GridPoint& best = *c.choice.best;
+  const MeasuredSetting& best = *c.choice.best;
   std::vector<std::string> names = best.outlasts ? one_off_names(c) : c.grid.trips[best.tripped];
   if (names.empty()) return "";
   if (best.outlasts && may_be_luck(c, best))
@@ -118,7 +118,7 @@ std::string outlasting_sentences(const Conclusion& c) {
 void add_one_off_notes(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
   std::map<std::string, std::size_t> counts;
-  for (const GridPoint& point : grid.points) {
+  for (const MeasuredSetting& point : grid.points) {
     for (const std::string& fault : grid.trips[point.tripped]) ++counts[fault];
   }
   for (const auto& [fault, count] : counts)

@@ -9,7 +9,7 @@
 namespace flatline::report {
 
 /// "the partition at 10 min". Empty if nothing without a rate trips the setting.
-std::string format_trips(const Grid& grid, const GridPoint& point);
+std::string format_trips(const Grid& grid, const MeasuredSetting& point);
 
 /// Whether the choice outlasts such faults, and else which setting does. Empty if there are none.
 std::string outlasting_sentences(const Conclusion& conclusion);

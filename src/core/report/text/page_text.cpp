@@ -124,9 +124,9 @@ void add_block(std::string& out, const std::string& part) {
   if (!part.empty()) out += (out.empty() ? "" : "\n") + part;
 }
 
-std::string_view word_of(Verdict verdict) {
-  if (verdict == Verdict::neutral) return "-";
-  return verdict == Verdict::good ? "ok" : "FALSE";
+std::string_view word_of(Tone verdict) {
+  if (verdict == Tone::neutral) return "-";
+  return verdict == Tone::good ? "ok" : "FALSE";
 }
 
 }  // namespace

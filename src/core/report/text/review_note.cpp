@@ -4,11 +4,11 @@
 
 #include "base/printable.hpp"
 #include "base/words.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/current.hpp"
+#include "conclusion/choice/shortlist.hpp"
 #include "report/charts/curves.hpp"
-#include "report/choice/choosing.hpp"
-#include "report/choice/current.hpp"
-#include "report/choice/shortlist.hpp"
-#include "report/grid/grid_counter.hpp"
+#include "report/text/alarm_words.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/markdown_text.hpp"
 
@@ -32,24 +32,24 @@ std::string note_table(const Conclusion& c) {
 }  // namespace
 
 std::string current_sentence(const Conclusion& c) {
-  const std::optional<CurrentFigures> current = current_figures(c, c.grid);
-  if (!current || !has_table(c) || (c.choice.best && c.choice.best->cell == current->worst.cell))
+  const std::optional<Current> current = current_figures(c, c.grid);
+  if (!current || !has_table(c) || (c.choice.best && c.choice.best->cell == current->worst->cell))
     return "";
-  const GridPoint& own = current->worst;
+  const MeasuredSetting& own = *current->worst;
   std::string out = "Current: " + current->name + ".";
   if (own.always_suspects) return out + " It suspects healthy nodes too often.";
   out += " It " + time_words(c.grid, time_cell(c, own)) + ", and makes a " + alarm_word(c.grid) +
          " " + rate_phrase(c.grid.period, own.rate) + ".";
   if (c.asked.limits.empty()) return out;
-  const Standing standing = standing_in(c, own);
-  return out + (standing == Standing::met      ? " That meets your limits."
-                : standing == Standing::missed ? " That misses your limits."
-                                               : " That is not proved to meet your limits.");
+  const Verdict standing = verdict_in(c, own);
+  return out + (standing == Verdict::met      ? " That meets your limits."
+                : standing == Verdict::missed ? " That misses your limits."
+                                              : " That is not proved to meet your limits.");
 }
 
 std::string commands_of(const Conclusion& c) {
   std::string out;
-  for (const std::string* command : {&c.input.source.command, &c.report_command}) {
+  for (const std::string* command : {&c.input.source.command, &c.input.source.report_command}) {
     if (!command->empty()) out += printable(*command) + "\n";
   }
   return out;

@@ -4,10 +4,10 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "base/rates.hpp"
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 
 namespace flatline::report {
 namespace {

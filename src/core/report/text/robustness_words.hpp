@@ -5,8 +5,8 @@
 
 #include <string>
 
-#include "report/choice/conclusion.hpp"
-#include "report/input/asked.hpp"
+#include "conclusion/verdict/asked.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 

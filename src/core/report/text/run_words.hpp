@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "report/choice/conclusion.hpp"
+#include "report/terms.hpp"
 
 namespace flatline::report {
 

@@ -5,7 +5,7 @@
 
 #include "base/layout.hpp"
 #include "base/words.hpp"
-#include "report/choice/choosing.hpp"
+#include "conclusion/choice/choosing.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/table_fitting.hpp"
 
@@ -77,7 +77,7 @@ std::string details_text(const Conclusion& c, std::size_t width) {
   // A replay and a product bring texts that no user wrote.
   for (const auto& [lead, text] :
        {std::pair("The question: ", source.why), std::pair("Expected: ", source.expect)}) {
-    if (!text.empty() && !source.replayed && !c.asked.survives)
+    if (!text.empty() && !source.replayed && !c.input.survives)
       out += summary_lines(lead + text, width);
   }
   return out + summary_lines((source.name.empty() ? "" : source.name + ": ") +

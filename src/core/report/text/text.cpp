@@ -8,15 +8,15 @@
 #include <utility>
 #include <vector>
 
+#include "base/rates.hpp"
 #include "base/time_units.hpp"
-#include "report/grid/dial_lines.hpp"
-#include "report/grid/grid.hpp"
-#include "report/input/rows.hpp"
+#include "conclusion/grid/grid.hpp"
+#include "conclusion/curves/lines.hpp"
 #include "report/text/columns.hpp"
 #include "report/text/fitted_rows.hpp"
 #include "report/text/grid_words.hpp"
-#include "report/text/rates.hpp"
 #include "report/text/table_fitting.hpp"
+#include "results/rows.hpp"
 
 namespace flatline::report {
 namespace {
@@ -92,7 +92,7 @@ std::string brief_rate_text(const Row& row, const Shape& shape) {
     return row.of(Measure::no_leader_share).has_mean() ? "no leader" : "never trusted";
   if (row.mostly_suspects() && !shape.facts.disconnects()) return "P_A < 0.5";
   const Estimate monthly = row.worst.value_or(row.monthly());
-  return count_said(scaled_by(monthly, kOnceAMonth)) +
+  return count_said(conclusion::scaled_by(monthly, kOnceAMonth)) +
          (row.assumed ? " assumed" : "");
 }
 
@@ -205,7 +205,7 @@ class Sample {
     if (row.mostly_suspects()) shape_.distrusting.try_emplace(row.label, row);
     shape_.has_splits = shape_.has_splits || row.splits();
     shape_.has_trips = shape_.has_trips || !row.tripped_by.empty();
-    if (row.is_estimated()) shape_.estimated = row.estimated.substr(row.estimated.rfind(' ') + 1);
+    if (row.is_estimated()) shape_.estimated = row.down_to;
     shape_.counted += row.is_counted ? 1U : 0U;
     shape_.is_judged = shape_.is_judged || !row.targets.empty();
     // How many nodes, or pairs, are up and watched at once.
@@ -249,7 +249,7 @@ Result<std::vector<Column>> columns_of(const results::Table& lot, const Shape& s
   return columns;
 }
 
-Result<Shape> shape_of(const TableLots& lots) {
+Result<Shape> shape_of(const results::TableLots& lots) {
   Sample sample;
   const auto done = lots([&](const results::Table& lot) { return sample.add(lot); });
   if (!done) return done.problems();
@@ -323,9 +323,9 @@ std::string state_in_words(std::string_view state) {
   return "";
 }
 
-Result<Facts> print_rows_of(const GridInput& input,
+Result<Facts> print_rows_of(const conclusion::MeasuredTable& input,
                             const std::function<void(std::string_view)>& print, TableStyle style) {
-  const TableLots& lots = input.cells;
+  const results::TableLots& lots = input.cells;
   Result<Shape> shape = shape_of(lots);
   if (!shape) return shape.problems();
   shape.value().facts = facts_for(input, shape.value().parameters);
@@ -361,7 +361,7 @@ Result<Facts> print_rows_of(const GridInput& input,
   return shape.value().facts;
 }
 
-Result<Facts> print_fitted_rows(const GridInput& input,
+Result<Facts> print_fitted_rows(const conclusion::MeasuredTable& input,
                                 const std::function<void(std::string_view)>& print,
                                 std::size_t width) {
   Result<Shape> shape = shape_of(input.cells);

@@ -8,21 +8,12 @@
 #include <variant>
 
 #include "flatline/base/result.hpp"
+#include "results/row_batches.hpp"
 #include "results/table.hpp"
 
 namespace flatline::report {
 
 enum class TableStyle { plain, markdown };
-
-/// Calls its argument with the rows of a table in order, some at a time; ends at the first problem.
-using UseLot = std::function<Result<std::monostate>(const results::Table&)>;
-using TableLots = std::function<Result<std::monostate>(const UseLot&)>;
-
-/// The lots of a CSV file.
-TableLots file_lots(const std::string& path);
-
-/// The rows of cells.csv in lots that part no setting.
-TableLots whole_settings(const TableLots& rows);
 
 /// Whether these rows of cells.csv tell of several monitors of a node. Then the rates of some
 /// states count pairs and not nodes.

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "report/text/units.hpp"
+#include "base/units.hpp"
 
 namespace flatline::report {
 

@@ -1,0 +1,23 @@
+#pragma once
+// The parts of a table that a page shows beside the grid of its conclusion.
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "conclusion/choice/decision.hpp"
+
+namespace flatline::conclusion {
+
+// Each of these reads the table again, and fails as read_grid() does.
+
+/// The settings with the figures of this state, and without verdicts.
+Result<Grid> grid_of_state(const Decision& decision, const std::string& state);
+
+/// A grid for each further state that has limits, with its own times and rates.
+Result<std::vector<Grid>> grids_of_further_limits(const Decision& decision);
+
+/// The rows of these cells, without the false alarms of one-off faults.
+Result<results::Rows> rows_of_cells(const Decision& decision, const std::set<std::int64_t>& cells);
+
+}  // namespace flatline::conclusion

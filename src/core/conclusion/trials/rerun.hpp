@@ -1,0 +1,56 @@
+#pragma once
+// Simulates a few settings again in a changed world, and measures them as a sweep would.
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/budgets.hpp"
+#include "conclusion/verdict/question.hpp"
+#include "results/consequence.hpp"
+#include "sweep/evaluate.hpp"
+#include "sweep/work_size.hpp"
+
+namespace flatline::conclusion {
+
+/// Whether no detector remembers anything, and no fault strikes a monitor.
+bool is_memoryless_in(const sweep::World& world);
+
+/// Takes out the one-off faults, and shortens the run as far as the targets allow.
+void prepare_rerun(sweep::World& world, const Question& question);
+
+/// Asks only on which side of each limit a rate lies. The limits count with `share` of their value.
+std::vector<sweep::WantedRate> wanted_for(const Question& question,
+                                          const scenario::Scenario& scenario, double share = 1);
+
+/// When a team gets crash experiments, if a target limits the time. A verdict needs only one miss.
+enum class WhenTimed : std::uint8_t { first, if_quiet, always };
+
+/// What a rerun is for.
+struct Rerun {
+  std::vector<sweep::WantedRate> rates = {};  ///< They are estimated if the scenario has "down_to".
+  WhenTimed times = WhenTimed::first;
+  double give_up_ns = budget::kRerunEstimateNs;
+  /// If false, a rate that lies close to its limit stays undecided, which saves most of the work.
+  bool decides_close_rates = true;
+};
+
+/// Evaluates as much as the verdicts on the question need. If all settings miss a limit on the time
+/// that comes first, their rates are only counted. It reports no progress.
+sweep::Evaluated rerun(const sweep::World& world, const Question& question, const Rerun& how,
+                       sweep::Budget& budget, const sweep::Control& control);
+
+/// Picks among the rows of one setting. An empty `state` means the state that a cluster acts on.
+template <typename Row, typename StateOf>
+const Row& row_in_state(const std::vector<Row>& rows, const std::string& state, StateOf state_of) {
+  std::vector<std::string> states(rows.size());
+  std::transform(rows.begin(), rows.end(), states.begin(), state_of);
+  return rows[results::decisive_state(states, state).value_or(0)];
+}
+inline const results::Row& row_in_state(const std::vector<results::Row>& rows,
+                                        const std::string& state) {
+  return row_in_state(rows, state, [](const results::Row& row) { return row.state; });
+}
+
+}  // namespace flatline::conclusion

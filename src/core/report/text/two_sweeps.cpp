@@ -1,0 +1,111 @@
+#include "report/text/two_sweeps.hpp"
+
+#include <algorithm>
+#include <ranges>
+
+#include "base/words.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/grid/grid_counter.hpp"
+#include "loading/edits.hpp"
+#include "report/text/column_units.hpp"
+
+namespace flatline::report {
+namespace {
+
+using conclusion::Conclusion;
+using conclusion::MeasuredSetting;
+
+std::string holding(conclusion::Verdict standing) {
+  return standing == Verdict::met      ? "holds"
+         : standing == Verdict::missed ? "fails"
+                                       : "is not proved";
+}
+
+std::string choice_sentence(const std::string& side, const Conclusion& own,
+                            std::optional<Verdict> in_a, std::optional<Verdict> in_b) {
+  const std::string choice = side +
+                             (is_proved(own.choice) ? "'s choice, " : "'s nearest setting, ") +
+                             name_in_sentence(own.grid, *own.choice.best) + ", ";
+  if (!in_a || !in_b) return choice + "is not in " + (in_a ? "B" : "A") + "'s grid.";
+  if (in_a == in_b) return choice + holding(*in_a) + " in both.";
+  if (side == "A" && in_a == Verdict::met && in_b == Verdict::missed)
+    return choice + "no longer holds in B.";
+  return choice + holding(*in_a) + " in A, and " + holding(*in_b) + " in B.";
+}
+
+// `a` is judged by the targets of `b`.
+PageTable settings_table(const Conclusion& a, const Conclusion& b) {
+  const auto times = FigureColumn::of_time(b, *b.choice.best);
+  const auto rates = FigureColumn::of_rate(b, *b.choice.best);
+  PageTable table;
+  table.lead = {capitalised(time_heading(b.grid, " ")) + ", and " + rates.heading() + ":"};
+  std::replace(table.lead.front().begin(), table.lead.front().end(), '\n', ' ');
+  table.columns = {"",         "time A",   "time B",
+                   "alarms A", "alarms B", b.asked.limits.empty() ? "" : "in B"};
+  if (!b.asked.limits.empty())
+    table.rows.push_back({"B's limits", "", times.limit(), "", rates.limit(), ""});
+  const auto add = [&](const std::optional<MeasuredSetting>& old,
+                       const std::optional<MeasuredSetting>& now) {
+    if (now && now->cell == b.choice.best->cell) table.marked = {table.rows.size()};
+    table.rows.push_back({now ? name_in_table(b, *now) : name_in_table(a, *old),
+                          old ? times.cell(*old) : "-", now ? times.cell(*now) : "-",
+                          old ? rates.cell(*old) : "-", now ? rates.cell(*now) : "-",
+                          now && !b.asked.limits.empty() ? verdict_word(b, *now) : ""});
+  };
+  const std::deque<MeasuredSetting> of_a = settings_of(a.grid), of_b = settings_of(b.grid);
+  for (const auto& [old, now] : std::views::zip(same_settings(b, a, of_b), of_b)) add(old, now);
+  for (const auto& [old, now] : std::views::zip(of_a, same_settings(a, b, of_a))) {
+    if (!now) add(old, std::nullopt);
+  }
+  if (a.grid.conditions.size() + b.grid.conditions.size() > 2)
+    table.note = "Each setting has its worst figures under all conditions.";
+  return table;
+}
+
+std::optional<MeasuredSetting> choice_in_other(const Conclusion& from, const Conclusion& in) {
+  return same_settings(from, in, {*from.choice.best}).front();
+}
+
+}  // namespace
+
+Earlier earlier_words(const Conclusion& then, const Conclusion& now) {
+  const std::string edits =
+      loading::edits_between(then.input.source.scenario, now.input.source.scenario);
+  Earlier out;
+  if (!edits.empty()) out.changes = "You " + edits + ".";
+  if (!then.choice.best || then.choice.settings < 2) return out;
+  out.choice = name_in_sentence(then.grid, *then.choice.best);
+  out.here = choice_in_other(then, now);
+  out.was_proved = is_proved(then.choice);
+  return out;
+}
+
+ChartPage two_sweeps_page(const conclusion::TwoSweeps& sweeps) {
+  const Conclusion &own = sweeps.own_a, &a = sweeps.a, &b = sweeps.b;
+  const auto standing = [](const Conclusion& c, const std::optional<MeasuredSetting>& point) {
+    return point ? std::optional(verdict_in(c, *point)) : std::nullopt;
+  };
+  const std::string edits =
+      loading::edits_between(a.input.source.scenario, b.input.source.scenario);
+  std::vector<std::string> rules, limits;
+  if (own.input.source.targets != b.input.source.targets) rules.emplace_back("targets");
+  if (own.asked.question->headroom != b.asked.question->headroom) rules.emplace_back("headroom");
+  if (rule_of(own) != rule_of(b)) rules.emplace_back("preference");
+  for (const conclusion::Limit& limit : b.asked.limits)
+    limits.push_back(limit_words(b.grid, limit));
+  ChartPage page;
+  page.summary = {
+      edits.empty() ? "" : "From A to B, you " + edits + ".",
+      choice_sentence("A", own, standing(a, a.choice.best), standing(b, choice_in_other(a, b))),
+      choice_sentence("B", b, standing(a, choice_in_other(b, a)), standing(b, b.choice.best)),
+      rules.empty() ? ""
+                    : "A and B differ in their " + joined(rules, " and ") +
+                          ", so they chose by different rules.",
+      limits.empty() ? "B has no targets, so a setting holds with at most one false alarm a month."
+                     : "Both are judged by B's targets: " + joined(limits, ", and ") + "."};
+  std::erase(page.summary, "");
+  page.tables = {settings_table(a, b)};
+  return page;
+}
+
+}  // namespace flatline::report
