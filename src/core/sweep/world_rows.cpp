@@ -43,6 +43,7 @@ std::vector<SettingRows> rows_of(const World& world, const Measured& measured) {
     settings[judged.setting].push_back(row_of(
         world, measured, judged, measurer.measure(judged.tallied, 0, measured.rates).measures));
   }
+  for (SettingRows& setting : settings) mark_counting(setting);
   return settings;
 }
 

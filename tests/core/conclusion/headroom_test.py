@@ -198,6 +198,21 @@ class Headroom(Deciding):
         found = self.ask(world(**GRID, detectors=[timeout("60s")], faults=[PAUSES], headroom=1.5))
         self.assertRegex(found.text, r"\n  timeout 22 s .*\n> timeout 27 s .* recommended\n.* 60 s .* current, missed")
 
+    @slow
+    def test_worse_worlds_are_judged_in_the_state_of_the_table(self):
+        """A limit without a state is one on the new leader, which comes seconds after the first suspicion."""
+        raft = {"name": "raft", "nodes": {"a": 3}, "duration": "2h", "link": {"delay": "10ms..30ms", "loss": 0.001},
+                "watch": {"raft": {"members": "a", "heartbeat_interval": "100ms", "election_timeout": "1s",
+                                   "product": "etcd"}},
+                "faults": [{"stall": {"nodes": "a", "mean_time_between": "1h",
+                                      "length": {"exponential": {"mean": "300ms"}}}},
+                           {"crash": {"nodes": "a", "mean_time_between": "1d", "down": "2m"}}],
+                "sweep": {"election_timeout": ["2s", "3s"]}}
+        plain, named, first = (self.ask(raft, "--headroom", "1.5", within="10s" + state, most="1/month" + state).choice
+                               for state in ("", " of replaced", " of first"))
+        self.assertEqual((plain["set"], plain["headroom"]), (named["set"], named["headroom"]))
+        self.assertLess(plain["headroom"], first["headroom"])
+
     @exhaustive
     def test_the_choices_of_init_hold_in_nine_of_ten_worlds(self):
         for starter in STARTERS:
