@@ -109,6 +109,7 @@ class Judge {
       return for_any && (old == nullptr || for_any->promise == Promise::held) ? *for_any : out;
     }
     std::vector<Finding> by_target;
+    by_target.reserve(out.now.each.size());
     for (std::size_t t = 0; t < out.now.each.size(); ++t) by_target.push_back(judge_target(t, out));
     return weakest_of(by_target);
   }
@@ -118,6 +119,7 @@ class Judge {
   // agree.
   std::optional<Finding> for_any_value(const Setup& setup) {
     std::vector<Finding> ends;
+    ends.reserve(setup.extremes.size());
     for (const Setup& end : setup.extremes) ends.push_back(finding_of(end, nullptr));
     // An end that cannot work at all says nothing about the values between.
     const auto cannot_work = [](const Finding& end) {

@@ -18,6 +18,7 @@
 #include "cli/core/view.hpp"
 #include "conclusion/answer.hpp"
 #include "conclusion/choice/stored_choice.hpp"
+#include "loading/add_ons.hpp"
 #include "results/folder_notes.hpp"
 #include "story/listed_alarm.hpp"
 #include "story/story.hpp"

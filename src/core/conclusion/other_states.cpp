@@ -34,6 +34,7 @@ Result<results::Rows> rows_of_cells(const Decision& d, const std::set<std::int64
   });
   if (!done) return done.problems();
   std::vector<std::string> columns;
+  columns.reserve(d.grid.table.parameters.size());
   for (const results::Parameter& one : d.grid.table.parameters) columns.push_back(one.column);
   results::Rows rows =
       describe_rows(std::move(kept), columns, d.grid.table.causes, d.input.source.conditions);

@@ -11,6 +11,7 @@
 #include "conclusion/grid/grid.hpp"
 #include "detect/program.hpp"
 #include "folders/results_folder.hpp"
+#include "report/text/text.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/reported_rows.hpp"
 

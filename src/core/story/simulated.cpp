@@ -10,6 +10,7 @@
 #include "base/text.hpp"
 #include "base/words.hpp"
 #include "random/kept_laws.hpp"
+#include "report/text/text.hpp"
 #include "story/story.hpp"
 #include "story/words.hpp"
 #include "sweep/axes.hpp"

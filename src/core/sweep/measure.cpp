@@ -87,8 +87,9 @@ bool add_rates(World world, const Want& want, double most_ns, Measured& measured
     averages[row.tallied] = monthly_of(measurer.measure(row.tallied, 0, measured.rates).measures);
   auto worst = worst_groups(world, averages, want.states, share * most_ns, budget,
                             control.part(share, share));
-  if (worst) measured.worst = *std::move(worst);
-  return worst.has_value();
+  if (!worst) return false;
+  measured.worst = *std::move(worst);
+  return true;
 }
 
 }  // namespace

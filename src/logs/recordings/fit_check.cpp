@@ -170,6 +170,7 @@ bool is_phi(const ComparedCurve& curve) {
 
 std::string axis_of(const ComparedCurve& curve) {
   std::vector<std::string> values;
+  values.reserve(curve.points.size());
   for (const ComparedPoint& point : curve.points) {
     values.push_back(is_phi(curve) ? format_number(point.value, 6)
                                    : format_duration({std::llround(point.value * 1e9)}));

@@ -225,8 +225,7 @@ struct Record::Parts {
 
   // A search asks for the same slow results at each of its steps.
   template <typename Map, typename Compute>
-  const typename Map::mapped_type& cached(Map& cache, const typename Map::key_type& key,
-                                          Compute compute) const {
+  const Map::mapped_type& cached(Map& cache, const Map::key_type& key, Compute compute) const {
     const std::lock_guard lock(mutex);
     const auto known = cache.find(key);
     return (known != cache.end() ? known : cache.emplace(key, compute()).first)->second;

@@ -3,6 +3,7 @@
 #include "found.hpp"
 #include "support/catch.hpp"
 
+using namespace flatline;
 using namespace flatline::report;
 
 namespace {

@@ -6,6 +6,7 @@
 #include "sample.hpp"
 #include "support/catch.hpp"
 
+using namespace flatline;
 using namespace flatline::report;
 
 namespace {

@@ -101,7 +101,7 @@ TEST_CASE("plain detectors survive what their formulas say, to 1 %") {
   const Scenario two_steps = pushed(R"({"fixed_timeout": {"timeout": "5s"}, "dead_after": "10s"})");
   CHECK(survived(two_steps) == near(15 - 0.99));
   CHECK(survived(two_steps, "suspected") == near(5 - 0.99));
-  CHECK_THROWS_AS(survived(two_steps, "majority"), Failure);
+  CHECK_THROWS_AS(survived(two_steps, "majority"), flatline::Failure);
 }
 
 TEST_CASE("a cut costs a heartbeat more than a stop, and a tie counts against the setting") {
@@ -127,7 +127,8 @@ TEST_CASE("the curve ignores seed, losses and faults, and can be interrupted") {
   noisy.world.default_link.loss = flatline::world::Loss{0.5, {}};
   CHECK(survived(noisy) == survived(pushed(kFiveSeconds)));
   const std::atomic<bool> stop = true;
-  CHECK_THROWS_AS(study::tolerance_of(noisy, "", Interruption::stop, {{.stop = &stop}}), Failure);
+  CHECK_THROWS_AS(study::tolerance_of(noisy, "", Interruption::stop, {{.stop = &stop}}),
+                  flatline::Failure);
 }
 
 TEST_CASE("an independent node survives the same pause in a fleet of any size") {
@@ -210,7 +211,7 @@ TEST_CASE("the rate agrees with a full simulation where monitors stop or one nod
 
 TEST_CASE("the rate of every product agrees with a full simulation", "[exhaustive]") {
   for (const std::string& name : flatline::systems::System::names()) {
-    loading::LoadedScenario loaded = study::load(name, {});
+    flatline::loading::LoadedScenario loaded = study::load(name, {});
     auto& stops = loaded.scenario.world.faults.random_stalls;
     if (stops.empty()) continue;
     // The broker's own stops cause no alarm and give no ratio, so the clients stop instead.

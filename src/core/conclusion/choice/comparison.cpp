@@ -68,10 +68,10 @@ std::optional<Bracket> rate_on(const TimedLine& line, double seconds) {
   }
   for (const MeasuredSetting* near : {slower, faster}) {
     if (near != nullptr && std::fabs(plain_log(near->time.mean / seconds)) <= kEqualTime)
-      return Bracket{near->rate, near->rate};
+      return Bracket{near->rate.numbers(), near->rate.numbers()};
   }
   if (slower == nullptr || faster == nullptr) return std::nullopt;
-  return Bracket{slower->rate, faster->rate};
+  return Bracket{slower->rate.numbers(), faster->rate.numbers()};
 }
 
 // The lowest rate of any line.

@@ -27,6 +27,7 @@ struct Figure : Estimate {
 
   [[nodiscard]] std::string state() const { return scope ? scope->state : ""; }
   [[nodiscard]] std::string group() const { return scope ? scope->group : ""; }
+  [[nodiscard]] const Estimate& numbers() const { return *this; }
   /// Replaces the numbers, and keeps what they are of.
   void set(const Estimate& numbers) { static_cast<Estimate&>(*this) = numbers; }
 };

@@ -63,7 +63,7 @@ void add_partners(const Grid& grid, const Indices& partners, const PointAt& at,
   }
   const auto seen = [](double a, double b) { return std::isnan(a) ? b : a + std::fmax(b, 0); };
   for (const auto& [entry, least] : others) {
-    const Estimate a = sum.cluster_rate, b = least.cluster_rate;
+    const Estimate a = sum.cluster_rate.numbers(), b = least.cluster_rate.numbers();
     sum.cluster_rate.set({seen(a.mean, b.mean), seen(a.lo, b.lo), a.hi + b.hi});
     for (const auto figure : figures) sum.*figure += least.*figure;
   }

@@ -102,7 +102,7 @@ std::optional<MeasuredSetting> longest_wait(const Decision& c) {
   FoundValue found = unlisted_at(
       grid, *c.plan, {.parameter = detector.dial, .state = "", .points = {best}}, value);
   found.time_s = best.time.mean + value - own;
-  found.rate = best.rate;  // It may be lower.
+  found.rate = best.rate.numbers();  // It may be lower.
   return setting_at(c, found);
 }
 

@@ -51,8 +51,8 @@ double dispersion_in_blocks(const std::map<std::int64_t, double>& by_day, const 
 qos::Bounds bounds_of_events(double alarms, double squares) {
   const double lump = alarms > 0 ? std::max(1.0, squares / alarms) : 1;
   const double events = alarms / lump, part = events - std::floor(events);
-  const qos::Bounds below = qos::garwood(static_cast<std::int64_t>(events), 1),
-                    above = qos::garwood(static_cast<std::int64_t>(events) + 1, 1);
+  const qos::Bounds below = qos::garwood(static_cast<std::int64_t>(events), 1.0),
+                    above = qos::garwood(static_cast<std::int64_t>(events) + 1, 1.0);
   return {lump * (below.lo + part * (above.lo - below.lo)),
           lump * (below.hi + part * (above.hi - below.hi))};
 }

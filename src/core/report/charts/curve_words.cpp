@@ -8,6 +8,7 @@
 #include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/robustness_words.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 namespace {

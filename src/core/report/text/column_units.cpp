@@ -63,8 +63,8 @@ void FigureColumn::choose_time_unit(const MeasuredSetting& setting) {
 }
 
 Estimate FigureColumn::figure_in(const MeasuredSetting& point) const {
-  if (!limit_) return is_rate_ ? point.rate : point.time;
-  return point.by_limit[*limit_];
+  if (!limit_) return (is_rate_ ? point.rate : point.time).numbers();
+  return point.by_limit[*limit_].numbers();
 }
 
 std::string FigureColumn::cell(const MeasuredSetting& point) const {

@@ -14,6 +14,7 @@
 #include "report/text/fleet_words.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/robustness_words.hpp"
+#include "report/text/text.hpp"
 #include "report/text/traffic_words.hpp"
 
 namespace flatline::report {

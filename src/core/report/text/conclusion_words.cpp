@@ -19,6 +19,7 @@
 #include "report/text/one_off_words.hpp"
 #include "report/text/robustness_words.hpp"
 #include "report/text/run_words.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 namespace {
@@ -212,7 +213,7 @@ class ConclusionWriter {
                                                   : "a healthy node is " + fate;
     // An interval is rounded outwards, but like a time never beyond a limit that it meets.
     constexpr double kRounding = 0.98;
-    Estimate rate = point.rate;
+    Estimate rate = point.rate.numbers();
     if (const double most = rate_limit(grid_, c_.asked);
         rate.hi <= most && rate.mean < kRounding * most)
       rate.hi = std::min(rate.hi, kRounding * most);

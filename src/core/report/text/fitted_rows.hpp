@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "report/terms.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 

@@ -5,6 +5,7 @@
 #include "base/rates.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/text.hpp"
 #include "report/text/traffic_words.hpp"
 
 namespace flatline::report {

@@ -10,6 +10,7 @@
 #include "conclusion/conclusion.hpp"
 #include "conclusion/table/one_offs.hpp"
 #include "report/text/alarm_words.hpp"
+#include "report/text/text.hpp"
 #include "results/one_off_columns.hpp"
 #include "results/outside_kind.hpp"
 

@@ -7,6 +7,7 @@
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/conclusion.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 
