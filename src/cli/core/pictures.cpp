@@ -116,18 +116,18 @@ std::vector<std::string> write_pngs(const std::string& folder, const results::Wr
                         required);
 }
 
-results::Written main_charts(results::Written page) {
-  std::erase_if(page.paths, [](const std::string& path) { return !path.ends_with(".svg"); });
-  std::ranges::stable_sort(page.paths, {}, [](const std::string& path) {
-    return !path.ends_with("/latency_mistakes.svg");
-  });
-  const std::string main = page.paths.empty() ? "" : page.paths.front();
-  std::erase_if(page.paths, [&](const std::string& path) {
+results::Written main_charts(const report::WrittenPage& page) {
+  results::Written out = page.files;
+  out.paths.clear();
+  for (const std::string& path : page.charts) {
     std::error_code error;
-    return path != main &&
-           !std::filesystem::exists(std::filesystem::path(path).replace_extension("png"), error);
-  });
-  return page;
+    if (path == page.main_chart) {
+      out.paths.insert(out.paths.begin(), path);
+    } else if (exists(std::filesystem::path(path).replace_extension("png"), error)) {
+      out.paths.push_back(path);
+    }
+  }
+  return out;
 }
 
 std::vector<std::string> write_figure_pictures(const std::string& folder,

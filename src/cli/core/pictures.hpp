@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "report/html/page_of_charts.hpp"
 #include "results/own_files.hpp"
 
 namespace flatline::cli {
@@ -17,7 +18,7 @@ std::vector<std::string> write_pngs(const std::string& folder, const results::Wr
 
 /// The charts of a sweep that get a PNG unasked, because a picture takes longer than many a sweep:
 /// the main one, and those that have one already.
-results::Written main_charts(results::Written page);
+results::Written main_charts(const report::WrittenPage& page);
 
 /// As write_pngs() for the files of `flatline figure`, as "png" or "pdf". The page's pictures stay.
 std::vector<std::string> write_figure_pictures(const std::string& folder,

@@ -127,7 +127,7 @@ int report_command(const Command& command, const Arguments& arguments) {
   tell_of(written.files, quiet);
   const bool wants_png = values.contains("png");
   const std::vector<std::string> pictures = write_pngs(
-      folder, wants_png ? written.files : main_charts(written.files), quiet, view.jobs, wants_png);
+      folder, wants_png ? written.files : main_charts(written), quiet, view.jobs, wants_png);
   const std::string remark = results::remark_on_edition(folder);
   if (!remark.empty() && !quiet) print_remark(remark);
   if (view.summary) {

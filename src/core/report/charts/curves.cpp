@@ -127,6 +127,7 @@ void add_panels(Curves& curves, const std::vector<std::size_t>& conditions, std:
   // With two conditions, the matching panels stand side by side.
   if (conditions.size() == 2 && curves.panels.size() % 2 == 0 && has_panels_by_condition(grid)) {
     std::vector<ShownPanel> paired;
+    paired.reserve(curves.panels.size());
     const std::size_t half = curves.panels.size() / 2;
     for (std::size_t i = 0; i < 2 * half; ++i)
       paired.push_back(std::move(curves.panels[i / 2 + i % 2 * half]));

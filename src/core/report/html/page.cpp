@@ -196,7 +196,7 @@ CurveSections curve_sections(const Conclusion& conclusion, const Curves& curves,
     (out.main.empty() ? out.main : out.others) += curves_html(panel, chart, width);
   };
   Curves rest = curves;
-  Chart all = curves_chart(curves, "latency_mistakes.svg", curves_heading(conclusion.grid));
+  Chart all = curves_chart(curves, kCurvesChart, curves_heading(conclusion.grid));
   files.push_back(all);
   const auto add_first_panel = [&] {
     const Curves first = with_only(curves, curves.panels.front());

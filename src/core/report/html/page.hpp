@@ -14,6 +14,9 @@
 
 namespace flatline::report {
 
+/// The file of the chart with all curves.
+inline constexpr const char* kCurvesChart = "latency_mistakes.svg";
+
 /// A setting, and the share of each of Rows::causes in its false alarms.
 struct CausesOf {
   MeasuredSetting point;

@@ -215,6 +215,9 @@ struct WrittenPage {
   std::string html;                 ///< Path of the page.
   std::vector<std::string> charts;  ///< Paths of the SVG files.
   results::Written files = {};      ///< All of them, with remarks on the files that were kept.
+  // Paths of a sweep's files. Each is empty if that file was not written.
+  std::string main_chart = {};  ///< Its curves, or else its first chart.
+  std::string summary = {};
 };
 
 /// report.html, and each chart as SVG. The page loads nothing, forbids every load, and can be read

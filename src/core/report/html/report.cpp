@@ -128,6 +128,14 @@ std::vector<MeasuredSetting> trade_offs_in(const Conclusion& conclusion) {
   return out;
 }
 
+void name_files(WrittenPage& page) {
+  if (!page.charts.empty()) page.main_chart = page.charts.front();
+  for (const std::string& path : page.files.paths) {
+    if (path.ends_with(std::string("/") + kCurvesChart)) page.main_chart = path;
+    if (path.ends_with(kSummaryFile)) page.summary = path;
+  }
+}
+
 // With every setting that the answer's table names.
 std::vector<MeasuredSetting> featured_in(const Conclusion& conclusion) {
   std::vector<MeasuredSetting> out = trade_offs_in(conclusion);
@@ -157,7 +165,9 @@ Result<WrittenPage> write_report(const std::string& folder, const Conclusion& co
                {kSummaryFile, review_note(conclusion, story.simulated, page.main_chart), true});
   if (const MeasuredLines& lines = conclusion.curves.lines; !lines.empty())
     files.insert(files.begin(), {conclusion::kCurvesFile, curves_csv(conclusion.grid, lines), true});
-  return write_page_files(folder, files);
+  Result<WrittenPage> written = write_page_files(folder, files);
+  if (written) name_files(written.value());
+  return written;
 }
 
 }  // namespace flatline::report
