@@ -17,7 +17,7 @@ inline constexpr const char* kDownTo = "down-to";
 void add_down_to_option(boost::program_options::options_description& options);
 std::optional<std::string> down_to_of(const boost::program_options::variables_map& values);
 
-/// study::plan_for(), with a remark if that shortens the run. Throws Failure(kInvalid).
+/// loading::plan_for(), with a remark if that shortens the run. Throws Failure(kInvalid).
 sweep::Plan plan_to_run(loading::LoadedScenario& loaded, bool axes, bool quiet);
 
 /// Takes "down_to" out of the scenario, and says that `who` does not use it.

@@ -2,8 +2,8 @@
 // The one table of budgets: how much work each kind of simulation may take.
 //
 // Work is counted, and never read from a clock, so these numbers decide results. A name that ends
-// in Ns is in nanoseconds of a core with 2 GHz, by the prices of sim/prices.hpp. The others count
-// heartbeats. Raise the edition if a change gives other tables.
+// in Ns is in nanoseconds of a core with 2 GHz, by the prices of sim/prices.hpp. The others name
+// their unit, or are shares. Raise the edition if a change gives other tables.
 
 namespace flatline::budget {
 

@@ -58,6 +58,7 @@ void for_each_row(const Plan& plan, const World& world, const Measured& measured
     const std::size_t tallied = judged.tallied;
     const qos::MeasuredRow found = measurer.measure(tallied, points, measured.rates);
     results::Row row = row_of(world, measured, judged, found.measures);
+    if (!plan.has_groups) row.worst.reset();
     if (plan.has_groups && !row.worst) row.worst.emplace();
     if (measured.rates) {
       row.counted = results::figure_of(monthly_of(measurer.measure(tallied, 0, {}).measures));

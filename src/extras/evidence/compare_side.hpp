@@ -25,7 +25,7 @@ struct SideRow {
   /// replications.
   std::optional<std::vector<std::int64_t>> alarms_at_ns = {};
   qos::Estimate accuracy = {};  ///< The share of time in which a healthy node is trusted.
-  bool counts = false;          ///< As report::Row::counts.
+  bool counts = false;          ///< As results::Row::counts.
   std::optional<qos::Estimate> estimate = {};  ///< In place of `monthly`, if the folder has one.
   qos::Estimate recurring = {};                ///< `monthly` without one-off faults, as an estimate is.
 };

@@ -231,7 +231,7 @@ class GridReader {
     point.mean_s = row.of(results::Measure::detection_mean).mean;
     point.p99_s = row.of(results::Measure::detection_p99).mean;
     point.monthly = row.of(results::Measure::alarms_of_node);
-    point.rate.scope = scope_of(row);
+    point.rate.scope = point.cluster_rate.scope = scope_of(row);
     if (rate_at) add_rate(row, point);
     point.has_two_states = time_at && rate_at && *time_at != *rate_at;
     if (point.has_two_states) point.time_in_rate_state = row.of(grid_.time_measure).mean;

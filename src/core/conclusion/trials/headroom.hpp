@@ -76,7 +76,7 @@ Contest::Numbers those_with_headroom(const Contest& contest, double factor,
                                      const Question& question, sweep::Budget& budget,
                                      const sweep::Control& control);
 
-/// Whether the only cell of these worlds is found to lack report::kUsualHeadroom.
+/// Whether the only cell of these worlds is found to lack kUsualHeadroom.
 bool is_fragile(const std::vector<sweep::World>& worlds, const Question& question,
                 const sweep::Control& control);
 

@@ -27,7 +27,7 @@ struct Judgement {
   Verdict verdict = Verdict::met;
   Verdict recurring = Verdict::met;  ///< The same if no one-off fault tripped the setting.
   Verdict at_best = Verdict::met;    ///< The verdict that no figure, however good, improves.
-  std::size_t target = 0;            ///< In Question::targets, and in Asked::limits.
+  std::size_t target = 0;            ///< In Question::targets.
   /// Among the setting's rows. Empty: the setting has no such state, and misses the target.
   std::optional<std::size_t> row = {};
   qos::Estimate measured = {};        ///< In the unit of the target.
