@@ -58,11 +58,11 @@ std::optional<NextStep> step_after_curves(const Conclusion& c, const Question& q
 
 }  // namespace
 
-Conclusion answer(Origin origin, const Question& question_as_given, const sweep::Control& control,
+Conclusion answer(Origin origin, Question question, const sweep::Control& control,
                   const Onlooker& onlooker) {
   // One table.
-  MeasuredTable table = measured_table(std::move(origin), question_as_given, control, onlooker);
-  const Question question = for_table(question_as_given, table);
+  MeasuredTable table = measured_table(std::move(origin), question, control, onlooker);
+  question = for_table(std::move(question), table);
   KeptFindings findings(table, question);
   const Steps steps(onlooker, table, question);
 
@@ -78,7 +78,7 @@ Conclusion answer(Origin origin, const Question& question_as_given, const sweep:
     return std::move(summed_up(c, question));
 
   // What the screen and the page add. None of it changes a verdict or the choice.
-  c.current = current_of(c, question_as_given, findings, control);
+  c.current = current_of(c, question, findings, control);
   if (!only_current_holds(c)) c.curves.safer = longest_wait(c);
   onlooker.on_choice(summed_up(c, question));
 

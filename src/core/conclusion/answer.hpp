@@ -20,7 +20,7 @@ using Origin = std::variant<folders::Job, MeasuredTable>;
 
 /// Throws Failure, also if a job is stopped, which runs with its own options. If `control` stops a
 /// later step, the conclusion is incomplete.
-Conclusion answer(Origin origin, const Question& question, const sweep::Control& control,
+Conclusion answer(Origin origin, Question question, const sweep::Control& control,
                   const Onlooker& onlooker = {});
 
 /// The first step of answer(), for a caller that only prints rows. Throws Failure.

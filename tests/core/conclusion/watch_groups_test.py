@@ -59,6 +59,15 @@ class OneSystem(Deciding):
         self.assertIn("group battery has swim", answer.text)
         self.assertEqual(self.decide(scenario, targets=("--within", "mean:20s")).code, 10)
 
+    def test_a_faster_step_is_judged_by_its_own_false_alarms(self):
+        """All listed timeouts are quiet and too slow. Pauses trip every faster one about 40 times a week or more."""
+        pauses = [{"stall": {"nodes": "wired", "mean_time_between": "1h", "length": {"exponential": {"mean": "3s"}}}}]
+        scenario = site(WIRED, push("battery", "5s"), faults=pauses,
+                        sweep={"timeout": ["75s", "90s", "105s", "120s"]})
+        for most, is_met in (("30/week per cluster", False), ("1000/week per cluster", True)):
+            answer = self.decide(scenario, targets=("--within", "10s", "--at-most", most))
+            self.assertEqual("you meet your limits" in answer.text, is_met, answer.text)
+
     def test_groups_go_with_other_conditions(self):
         answer = self.decide(site(WIRED, BATTERY, sweep={**TIMEOUTS, "loss": [0, 0.00001]}))
         self.assertEqual(answer.headline, "Recommended: a timeout of 75 s.")

@@ -107,8 +107,8 @@ Result<std::monostate> for_each_setting(
     const MeasuredTable& table, const Asked& asked,
     const std::function<void(std::span<const results::Row>)>& use);
 
-/// The question with what the table tells: lost majorities, and the sums of a system. Throws
-/// Failure.
+/// The question with what this table tells, in place of what another has told: lost majorities, and
+/// the sums of a system. Throws Failure.
 Question for_table(Question question, const MeasuredTable& table);
 
 /// The settings under one condition that differ in one parameter, and what was measured between

@@ -109,7 +109,9 @@ void add_up_lines(const Grid& grid, MeasuredLines& lines) {
 
 Question for_table(Question question, const MeasuredTable& table) {
   if (table.facts) question.lost_majority = table.facts->lost_majority;
-  if (question.of_system || !table.facts || !table.facts->entries.is_system) return question;
+  question.of_system.reset();
+  question.nodes_of_system = 0;
+  if (!table.facts || !table.facts->entries.is_system) return question;
   std::map<std::pair<std::string, std::int64_t>, Estimate> sums;
   for (const scenario::Target& target : question.targets) {
     if (!target.of_cluster()) continue;
