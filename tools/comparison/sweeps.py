@@ -19,7 +19,7 @@ import random_questions  # noqa: E402
 
 MOST_LINES = 3  # of the differences in one file
 # These differ between any two builds or runs: the commit, the lines on progress, and forecasts that use a clock.
-VOLATILE = re.compile(r'"commit": "[^"]*"|^(?:\d+ %(?:,.*)?|\w+ has run for .*|.*on one core.*)\n', re.MULTILINE)
+VOLATILE = re.compile(r'"commit": "[^"]*"|^(?:\d+ %(?:,.*)?|\w+ has run for .*|.*on one core(?!\)).*)\n', re.MULTILINE)
 FOLLOW_UPS = (["report", "out", "--why", "--prefer", "fast", "--no-margins"], ["timeline", "out"],
               ["figure", "out", "--out", "figure"], ["report", "out", "--summary", "--within", "2s"])
 
