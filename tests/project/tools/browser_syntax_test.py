@@ -34,6 +34,10 @@ class BrowserSyntax(unittest.TestCase):
         self.assertRegex(done.stdout, r"one\.cpp:2:.*enumerate")
 
     @slow
+    def test_a_file_stands_for_its_module(self):
+        self.assertEqual(self.check("enumerate", "src/core/one/one.cpp").returncode, 1)
+
+    @slow
     def test_what_it_has_passes(self):
         done = self.check("as_rvalue", "src/core")
         self.assertEqual((done.returncode, done.stdout), (0, ""))
