@@ -109,7 +109,7 @@ flatline_module(core/results    USES base qos                        PRIVATE ${j
 flatline_module(core/sweep      USES base random detect engine world protocol qos scenario sim rare results
                                 PRIVATE ${json} Threads::Threads COLD -Og)
 flatline_module(core/init       USES base scenario                   COLD -Og)
-flatline_module(core/loading    USES base world qos scenario sim rare results sweep init PRIVATE ${json} COLD -Og)
+flatline_module(core/loading    USES base detect world qos scenario sim rare results sweep init PRIVATE ${json} COLD -Og)
 flatline_module(core/folders    USES base world scenario sim rare results sweep loading PRIVATE ${json} COLD -Og)
 flatline_module(core/conclusion USES base random detect world qos scenario sim rare results sweep init loading folders
                                 PRIVATE ${json} Threads::Threads COLD -Og)

@@ -10,11 +10,13 @@ namespace flatline {
 enum class Preference : std::uint8_t {
   fast,   ///< A crash is noticed soonest.
   quiet,  ///< Fewest false alarms.
-  cheap   ///< Fewest heartbeats.
+  cheap,  ///< Fewest heartbeats.
+  safe    ///< The smallest change to the current setting, with room for error.
 };
 
-/// "fast", "quiet" or "cheap".
+/// "fast", "quiet", "cheap" or "safe".
 constexpr std::string_view name_of(Preference prefer) {
+  if (prefer == Preference::safe) return "safe";
   return prefer == Preference::fast ? "fast" : prefer == Preference::quiet ? "quiet" : "cheap";
 }
 

@@ -69,6 +69,15 @@ struct Word {
       : name(word), value(static_cast<int>(meaning)) {}
 };
 
+/// The part that a protocol's key plays when a setting is searched.
+enum class Tunes : std::uint8_t {
+  nothing,
+  interval,      ///< How often nodes send.
+  answer_wait,   ///< How long one check waits for its answer.
+  wait,          ///< A larger value makes fewer false alarms, and detects crashes later.
+  shipped_wait,  ///< The same, and its default is that of a real product.
+};
+
 /// What is said of a key.
 struct KeyInfo {
   std::string_view name;  ///< "delay"
@@ -85,6 +94,7 @@ struct KeyInfo {
   std::string_view if_absent{};  ///< The default as JSON, where no member of a struct has it.
   /// An operator chooses it, so a report may recommend a value. All else is how the world is.
   bool is_setting = false;
+  Tunes tunes = Tunes::nothing;
 };
 
 /// What can be said of a key behind its help, in any order.
@@ -93,6 +103,13 @@ namespace key {
 inline constexpr auto required = [](KeyInfo& it) { it.required = true; };
 inline constexpr auto optional = [](KeyInfo& it) { it.optional = true; };
 inline constexpr auto setting = [](KeyInfo& it) { it.is_setting = true; };
+/// A setting that the search may change.
+constexpr auto tuned(Tunes part) {
+  return [=](KeyInfo& it) {
+    it.is_setting = true;
+    it.tunes = part;
+  };
+}
 inline constexpr auto ratio = [](KeyInfo& it) {
   it.takes = Takes::ratio;
   it.max = 1;

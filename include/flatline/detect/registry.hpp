@@ -37,6 +37,8 @@ struct ParameterInfo {
   bool dial = false;     ///< What is turned to have the detector act later, and err less. Of a
                          ///< detector at most one; none of a plug-in's.
   std::string help;      ///< Meaning in one sentence, with the paper's symbol.
+  /// The range that the real product accepts, if that is narrower. Otherwise both are 0.
+  double product_min = 0, product_max = 0;
 };
 
 /// One setting: a value (or nothing, for an absent optional) per parameter, in the order of

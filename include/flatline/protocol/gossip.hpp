@@ -73,14 +73,14 @@ inline constexpr auto kShape<It> = shape<It>(
           key::setting),
     field("interval", &It::interval,
           "Time between two messages of a member to the same number of others.", key::above(0),
-          key::setting),
+          key::tuned(Tunes::interval)),
     field("fan_out", &It::fan_out,
           "The number of members that it contacts each time: 1 in Cassandra, 3 in chitchat.",
           key::from(1, 100), key::setting),
     field("fail_after", &It::fail_after,
           "A member whose counter stops for this long is declared dead. Required with counters, "
           "and only allowed there.",
-          key::above(0), key::setting),
+          key::above(0), key::tuned(Tunes::wait)),
     field("seeds", &It::seeds,
           "With cassandra: members that the others also contact now and then. The chance of this "
           "is the share of seeds among the members.",

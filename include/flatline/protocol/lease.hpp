@@ -62,11 +62,11 @@ inline constexpr auto kShape<It> = shape<It>(
     }},
     field("ttl", &It::ttl,
           "How long the lease is granted, by the clock of the node that grants it.", key::required,
-          key::above(0), key::setting),
+          key::above(0), key::tuned(Tunes::wait)),
     field("renew_every", &It::renew_every,
           "Time between two renewals of the holder, and between two requests of the others; auto: "
           "a third of the ttl.",
-          key::or_auto, key::above(0), key::setting),
+          key::or_auto, key::above(0), key::tuned(Tunes::interval)),
     field("give_up_after", &It::give_up_after,
           "How long after its last granted request the holder stops, by its own clock; auto: 99.8 "
           "% of the ttl. More than that is not safe if clocks drift.",

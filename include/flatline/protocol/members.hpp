@@ -48,7 +48,7 @@ constexpr auto member_rows() {
       std::tuple(Rule<Settings>{alone_in_team}),
       std::tuple(field("interval", &Settings::interval,
                        "Time between two heartbeats of one member.", key::required, key::above(0),
-                       key::setting)),
+                       key::tuned(Tunes::interval))),
       std::tuple(jitter_row<Settings>()),
       std::tuple(
           field("phase", &Settings::phase,

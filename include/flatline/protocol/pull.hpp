@@ -104,10 +104,11 @@ inline constexpr auto kShape<It> = shape<It>(
       return Flaw{"to", "nobody is watched: a node does not ask itself", "at least one other node"};
     }},
     field("interval", &It::interval, "Time between two checks of one node.", key::required,
-          key::above(0), key::setting),
+          key::above(0), key::tuned(Tunes::interval)),
     field("timeout", detail::asking<&protocol::Asking::timeout>().get,
           detail::asking<&protocol::Asking::timeout>().set,
-          "A check fails if the answer takes longer.", key::above(0), key::setting),
+          "A check fails if the answer takes longer.", key::above(0),
+          key::tuned(Tunes::answer_wait)),
     field("next", detail::asking<&protocol::Asking::after_reply>().get,
           detail::asking<&protocol::Asking::after_reply>().set,
           "When the next check begins. on_grid: one interval after the beginning of this one; "
@@ -155,7 +156,7 @@ inline constexpr auto kShape<It> = shape<It>(
           key::words({{"drain", false}, {"timers", true}}), key::setting),
     Rule<It>{protocol::too_slow}, Rule<It>{protocol::lacks_own_connection},
     field("fall", &It::fall, "The number of failed checks in a row after which a node is down.",
-          key::from(1, 1000), key::setting),
+          key::from(1, 1000), key::tuned(Tunes::wait)),
     field("rise", &It::rise, "The number of successful checks in a row after which it is up again.",
           key::from(1, 1000), key::setting),
     protocol::jitter_row<It>(), Rule<It>{protocol::too_irregular},

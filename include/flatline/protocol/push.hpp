@@ -253,7 +253,7 @@ inline constexpr auto kShape<It> = shape<It>(
           key::setting),
     Rule<It>{protocol::nobody_watched},
     field("interval", &It::interval, "Time between two heartbeats of one sender.", key::required,
-          key::above(0), key::setting),
+          key::above(0), key::tuned(Tunes::interval)),
     field("jitter", protocol::Jitter::get, protocol::Jitter::set,
           "How far sending deviates from the grid; absent: not at all.", key::setting),
     field("phase", &It::phase,

@@ -96,7 +96,7 @@ inline constexpr auto kShape<It> = shape<It>(
           "How long an answer may take; auto: 30s with sentinel (down-after-milliseconds), 15s "
           "with redis_cluster (cluster-node-timeout), 5s with orleans, which also probes at this "
           "interval.",
-          key::or_auto, key::above(0), key::setting),
+          key::or_auto, key::above(0), key::tuned(Tunes::shipped_wait)),
     field("failover_timeout", &It::failover_timeout,
           "sentinel: after an unsuccessful failover, the next one waits for twice this time.",
           key::above(0), key::setting),

@@ -78,11 +78,11 @@ inline constexpr auto kShape<It> = shape<It>(
     field("heartbeat_interval", &It::heartbeat_interval,
           "Time between two heartbeats of the leader, and the length of a tick of etcd's clock; "
           "auto: a tenth of the election timeout, with paper half of it.",
-          key::or_auto, key::above(0), key::setting),
+          key::or_auto, key::above(0), key::tuned(Tunes::interval)),
     field("election_timeout", &It::election_timeout,
           "The shortest silence after which a follower stands for election; the longest is about "
           "twice as long. In hashicorp/raft this sets both HeartbeatTimeout and ElectionTimeout.",
-          key::above(0), key::setting),
+          key::above(0), key::tuned(Tunes::shipped_wait)),
     field("election_timeout_max", &It::election_timeout_max,
           "Only with paper: the longest random timeout; auto: twice the shortest.", key::or_auto,
           key::above(0), key::setting),

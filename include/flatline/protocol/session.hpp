@@ -41,7 +41,7 @@ inline constexpr auto kShape<It> = shape<It>(
     }},
     field("timeout", &protocol::SessionSettings::timeout,
           "Silence after which a client loses its session, at the next tick.", key::required,
-          key::above(0), key::setting),
+          key::above(0), key::tuned(Tunes::wait)),
     field("tick", &protocol::SessionSettings::tick, "Time between two checks of the leader.",
           key::above(0), key::setting));
 

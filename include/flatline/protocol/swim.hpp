@@ -39,7 +39,7 @@ inline constexpr auto kShape<It> = shape<It>(
     field("members", &It::members, "The nodes that probe each other.", key::required),
     Rule<It>{protocol::alone_in_team},
     field("period", &It::period, "Length of a period. Each member probes one other member in it.",
-          key::above(0), key::setting),
+          key::above(0), key::tuned(Tunes::interval)),
     field("ping_timeout", &It::ping_timeout,
           "How long it waits for an answer before it asks others; auto: a third of the period.",
           key::or_auto, key::above(0), key::setting),
@@ -52,7 +52,7 @@ inline constexpr auto kShape<It> = shape<It>(
     field("suspicion", &It::suspicion,
           "How long a suspected member has to contradict before it is declared dead; 0s: it cannot "
           "contradict; auto: 3 ceil(ln(n + 1)) periods.",
-          key::or_auto, key::setting),
+          key::or_auto, key::tuned(Tunes::wait)),
     protocol::jitter_row<It>(),
     field("phase", &It::phase,
           "spread: the periods of each member begin uniformly within one period; synchronised: all "

@@ -79,7 +79,7 @@ inline constexpr auto kShape<It> = shape<It>(
     field("members", &It::members, "The nodes of the ring, in its order.", key::required),
     Rule<It>{protocol::alone_in_team}, Rule<It>{It::too_many},
     field("token", &It::token, "Silence after which two members declare the token lost.",
-          key::above(0), key::setting),
+          key::above(0), key::tuned(Tunes::shipped_wait)),
     field("token_coefficient", &It::token_coefficient,
           "Each further member adds this much to that time.", key::setting),
     field("consensus", &It::consensus,

@@ -19,11 +19,10 @@
 #include "tune/request/prepared.hpp"
 #include "tune/search/chen.hpp"
 #include "tune/search/offer.hpp"
-#include "tune/search/robust_choice.hpp"
+#include "tune/search/robustness.hpp"
 #include "tune/search/tuner.hpp"
 #include "tune/settings/space.hpp"
 #include "tune/trials/frequency.hpp"
-#include "tune/trials/swept_grid.hpp"
 
 namespace flatline::study {
 namespace {
@@ -86,7 +85,6 @@ class Adviser {
   TrialOptions scaled_options() {
     TrialOptions out = options_for(request_, question_);
     show_states_of_targets(request_, out);
-    out.grid = grid_of(request_, given_, out);
     if (!request_.seen || (request_.system && !request_.evidence())) return out;
     out.troubles = frequency_of(request_, out);
     request_.times = out.troubles.times;
@@ -236,11 +234,10 @@ class Adviser {
         advice_.cautions.push_back(
             report::unknown_headroom_sentence(why_no_headroom(request_, Verdict::met)));
       if (evaluator_.basis() == Basis::recording) choose_in_offer();
-    } else if (evaluator_.basis() == Basis::recording || !request_.survives.empty() ||
-               (request_.seen && !request_.search_interval && !request_.losses)) {
-      pick_across_ranges(today ? &*today : nullptr);
+    } else if (can_be_swept(request_)) {
+      take(swept_setting(request_, given_, question_, options_));
     } else {
-      take(with_useful_interval(best_setting(request_, question_, options_)));
+      pick_across_ranges(today ? &*today : nullptr);
     }
   }
 
@@ -259,31 +256,6 @@ class Adviser {
     for (std::size_t i = 1; rows_.size() > kAlwaysFit && i + 1 < rows_.size(); i += 2) {
       if (rows_[i].first != chosen_ && rows_[i + 1].first != chosen_) rows_[i].second = kOptional;
     }
-  }
-
-  // If the limit on false alarms is missed anyway, another interval has to spare some for sure.
-  Selection with_useful_interval(Selection searched) {
-    const Shown& found = searched.all[searched.chosen];
-    const Duration interval = found.setting.setup->interval();
-    bool is_missed = false;
-    for (std::size_t t = 0; t < request_.targets.size(); ++t)
-      is_missed = is_missed || question_.standing_of_wish(found.figures, t) == Verdict::missed;
-    const Duration given = request_.base().push.interval;
-    if (!request_.search_interval || interval == given ||
-        (interval > given && question_.prefer == Preference::cheap) ||
-        !(found.figures.monthly.mean > 0) || !is_missed ||
-        question_.standing(found.figures, false) != Verdict::met)
-      return searched;
-    TuneRequest as_it_is = request_;
-    as_it_is.search_interval = false;
-    Selection plain = best_setting(as_it_is, question_, options_);
-    const Shown& own = plain.all[plain.chosen];
-    if (own.setting.setup->interval() != given || own.figures.always_suspects ||
-        question_.standing(own.figures, false) != Verdict::met ||
-        own.figures.monthly.lo > found.figures.monthly.hi)
-      return searched;
-    advice_.reasons.push_back(why_not_more_often(request_));
-    return plain;
   }
 
   // Picks a step on the ladder of each range, and takes the best of those.
@@ -417,8 +389,8 @@ class Adviser {
   }
 
   void describe_choice() {
-    if (searched_.is_swept) advice_.candidates[*advice_.chosen].standing = searched_.told.standing;
-    advice_.sweep_headline = searched_.told.headline;
+    if (searched_.is_swept) advice_.candidates[*advice_.chosen].standing = searched_.standing;
+    advice_.sweep_headline = searched_.headline;
     advice_.standing = standing_of_answer(request_, advice_, searched_.is_swept);
     if (outlasting_) add_outlasting(evaluator_, *outlasting_, advice_);
     add_defects(request_, advice_);
@@ -429,13 +401,13 @@ class Adviser {
         request_.system && request_.system->lacks_jvm());
     advice_.cautions = evaluator_.cautions(*chosen_);
     const std::string told =
-        searched_.told.cautions.empty() ? sentence_on_one_offs(advice_) : searched_.told.cautions;
+        searched_.cautions.empty() ? sentence_on_one_offs(advice_) : searched_.cautions;
     if (!told.empty()) advice_.reasons.push_back(told);
     if (!request_.system && !request_.record) {
       const Figures& figures = evaluator_.figures(*chosen_);
       add_robustness(request_, options_, {evaluator_.setting(*chosen_), figures}, searched_,
                      advice_);
-      add_condition_remarks(request_, options_, searched_, advice_);
+      add_condition_remarks(request_, searched_, advice_);
       add_scenario_remarks(request_, figures, searched_, advice_);
     }
     if (!advice_.keeps() && !outlasts_own_silence(evaluator_, *chosen_))

@@ -374,7 +374,7 @@ int tune_command(const Command& command, const Arguments& arguments) {
   RulesFile rules(values);
   Simulation simulation = simulation_of(values);
   simulation.overrides.axes = texts_of(values, "axis");
-  simulation.overrides.is_searched = true;
+  simulation.overrides.is_searched = simulation.overrides.may_lack_waits = true;
   // A profile also sets timers that no search turns, so the whole simulation has to have it.
   for (const std::string& text : texts_of(values, "now")) {
     if (text.starts_with("profile="))

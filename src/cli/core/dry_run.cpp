@@ -47,6 +47,10 @@ void print_plan(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
             << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
             << readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
             << "\nengine: " << name_of(engine) << "\n";
+  if (!plan.chosen.empty())
+    print_text(
+        "These settings only stand in for those that a search will choose. It takes about as long "
+        "again.");
   if (plan.estimates_by_itself && has_estimate(plan))
     print_text("That time includes an estimate down to " + *plan.base.down_to +
                ". With --down-to none, false alarms are only counted.");

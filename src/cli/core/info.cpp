@@ -27,7 +27,7 @@ int validate_command(const Command& command, const Arguments& arguments) {
   if (!parse(command, arguments, options, {"scenario"}, values)) return kOk;
   Overrides overrides;
   overrides.set = texts_of(values, "set");
-  overrides.grid_targets.emplace();
+  overrides.may_lack_waits = true;
   const std::string path = required(values, "scenario", command);
   load_plugins(values);
   const LoadedScenario loaded = loading::add_on::load(path, overrides);

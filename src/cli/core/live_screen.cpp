@@ -17,7 +17,7 @@ namespace {
 const char* words_for(conclusion::Step step) {
   switch (step) {
     case conclusion::Step::crashes:
-      return "timing more crashes";
+      return "deciding an open verdict";
     case conclusion::Step::headroom:
       return "looking for headroom";
     case conclusion::Step::curves:

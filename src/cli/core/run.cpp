@@ -18,6 +18,7 @@
 #include "cli/core/plugins.hpp"
 #include "cli/core/program_runs.hpp"
 #include "cli/core/programs.hpp"
+#include "cli/core/searched.hpp"
 #include "cli/core/shard.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
@@ -107,7 +108,7 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   request.targets = targets_of(values);
   request.simulation.overrides.axes = texts_of(values, "axis");
   request.simulation.overrides.down_to = down_to_of(values);
-  if (request.axes) request.simulation.overrides.grid_targets = request.targets;
+  request.simulation.overrides.may_lack_waits = request.axes;
   request.headroom = option_or(values, "headroom");
   request.out = option_or(values, "out");
   request.record = option_or(values, "record");
@@ -261,7 +262,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
           folder.path(), {plan.worlds.size(), command_to_go_on(request, folder.path()),
                           FLATLINE_VERSION, name_of(engine), results::kEdition, plan.with_detection,
                           request.product, is_piped(request.scenario) ? "" : request.scenario,
-                          request.simulation.overrides.set, request.simulation.overrides.axes}),
+                          request.simulation.overrides.set, request.simulation.overrides.axes, plan.chosen}),
       kInputOutput);
   keep_programs(folder, request.programs);
   if (const std::string earlier = results::earlier_rows(folder.path());
@@ -312,6 +313,8 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   loaded.scenario.targets = conclusion::with_given(loaded.scenario.targets, request.targets);
   if (loaded.product)
     loading::set_default_state(loaded.scenario.targets, loaded.product->verdict_state());
+  if (request.axes)
+    loaded = with_chosen_axes(std::move(loaded), !request.dry_run, request.simulation.jobs, request.view.quiet);
   sweep::Plan plan = plan_to_run(loaded, request.axes, request.view.quiet);
   plan.with_detection = request.with_detection;
   if (const std::string rare = request.view.quiet || has_estimate(plan) ? "" : sim::too_short(plan.base);

@@ -117,6 +117,7 @@ int merge_command(const Command& command, const Arguments& arguments) {
                           begun->command + shard_to_begin_with(path));
   const auto taken = value_or_fail(folder.take(), kInputOutput);
   if (taken == results::ResultsFolder::Taken::complete) return show_stored(folder, plan, view);
+  plan.chosen = begun->chosen;
   const bool was_left_out = left_out_detection(plan, folder);
   plan.with_detection = !was_left_out && !values.contains(kNoDetection);
   const std::vector<std::size_t> missing = sweep::missing_worlds(plan, folder);

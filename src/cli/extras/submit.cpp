@@ -21,6 +21,7 @@
 #include "cli/core/folder.hpp"
 #include "cli/core/plugins.hpp"
 #include "cli/core/program_runs.hpp"
+#include "cli/core/searched.hpp"
 #include "cli/core/simulation.hpp"
 #include "cli/core/terminal.hpp"
 #include "folders/results_folder.hpp"
@@ -215,7 +216,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   constexpr double kShort = 60;  // seconds
   Overrides overrides{texts_of(values, "set"), texts_of(values, "axis"), option_or(values, "seed")};
   overrides.down_to = down_to_of(values);
-  overrides.grid_targets.emplace();
+  overrides.may_lack_waits = true;
   Work work;
   study::Submission& what = work.what;
   what.cpus = count_from_one(values, "cpus");
@@ -230,6 +231,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   LoadedScenario loaded = loading::add_on::load(scenario, overrides, option_or(values, "out"));
   require_programs(loaded.scenario);
   print_remarks(loaded);
+  loaded = with_chosen_axes(std::move(loaded), true, all_cores(), false);
   work.plan = plan_to_run(loaded, true, false);
   work.plan.with_detection = !values.contains(kNoDetection);
   what.memory = memory_of(values, size_of(work.plan).bytes * static_cast<double>(what.cpus));

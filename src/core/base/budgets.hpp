@@ -74,8 +74,26 @@ inline constexpr double kTeamEstimateNs = 1.4e9;
 inline constexpr double kLongTeamEstimateNs = 6 * kSecond;
 inline constexpr double kMostTeamEstimateNs = 20 * kSecond;
 
+// The search for a setting.
+
+/// All its probes. After that, it lists what it has found so far.
+inline constexpr double kSearchNs = 90 * kSecond;
+/// The table gets further intervals and dense curves, all usual waits, or a few waits beside those
+/// of the choice, as long as its lines for the choice take less than this.
+inline constexpr double kTableWithCurvesNs = 3 * kSecond;
+inline constexpr double kDenseTableNs = 6 * kSecond;
+inline constexpr double kSparseTableNs = 12 * kSecond;
+/// After a probe that takes more, the search settles for coarser steps.
+inline constexpr double kDearProbeNs = 1.5 * kSecond;
+/// The run of a probe for a detector that learns from its heartbeats.
+inline constexpr double kProbeHeartbeats = 3e5;
+
 // The trials of a conclusion.
 
+/// The further work on open rates, if the user limits them, and if the rule only aims at one. The
+/// small teams that need it take about half of their price.
+inline constexpr double kFurtherRatesNs = 240 * kSecond;
+inline constexpr double kFurtherRatesOfAimNs = 12 * kSecond;
 /// The further crash experiments of one setting in its first and second round, and of all.
 inline constexpr double kFirstCrashRoundNs = 1.5 * kSecond;
 inline constexpr double kSecondCrashRoundNs = 5 * kSecond;
@@ -91,10 +109,8 @@ inline constexpr double kGroupOfChoiceNs = 3 * kSecond;
 inline constexpr double kRerunEstimateNs = 15 * kSecond;
 /// All curves together.
 inline constexpr double kCurvesNs = 60 * kSecond;
-/// Each of the two searches for a value that is not listed.
-inline constexpr double kUnlistedValueNs = 15 * kSecond;
-/// The sweep of shorter intervals, if every setting is too slow.
-inline constexpr double kFasterStepNs = 30 * kSecond;
+/// The search for a value that the user's axes do not list.
+inline constexpr double kUnlistedValueNs = 20 * kSecond;
 /// Margins and the faint line of a worse world share this part of the estimate's work, but have at
 /// least so much for each margin. The line gets what the margins' share leaves, or its own least.
 inline constexpr double kCaveatsOfEstimate = 0.5, kMarginsOfCaveats = 0.8;

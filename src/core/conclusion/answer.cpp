@@ -11,10 +11,8 @@
 #include "conclusion/choice/stored_choice.hpp"
 #include "conclusion/curves/whole_curves.hpp"
 #include "conclusion/forecast.hpp"
-#include "conclusion/steps/faster_step.hpp"
 #include "conclusion/steps/next_step.hpp"
-#include "conclusion/trials/current_plan.hpp"
-#include "conclusion/trials/further_crashes.hpp"
+#include "conclusion/trials/further_work.hpp"
 #include "loading/add_ons.hpp"
 
 namespace flatline::conclusion {
@@ -48,12 +46,13 @@ Conclusion& summed_up(Conclusion& c, const Question& question) {
   return c;
 }
 
-// The step after the curves have named their values. A current setting that holds needs none.
-std::optional<NextStep> step_after_curves(const Conclusion& c, const Question& question,
-                                          Findings& findings, const sweep::Control& control) {
-  if (only_current_holds(c)) return std::nullopt;
-  if (c.unlisted()) return next_step(c, question);
-  return faster_step(c, question, findings, control).or_else([&] { return c.next; });
+void add_unlisted_values(Conclusion& c, const Question& question, Findings& findings,
+                         const sweep::Control& control) {
+  const UnlistedValues& values = find_once(
+      findings.unlisted, [&] { return unlisted_values(c, with_usual_limit(question), control); });
+  if (values.between) c.curves.between = setting_at(c, *values.between);
+  if (values.safer) c.curves.safer = setting_at(c, *values.safer);
+  if (c.unlisted()) c.next = next_step(c, question);
 }
 
 }  // namespace
@@ -78,13 +77,13 @@ Conclusion answer(Origin origin, Question question, const sweep::Control& contro
     return std::move(summed_up(c, question));
 
   // What the screen and the page add. None of it changes a verdict or the choice.
-  c.current = current_of(c, question, findings, control);
-  if (!only_current_holds(c)) c.curves.safer = longest_wait(c);
+  if (!c.keeps_unlisted) c.curves.safer = longest_wait(c);
   onlooker.on_choice(summed_up(c, question));
 
   steps.begin(Step::curves);
-  c.curves = curves_of(c, question, findings, control);
-  c.next = step_after_curves(c, question, findings, control);
+  constexpr double kShareOfLines = 0.5;
+  c.curves.lines = lines_of(c, control.part(0, kShareOfLines));
+  add_unlisted_values(c, question, findings, control.part(kShareOfLines, 1 - kShareOfLines));
   c.assumptions = assumptions_of(c, question);
   summed_up(c, question);
 
@@ -104,7 +103,7 @@ MeasuredTable measured_table(Origin origin, const Question& question, const swee
     complete(*job);
     origin = table_of_folder(job->folder.path(), std::move(job->plan));
   }
-  // Most tables need no further crashes, so that step begins with its first progress.
+  // Most tables need no further work, so that step begins with its first progress.
   sweep::Control of_crashes = control.silent();
   of_crashes.on_progress = [&, has_begun = false](const sweep::Progress& progress) mutable {
     if (!std::exchange(has_begun, true) && onlooker.on_step)
@@ -112,7 +111,7 @@ MeasuredTable measured_table(Origin origin, const Question& question, const swee
     control.report(progress.done);
   };
   MeasuredTable table =
-      with_further_crashes(std::get<MeasuredTable>(std::move(origin)), question, of_crashes);
+      with_further_work(std::get<MeasuredTable>(std::move(origin)), question, of_crashes);
   if (const auto survival =
           table.folder.empty() ? std::nullopt : loading::add_on::survival_in(table.folder))
     table.survives = survival->text;
@@ -123,8 +122,8 @@ MeasuredTable measured_table(Origin origin, const Question& question, const swee
 Conclusion with_unlisted_values(Conclusion c, const sweep::Control& control) {
   const Question& question = *c.asked.question;
   Findings findings;
-  c.curves = curves_of(c, question, findings, control);
-  if (c.unlisted()) c.next = next_step(c, question);
+  if (!c.keeps_unlisted) c.curves.safer = longest_wait(c);
+  add_unlisted_values(c, question, findings, control);
   return std::move(summed_up(c, question));
 }
 
@@ -137,7 +136,7 @@ Shown shown_in(const std::string& folder) {
 }
 
 Conclusion as_shown(MeasuredTable table, const Shown& shown) {
-  Asked asked = asked_by(shown.question);
+  Asked asked = asked_by(for_table(shown.question, table));
   Grid grid = value_or_fail(read_grid(table, asked), kInputOutput);
   Conclusion c{decide_by_rows(std::move(table), std::move(asked), std::move(grid), shown.cell)};
   // The page may have had other targets, or more crash experiments.

@@ -29,16 +29,18 @@ struct Caveats {
   bool counts_loss = false;            ///< The estimate of its team cannot force loss.
   bool has_forgetful_monitor = false;  ///< Its restarts leave crashes undetected.
   bool misses_gray_failures = false;   ///< The choice cannot detect them.
-  bool has_empty_window = false;       ///< That is why restarts trip the choice, if they do.
+  /// The longest pause that the choice survives. Only if the scenario has no pauses.
+  std::optional<double> survives_s = {};
+  bool has_empty_window = false;  ///< That is why restarts trip the choice, if they do.
 };
 
 /// The lines between the listed settings, and the values on them that are worth naming.
 struct Curves {
   MeasuredLines lines = {};
-  /// It surely meets the targets, and is clearly better than the choice by the preference.
+  /// It surely meets the targets. The choice does not, or is clearly worse by the preference.
   std::optional<MeasuredSetting> between = {};
-  /// It meets the targets, or has the headroom, where no listed setting does. If only the time has
-  /// a limit, it is much quieter.
+  /// It has the headroom that no listed setting has. Or only the time has a limit, and it is much
+  /// quieter.
   std::optional<MeasuredSetting> safer = {};
 };
 
@@ -62,21 +64,19 @@ struct NextStep {
   enum class Kind : std::uint8_t {
     unlisted_value,  ///< Lists a value that meets the targets.
     headroom_value,  ///< Lists a value that has the headroom.
-    faster_values,   ///< Lists shorter intervals and waits, of which one meets the targets.
     estimate,
     longer_run,
     nearest_limit
   };
   Kind kind = Kind::nearest_limit;
   std::vector<std::string> add;
-  double seconds = 0;        ///< About how long one core takes for it, if that is known.
-  std::string setting = {};  ///< Of faster_values: the one that the sweep will choose.
+  double seconds = 0;  ///< About how long one core takes for it, if that is known.
   /// Another --out for the step, if the command has one. A folder holds one plan.
   std::string out = {};
 
   [[nodiscard]] std::vector<std::string> options() const {
     std::vector<std::string> all = add;
-    if (!out.empty() && kind != Kind::nearest_limit) all.insert(all.end(), {"--out", out});
+    if (!out.empty()) all.insert(all.end(), {"--out", out});
     return all;
   }
 };
@@ -92,7 +92,6 @@ struct Alternatives {
 /// A part that the depth of the question does not need stays empty.
 struct Conclusion : Decision {
   Caveats caveats = {};
-  std::optional<Current> current = {};  ///< Only where no axis lists it.
   Curves curves = {};
   std::optional<NextStep> next = {};
   std::optional<WayToDecide> to_decide = {};  ///< If the choice is open, and there is no such step.

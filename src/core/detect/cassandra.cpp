@@ -168,6 +168,7 @@ Entry cassandra_entry() {
           .dial()
           .above(0)
           .to(kLargestThreshold)
+          .in_product(5, 16)
           .by_default(8.0)
           .rule(),
       Parameter::duration("fd_initial_value",

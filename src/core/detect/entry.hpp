@@ -99,6 +99,12 @@ class Parameter {
     return std::move(*this);
   }
 
+  /// The search keeps to this range, although the simulation takes more.
+  Parameter&& in_product(double min, double max) && {
+    info.product_min = min;
+    info.product_max = max;
+    return std::move(*this);
+  }
   /// The one that is turned to have the detector act later and err less.
   Parameter&& dial() && {
     info.dial = true;

@@ -4,6 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "base/shell_path.hpp"
+#include "base/words.hpp"
+#include "loading/edits.hpp"
 #include "results/store.hpp"
 
 namespace flatline::folders {
@@ -44,15 +47,34 @@ void compare(const Json& there, const Json& here, const std::string& place,
   }
 }
 
+// flatline chooses the settings of a short scenario for its limits.
+std::string on_limits(const std::string& folder, const Json& there, const Json& here) {
+  const auto limits = [](const Json& scenario) {
+    std::vector<std::string> all;
+    for (const Json& one : scenario.value("targets", Json::array()))
+      all.push_back(one.dump(-1, ' ', false, Json::error_handler_t::replace));
+    return all.empty() ? "no limit" : joined(all, " and ");
+  };
+  if (limits(there) == limits(here)) 
+    return "its settings were chosen by another command or an earlier flatline. Name another "
+           "--out, or open it with flatline report " + path_for_shell(folder);
+  return "its settings were chosen for " + limits(there) + ", and now the limits are " + limits(here) +
+         ". Name another --out, or judge its settings by the new limits with flatline report " + path_for_shell(folder);
+}
+
 }  // namespace
 
 std::string what_differs(const std::string& folder, const sweep::Plan& plan) {
   const auto text = results::read_file(folder + "/scenario.json");
   if (!text.ok()) return {};
-  const Json there = Json::parse(text.value(), nullptr, false);
-  const Json here = Json::parse(plan.resolved, nullptr, false);
+  std::vector<std::string> chosen = plan.chosen;
+  if (const auto manifest = results::read_manifest(folder); manifest && manifest.value().chosen)
+    chosen.append_range(*manifest.value().chosen);
+  const Json there = Json::parse(loading::as_written(text.value(), chosen), nullptr, false);
+  const Json here = Json::parse(loading::as_written(plan.resolved, chosen), nullptr, false);
   std::vector<std::string> found;
   if (!there.is_discarded()) compare(there, here, "", found);
+  if (found.empty() && !chosen.empty() && there.is_object()) return on_limits(folder, there, here);
   std::string out;
   for (std::size_t i = 0; i < std::min(found.size(), kNamed); ++i)
     out += (i == 0 ? "" : "; ") + found[i];

@@ -95,6 +95,7 @@ sweep::Plan stored_plan(const std::string& folder, const results::Manifest& mani
   const std::string path = folder + "/scenario.json";
   if (loading::file_sha256(path) != manifest.scenario_sha256) fail(kInvalid, path + " was changed");
   sweep::Plan plan = plan_of(loading::add_on::load(path, {}), was_swept(manifest));
+  plan.chosen = manifest.chosen.value_or(std::vector<std::string>());
   if (manifest.complete && plan.rows != manifest.rows)
     fail(kInvalid, path + " has other rows than the folder");
   for (const sweep::NamedFile& file : plan.files) {
@@ -128,6 +129,7 @@ results::Manifest manifest_for(const sweep::Plan& plan, const MadeBy& made_by) {
   manifest.inputs = made_by.inputs;
   manifest.swept = sweep::summary_of(plan).is_swept;
   manifest.product = made_by.product;
+  if (!plan.chosen.empty()) manifest.chosen = plan.chosen;
   if (declines_estimate(plan)) manifest.down_to = scenario::kNoEstimate;
   if (!made_by.input.empty()) {
     manifest.input = made_by.input;

@@ -4,8 +4,6 @@
 
 #include "base/budgets.hpp"
 #include "base/text.hpp"
-#include "scenario/node.hpp"
-#include "scenario/places.hpp"
 
 namespace flatline::init {
 namespace {
@@ -74,33 +72,6 @@ PingGrid ping_grid(Duration interval, Duration wait, bool is_tcp, std::optional<
           axis_between(std::min(wait, within) / 4, round_above(std::max(wait * 2, within)), kept,
                        is_tcp ? kWaitsOverTcp : kWaitsOverUdp),
           within, is_tcp ? budget::kChosenRunHeartbeats : budget::kChosenRunOfUdpPings};
-}
-
-std::optional<Duration> time_at(const scenario::Document& document, const std::string& name) {
-  const auto places = document.places(name);
-  const scenario::Node* const node =
-      places ? scenario::node_at(document.root(), places.value().front()) : nullptr;
-  const auto time = parse_duration(node != nullptr ? node->text : "");
-  return time ? std::optional(time.value()) : std::nullopt;
-}
-
-std::optional<TimeAxis> other_wait(const scenario::Document& document,
-                                   const std::vector<scenario::Target>& targets) {
-  std::vector<scenario::Target> of_verdict = targets;
-  std::erase_if(of_verdict, [](const scenario::Target& one) { return one.state == "suspected"; });
-  const std::optional<Duration> limit = time_limit_of(of_verdict), first = time_limit_of(targets);
-  if (!limit || !first) return std::nullopt;
-  if (time_at(document, "dead_after")) {
-    const Duration rest = *first < *limit ? *limit - *first : *limit / 2;
-    return TimeAxis{"dead_after", {round_near(rest / 2), just_below(rest * 96 / 100)}};
-  }
-  // A team needs part of the limit to notice a silence, and to agree on it.
-  for (const std::string name : {"fail_after", "suspicion", "election_timeout", "ttl", "grace"}) {
-    if (document.root().find("detectors") == nullptr && document.places(name))
-      return TimeAxis{
-          name, {round_near(*limit / 4), round_near(*limit * 2 / 5), just_below(*limit * 2 / 3)}};
-  }
-  return std::nullopt;
 }
 
 }  // namespace flatline::init

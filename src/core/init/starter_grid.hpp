@@ -1,5 +1,5 @@
 #pragma once
-// The grid around a setting: that of `flatline init`, and of a scenario that lists no values.
+// The grid around a setting, as `flatline init` writes it.
 
 #include <cstdint>
 #include <optional>
@@ -33,18 +33,5 @@ struct PingGrid {
 };
 /// The same for pings. Over UDP it leaves room for five failures in a row.
 PingGrid ping_grid(Duration interval, Duration wait, bool is_tcp, std::optional<Duration> limit);
-
-/// Values for one key of a scenario.
-struct TimeAxis {
-  std::string name;
-  Times values;
-};
-/// Values of the wait that `timeout` does not cover, which fit the limits on the time: a detector's
-/// `dead_after`, or the wait of a team. Empty if the scenario has none, or nothing limits the time.
-std::optional<TimeAxis> other_wait(const scenario::Document& document,
-                                   const std::vector<scenario::Target>& targets);
-
-/// The first value of a time in the file, such as "timeout".
-std::optional<Duration> time_at(const scenario::Document& document, const std::string& name);
 
 }  // namespace flatline::init

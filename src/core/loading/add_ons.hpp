@@ -11,6 +11,7 @@
 #include "loading/loading.hpp"
 #include "results/row_batches.hpp"
 #include "results/source.hpp"
+#include "sweep/control.hpp"
 
 namespace flatline::loading::add_on {
 
@@ -36,6 +37,11 @@ struct Survival {
 };
 /// Nothing unless the folder holds a simulation of a product.
 std::optional<Survival> survival_in(const std::string& folder);
+
+/// The longest pause, in seconds, after which the first detector or the protocol makes no false
+/// alarm in this state. Nothing if that is unknown. Throws Failure(kInterrupted).
+std::optional<double> pause_survived(const scenario::Scenario& scenario, const std::string& state,
+                                     const sweep::Control& control);
 
 // The group `logs`.
 

@@ -1,18 +1,19 @@
 #include "loading/completion.hpp"
 
 #include <algorithm>
-#include <variant>
 
 #include "base/budgets.hpp"
 #include "base/failure.hpp"
 #include "base/text.hpp"
-#include "base/words.hpp"
 #include "init/starter_grid.hpp"
 #include "loading/loading.hpp"
 #include "rare/estimate.hpp"
+#include "scenario/axis_places.hpp"
+#include "scenario/keys.hpp"
 #include "scenario/node.hpp"
 #include "scenario/places.hpp"
 #include "sim/uncertainty/knowledge.hpp"
+#include "sweep/dial.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::loading {
@@ -79,116 +80,101 @@ Document with_detectors(const Document& document, const Scenario& own) {
   return with_key(with_key(document, "/detectors", both), "/current", "none");
 }
 
-std::string json_list(const init::Times& times) {
-  std::vector<std::string> values;
-  values.reserve(times.size());
-  for (const Duration time : times) values.push_back(init::json_time(time));
-  return "[" + joined(values, ", ") + "]";
+// The protocols of a scenario, each with its JSON pointer.
+std::vector<std::pair<const scenario::Member*, std::string>> protocols_in(
+    const Document& document) {
+  std::vector<std::pair<const scenario::Member*, std::string>> out;
+  const auto add = [&](const scenario::Node* way, const std::string& place) {
+    if (way == nullptr || way->kind != scenario::Kind::object || way->members.size() != 1) return;
+    const scenario::Member& protocol = way->members.front();
+    out.emplace_back(&protocol, scenario::child(place, std::string_view(protocol.name)));
+  };
+  const scenario::Node* const ways = scenario::swept_ways(document.root());
+  add(document.root().find("watch"), "/watch");
+  for (std::size_t w = 0; ways != nullptr && w < ways->members.size(); ++w)
+    add(&ways->members[w].value, scenario::child("/sweep/watch", w));
+  return out;
 }
 
-// Adds the axes that neither the file nor an option has.
-class Axes {
- public:
-  Axes(Document document, const Overrides& overrides) : document_(std::move(document)) {
-    std::vector<std::string> names;
-    if (const scenario::Node* const axes = document_.root().find("sweep")) {
-      for (const scenario::Member& axis : axes->members) names.push_back(axis.name);
+// A stand-in only has to be valid, because the search replaces it.
+std::string stand_in_for(const scenario::Member& protocol) {
+  constexpr std::int64_t kIntervals = 15;
+  const scenario::Key* const key = scenario::tuned_key(protocol.name, Tunes::interval);
+  const scenario::Node* const own = key != nullptr ? protocol.value.find(key->name) : nullptr;
+  const auto interval = parse_duration(own != nullptr ? own->text : "");
+  return format_duration((interval ? interval.value() : seconds(1)) * kIntervals);
+}
+
+// Whether the protocol is valid only with a wait, as gossip is in one of its styles.
+bool needs_wait(const Document& document, const scenario::Member& protocol, const std::string& wait,
+                const std::string& folder, const scenario::ReadOptions& options) {
+  const std::string way =
+      "{" + scenario::in_quotes(protocol.name) + ":" + json_of(protocol.value) + "}";
+  const Document alone = with_key(document.without("/sweep"), "/watch", way);
+  const auto problems = [&](const Document& one) {
+    const Result<Scenario> read = outline_of(one, folder, options);
+    return read ? 0 : std::ranges::count_if(read.problems(), [](const Problem& problem) {
+      return problem.pointer.starts_with("/watch");
+    });
+  };
+  const auto filled =
+      alone.with("/watch/" + protocol.name + "/" + wait, stand_in_for(protocol), "");
+  return filled && problems(alone) > 0 && problems(filled.value()) == 0;
+}
+
+void add_protocol_waits(Completed& out, const std::string& folder,
+                        const scenario::ReadOptions& options) {
+  const Document written = out.document;
+  for (const auto& [protocol, place] : protocols_in(written)) {
+    const scenario::Key* const key = scenario::tuned_key(protocol->name, Tunes::wait);
+    if (key == nullptr || protocol->value.find(key->name) != nullptr ||
+        !needs_wait(written, *protocol, std::string(key->name), folder, options))
+      continue;
+    out.chosen.push_back(scenario::child(place, key->name));
+    out.document = with_key(out.document, out.chosen.back(), stand_in_for(*protocol));
+  }
+}
+
+void add_detector_waits(Completed& out) {
+  const Document written = out.document;
+  const scenario::Node* const list = written.root().find("detectors");
+  for (std::size_t d = 0; list != nullptr && d < list->members.size(); ++d) {
+    for (const scenario::Member& kind : list->members[d].value.members) {
+      const detect::DetectorInfo* const info = detect::find_detector(kind.name);
+      const auto at = info != nullptr && kind.value.kind == scenario::Kind::object
+                          ? sweep::dial_of(*info)
+                          : std::nullopt;
+      if (!at) continue;
+      const detect::ParameterInfo& dial = info->parameters[*at];
+      // An unknown key may be the wait, misspelt.
+      const auto is_unknown = [&](const scenario::Member& one) {
+        return !std::ranges::contains(info->parameters, one.name, &detect::ParameterInfo::name);
+      };
+      if (dial.default_value || dial.optional || kind.value.find(dial.name) != nullptr ||
+          std::ranges::any_of(kind.value.members, is_unknown))
+        continue;
+      out.chosen.push_back(scenario::child("/detectors", d) + "/" + kind.name + "/" + dial.name);
+      const bool is_share = dial.max > 0 && dial.max <= 1;
+      out.document = with_key(out.document, out.chosen.back(),
+                              dial.type == detect::ParameterType::duration ? "15s"
+                              : is_share                                   ? "0.99"
+                                                                           : "8");
     }
-    for (const std::string& text : overrides.axes) names.push_back(text.substr(0, text.find('=')));
-    for (const std::string& name : names) {
-      if (const auto places = document_.places(name))
-        taken_.insert(taken_.end(), places.value().begin(), places.value().end());
-    }
-  }
-
-  bool add(const std::string& name, const std::string& values) {
-    const auto places = document_.places(name);
-    const auto is_taken = [&](const std::string& place) {
-      return std::ranges::contains(taken_, place);
-    };
-    if (!places || std::ranges::any_of(places.value(), is_taken)) return false;
-    put(name, values);
-    return true;
-  }
-  void restrict_to(const std::string& where) {
-    if (!where.empty() && document_.root().find("sweep")->find("where") == nullptr)
-      put("where", scenario::in_quotes(where));
-  }
-  [[nodiscard]] const Document& document() const { return document_; }
-
- private:
-  void put(const std::string& name, const std::string& value) {
-    if (!has_key(document_, "sweep")) document_ = with_key(document_, "/sweep", "{}");
-    document_ = with_key(document_, "/sweep/" + name, value);
-  }
-
-  Document document_;
-  std::vector<std::string> taken_;
-};
-
-void add_other_wait(Axes& axes, const std::vector<scenario::Target>& targets) {
-  std::optional<init::TimeAxis> wait = init::other_wait(axes.document(), targets);
-  if (!wait) return;
-  if (const std::optional<Duration> own = init::time_at(axes.document(), wait->name))
-    wait->values.push_back(*own);
-  std::ranges::sort(wait->values);
-  wait->values.erase(std::unique(wait->values.begin(), wait->values.end()), wait->values.end());
-  axes.add(wait->name, json_list(wait->values));
-}
-
-// The wait of phi_exponential grows in step with its threshold, and that of the others more slowly.
-void add_thresholds(Axes& axes, const Scenario& own, const init::PushGrid& grid) {
-  const auto places = axes.document().places("threshold");
-  for (const scenario::DetectorEntry& one : own.detectors) {
-    const std::string_view kind = one.info->name;
-    const std::string name =
-        places && places.value().size() == 1 ? "threshold" : one.label + ".threshold";
-    if (kind == "phi_exponential") {
-      axes.add(name, "[" + init::thresholds_beside(grid.timeouts, grid.intervals.front()) + "]");
-    } else if (kind == "phi_normal") {
-      axes.add(name, "[4, 8, 16, 50, 200, 1000]");
-    } else if (kind.starts_with("phi_") || kind == "akka" || kind == "cassandra" ||
-               kind == "hazelcast" || kind == "chitchat") {
-      axes.add(name, "[4, 6, 8, 10, 12, 16]");
-    }
   }
 }
 
-// What the length of the run depends on.
-struct Workload {
-  init::Times intervals;
-  Duration longest_wait;
-  double heartbeats = budget::kChosenRunHeartbeats;
-};
-
-Workload add_axes(Axes& axes, const Scenario& own, std::optional<Duration> limit) {
-  const Duration interval = own.push.interval;
-  const bool is_tcp = world::has_tcp(own.world);
-  if (const auto* const pull = std::get_if<protocol::PullSettings>(&own.watch)) {
-    const init::PingGrid grid = init::ping_grid(pull->interval, pull->asks.timeout, is_tcp, limit);
-    axes.add("interval", json_list(grid.intervals));
-    if (!is_tcp) axes.add("fall", "[1, 3, 5]");
-    axes.add("timeout", json_list(grid.waits));
-    return {grid.intervals, grid.waits.back(), grid.pings};
-  }
-  const init::PushGrid grid = init::push_grid(
-      interval, init::time_at(axes.document(), "timeout").value_or(interval * init::kUsualMisses),
-      is_tcp, limit);
-  // Each group that is watched in its own way keeps its interval.
-  const bool has_intervals =
-      !axes.document().watches_in_several_ways() && axes.add("interval", json_list(grid.intervals));
-  const bool has_timeouts = axes.add("timeout", json_list(grid.timeouts));
-  add_thresholds(axes, own, grid);
-  if (has_intervals && has_timeouts) axes.restrict_to(grid.where);
-  return {grid.intervals, grid.timeouts.back()};
-}
-
-// Whether no protocol has a timeout of its own.
-bool has_only_detectors(const Document& document) {
-  const auto places = document.places("timeout");
-  return places && std::ranges::all_of(places.value(), [](const std::string& place) {
-           return place.starts_with("/detectors/");
-         });
+// Only a wait that the user wrote, or a real product's default, makes a current setting.
+bool has_current_wait(const Completed& out, const Document& written, const Scenario& own) {
+  const auto is_first = [](const std::string& place) { return place.starts_with("/detectors/0/"); };
+  if (!own.detectors.front().by_protocol) return std::ranges::none_of(out.chosen, is_first);
+  const scenario::Member& protocol = written.root().find("watch")->members.front();
+  const scenario::Key* const wait = scenario::tuned_key(protocol.name, Tunes::wait);
+  if (wait == nullptr || wait->tunes == Tunes::shipped_wait) return true;
+  const scenario::Node* const value = protocol.value.find(wait->name);
+  const scenario::Key* const answer = scenario::tuned_key(protocol.name, Tunes::answer_wait);
+  const bool is_ping =
+      value != nullptr && answer != nullptr && value->text == "1" && world::has_tcp(own.world);
+  return (is_ping ? protocol.value.find(answer->name) : value) != nullptr;
 }
 
 // Twice the time until the last fault with a set time begins, so that its effects are in the run.
@@ -222,9 +208,33 @@ std::optional<Duration> whole_periods(const Scenario& own, Duration usual) {
 
 }  // namespace
 
-Document completed(Document document, const std::string& folder,
-                   const scenario::ReadOptions& options, const Overrides& overrides) {
-  if (document.root().kind != scenario::Kind::object) return document;
+Duration chosen_duration(const Document& document, const Scenario& own,
+                         const std::vector<Duration>& intervals, Duration longest_wait,
+                         bool is_swept) {
+  // Each ping over UDP is an event of its own.
+  const bool has_udp_pings = is_swept && own.push.asks && !world::has_tcp(own.world);
+  const double heartbeats = own.team        ? budget::kChosenRunOfTeamMessages
+                            : has_udp_pings ? budget::kChosenRunOfUdpPings
+                                            : budget::kChosenRunHeartbeats;
+  const Duration length = init::run_length(intervals, static_cast<std::int64_t>(pairs_of(own)),
+                                           longest_wait, heartbeats);
+  const Duration usual = std::max(length, length_for_faults(document));
+  return whole_periods(own, usual).value_or(usual);
+}
+
+void choose_duration(LoadedScenario& loaded) {
+  const Scenario& own = loaded.scenario;
+  const Duration length =
+      chosen_duration(loaded.document, own, {own.push.interval}, own.push.interval * 10, false);
+  if (length > own.duration)
+    loaded.document = with_key(loaded.document, "/duration", init::json_time(length));
+  loaded.chosen.emplace_back("/duration");
+  read_again(loaded);
+}
+
+Completed completed(Document document, const std::string& folder,
+                    const scenario::ReadOptions& options, const Overrides& overrides) {
+  if (document.root().kind != scenario::Kind::object) return {document};
   // A --set may name a key of a detector that is not chosen yet.
   std::vector<std::string> later;
   for (const std::string& text : overrides.set) {
@@ -236,33 +246,32 @@ Document completed(Document document, const std::string& folder,
       document = with_overrides(std::move(document), {text});
     }
   }
-  const std::optional<Scenario> unjudged = without_judge(document, folder, options);
-  if (unjudged) document = with_detectors(document, *unjudged);
-  document = with_overrides(std::move(document), later);
-  if (!unjudged && has_key(document, "duration")) return document;
-
-  const Result<Scenario> outline = outline_of(document, folder, options);
-  if (!outline) refuse(outline.problems(), document, folder, options);
-  const Scenario& own = outline.value();
-  Workload load{{own.push.interval},
-                own.push.interval * 10,
-                own.team ? budget::kChosenRunOfTeamMessages : budget::kChosenRunHeartbeats};
-  if (overrides.grid_targets) {
-    Axes axes(document, overrides);
-    const std::vector<scenario::Target>& targets =
-        init::time_limit_of(*overrides.grid_targets) ? *overrides.grid_targets : own.targets;
-    const bool is_one_way = !document.watches_in_several_ways();
-    if (!own.team && (is_one_way || has_only_detectors(document)))
-      load = add_axes(axes, own, init::time_limit_of(targets));
-    if (is_one_way) add_other_wait(axes, targets);
-    document = axes.document();
+  Completed out{document};
+  if (overrides.may_lack_waits) {
+    add_protocol_waits(out, folder, options);
+    add_detector_waits(out);
   }
-  if (has_key(document, "duration")) return document;
-  const Duration length = init::run_length(load.intervals, static_cast<std::int64_t>(pairs_of(own)),
-                                           load.longest_wait, load.heartbeats);
-  const Duration usual = std::max(length, length_for_faults(document));
-  return with_key(document, "/duration",
-                  init::json_time(whole_periods(own, usual).value_or(usual)));
+  if (const std::optional<Scenario> unjudged = without_judge(out.document, folder, options)) {
+    out.document = with_detectors(out.document, *unjudged);
+    out.chosen.insert(out.chosen.end(), {"/detectors", "/current"});
+  }
+  out.document = with_overrides(std::move(out.document), later);
+  if (out.chosen.empty() && has_key(out.document, "duration")) return out;
+
+  const Result<Scenario> outline = outline_of(out.document, folder, options);
+  if (!outline) refuse(outline.problems(), out.document, folder, options);
+  const Scenario& own = outline.value();
+  if (overrides.may_lack_waits && !has_key(out.document, "current") &&
+      !has_current_wait(out, document, own)) {
+    out.document = with_key(out.document, "/current", "none");
+    out.chosen.emplace_back("/current");
+  }
+  if (has_key(out.document, "duration")) return out;
+  const Duration length =
+      chosen_duration(out.document, own, {own.push.interval}, own.push.interval * 10, false);
+  out.document = with_key(out.document, "/duration", init::json_time(length));
+  out.chosen.emplace_back("/duration");
+  return out;
 }
 
 }  // namespace flatline::loading

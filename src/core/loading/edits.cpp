@@ -9,6 +9,7 @@
 #include "base/words.hpp"
 #include "qos/fault_kinds.hpp"
 #include "results/table.hpp"
+#include "scenario/node.hpp"
 
 namespace flatline::loading {
 namespace {
@@ -203,6 +204,21 @@ std::string edits_between(const std::string& before, const std::string& after) {
   } catch (const Json::exception&) {
     return "";
   }
+}
+
+std::string as_written(const std::string& resolved, const std::vector<std::string>& chosen) {
+  Json scenario = Json::parse(resolved, nullptr, false);
+  if (!scenario.is_object()) return resolved;
+  for (std::string part : chosen) {
+    // A resolved scenario lists its protocols in "watch".
+    if (part.starts_with("/sweep/watch/") && scenario.value("watch", Json()).is_array())
+      part.erase(0, part.find('/', 1));
+    if (!scenario::split_pointer(part)) continue;
+    const Json::json_pointer place(part);
+    if (scenario.contains(place) && scenario[place.parent_pointer()].is_object())
+      scenario[place.parent_pointer()].erase(place.back());
+  }
+  return scenario.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 std::map<std::string, std::string> protocol_values(const std::string& resolved) {

@@ -48,9 +48,8 @@ struct Overrides {
   bool is_searched = false;  ///< tune tries the values of the axes, each with all that it changes.
 
   std::optional<std::string> down_to = {};  ///< Empty: as the file says.
-  /// The targets of a sweep's options. If set, an incomplete scenario gets a grid that reaches
-  /// them.
-  std::optional<std::vector<scenario::Target>> grid_targets = {};
+  /// A search may choose the waits, so the scenario need not have them.
+  bool may_lack_waits = false;
 };
 
 /// Throws Failure(kUsage) if two --axis have one name: the second would undo the first.

@@ -16,6 +16,7 @@
 #include "scenario/axis_places.hpp"
 #include "scenario/node.hpp"
 #include "sim/external/programs.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::loading {
 namespace {
@@ -170,15 +171,37 @@ scenario::Document with_programs(scenario::Document document) {
 
 LoadedScenario load_file(ScenarioFile file, const Overrides& overrides) {
   const scenario::ReadOptions options = add_on::file_readers();
-  return validated(
-      completed(with_programs(std::move(file.document)), file.folder, options, overrides),
-      file.folder, options, overrides);
+  Completed whole =
+      completed(with_programs(std::move(file.document)), file.folder, options, overrides);
+  LoadedScenario out = validated(std::move(whole.document), file.folder, options, overrides);
+  out.chosen = std::move(whole.chosen);
+  return out;
 }
 
 sweep::Plan plan_of(const LoadedScenario& loaded, bool axes) {
-  return value_or_fail(
+  sweep::Plan plan = value_or_fail(
       sweep::make_plan(loaded.document, loaded.scenario, loaded.folder, loaded.options, axes),
       kInvalid);
+  plan.chosen = loaded.chosen;
+  return plan;
+}
+
+void read_again(LoadedScenario& loaded) {
+  scenario::Scenario read = value_or_fail(
+      scenario::read_scenario(loaded.document, loaded.folder, loaded.options), kInvalid);
+  read.targets = loaded.scenario.targets;
+  read.headroom = loaded.scenario.headroom;
+  read.prefer = loaded.scenario.prefer;
+  loaded.scenario = std::move(read);
+}
+
+LoadedScenario scenario_of(const sweep::Plan& plan) {
+  sweep::Written written = written_of(plan);
+  written.options.sweep = true;
+  LoadedScenario out{std::move(written.document), plan.base, std::move(written.folder),
+                     std::move(written.options),  nullptr,   plan.chosen};
+  read_again(out);
+  return out;
 }
 
 void set_default_state(std::vector<scenario::Target>& targets, const std::string& state) {

@@ -37,6 +37,9 @@ struct LoadedScenario {
   std::string folder;             ///< Where relative file names start.
   scenario::ReadOptions options;  ///< How it was read, for reading it again with changes.
   std::shared_ptr<const ProductNotes> product;  ///< Null unless it is the scenario of a product.
+  /// JSON pointers of the parts that flatline has chosen. A sweep searches its axes if there are
+  /// any.
+  std::vector<std::string> chosen = {};
 };
 
 /// A file that is valid JSON, but not yet known to be a valid scenario.
@@ -81,5 +84,12 @@ sweep::Plan plan_of(const LoadedScenario& loaded, bool axes);
 
 /// Targets that name no state get this one.
 void set_default_state(std::vector<scenario::Target>& targets, const std::string& state);
+
+/// Reads the scenario from its changed document. It keeps its targets, headroom and preference,
+/// which options may have set. Throws Failure(kInvalid).
+void read_again(LoadedScenario& loaded);
+
+/// The scenario of a plan. REQUIRES: make_plan() made the plan, and it outlives the result.
+LoadedScenario scenario_of(const sweep::Plan& plan);
 
 }  // namespace flatline::loading

@@ -22,6 +22,12 @@ std::optional<add_on::Survival> add_on::survival_in(const std::string& /*folder*
   return std::nullopt;
 }
 
+std::optional<double> add_on::pause_survived(const scenario::Scenario& /*scenario*/,
+                                             const std::string& /*state*/,
+                                             const sweep::Control& /*control*/) {
+  return std::nullopt;
+}
+
 // Without readers, a scenario that names a file is refused.
 scenario::ReadOptions add_on::file_readers() {
   return {};

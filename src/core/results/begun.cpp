@@ -75,6 +75,7 @@ Result<std::monostate> note_begun(const std::string& folder, const Begun& begun)
                                     {"input", begun.input},
                                     {"set", begun.set},
                                     {"axes", begun.axes},
+                                    {"chosen", begun.chosen},
                                     {kWritten, digests_noted(folder)}};
   return keep_note(folder, note);
 }
@@ -118,7 +119,8 @@ std::optional<Begun> read_begun(const std::string& folder) {
   begun.with_detection = detection == note.end() || *detection != false;
   if (note.contains("product") && note["product"].is_string()) begun.product = note["product"];
   if (note.contains("input") && note["input"].is_string()) begun.input = note["input"];
-  for (const auto& [name, list] : {std::pair("set", &begun.set), std::pair("axes", &begun.axes)}) {
+  for (const auto& [name, list] :
+       {std::pair("set", &begun.set), {"axes", &begun.axes}, {"chosen", &begun.chosen}}) {
     if (!note.contains(name)) continue;
     for (const auto& text : note[name]) {
       if (text.is_string()) list->push_back(text);

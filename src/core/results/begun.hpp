@@ -21,7 +21,7 @@ struct Begun {
   bool with_detection = true;        ///< Whether the command asks for detection.csv.
   std::string product = {};          ///< As in the manifest, like these three.
   std::string input = {};
-  std::vector<std::string> set = {}, axes = {};
+  std::vector<std::string> set = {}, axes = {}, chosen = {};
 };
 
 /// Notes in a folder that is ours what was begun there; gone when the run is finished.

@@ -46,6 +46,7 @@ void for_each_key(AnyManifest& m, Visit visit) {
   visit("input", Kind::text, m.input);
   visit("set", Kind::texts, m.set);
   visit("axes", Kind::texts, m.axes);
+  visit("chosen", Kind::texts, m.chosen);
   visit("down_to", Kind::text, m.down_to);
   visit("estimate_sha256", Kind::hash, m.estimate_sha256);
 }

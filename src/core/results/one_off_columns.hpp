@@ -20,6 +20,8 @@ inline constexpr std::uint64_t kFirstWithEstimate = 12;
 inline constexpr std::uint64_t kFirstWithOneTable = 15;
 /// The first edition in which a waking monitor trips `first`, and restarts make a group in a team.
 inline constexpr std::uint64_t kFirstWithMomentaryAlarms = 19;
+/// The first edition whose default preference is `safe`.
+inline constexpr std::uint64_t kFirstWithSafeChoice = 20;
 
 inline constexpr const char* kOneOffMistakes = "one_off_mistakes";
 /// These measures, "mistakes" and its causes stand a second time, from a run without such faults.

@@ -93,6 +93,8 @@ struct Manifest {
   /// pipe.
   std::optional<std::string> input = {};
   std::optional<std::vector<std::string>> set = {}, axes = {};
+  /// JSON pointers of the parts of scenario.json that flatline has chosen.
+  std::optional<std::vector<std::string>> chosen = {};
   /// "none" if false alarms are only to be counted, so that no estimate comes by itself.
   std::optional<std::string> down_to = {};
   /// Only in editions 12 to 14. It ties estimate.csv to these tables.

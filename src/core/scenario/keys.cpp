@@ -202,4 +202,21 @@ std::vector<std::string> shape_names() {
   return names;
 }
 
+const Key* tuned_key(std::string_view protocol, Tunes part) {
+  const Key* const kind = find_key("watch", protocol);
+  if (kind == nullptr) return nullptr;
+  for (const Key& key : keys_of(kind->shape)) {
+    if (std::min(key.tunes, Tunes::wait) == part) return &key;
+  }
+  return nullptr;
+}
+
+Tunes tuning_of(std::string_view name) {
+  Tunes out = Tunes::nothing;
+  for (const Key& protocol : keys_of("watch")) {
+    if (const Key* const key = find_key(protocol.shape, name)) out = std::max(out, key->tunes);
+  }
+  return std::min(out, Tunes::wait);
+}
+
 }  // namespace flatline::scenario

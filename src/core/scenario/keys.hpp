@@ -47,6 +47,11 @@ std::vector<Key> keys_of(const detect::DetectorInfo& info);
 const Key* find_key(std::span<const Key> keys, std::string_view name);
 const Key* find_key(std::string_view object, std::string_view name);
 
+/// The part that the protocols give to their keys of this name.
+Tunes tuning_of(std::string_view name);
+/// The protocol's key with this part. A shipped wait counts as a wait. May be null.
+const Key* tuned_key(std::string_view protocol, Tunes part);
+
 /// The names that such an object, or a detector, may hold, in table order.
 std::vector<std::string> key_names(std::string_view object);
 

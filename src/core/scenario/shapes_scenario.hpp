@@ -227,10 +227,12 @@ inline constexpr auto kScenario = shape<Scenario>(
           "among all settings that meet them.",
           key::from(1.0, 10.0)),
     field("prefer", &Scenario::prefer,
-          "Which of the settings that meet the targets is chosen. fast: the one that detects "
-          "crashes soonest; quiet: the one with the fewest false alarms; cheap: the one with the "
-          "fewest messages. Absent: quiet if the time has a limit, and otherwise fast.",
-          key::words({{"fast", Preference::fast},
+          "Which of the settings that meet the targets is chosen. safe, or absent: the smallest "
+          "change to the current setting, with room for error; fast: the one that detects crashes "
+          "soonest; quiet: the one with the fewest false alarms; cheap: the one with the fewest "
+          "messages.",
+          key::words({{"safe", Preference::safe},
+                      {"fast", Preference::fast},
                       {"quiet", Preference::quiet},
                       {"cheap", Preference::cheap}})),
     field("current", &Scenario::has_current,
@@ -306,7 +308,7 @@ inline constexpr auto kScenario = shape<Scenario>(
         key::of("detector"), key::from(1), key::setting),
     row("sweep", Takes::axes,
         "Axes by name with their values; every combination is simulated. If the scenario lacks its "
-        "duration or its detectors, a sweep adds the missing axes of flatline init.",
+        "duration, its detectors or a required wait, a sweep searches for the missing axes.",
         key::of("axis"), key::if_absent("{}")));
 
 }  // namespace flatline::scenario

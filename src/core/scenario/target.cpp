@@ -77,9 +77,12 @@ Result<Target> detection_target(std::string_view quantile_text, std::string_view
   const auto most = parse_duration(bound);
   if (!most.ok()) return most.problems();
   if (most.value().ns == 0) return problem("no crash is detected within 0s", "a time above 0s");
+  // Tables give times in the unit that the user counts in.
+  const std::string_view unit = bound.substr(std::min(bound.size(), bound.find_first_not_of("0123456789")));
+  const bool is_plain = unit == "ms" || unit == "s" || unit == "m" || unit == "h";
   return Target{std::string(known->measure), most.value().seconds(), "",
                 std::string(kDetection) + " " + std::string(first->name) +
-                    " <= " + format_duration(most.value())};
+                    " <= " + (is_plain ? std::string(bound) : format_duration(most.value()))};
 }
 
 // "1 per node-month", "20/week per cluster"

@@ -150,8 +150,8 @@ std::string where_of(const Plan& plan) {
   return plan.planner ? plan.planner->where_text() : "";
 }
 
-std::optional<Plan> with_value(const Plan& plan, const PlacedAxis& axis, const std::string& value) {
-  return plan.planner->plan_with(axis.axis.name + "=" + value);
+Written written_of(const Plan& plan) {
+  return plan.planner->written();
 }
 
 std::optional<protocol::PullSettings> only_pull(const Plan& plan) {

@@ -93,8 +93,14 @@ Plan without_shared_counts(Plan plan);
 
 std::vector<sim::JudgedSetting> settings_in(const std::vector<Cell>& cells);
 
-/// The plan with this one value in place of those of the axis. Empty if that is not valid.
-std::optional<Plan> with_value(const Plan& plan, const PlacedAxis& axis, const std::string& value);
+/// What a plan was made from. Its `options` are valid as long as the plan is.
+struct Written {
+  scenario::Document document;
+  std::string folder;
+  scenario::ReadOptions options;
+};
+/// REQUIRES: make_plan() made the plan.
+Written written_of(const Plan& plan);
 
 /// The settings of `pull` in the first world, if all worlds have the same way to watch.
 std::optional<protocol::PullSettings> only_pull(const Plan& plan);

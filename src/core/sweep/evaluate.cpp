@@ -17,7 +17,12 @@ Evaluated evaluate(const World& world, Want want, Budget& budget, const Control&
   budget.spend(count_ns(world));
   Measured measured{.count = {{}, *std::move(count)}};
   return measure(world, want, measured, budget, control).transform([&] {
-    return rows_of(world, measured);
+    std::vector<SettingRows> settings = rows_of(world, measured);
+    if (measured.trips.empty()) return settings;
+    std::vector<std::size_t> next(settings.size());
+    for (const sim::JudgedRow& judged : judged_rows(world))
+      settings[judged.setting][next[judged.setting]++].set_trips(measured.trips[judged.tallied]);
+    return settings;
   });
 }
 

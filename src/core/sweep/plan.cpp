@@ -101,17 +101,20 @@ World Plan::world(std::size_t w) const {
 
 std::string Plan::sha256(const std::string& version) const {
   scenario::Scenario named = base;
+  // Further lines name the plug-ins.
+  const auto is_of = [&](std::uint64_t edition) {
+    return version.substr(0, version.find('\n')) == results::name_of_edition(edition);
+  };
   // The first edition forgot them.
-  if (version.starts_with(results::name_of_edition(1))) named.idle_detectors.clear();
+  if (is_of(1)) named.idle_detectors.clear();
   std::string moved = planner ? planner->moved_defaults() : "";
   for (std::uint64_t edition = 1; edition < results::kFirstWithMovedDefaults; ++edition) {
-    if (version.starts_with(results::name_of_edition(edition))) moved.clear();
+    if (is_of(edition)) moved.clear();
   }
   // Earlier editions know a folder without the estimate that comes by itself.
   const std::string own = estimates_by_itself ? *std::exchange(named.down_to, {}) : "";
-  const bool is_todays = version.starts_with(results::name_of_edition(results::kEdition));
   return results::sha256_hex(version + "\n" + scenario::resolved_without_texts(named) + "\n" +
-                             worlds_sha256 + "\n" + moved + (is_todays ? own : ""));
+                             worlds_sha256 + "\n" + moved + (is_of(results::kEdition) ? own : ""));
 }
 
 Result<Plan> make_plan(const scenario::Document& document, const scenario::Scenario& base,

@@ -88,8 +88,9 @@ struct Plan {
   /// The question has brought the "down_to", so `resolved` lacks it, and the work has a limit.
   bool estimates_by_itself = false;
   bool has_groups = false;  ///< The watched nodes of some world differ in their links or faults.
-  std::shared_ptr<const Planner> planner =
-      {};  ///< Internal. Null unless make_plan() made the plan.
+  /// JSON pointers of the parts of `resolved` that flatline has chosen, and not the user.
+  std::vector<std::string> chosen = {};
+  std::shared_ptr<const Planner> planner = {};  ///< Internal. Null unless make_plan() made the plan.
 
   /// World number `w`. REQUIRES: w < worlds.size(). May be called from several threads.
   [[nodiscard]] World world(std::size_t w) const;

@@ -273,17 +273,6 @@ std::vector<Assignment> Planner::assignments(const WorldOutline& outline, std::s
   return out;
 }
 
-std::optional<Plan> Planner::plan_with(const std::string& axis) const {
-  const auto document = scenario::with_axis(with_sweep_, axis, "--axis");
-  if (!document) return std::nullopt;
-  scenario::ReadOptions options = options_;
-  options.sweep = true;
-  const auto base = scenario::read_scenario(document.value(), base_folder_, options);
-  if (!base) return std::nullopt;
-  Result<Plan> plan = make_plan(document.value(), base.value(), base_folder_, options, true);
-  return plan ? std::optional(std::move(plan).value()) : std::nullopt;
-}
-
 void Planner::place_axes(bool all, Problems& problems) {
   for (const scenario::Axis& axis : base_.sweep.axes) {
     if (!all && axis.name != "watch") continue;

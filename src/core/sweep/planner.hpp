@@ -51,14 +51,13 @@ class Planner : public std::enable_shared_from_this<Planner> {
   [[nodiscard]] bool declines_estimate() const {
     return !base_.down_to && document_.root().find("down_to") != nullptr;
   }
+  [[nodiscard]] Written written() const { return {with_sweep_, base_folder_, options_}; }
   [[nodiscard]] const std::string& where_text() const { return where_text_; }
   [[nodiscard]] const PlanSummary& summary() const { return summary_; }
   /// The worlds in which an axis has changed a default of the base. The plan's digest needs them.
   [[nodiscard]] const std::string& moved_defaults() const { return moved_defaults_; }
   [[nodiscard]] std::vector<Assignment> assignments(const WorldOutline& outline,
                                                     std::size_t cell) const;
-  /// The plan of the scenario with this axis, which is written as for --axis. Empty if it has none.
-  [[nodiscard]] std::optional<Plan> plan_with(const std::string& axis) const;
   /// The scenario of a combination, by the values of its world axes.
   [[nodiscard]] scenario::Scenario scenario_with(const std::vector<std::string>& values) const;
   /// The plan once more, with a world for each value of `fall` and `rise`.

@@ -70,7 +70,7 @@ bool fits(const std::string& header, const std::string& rows) {
 // The measures that were added after edition 10 stand last, so that earlier columns keep their
 // places.
 bool is_added(const std::string& column, std::uint64_t after_edition = 10) {
-  static_assert(results::kEdition == 19, "name the measures that the new edition adds");
+  static_assert(results::kEdition == 20, "name the measures that the new edition adds");
   if (column.starts_with(results::kCountedRate) || column.starts_with(results::kWorstGroup))
     return after_edition < results::kFirstWithOneTable;
   if (column == "never_trusted_nodes") return after_edition < 13;

@@ -10,6 +10,7 @@
 #include "product_study/product.hpp"
 #include "product_study/product_folder.hpp"
 #include "product_study/store_outage.hpp"
+#include "product_study/tolerance.hpp"
 #include "world/link_rules.hpp"
 
 namespace flatline::study {
@@ -84,6 +85,12 @@ LoadedScenario add_on::load(const std::string& given, const Overrides& overrides
 std::string add_on::verdict_state(const results::Source& source) {
   const auto product = study::product_of(source);
   return product ? product->dial().state : "";
+}
+
+std::optional<double> add_on::pause_survived(const scenario::Scenario& scenario,
+                                             const std::string& state,
+                                             const sweep::Control& control) {
+  return study::tolerance_of(scenario, state, study::Interruption::stop, {control}).survives_s();
 }
 
 std::optional<add_on::Survival> add_on::survival_in(const std::string& folder) {

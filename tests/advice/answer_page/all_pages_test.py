@@ -75,7 +75,9 @@ class Statements(Pages):
         heat_map = re.sub("<[^>]*>", "", re.search('<figure id="heat_map">.*?</figure>', page, re.S)[0])
         named = re.findall(r'<th scope="row">timeout ([\d.]+ m?s), every ([\d.]+ m?s)<', page)
         self.assertGreater(len(named), 2)
-        for timeout, interval in named:
+        # The short table gives each time in one unit.
+        for timeout, interval in ([re.sub(r"^(0\.\d+) s", lambda m: f"{float(m[1]) * 1000:g} ms", time) for time in row]
+                                  for row in named):
             self.assertIn(f"\n{timeout}", heat_map)
             self.assertIn(f"every {interval}", heat_map)
             self.assertIn(f"interval {interval}, timeout {timeout}<", page)

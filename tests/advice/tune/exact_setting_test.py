@@ -13,7 +13,8 @@ TARGETS = ("--within", "20s", "--at-most", "20/day")
 
 
 def world(**changes):
-    keys = estimated(**{"link": {"delay": "5ms"}, "detectors": [TIMEOUT], "duration": "1d", **changes})
+    keys = estimated(**{"link": {"delay": "5ms"}, "detectors": [TIMEOUT], "duration": "1d", "current": "none",
+                        **changes})
     return {key: value for key, value in keys.items() if value is not None}
 
 
@@ -32,7 +33,7 @@ class ExactSetting(ProgramTest):
     def test_a_ping_keeps_its_fall_and_has_the_times_that_an_operator_sets(self):
         scenario = pings({"timeout": ["1s", "4s"]}, next="after_reply")
         answer = self.tuned(scenario, "--search", "between", "--now", "timeout=7s")
-        self.assertEqual([answer["setting"][key] for key in ("interval", "timeout", "fall")], ["1s", "4s", 1])
+        self.assertEqual([answer["setting"][key] for key in ("interval", "timeout", "fall")], ["1s", "5s", 1])
         self.assertEqual(answer["now"]["setting"]["timeout"], "7s")
         self.assertAlmostEqual(answer["now"]["detection_time_p99_s"], 8, delta=0.1)
         self.assertEqual(self.tuned(pings(None))["setting"]["fall"], 1)
@@ -59,7 +60,8 @@ class ExactSetting(ProgramTest):
     def test_a_search_between_the_values_keeps_to_where(self):
         axes = {"timeout": ["2s", "9s"], "interval": ["1s"], "where": "timeout >= 4 * interval"}
         for more in ([], ["--survives", "1s"]):
-            timeout = self.tuned(world(sweep=axes, duration="1h"), "--search", "between", *more)["setting"]["timeout"]
+            scenario = world(sweep=axes, duration="1h", prefer="fast")
+            timeout = self.tuned(scenario, "--search", "between", *more)["setting"]["timeout"]
             self.assertTrue(4 <= float(timeout.removesuffix("s")) <= 5, timeout)
 
     def test_a_setting_must_be_allowed_under_every_condition(self):
@@ -67,7 +69,7 @@ class ExactSetting(ProgramTest):
         self.assertEqual(self.tuned(world(sweep=axes))["setting"]["timeout"], "9.5s")
         axes["where"] = "(timeout > 6s and loss > 0) or (timeout < 6s and loss == 0)"
         self.write("s.json", world(sweep=axes))
-        self.refuse(10, ["tune", "s.json", *TARGETS], "no setting under every condition")
+        self.refuse(10, ["tune", "s.json", *TARGETS, "-q"], "no setting under every condition")
 
     def test_the_answer_shows_the_largest_cluster(self):
         scenario = world(faults=[PAUSES], sweep={"timeout": ["2500ms"], "worker": [2, 8]})
@@ -80,11 +82,11 @@ class ExactSetting(ProgramTest):
         faults = [{"stall": {"nodes": "worker/0", "at": "10m", "length": "1m"}},
                   {"crash": {"nodes": "worker", "mean_time_between": "1h", "down": "2m"}}]
         scenario = world(watch={"gossip": {"members": "worker", "fail_after": "9s"}}, detectors=None, faults=faults,
-                         duration="2h")
+                         duration="2h", sweep={"fail_after": ["9s"]})
         answer = self.tuned(scenario, targets=["--at-most", "5/day"])
         self.assertEqual(answer["verdict"], "missed")
         self.assertLess(answer["false_alarms_per_node_month"]["hi"], 150)
-        self.assertRegex(answer["sentences"][0], "^The setting misses your limits, because of the stall at 10")
+        self.assertRegex(answer["sentences"][0], "^No listed setting meets your limits, but fail_after")
         self.assertRegex(answer["sentences"][1], "has false alarms during the stall at 10")
 
     @slow

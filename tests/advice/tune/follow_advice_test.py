@@ -72,6 +72,9 @@ class FollowAdvice(ProgramTest):
         text = self.answer("sweep", file, *case.options, *options, "--summary", "--out", out).out
         choice = json.loads((self.folder / out / "conclusion.json").read_text())["choice"]
         self.assertIsNotNone(choice, "sweep names no setting")
+        if choice["cell"] is None:  # The current setting stays, and no axis lists it.
+            pairs = [pair.split("=", 1) for pair in choice["set"]]
+            return Swept(text, choice, setting_in(choice["label"], pairs, case.keys))
         with open(self.folder / out / "cells.csv", newline="") as cells:
             row = next(row for row in csv.DictReader(cells) if int(row["cell"]) == choice["cell"])
         return Swept(text, choice, setting_of_row(row, case))

@@ -42,9 +42,9 @@ class FreeValues(ProgramTest):
         self.assertLessEqual(answer["detection_time_s"]["p99"], 5)
 
     def test_the_chosen_value_outlasts_a_one_off_fault(self):
-        answer = self.tuned(estimated(link=LINK, faults=[STALL_ONCE]), *MONTHLY)
+        answer = self.tuned(estimated(link=LINK, faults=[STALL_ONCE], prefer="fast"), *MONTHLY)
         self.assertTrue(31 <= seconds_of(answer) <= 32, answer["setting"])
-        self.assertIn("This setting outlasts the stall at 10 min, but", answer["sentences"][1])
+        self.assertIn("This setting outlasts the stall at 10 min", answer["sentences"][1])
 
     @slow
     def test_the_chosen_value_outlasts_a_slow_start_that_comes_once(self):
@@ -55,7 +55,7 @@ class FreeValues(ProgramTest):
     def test_a_restart_that_trips_every_value_in_time_is_named(self):
         restart = {"crash": {"nodes": "worker/0", "at": "10m", "recover_after": "2s", "slow_start": "20s"}}
         answer = self.tuned(estimated(link=LINK, faults=[restart, PAUSES]), *MONTHLY, "--within", "8s", code=10)
-        self.assertIn("because of the restart", answer["sentences"][0])
+        self.assertIn("because of restarts", answer["sentences"][0])
 
     def test_the_figures_beside_an_unlisted_value_name_their_setting(self):
         scenario = estimated(link=LINK, faults=[STALL_ONCE], sweep={"timeout": ["5s", "10s", "60s"]})
@@ -66,12 +66,13 @@ class FreeValues(ProgramTest):
     def test_a_one_off_fault_that_no_value_in_time_outlasts_comes_first(self):
         scenario = estimated(link=LINK, faults=[STALL_ONCE, PAUSES])
         answer = self.tuned(scenario, *MONTHLY, "--within", "10s", code=10)
-        self.assertRegex(answer["sentences"][0], "^No setting meets your targets, because of the stall at 10 min")
+        self.assertRegex(answer["sentences"][0], "^No setting meets your limits, because of the stall at 10 min")
         self.assertEqual([target["standing"] for target in answer["targets"]], ["met", "missed"])
         self.assertLess(answer["false_alarms_per_node_month"]["hi"], 1)
 
     def test_a_one_off_fault_changes_no_choice_without_a_limit_on_false_alarms(self):
-        self.assertEqual(seconds_of(self.tuned(estimated(link=LINK, faults=[STALL_ONCE]), "--within", "10s")), 9.9)
+        scenario = estimated(link=LINK, faults=[STALL_ONCE], current="none")
+        self.assertEqual(seconds_of(self.tuned(scenario, "--within", "10s")), 9.9)
 
     def test_a_one_off_fault_counts_for_a_product_too(self):
         fault = {"stall": {"nodes": "node", "at": "10m", "length": "2m"}}
@@ -81,7 +82,8 @@ class FreeValues(ProgramTest):
     def test_a_limit_per_node_holds_for_the_worst_group(self):
         """A far node loses 3 heartbeats in a row 20 times a month, and 4 in a row 0.41 times. Tolerance: 25 %."""
         answer = self.tuned(estimated(nodes={"near": 49, "far": 1, "monitor": 1}, watch=pushes(["near", "far"]),
-                                      link=LINK, links=[{"from": "far", "to": "monitor", "loss": 0.02}]), *MONTHLY)
+                                      link=LINK, links=[{"from": "far", "to": "monitor", "loss": 0.02}],
+                                      prefer="fast"), *MONTHLY)
         self.assertTrue(4 < seconds_of(answer) < 4.2, answer["setting"])
         self.assertAlmostEqual(answer["false_alarms_per_node_month"]["value"] / 0.41, 1.2, delta=0.45)
         self.assertIn("The rate is that of the worst group, far.", " ".join(answer["sentences"]))
@@ -100,13 +102,14 @@ class FreeValues(ProgramTest):
     @slow
     def test_run_proves_the_fastest_value_too(self):
         for seed in range(1, 7):
-            answer = self.tuned(estimated(link={"delay": "1ms"}, faults=[PAUSES], seed=seed), *MONTHLY)
+            answer = self.tuned(estimated(link={"delay": "1ms"}, faults=[PAUSES], seed=seed, prefer="fast"), *MONTHLY)
             self.assertTrue(4.52 <= seconds_of(answer) <= 4.75, answer["setting"])
 
     @slow
-    def test_a_time_limit_makes_the_quietest_value_the_default(self):
+    def test_each_preference_has_its_own_value(self):
         self.write("s.json", estimated(link={"delay": "1ms"}, faults=[PAUSES]))
-        self.assertTrue(5.7 <= seconds_of(self.data("s.json", *MONTHLY, "--within", "1m")) <= 6.5)
+        self.assertTrue(8 <= seconds_of(self.data("s.json", *MONTHLY, "--within", "1m")) <= 10)
+        self.assertTrue(5.7 <= seconds_of(self.data("s.json", *MONTHLY, "--within", "1m", "--prefer", "quiet")) <= 7)
         self.assertTrue(5.2 <= seconds_of(self.data("s.json", *MONTHLY, "--within", "5500ms")) <= 5.5)
         self.assertTrue(4.52 <= seconds_of(self.data("s.json", *MONTHLY, "--within", "1m", "--prefer", "fast")) <= 4.75)
 

@@ -69,14 +69,16 @@ struct Score {
 };
 
 void judge(const World& world, const Reply& reply, Score& score) {
-  constexpr double kNear = 0.05;
+  // Values have two digits. And an estimate proves no rate that is within a third of its limit.
+  constexpr double kNear = 0.1, kNearRate = 2.0 / 3;
   const double best = world.best_timeout();
   const double monthly = reply.timeout > 0 ? world.monthly(reply.timeout) : 0;
   const bool can_be_met = world.can_be_met();
   const bool holds = can_be_met && monthly <= world.allowed();
   const double off = reply.timeout - best;
-  const bool is_near =
-      can_be_met ? !reply.is_none && std::fabs(off) <= kNear * (reply.p99 - off) : !reply.is_met;
+  const bool is_close =
+      std::fabs(off) <= kNear * (reply.p99 - off) || monthly >= kNearRate * world.allowed();
+  const bool is_near = can_be_met ? !reply.is_none && is_close : !reply.is_met;
   ++score.answers;
   score.met += reply.is_met ? 1 : 0;
   score.held += reply.is_met && holds ? 1 : 0;

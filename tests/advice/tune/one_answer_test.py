@@ -119,6 +119,9 @@ class OneAnswer(ProgramTest):
         if unlisted := re.search(r"^No listed setting .* but (.*) does", page):
             self.assertIn(unlisted[1], answer["sentences"][0])
             marked = re.search(r"the best is (.*?)\.(?: |\n)", page)[1]
+        # The table has the unit of the limit, and tune the usual one.
+        marked = re.sub(r"(\d{4,}) ms", lambda time: f"{int(time[1]) / 1000:g} s", marked)
+        marked = re.sub(r"\b(0\.\d+) s", lambda time: f"{float(time[1]) * 1000:g} ms", marked)
         for name in set(scenario.get("sweep", ["timeout"])) - {"loss"}:
             if name in answer["setting"]:
                 self.assertRegex(marked, rf"(?<![\d.]){re.escape(as_told(answer['setting'][name]))}(?![\d.])")
@@ -141,7 +144,7 @@ class OneAnswer(ProgramTest):
         self.succeed("init")
         for command in (["sweep", "scenario.json", "--why"], ["tune", "scenario.json"]):
             text = self.succeed(*command, "-q").out
-            self.assertRegex(text, r"(?s)^Recommended: a heartbeat every 1 s, with a timeout of 9\.6 s\.\n"
+            self.assertRegex(text, r"(?s)^Recommended: a timeout of 9\.6 s, in place of 3 s\. Keep [^\n]* 1 s\.\n"
                                    r".*It detects [^\n]* 9\.7 s")
             self.assertIn("about 0.1 times a month (0.1 to 0.2)", flowing(text))
             self.assertRegex(text, r" 7\.1 s .* 0\.6 ")
@@ -175,7 +178,7 @@ class OneAnswer(ProgramTest):
     @slow
     def test_a_better_value_between_the_listed_ones_is_that_of_the_sweep(self):
         # 720 pauses a month, of which 0.6 (exp(-(t - 1 s) / 0.6 s) - exp(-t / 0.6 s)) outlast t: one at 4.52 s.
-        self.write("s.json", grid(link={"delay": "1ms"}, sweep={"timeout": ["2s", "12s"]}))
+        self.write("s.json", grid(link={"delay": "1ms"}, sweep={"timeout": ["2s", "12s"]}, prefer="fast"))
         for seed in "123":
             asked = [*MONTHLY, "--seed", seed]
             listed = self.tuned(*asked)[1]
@@ -190,10 +193,10 @@ class OneAnswer(ProgramTest):
     def test_a_sweep_names_a_gap_between_counts_in_which_tune_finds_a_better_one(self):
         """A check fails one time in ten, so 7 in a row come 0.23 times a month, and 6 ten times as often."""
         scenario = checks({"fall": [4, 10]}, {"loss": 0.0513}, fall=3)
-        self.write("s.json", {**scenario, "faults": [], "duration": "10m", "down_to": "1/month"})
+        self.write("s.json", {**scenario, "faults": [], "duration": "10m", "down_to": "1/month", "prefer": "fast"})
         text = flowing(self.succeed("sweep", "s.json", *MONTHLY, "--seed", "5", "--why").out)
         command = "tune s.json --seed 5 --at-most 1/month --axis fall=5,6,7,8,9,10"
-        self.assertIn("The grid jumps from fall 4 to 10.", text)
+        self.assertRegex(text, r"fall [78] [^>]* not listed >")
         self.assertIn("mark a node dead after 7 failures in a row.", flowing(self.succeed(*command.split()).out))
 
     def test_the_figures_are_those_of_the_state_that_the_target_names(self):
@@ -216,9 +219,8 @@ class OneAnswer(ProgramTest):
     @slow
     def test_spelling_out_the_default_preference_changes_nothing(self):
         self.write("s.json", grid(sweep={"interval": ["250ms", "1s"], "timeout": ["4900ms", "8s", "9s"]}))
-        for asked, usual in ((["--within", "10s"], "quiet"), (["--within", "10s", *MONTHLY], "quiet"),
-                             (MONTHLY, "fast")):
-            plain, spelled = self.tuned(*asked)[1], self.tuned(*asked, "--prefer", usual)[1]
+        for asked in (["--within", "10s"], ["--within", "10s", *MONTHLY], MONTHLY):
+            plain, spelled = self.tuned(*asked)[1], self.tuned(*asked, "--prefer", "safe")[1]
             self.assertEqual((plain["setting"], plain["sentences"]), (spelled["setting"], spelled["sentences"]))
 
     def test_another_preference_chooses_among_the_figures_of_the_sweep(self):
@@ -232,7 +234,7 @@ class OneAnswer(ProgramTest):
 
     def test_a_fault_that_comes_once_is_named_beside_the_rate(self):
         self.write("s.json", {**SLOW["a fault that comes once"][0], "sweep": {"timeout": ["6500ms"]}})
-        self.assertIn("has false alarms during the stall at 1 h", " ".join(self.tuned(*MONTHLY)[1]["sentences"]))
+        self.assertIn("The rates omit the stall at 1 h, which trips", " ".join(self.tuned(*MONTHLY)[1]["sentences"]))
 
     def test_a_setting_that_rests_on_a_tie_misses(self):
         # A timeout of 3 s errs after three losses in a row, 2.6 times a month. With any jitter two are enough.

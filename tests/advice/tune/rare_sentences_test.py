@@ -94,7 +94,8 @@ class Tune(Asking):
     @slow
     def test_another_detector_is_named(self):
         detectors = [{"fixed_timeout": {"timeout": "2s"}}, {"phi_exponential": {"threshold": 8}}]
-        self.says("Use fixed_timeout, and set timeout", "tune", self.scenario(detectors=detectors), *TARGETS)
+        self.says("Use fixed_timeout, and set timeout", "tune", self.scenario(detectors=detectors), *TARGETS,
+                  "--survives", "1s")
 
     def test_a_single_setting_is_described(self):
         self.says("As it is", "tune", self.scenario(sweep={"timeout": ["3s"]}))
@@ -130,12 +131,11 @@ class Tune(Asking):
         dead = self.scenario(link={"delay": "1ms", "loss": 1})
         done = self.flatline("tune", dead, "--within", "5s", "--format", "table")
         self.assertEqual(done.code, 10, done)
-        self.assertRegex(flowing(done.out), "cannot work.*The nodes of worker are never trusted")
+        self.assertRegex(flowing(done.out), "cannot work.*the nodes of worker are never trusted")
 
     @slow
-    def test_headroom_needs_a_grid_where_the_estimate_refuses(self):
-        self.says("this scenario needs a grid for it", "tune", self.scenario(evidence={"record": "9000d"}), *TARGETS,
-                  "--headroom", "2")
+    def test_a_free_value_is_counted_until_it_is_proved_where_the_estimate_refuses(self):
+        self.says("Recommended: a timeout of", "tune", self.scenario(evidence={"record": "9000d"}), *TARGETS)
 
     @slow
     def test_a_time_that_no_setting_reaches_is_not_promised(self):

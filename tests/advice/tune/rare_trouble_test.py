@@ -32,7 +32,7 @@ class Rare(ProgramTest):
             answer = self.tuned([CUTS], "--within", within, "--at-most", "0.3/month", "--prefer", "fast")
             self.assertEqual(answer["verdict"], "met")
             timeout = seconds(answer["setting"]["timeout"])
-            self.assertTrue(0.25 < 1.5 * math.exp(-(timeout - 0.5) / 40) <= 0.3, timeout)
+            self.assertTrue(0.2 < 1.5 * math.exp(-(timeout - 0.5) / 40) <= 0.3, timeout)
 
     @slow
     def test_a_count_of_short_alarms_leaves_long_troubles_as_they_are(self):

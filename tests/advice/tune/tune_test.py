@@ -54,9 +54,9 @@ class Tune(ProgramTest):
     def test_a_person_reads_what_to_set_and_what_it_costs(self):
         done = self.succeed("tune", self.write("s.json", lossy()), "--within", "30s", "--at-most", "300/month",
                             "--prefer", "fast", "--quiet")
-        self.assertRegex(done.out, r"^Set timeout to 4\.1 s\.\nIt detects 99 % of crashes within 4\.2 s and "
-                                   r"survives a pause of 3(\.\d)? s\.")
-        self.assertRegex(done.out, r"\nFalse alarms: about 240 times a month \(230 to 260\); your limit is 300\.\n")
+        self.assertRegex(done.out, r"^Recommended: a timeout of 4\.2 s\.\nIt detects 99 % of crashes within 4\.3 s "
+                                   r"and survives a pause of 3(\.\d)? s\.")
+        self.assertRegex(done.out, r"\nFalse alarms: about 230 times a month \(210 to 240\); your limit is 300\.\n")
         self.assertEqual(done.err, "")
 
     @slow
@@ -67,7 +67,7 @@ class Tune(ProgramTest):
         self.assertIn("No setting meets", answer["sentences"][0])
 
     def test_a_short_record_promises_nothing_rare(self):
-        # 33.3 minutes bound a rate to 3.69 in that time: 4,780 a month.
+        # 33.3 minutes bound a rate to 3.69 in that time: 4,780 a month. The hour that is simulated adds 2,660.
         record = {"record": "2000s", "heartbeats": 2000, "rarest_per_hour": 6.64}
         answer = self.tuned(lossy(evidence=record, link={"delay": "50ms"}), "--within", "30s", "--at-most", "1/month",
                             code=10)
@@ -76,7 +76,7 @@ class Tune(ProgramTest):
         self.assertEqual(timeout, 29)  # With 50 ms on the way, 30 s would be too slow.
         text = " ".join(answer["sentences"])
         self.assertIn("33 minutes", text)
-        self.assertIn("at most 4,800 a month", text)
+        self.assertIn("at most 7,500 a month", text)
         self.assertIn("watch 1 node for 120 days", text)  # 3.69 months in all
 
     def ping(self, interval):
@@ -135,7 +135,7 @@ class Tune(ProgramTest):
         # The longest pause in a day of one node decides; each of four monitors sees the same one.
         one = lossy(link={"delay": "1ms"}, faults=[STALLS])
         four = lossy(link={"delay": "1ms"}, faults=[STALLS], nodes={"worker": 1, "monitor": 4})
-        targets = ["--at-most", "360/month"]
+        targets = ["--at-most", "360/month", "--prefer", "fast"]
         # One pause in twelve lasts longer than 12.4 s; and half an interval more.
         for scenario in (one, four):
             timeout = float(self.tuned(scenario, *targets)["setting"]["timeout"].removesuffix("s"))
@@ -147,13 +147,14 @@ class Tune(ProgramTest):
                          detectors=[{"nfd_s": {"shift": "3s"}}])
         answer = self.tuned(scenario, "--search", "interval", "--prefer", "cheap", "--within", "30s", "--at-most",
                             "1/month")
-        # Chen, Toueg and Aguilera (2002) print 9.97 s and 20.03 s, for the longest detection time.
-        self.assertAlmostEqual(float(answer["setting"]["interval"].removesuffix("s")), 9.97, delta=0.15)
-        self.assertAlmostEqual(float(answer["setting"]["shift"].removesuffix("s")), 20.1, delta=0.2)
+        # Chen, Toueg and Aguilera (2002) print 9.97 s and 20.03 s, for the longest detection time. The search
+        # takes the round interval below theirs, and a shift that outlasts as many lost heartbeats.
+        self.assertEqual(answer["setting"]["interval"], "9s")
+        self.assertTrue(18 < float(answer["setting"]["shift"].removesuffix("s")) <= 21, answer["setting"])
 
     def test_values_that_the_scenario_sweeps_are_the_only_ones(self):
         scenario = lossy(sweep={"timeout": ["2500ms", "4500ms", "6500ms", "8500ms"]})
-        answer = self.tuned(scenario, "--at-most", "30/month")
+        answer = self.tuned(scenario, "--at-most", "30/month", "--prefer", "fast")
         self.assertEqual(answer["setting"]["timeout"], "6.5s")
         self.assertEqual([n["setting"]["timeout"] for n in answer["neighbours"]], ["2.5s", "4.5s", "8.5s"])
 
@@ -252,7 +253,7 @@ class Tune(ProgramTest):
         told = self.succeed("tune", self.write("s.json", scenario), "--within", "9s").out
         self.assertRegex(told, r"within 1\.8[0-3] s")  # Two neighbouring bins of the histogram.
         self.write("s.json", {**scenario, "evidence": {"record": "30m"}})
-        self.assertRegex(self.succeed("tune", "s.json", "--within", "9s").out, r"within 1\.8[0-3] s")
+        self.assertRegex(self.succeed("tune", "s.json", "--within", "9s").out, r"\n +1 s +1\.8[0-3] s")
 
     def test_options_that_make_no_sense_are_refused_with_what_would(self):
         path = self.write("s.json", lossy())

@@ -105,6 +105,7 @@ Outcome tuned(const Case& one, std::uint64_t seed) {
   TuneRequest request;
   request.plans = {sweep::make_plan(document, scenario, "", {}, true).value()};
   request.targets = {scenario::parse_at_most(format_number(one.monthly) + "/month").value()};
+  request.prefer = Preference::fast;
   request.execute.engine = sweep::Engine::stream;
   request.execute.jobs = 2;
   const report::Answer answer = tune(request);
@@ -129,7 +130,7 @@ void check(test::Seeds seeds, std::size_t step) {
       const Outcome outcome = tuned(cases()[c], s);
       ++all;
       case_met += outcome.is_met ? 1 : 0;
-      case_near += outcome.slower <= 0.03 ? 1 : 0;
+      case_near += outcome.slower <= 0.1 ? 1 : 0;  // Values have two digits.
     }
     if (std::getenv("FLATLINE_TELL") != nullptr)
       std::fprintf(stderr, "case %zu: %d met, %d near\n", c, case_met, case_near);

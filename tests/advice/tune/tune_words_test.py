@@ -57,7 +57,7 @@ class Told(ProgramTest):
         path = self.write("s.json", stalling(3))
         for wish, scope in (("140/week per cluster", "on all 3 nodes"), ("600/month", "per node")):
             limit, period = wish.split()[0].split("/")
-            told = flowing(self.succeed("tune", path, "--at-most", wish, "--quiet").out)
+            told = flowing(self.succeed("tune", path, "--at-most", wish, "--prefer", "fast", "--quiet").out)
             rate = re.search(rf"about (\d+) times a {period} \(\d+ to \d+\) {scope}; your limit is {limit}\.", told)
             self.assertTrue(rate and 0.7 < int(rate[1]) / int(limit) <= 1, told)
             self.assertIn(f"false alarms {scope}", told)

@@ -110,7 +110,9 @@ class Scenario(ProgramTest):
 
         self.refuse_scenario(detectors("fixed_timeout", timeout="0s"), "/detectors/0/fixed_timeout/timeout",
                              "too small")
-        self.refuse_scenario(detectors("fixed_timeout"), "/detectors/0/fixed_timeout", '"timeout"')
+        # Only a sweep can choose the wait.
+        self.refuse(3, ["run", self.write("s.json", detectors("fixed_timeout"))], "/detectors/0/fixed_timeout",
+                    '"timeout"')
         for name in ("phi_normal", "phi_exponential"):
             self.refuse_scenario(detectors(name, threshold=8, window=0), f"/detectors/0/{name}/window", "too small")
             self.refuse_scenario(detectors(name, threshold=0), f"/detectors/0/{name}/threshold")

@@ -32,7 +32,7 @@ class Proposals(Deciding):
             self.succeed("sweep", "heartbeat", "--set", "duration=1h", "--axis", "misses=5,9", "--out", "r",
                          "--shard", shard)
         self.succeed("merge", "r", "--summary")
-        self.assertEqual(json.loads((self.folder / "r/conclusion.json").read_text())["choice"]["set"], ["misses=5"])
+        self.assertEqual(json.loads((self.folder / "r/conclusion.json").read_text())["choice"]["set"], ["misses=9"])
 
     def test_shards_and_figure_have_the_rates_without_a_one_off_fault(self):
         whole = self.decide(world(faults=[PAUSES, CUT], replications=3))

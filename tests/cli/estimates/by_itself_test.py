@@ -14,7 +14,8 @@ from tiers import slow
 LOSS = 0.05
 GRID = small(link={"delay": "1ms..20ms", "loss": LOSS}, duration="20m", faults=[
     {"partition": {"a": "worker", "b": "monitor", "at": "5m", "length": "4s"}}],
-    sweep={"interval": ["1s", "2s"], "timeout": ["2.5s", "4.5s", "6.5s", "8.5s"]})
+    sweep={"interval": ["1s", "2s"], "timeout": ["2.5s", "4.5s", "6.5s", "8.5s"]}, prefer="fast",
+    current="none")
 del GRID["down_to"]
 RATE = "false_alarms_per_node_month"
 

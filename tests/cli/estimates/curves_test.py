@@ -13,7 +13,7 @@ from tiers import slow
 
 LOSS, MEDIAN, SIGMA = 0.02, 0.05, 0.8
 STEPS = small(link={"delay": {"lognormal": {"median": f"{MEDIAN}s", "sigma": SIGMA}}, "loss": LOSS},
-              down_to="1/year", sweep={"timeout": ["1.5s", "3s", "7s"]})
+              down_to="1/year", sweep={"timeout": ["1.5s", "3s", "7s"]}, prefer="fast")
 RATE, TIMEOUT = "false_alarms_per_node_month", "fixed_timeout.timeout_s"
 DELAYS = [MEDIAN * math.exp(SIGMA * NormalDist().inv_cdf((i + 0.5) / 200)) for i in range(200)]
 
@@ -70,7 +70,8 @@ class Curves(ProgramTest):
         self.sweep(STEPS, "--at-most", "1/month", "--axis", "loss=0.001,0.02")
         self.assertRegex(self.between()["set"][0], r"^timeout=4\.[345]s$")
         self.succeed("report", "a", "--no-margins", "--within", "4s")
-        self.assertIsNone(self.between())
+        timeout, interval = self.between()["set"]  # No wait at the own interval is in time.
+        self.assertRegex(f"{timeout} {interval}", r"^timeout=3\.\ds interval=\d+ms$")
 
     def test_no_value_is_named_that_a_partition_may_trip_if_the_choice_outlasts_it(self):
         cut = {"partition": {"a": "worker", "b": "monitor", "at": "30s", "length": "4s"}}

@@ -102,8 +102,9 @@ class EveryEdition(ProgramTest):
     def test_a_scenario_in_a_folder_of_edition_14_keeps_the_fastest_setting_as_its_default(self):
         folder = self.unpack(DATA / "folders-edition-14.tar.gz")[2]
         self.assertIn("timeout=3.5s", self.reported(folder)["choice"]["set"])
-        for scenario, timeout in ((folder / "scenario.json", "3.5 s"), (folder.with_name("limits.json"), "6.5 s")):
-            self.assertIn(f"timeout of {timeout}", self.succeed("sweep", scenario, "--summary", "--no-margins").out)
+        for scenario, rule in ((folder / "scenario.json", "fast"), (folder.with_name("limits.json"), "safe")):
+            self.succeed("sweep", scenario, "--summary", "--no-margins", "--out", rule)
+            self.assertEqual(json.loads((self.folder / rule / "conclusion.json").read_text())["prefer"], rule)
 
     def test_a_scenario_in_a_folder_of_edition_14_keeps_monitors_that_read_first(self):
         """Members could not say how they wake, so their stored scenarios lack the key."""

@@ -11,7 +11,7 @@ from tiers import slow
 LEFT = DATA / "folders-0.1.0.tar.gz"
 EARLIER = "an earlier flatline"
 OUT_NEW = "with a new --out"
-EDITION = 19  # of today's numbers
+EDITION = 20  # of today's numbers
 
 
 def earlier_columns(header):
@@ -175,7 +175,7 @@ class Fifth(ProgramTest):
         shown = self.succeed("sweep", "once.json", "--out", "finished", "--format", "csv")
         self.assertEqual(shown.out, (self.folder / "finished/cells.csv").read_text())
         self.succeed("sweep", "once.json", "--out", "new", "--down-to", "none")
-        before, now = (self.succeed("report", folder, "--at-most", "1/day", "--summary")
+        before, now = (self.succeed("report", folder, "--at-most", "1/day", "--prefer", "fast", "--summary")
                        for folder in ("finished", "new"))
         self.assertIn(EARLIER, before.err)
         # An older folder has no trials of the fault, so its answer claims less.

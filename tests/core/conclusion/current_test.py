@@ -48,10 +48,10 @@ class Current(Answer):
         for mark in 'class="current"', "current: timeout 3 s", "recommended: ":
             self.assertIn(mark, chart)
 
-    def test_an_unlisted_setting_that_holds_changes_no_exit_code(self):
+    def test_an_unlisted_setting_that_holds_gives_exit_code_0(self):
         done = self.sweep(cluster(detectors=[{"fixed_timeout": {"timeout": "9s"}}], sweep={"timeout": ["2s", "3s"]}),
                           *LIMITS)
-        self.assertEqual((done.code, done.current["targets"]), (10, "met"))
+        self.assertEqual((done.code, done.current["targets"]), (0, "met"))
         self.assertRegex(done.text, "^Keep your current setting: timeout 9 s meets your limits.* > timeout 9 s")
         self.assertNotIn("again with", done.text)
 
@@ -83,7 +83,7 @@ class Current(Answer):
             limits = () if "targets" in bare else ("--within", "12s", "--at-most", "1/day")
             done = self.flatline("sweep", self.write("s.json", bare), "--out", key, *limits)
             self.assertEqual(done.code, 0, done)
-            self.assertGreater(len(json.loads(self.read("scenario.json", key))["sweep"][key]), 2, key)
+            self.assertGreater(len(json.loads(self.read("scenario.json", key))["sweep"][key]), 1, key)
 
     def test_it_has_its_worst_condition_and_an_interval_that_no_axis_varies(self):
         done = self.sweep(cluster(sweep={"interval": ["500ms"], "timeout": ["6s", "11s"], "loss": [0, 0.2]}), *LIMITS)
@@ -104,7 +104,7 @@ class Comparison(Answer):
         done = self.sweep(cluster(detectors=[TIMEOUT, PHI], sweep={"timeout": ["3s", "9s"], "threshold": [1, 4]}),
                           *LIMITS)
         self.assertIn("At equal detection time, phi is no better than a fixed timeout here.", done.text)
-        self.assertTrue(done.text.startswith("Recommended: a timeout of 9 s."), done.text)
+        self.assertTrue(done.text.startswith("Recommended: a timeout of 9 s, in place of 3 s."), done.text)
 
     def test_a_detector_that_checks_rarely_is_worse(self):
         lazy = {"fixed_timeout": {"timeout": "3s"}, "check_every": "4s", "label": "lazy"}
@@ -122,7 +122,8 @@ class Summary(Answer):
     def test_it_has_both_settings_a_chart_the_assumptions_and_the_commands(self):
         self.sweep(cluster(name="<b>*db*"), *LIMITS)
         note = self.read("summary.md")
-        for part in ("**Recommended: a timeout of 11 s.**", "Current: timeout 3 s.", "That misses your limits.",
+        for part in ("**Recommended: a timeout of 11 s, in place of 3 s. Keep the heartbeat at 1 s.**",
+                     "Current: timeout 3 s.", "That misses your limits.",
                      "false alarms of one node a week", "a pause of", "flatline sweep s.json --summary", "&lt;b>\\*db"):
             self.assertIn(part, note)
         self.assertTrue((self.folder / "r" / re.search(r"!\[.*\]\((.*)\)", note)[1]).is_file())

@@ -7,7 +7,7 @@ import re
 from decisions import PAUSES, Deciding, timeout, world
 from program import main
 
-LOSSY = {"link": {"delay": "1ms..9ms", "loss": 0.03}, "faults": []}
+LOSSY = {"link": {"delay": "1ms..9ms", "loss": 0.03}, "faults": [], "current": "none"}
 
 
 class ExactSetting(Deciding):
@@ -25,7 +25,7 @@ class ExactSetting(Deciding):
         scenario = world(detectors=[timeout("2m", label="slow"), timeout(label="own", dead_after="1s")], sweep={
             "loss": [0, 0.001], "/watch/push/interval": ["4s"], "own.timeout": ["9s", "70s"],
             "own.dead_after": ["1s", "17s"]})
-        choice = self.decide(scenario).choice
+        choice = self.decide(scenario, "--prefer", "quiet").choice
         self.assertEqual((choice["label"], choice["set"]),
                          ("own", ["/watch/push/interval=4s", "own.timeout=9s", "own.dead_after=17s"]))
         again = self.decide(scenario, *(f"--set={one}" for one in choice["set"]), command="run")
@@ -33,7 +33,7 @@ class ExactSetting(Deciding):
 
     def test_a_row_of_a_condition_names_a_setting_that_is_not_the_choice(self):
         answer = self.decide(world(sweep={"timeout": ["25s", "60s"], "loss": [0, 0.1],
-                                          "where": "timeout > 30s or loss == 0"}))
+                                          "where": "timeout > 30s or loss == 0"}), "--prefer", "quiet")
         self.assertIn("loss 0 %: timeout 25 s", answer.text)
 
     def test_axes_that_where_ties_are_one_line(self):
@@ -69,7 +69,7 @@ class OneVerdict(Deciding):
         a, b = (self.decide(world(), targets=(*order, "--at-most", "2/day")) for order in (limits, limits[::-1]))
         self.assertEqual(a.choice, b.choice)
         for answer in (a, b):
-            self.assertRegex(answer.text, r"timeout 8 s .* missed")
+            self.assertRegex(answer.text, r"timeout 8 s .* quietest in time")
             self.assertIn("--within p50:18s", answer.text)
 
     def test_the_proposed_estimate_decides_a_limit_of_the_cluster(self):
@@ -84,9 +84,10 @@ class Facts(Deciding):
     def test_no_order_breaks_a_tie(self):
         both = [timeout("15s", label="a"), timeout("15.2s", label="b")]
         for order in (1, -1):
-            answer = self.decide(world(**LOSSY, detectors=both[::order], sweep=None), targets=("--at-most", "30/day"))
+            answer = self.decide(world(**LOSSY, detectors=both[::order], sweep=None), "--prefer", "fast",
+                                 targets=("--at-most", "30/day"))
             self.assertEqual(answer.choice["label"], "b")
-            answer = self.decide(world(faults=[], sweep={"trust_after": [1, 2][::order]}))
+            answer = self.decide(world(faults=[], current="none", sweep={"trust_after": [1, 2][::order]}))
             self.assertEqual(answer.choice["set"], ["trust_after=1"])
 
     def test_the_same_world_has_the_same_words(self):

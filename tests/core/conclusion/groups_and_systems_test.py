@@ -29,7 +29,8 @@ def far_and_near(**more):
     return world(**{"nodes": {"near": 200, "far": 1, "boss": 1}, "watch": push(["near", "far"]), "faults": [],
                     "link": {"delay": "1ms..9ms", "loss": 0.001},
                     "links": [{"from": "far", "to": "boss", "loss": 0.05}],
-                    "detectors": [timeout("4.5s")], "sweep": TIMEOUTS, "duration": "10m", "down_to": None, **more})
+                    "detectors": [timeout("4.5s")], "sweep": TIMEOUTS, "duration": "10m", "down_to": None,
+                    "prefer": "fast", "current": "none", **more})
 
 
 def read(path):
@@ -117,7 +118,7 @@ class Systems(Deciding):
     def system(self, **more):
         return world(**{"nodes": {"a": 2, "b": 2, "boss": 1}, "watch": [push("a"), push("b")], "faults": [],
                         "sweep": TIMEOUTS, "link": {"delay": "1ms..9ms", "loss": 0.05}, "duration": "10m",
-                        "down_to": None, **more})
+                        "down_to": None, "prefer": "fast", "current": "none", **more})
 
     def ask(self, most, **more):
         return self.decide(self.system(**more), "--no-margins", targets=("--at-most", f"{most}/month per cluster"))

@@ -192,7 +192,7 @@ class Headroom(Deciding):
         self.assertIn("add --at-most", found.text)
 
     def test_the_table_names_a_setting_of_today_that_the_grid_lacks(self):
-        self.assertRegex(self.ask(world(**GRID)).text, r"\n  timeout 15 s .* current, met\n")
+        self.assertRegex(self.ask(world(**GRID)).text, r"\n> timeout 15 s .* recommended, current\n")
 
     def test_the_table_has_today_and_the_quietest(self):
         found = self.ask(world(**GRID, detectors=[timeout("60s")], faults=[PAUSES], headroom=1.5))

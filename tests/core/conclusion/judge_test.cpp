@@ -149,6 +149,7 @@ TEST_CASE("of the settings that meet the targets the first to notice a crash is 
   const std::string rows = row(0, "suspected", 2, 50) + row(1, "suspected", 20, .1) +
                            row(2, "suspected", 10, .2) + row(3, "suspected", 25, .1);
   Question question = asking({kWithin, kMonthly});
+  question.prefer = Preference::quiet;
   CHECK(outcome(rows, question).sentence.find("timeout of 2 s. It has the fewest") !=
         std::string::npos);
   question.prefer = Preference::fast;
@@ -169,8 +170,8 @@ TEST_CASE("where no setting meets the targets the nearest is named, and what to 
   const Question both = asking({kWithin, kMonthly});
   const std::string missed = row(0, "suspected", 2, 50) + row(1, "suspected", 33, .1);
   CHECK(sentence(missed, both) ==
-        "No setting meets your limits. The nearest is timeout 2 s. Asked: 99 % of crashes within "
-        "30 s, and a false alarm at most once a month.");
+        "No setting meets your limits. The nearest is timeout 1 s. Asked: 99 % of crashes within "
+        "30 s, and a false alarm at most once a month. Try longer waits.");
   // None was seen, and less than one a month is known: half of that takes twice as long.
   const std::string undecided = row(0, "suspected", 2, 50) + row(1, "suspected", 3, 0);
   CHECK(sentence(undecided, asking({"false_alarms <= 0.5 per node-month"})) ==

@@ -28,7 +28,8 @@ class Ties(Promises):
 
     def lossy(self, *timeouts, **more):
         return world(**{"watch": EVERY_SECOND, "link": {"delay": "35ms", "loss": 0.005}, "faults": [], "duration": "2h",
-                        "down_to": "1/year", "sweep": {"timeout": list(timeouts)}, **more})
+                        "down_to": "1/year", "sweep": {"timeout": list(timeouts)}, "prefer": "fast", "current": "none",
+                        **more})
 
     def test_the_choice_does_not_rest_on_a_tie(self):
         found = self.ask(self.lossy("3s", "4s", "5s"), "--no-margins")

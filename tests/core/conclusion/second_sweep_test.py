@@ -8,7 +8,7 @@ from program import ProgramTest, flowing, main
 from tiers import slow
 
 LINK = {"round_trip": "4ms", "jitter": "1ms", "loss": 0.01}
-FIRST = world(link=LINK, duration="10d", prefer="fast")
+FIRST = world(link=LINK, duration="10d", prefer="fast", current="none")
 LOSSY = {**FIRST, "link": {**LINK, "loss": 0.2}}
 
 

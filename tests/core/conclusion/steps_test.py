@@ -73,7 +73,8 @@ class Steps(ProgramTest):
                                    sweep={"interval": ["30s", "60s"], "timeout": ["90s", "3m"]}, duration="1d"))
         first = self.sweep("mine", "--within", "5s")
         added = first.data["next"]["add"]
-        self.assertEqual((added[0], added[1][:9], added[-2:]), ("--axis", "interval=", ["--out", "mine-next"]))
+        self.assertEqual([word.partition("=")[0] for word in added],
+                         ["--axis", "timeout", "--axis", "interval", "--out", "mine-next"])
         self.assertTrue(any(" ".join(added[:2]) in line for line in first.screen.splitlines()), first.screen)
         self.succeed("sweep", "s.json", "--within", "5s", *added)
 
@@ -85,7 +86,7 @@ class Steps(ProgramTest):
         self.write("s.json", world(sweep={"interval": ["2s", "5s"], "timeout": ["8s", "15s", "20s", "35s"]},
                                    down_to="1/year"))
         first = self.sweep("r", *TARGETS)
-        self.assertEqual(first.data["prefer"], "quiet")
+        self.assertEqual(first.data["prefer"], "safe")
         rows = {role: row["set"] for row in first.data["shortlist"] for role in row["roles"]}
         self.assertEqual(rows["now"], ["interval=5s", "timeout=15s"])
         self.assertNotEqual(rows["fastest"], rows["quietest"])
@@ -98,7 +99,7 @@ class Steps(ProgramTest):
         self.assertEqual((self.folder / "r/cells.csv").stat().st_mtime_ns, counted)
 
     def test_the_option_overrules_the_key(self):
-        self.write("s.json", world(prefer="quiet", down_to="1/year"))
+        self.write("s.json", world(prefer="quiet", down_to="1/year", current="none"))
         quiet = self.sweep("r", *TARGETS)
         self.assertEqual(quiet.data["prefer"], "quiet")
         fast = self.succeed("report", "r", "--prefer", "fast", "--why").out

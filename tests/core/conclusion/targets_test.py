@@ -60,7 +60,7 @@ class Targets(ProgramTest):
 
     def test_a_sentence_names_the_setting_or_what_to_do(self):
         done = self.flatline("sweep", "s.json", "--out", "r", *SWEEP[:2], "--at-most", "1500/month")
-        self.assertIn("2 of 3 settings meet your limits. Recommended: a timeout of 2.5 s", done.err)
+        self.assertIn("2 of 3 settings meet your limits. Recommended: a timeout of 4.5 s", done.err)
         self.assertTrue(done.out.startswith("targets"), done)
         done = self.flatline("run", "s.json", "--out", "one", "--within", "1s")
         self.assertEqual(done.code, 10)

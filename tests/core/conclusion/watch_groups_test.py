@@ -19,7 +19,7 @@ TIMEOUTS = {"timeout": ["15s", "30s", "75s", "120s"]}
 
 def site(*entries, **changes):
     return world(**{"nodes": {"wired": 4, "battery": 3, "hub": 1}, "watch": list(entries), "faults": [],
-                    "sweep": TIMEOUTS, "duration": "2d", **changes})
+                    "sweep": TIMEOUTS, "duration": "2d", "prefer": "quiet", "current": "none", **changes})
 
 
 class OneSystem(Deciding):
@@ -59,14 +59,14 @@ class OneSystem(Deciding):
         self.assertIn("group battery has swim", answer.text)
         self.assertEqual(self.decide(scenario, targets=("--within", "mean:20s")).code, 10)
 
-    def test_a_faster_step_is_judged_by_its_own_false_alarms(self):
+    def test_a_value_that_is_not_listed_is_judged_by_its_own_false_alarms(self):
         """All listed timeouts are quiet and too slow. Pauses trip every faster one about 40 times a week or more."""
         pauses = [{"stall": {"nodes": "wired", "mean_time_between": "1h", "length": {"exponential": {"mean": "3s"}}}}]
         scenario = site(WIRED, push("battery", "5s"), faults=pauses,
                         sweep={"timeout": ["75s", "90s", "105s", "120s"]})
         for most, is_met in (("30/week per cluster", False), ("1000/week per cluster", True)):
             answer = self.decide(scenario, targets=("--within", "10s", "--at-most", most))
-            self.assertEqual("you meet your limits" in answer.text, is_met, answer.text)
+            self.assertEqual("To list that value" in answer.text, is_met, answer.text)
 
     def test_groups_go_with_other_conditions(self):
         answer = self.decide(site(WIRED, BATTERY, sweep={**TIMEOUTS, "loss": [0, 0.00001]}))

@@ -46,9 +46,9 @@ class Completion(ProgramTest):
         self.assertTrue(any("now" in row["roles"] for row in answer["shortlist"]))
 
     def test_what_the_user_says_stays(self):
-        self.assertEqual(self.resolved({**BARE, "detectors": TIMEOUT, "duration": "1h"})["sweep"], {})
-        self.assertEqual(self.resolved({**BARE, "detectors": TIMEOUT}, "--set", "duration=1h")["sweep"], {})
-        own = self.resolved({**BARE, "sweep": {"timeout": ["1s", "7s"]}}, "--set", "threshold=5")
+        self.assertEqual(self.sweep({**BARE, "detectors": TIMEOUT, "duration": "1h"})[0]["sweep"], {})
+        self.assertEqual(self.sweep({**BARE, "detectors": TIMEOUT}, "--set", "duration=1h")[0]["sweep"], {})
+        own, _ = self.sweep({**BARE, "sweep": {"timeout": ["1s", "7s"]}}, "--set", "threshold=5")
         self.assertEqual((own["sweep"]["timeout"], own["sweep"].get("where")), (["1s", "7s"], None))
         self.assertEqual(own["detectors"][1]["phi_exponential"]["threshold"], 5)
 
@@ -58,9 +58,9 @@ class Completion(ProgramTest):
         own = self.resolved({**BARE, "faults": faults})
         self.assertEqual((own["faults"][0]["crash"]["down"], own["duration"]), ("10m", "60d"))
 
-    def test_a_team_gets_only_a_duration(self):
+    def test_a_team_gets_no_detectors(self):
         own = self.resolved({"nodes": 3, "watch": {"raft": {"members": "all"}}, "link": BARE["link"]})
-        self.assertEqual((own.get("detectors", []), own["sweep"]), ([], {}))
+        self.assertEqual(own.get("detectors", []), [])
 
     def test_a_mistake_is_named_without_the_keys_that_may_be_missing(self):
         for change, words in (({"duraton": "1h"}, 'did you mean "duration"'), ({"link": {"loss": 7}}, "/link/loss"),

@@ -17,9 +17,14 @@ def words(text):
     return " ".join(text.split())
 
 
+def by_extremes(targets):
+    """These tests are about the rules `quiet` and `fast`. conclusion/safe_test.py has the default."""
+    return (*targets, "--prefer", "quiet" if "--within" in targets else "fast")
+
+
 class Concluding(ProgramTest):
     def summary(self, folder, *targets, most_lines=21):
-        text = self.succeed("report", folder, "--summary", *targets).out
+        text = self.succeed("report", folder, "--summary", *by_extremes(targets)).out
         page = (self.folder / folder / "report.html").read_text(encoding="utf-8")
         after_story = re.search('<h2 id="verdict-name">(.*)</h2>', page)
         if after_story:
@@ -34,7 +39,7 @@ class Concluding(ProgramTest):
         return words(text)
 
     def why(self, folder, *targets):
-        return words(self.succeed("report", folder, "--why", *targets).out)
+        return words(self.succeed("report", folder, "--why", *by_extremes(targets)).out)
 
 
 class GivenTables(Concluding):
@@ -75,7 +80,7 @@ class GivenTables(Concluding):
                       "settings that surely", text)
         self.assertIn("It detects 99 % of crashes within 5 s. A healthy node is called dead about 6 times a year "
                       "(4 to 9).", text)
-        self.assertIn("a year > timeout 5 s, every 250 ms 5 s 6 40 recommended timeout 7 s, every 1 s 7 s 7 10 "
+        self.assertIn("a year > timeout 5 s, every 0.25 s 5 s 6 40 recommended timeout 7 s, every 1 s 7 s 7 10 "
                       "cheapest", text)
 
     def test_each_target_gives_its_own_setting(self):
@@ -94,14 +99,14 @@ class GivenTables(Concluding):
 
     def test_the_next_best_is_named_even_if_it_does_not_meet_the_targets(self):
         self.usual()
-        self.assertIn("timeout 4 s, every 250 ms 4 s 0.9 40 undecided",
+        self.assertIn("timeout 4 s, every 250 ms 4 s 0.9 (up to 1.2) 40 undecided",
                       self.summary("r", "--within", "6s", "--at-most", "1/month"))
 
     def test_where_all_miss_it_names_both_ends(self):
         self.usual()
         text = self.summary("r", "--within", "3s", "--at-most", "1/month")
         self.assertIn("No setting meets your limits.", text)
-        self.assertRegex(text, "timeout 2 s, every 250 ms 2 s 40 .* timeout 5 s, every 250 ms 5 s 0.5 .* --within 5s")
+        self.assertRegex(text, "timeout 2 s, every 0.25 s 2 s 40 .* timeout 5 s, every 0.25 s 5 s 0.5 .* --within 5s")
 
     def test_no_false_alarm_in_a_short_run_is_no_advice(self):
         self.table((1, 0.9189, 0.9, (None, None, 12800)), (1, 1.837, 1.8, (None, None, 12800)))
@@ -133,8 +138,8 @@ class GivenTables(Concluding):
         self.assertEqual(chart.count('class="ring"'), 1)
         self.assertIn(">phi 4</text>", chart)
         text = self.summary("r", "--within", "6s", "--at-most", "1/month")
-        self.assertIn("phi 4 8 s 0.5 10 missed", text)
-        self.assertEqual(self.contenders()[1][1::2], (6, "missed"))
+        self.assertIn("phi 2 4 s 40 10 missed", text)  # It is the quietest in time.
+        self.assertEqual(self.contenders()[1][1::2], (5, "missed"))
 
     def test_a_rate_from_very_few_false_alarms_is_marked(self):
         self.table((1, 2, 2, (600, 70, 2200)), (1, 5, 5, (0.5, 0.4, 0.7)))
@@ -201,7 +206,7 @@ class GivenTables(Concluding):
 
     def test_the_quietest_is_offered_if_it_has_under_a_third_of_the_alarms(self):
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 5, 5, (0.5, 0.4, 0.7)), (0.5, 9, 9, (0.1, 0.06, 0.15)))
-        self.assertIn("For more room, take timeout 9 s, every 500 ms: add --prefer quiet.", self.summary("r"))
+        self.assertIn("For more room, take timeout 9 s, every 500 ms: use --prefer quiet.", self.summary("r"))
         self.table((1, 5, 5, (0.5, 0.4, 0.7)), (0.5, 9, 9, (0.2, 0.15, 0.3)))
         self.assertNotIn("more room", self.summary("r"))
 
@@ -221,8 +226,8 @@ class Simulated(Concluding):
             targets = ("--within", within, "--at-most", most)
             code = self.flatline("sweep", "s.json", "--out", "r", *targets).code
             # Two detectors and two conditions have a row each, and each name takes two lines.
-            text = self.summary("r", most_lines=24)  # The folder remembers the targets.
-            self.assertEqual(text, self.summary("r", *targets, most_lines=24))
+            text = self.summary("r", most_lines=25)  # The folder remembers the targets.
+            self.assertEqual(text, self.summary("r", *targets, most_lines=25))
             self.assertEqual(code == 0, text.startswith("Recommended"), text)
             seen.add(code)
         self.assertEqual(seen, {0, 10})
@@ -258,7 +263,7 @@ class Simulated(Concluding):
         self.assertRegex(self.summary("r"), "^The setting misses your limits, because of the one-off faults")
 
     def test_standing_and_bound_of_a_setting_that_outlasts_a_scripted_fault_are_those_without_it(self):
-        calm = {"link": {"delay": "20ms"}, "duration": "6h", "sweep": {"timeout": ["9s", "12s"]}}
+        calm = {"link": {"delay": "20ms"}, "duration": "6h", "sweep": {"timeout": ["9s", "12s"]}, "current": "none"}
         partition = {"partition": {"a": "worker", "b": "monitor", "at": "1h", "length": "6s"}}
         for name, faults in (("a", []), ("b", [partition])):
             self.succeed("sweep", self.write("s.json", grid(name, faults=faults, **calm)), "--out", name)

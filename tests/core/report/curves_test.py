@@ -163,7 +163,7 @@ class Files(ProgramTest):
     def test_a_crash_is_noticed_as_the_chosen_timeout_says_and_a_shorter_partition_is_not(self):
         self.succeed("sweep", "s.json", "--axis", "threshold=1", "--out", "few", "--quiet")
         summary = self.succeed("report", "few", "--summary", "--within", "2.8s", "--at-most", "2/day").out
-        self.assertIn("> timeout 2.5 s, every 250 ms", summary)
+        self.assertIn("> timeout 2.5 s, every 0.25 s", summary)
         crash, partition = ((self.folder / "few" / name).read_text() for name in ("crash.svg", "partition.svg"))
         # The last heartbeat came up to one interval before the crash.
         self.assertRegex(crash, r">timeout 2\.5 s, every 250 ms: detected after 2\.[2-5] s<")

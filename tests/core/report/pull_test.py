@@ -18,7 +18,7 @@ TIMEOUT = [{"fixed_timeout": {"timeout": "60s"}}]
 def pulled(sweep, transport="udp", detectors=None, **keys):
     scenario = grid("pings", duration="6h", faults=[PAUSES], link={"delay": "20ms", "transport": transport},
                     watch={"pull": {"from": "monitor", "to": "worker", "interval": "25s", "timeout": "20s", **keys}},
-                    detectors=detectors, sweep=sweep)
+                    detectors=detectors, sweep=sweep, prefer="fast", current="none")
     return {key: value for key, value in scenario.items() if value}
 
 
@@ -90,7 +90,8 @@ class Checks(Answering):
         axes = {"interval": ["10s", "20s"], "fall": [1, 4]}
         self.answer(pulled(axes, timeout="2s"), *QUIET)
         self.assertIn("False alarms of one node, by fall", self.labels())
-        text = self.answer(pulled({**axes, "timeout": ["2s", "35s"]}), "--at-most", "10/day", "--within", "60s")
+        text = self.answer(pulled({**axes, "timeout": ["2s", "35s"]}), "--at-most", "10/day", "--within", "60s",
+                           "--prefer", "quiet")
         self.assertRegex(text, "^Recommended: check every 10 s, wait 2 s for the answer, and mark a node dead after 4 ")
         self.assertLessEqual({"Health check, fall 1", "Health check, fall 4"}, set(self.labels()))
 
@@ -103,9 +104,9 @@ class BesideDetectors(Answering):
         self.assertNotIn("pull", self.done.out)
         self.assertIn("take no part in the answer", self.file("report.html"))
         # The rows of the counter meet these targets.
-        text = self.answer(scenario, *QUIET, "--within", "150s")
-        self.assertRegex(text, "^Keep your current setting: timeout 60 s .* The nearest is timeout 200 s")
-        self.assertEqual(self.done.code, 10)
+        text = self.answer({**scenario, "current": "first"}, *QUIET, "--within", "150s")
+        self.assertRegex(text, "^Keep your current setting: timeout 60 s meets")
+        self.assertEqual(self.done.code, 0)
 
     def test_a_counter_with_values_of_its_own_competes(self):
         text = self.answer(pulled({"interval": ["10s", "25s"]}, detectors=TIMEOUT, fall=1, timeout="35s"), *QUIET)

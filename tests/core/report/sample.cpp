@@ -129,7 +129,10 @@ std::map<std::string, std::string> report(const std::string& cells, const result
     REQUIRE(results::write_file((folder / name).string(), bytes).ok());
   std::map<std::string, std::string> out;
   try {
-    const Conclusion shown = as_shown(conclusion::table_of_folder(folder.string(), std::nullopt));
+    conclusion::Shown fastest;
+    fastest.question.prefer = Preference::fast;
+    const Conclusion shown =
+        as_shown(conclusion::table_of_folder(folder.string(), std::nullopt), fastest);
     const WrittenPage page =
         value_or_fail(write_report(folder.string(), shown, {}, std::nullopt, {}), kInputOutput);
     for (const std::string& path : page.files.paths)

@@ -132,7 +132,7 @@ class HiddenFailures(ProgramTest):
 
     def test_a_lease_with_two_holders_is_chosen_only_for_lack_of_another(self):
         cuts = {"partition": {"a": "app", "b": "store", "each": True, "mean_time_between": "1h", "length": "5s..20s"}}
-        world = {**LEASE, "faults": [cuts]}
+        world = {**LEASE, "faults": [cuts], "current": "none"}
         code, text = self.summary(world, "--axis", "give_up_after=14s,20s", "--within", "30s")
         self.assertEqual(code, 0)
         self.assertRegex(text, "^Recommended: lease with give_up_after 14 s.* the lease has two holders")

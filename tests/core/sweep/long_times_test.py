@@ -127,7 +127,8 @@ class LongTimes(ProgramTest):
         self.assertAlmostEqual(swept[0][P99] / alone[P99], 1, delta=0.02)  # Within two bins.
 
     def test_a_time_without_an_upper_bound_is_never_the_fastest(self):
-        self.write("s.json", world(CUTS, detectors=(PHI, TIMEOUT), down_to="none", sweep={"threshold": [8, 12]}))
+        self.write("s.json", world(CUTS, detectors=(PHI, TIMEOUT), down_to="none", prefer="fast",
+                                   sweep={"threshold": [8, 12]}))
         self.flatline("sweep", "s.json", "--at-most", "10000/month", "--summary", "--no-margins", "--out", "r")
         choice = json.loads((self.folder / "r/conclusion.json").read_text())["choice"]
         self.assertNotIn("phi", choice["setting"])

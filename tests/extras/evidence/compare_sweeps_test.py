@@ -33,7 +33,8 @@ class TwoSweeps(ProgramTest):
 
     @slow
     def test_tune_and_figure_follow_the_preference(self):
-        headline = self.sweep(world(prefer="quiet", down_to="1/year"), "--out", "r").out.splitlines()[0]
+        scenario = world(prefer="quiet", down_to="1/year", current="none")
+        headline = self.sweep(scenario, "--out", "r").out.splitlines()[0]
         self.assertEqual(headline, "Recommended: a timeout of 35 s.")
         self.assertIn(headline, self.succeed("tune", "s.json", *TARGETS).out)
         rings = []
@@ -42,7 +43,7 @@ class TwoSweeps(ProgramTest):
             self.succeed("figure", "r", "--out", prefer)
             rings.append((self.folder / prefer / "curves.svg").read_text())
         self.assertNotEqual(*rings)
-        self.sweep(world(prefer="quiet", down_to="1/year"), "--out", "again")
+        self.sweep(scenario, "--out", "again")
         self.assertIn("differ in their preference", flowing(self.succeed("compare", "r", "again").out))
 
 

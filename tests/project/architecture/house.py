@@ -31,7 +31,7 @@ GROUPS = {
         "results": "base qos",
         "sweep": "base random detect engine world protocol qos scenario sim rare results",
         "init": "base scenario",
-        "loading": "base world qos scenario sim rare results sweep init",
+        "loading": "base detect world qos scenario sim rare results sweep init",
         "folders": "base world scenario sim rare results sweep loading",
         "conclusion": "base random detect world qos scenario sim rare results sweep init loading folders",
         "report": "base detect qos results loading conclusion",

@@ -57,17 +57,15 @@ void show_states_of_targets(const TuneRequest& request, TrialOptions& options) {
   options.rate_state = request.seen ? "" : state_of_first(true);
 }
 
-void add_condition_remarks(const TuneRequest& request, const TrialOptions& options,
-                           const Selection& searched, Advice& advice) {
+void add_condition_remarks(const TuneRequest& request, const Selection& searched, Advice& advice) {
   const std::string& conditions = *advice.conditions;
   if (conditions.empty()) return;
   advice.reasons.push_back("All figures are the worst case for " + conditions + ".");
-  if (!request.losses || !options.grid || searched.all.empty()) return;
+  if (!request.losses || searched.all.empty()) return;
   const Question question = question_of(request);
   std::vector<std::map<std::string, Figures>> under_each;
   under_each.reserve(searched.all.size());
-  for (const Shown& one : searched.all)
-    under_each.push_back(options.grid->by_condition(*one.setting.setup, *one.setting.range));
+  for (const Shown& one : searched.all) under_each.push_back(one.by_condition);
   // The condition under which another setting gains most.
   std::string sentence;
   double most_gain = 0;
@@ -111,7 +109,7 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
         "Some entries of watch share nodes, so all are compared as alternatives. The answer leaves "
         "out the nodes that only other entries watch.");
   all.push_back(report::idle_sentence(figures.interval.seconds(), !has_tcp(model)));
-  all.push_back(searched.told.step);
+  all.push_back(searched.step);
   std::erase(all, "");
   advice.cautions.insert(advice.cautions.end(), all.begin(), all.end());
   const std::string why = rare::obstacle_in(request.base());

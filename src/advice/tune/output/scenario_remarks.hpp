@@ -19,7 +19,6 @@ void add_scenario_remarks(const TuneRequest& request, const Figures& figures,
 
 /// Says that the figures are the worst of several conditions. With costs, it also names the best
 /// setting under each, and what a wrong guess costs.
-void add_condition_remarks(const TuneRequest& request, const TrialOptions& options,
-                           const Selection& searched, Advice& advice);
+void add_condition_remarks(const TuneRequest& request, const Selection& searched, Advice& advice);
 
 }  // namespace flatline::study

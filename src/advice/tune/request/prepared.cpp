@@ -53,6 +53,9 @@ bool is_estimated(const TuneRequest& request) {
 }
 
 TuneRequest prepared(TuneRequest request) {
+  // It is the default of each way to choose.
+  if (request.prefer == Preference::safe && (request.system || request.evidence()))
+    request.prefer.reset();
   if (request.seen && request.seen->count.most <= 0)
     fail(kUsage, "--seen 0 says nothing about your faults; flatline bound tells what it proves");
   // Other intervals and other networks exist only in the model that was fitted to the record.
@@ -65,7 +68,8 @@ TuneRequest prepared(TuneRequest request) {
     for (const ClusterSetup& setup : sites_of(request))
       request.cluster = std::max(request.cluster.value_or(0), setup.nodes());
   }
-  if (!request.system) refuse_unanswered_checks(request);
+  // The search gives the checks of a short scenario the wait that they need.
+  if (!request.system && request.plans.front().chosen.empty()) refuse_unanswered_checks(request);
   plan_with_estimate(request);
   return request;
 }

@@ -59,8 +59,10 @@ Question question_of(const TuneRequest& request) {
   question.monthly = std::max(monthly.value_or(1), 1.0 / 12'000);
   // Without a limit on false alarms, the fastest setting would be useless.
   const bool limits_only_rates = !has_time && !request.targets.empty();
-  question.prefer =
-      request.prefer.value_or(limits_only_rates ? Preference::fast : Preference::quiet);
+  const bool has_own = request.prefer.value_or(Preference::safe) != Preference::safe;
+  question.prefer = has_own             ? *request.prefer
+                    : limits_only_rates ? Preference::fast
+                                        : Preference::quiet;
   if (is_beyond) question.prefer = Preference::quiet;
   // With one interval all settings cost the same.
   if (question.prefer == Preference::cheap && !chooses_interval(request))
@@ -143,6 +145,7 @@ double Question::rank(const Figures& figures) const {
   switch (prefer) {
     case Preference::fast:
       return p99;
+    case Preference::safe:
     case Preference::quiet:
       if (is_negligible(figures.monthly)) return -1 / p99;
       // Of settings with equally many false alarms, or without any, the slowest is the quietest.
@@ -171,7 +174,7 @@ std::size_t Question::best_of(const std::vector<Rival>& rivals) const {
     point.rate.mean = is_none ? 0 : figures->monthly.mean.value_or(0) / kMonth;
     point.messages = 1 / figures->interval.seconds();
   }
-  return conclusion::pick(grid, prefer, conclusion::candidates_in(grid.points))->index;
+  return conclusion::pick(grid, {}, prefer, conclusion::candidates_in(grid.points))->index;
 }
 
 conclusion::Question judging_for(const scenario::Scenario& scenario, const Question& question) {

@@ -1,61 +1,40 @@
-// Finds the best setting for a scenario. If the scenario lists all values, the choice is that of
-// `sweep`. Otherwise a Narrower searches the values, beginning with a coarse list.
-
 #include "tune/search/tuner.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
-#include <memory>
-#include <utility>
 
 #include "base/failure.hpp"
+#include "base/shell_path.hpp"
 #include "base/words.hpp"
+#include "conclusion/answer.hpp"
+#include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/shortlist.hpp"
+#include "conclusion/grid/grid_roles.hpp"
+#include "conclusion/search/search.hpp"
+#include "conclusion/search/tunables.hpp"
+#include "conclusion/steps/next_step.hpp"
 #include "conclusion/trials/node_groups.hpp"
+#include "loading/completion.hpp"
+#include "loading/question_plan.hpp"
+#include "rare/estimate.hpp"
 #include "rare/scripted.hpp"
+#include "report/text/conclusion_notes.hpp"
+#include "report/text/conclusion_words.hpp"
+#include "report/text/one_off_words.hpp"
+#include "scenario/axis.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/dial.hpp"
-#include "tune/request/prepared.hpp"
-#include "tune/search/narrower.hpp"
-#include "tune/search/robust_choice.hpp"
+#include "sweep/estimated_plan.hpp"
+#include "tune/search/opened.hpp"
+#include "tune/settings/space.hpp"
+#include "tune/trials/cell_figures.hpp"
 
 namespace flatline::study {
 namespace {
 
-// Beyond the time that is allowed, so that the limit lies between two values.
-Duration reach_of_search(const TuneRequest& request, const Question& question) {
-  const Duration longest = longest_time(request, question);
-  return longest + longest / 4;
-}
-
-// Leaves each range a few values that people would type, and those that the scenario has.
-Space coarsen(Space space, const Question& question, const TrialOptions& options) {
-  constexpr std::size_t kCoarseValues = 30;
-  for (SettingRange& range : space.lines) {
-    if (!range.dial || range.given) continue;
-    const detect::ParameterInfo& dial = range.judged.info->parameters[*range.dial];
-    std::vector<detect::Value> values = rounded_values(range, kCoarseValues);
-    const detect::Value last = values.back();
-    if (const auto time = time_asked(question, last); time && !detect::check_value(dial, *time))
-      values.push_back(*time);
-    range.values = range.listed;
-    for (std::size_t i = 0; i < range.values.size(); ++i) {
-      const bool is_swept = options.grid && options.grid->has(space.sites[range.setup], range, i);
-      if (is_swept || range.values[i] < last) values.push_back(range.values[i]);
-    }
-    range.values = range.allowed(ascending(std::move(values)));
-  }
-  return space;
-}
-
-detect::ParameterInfo interval_parameter() {
-  detect::ParameterInfo out;
-  out.type = detect::ParameterType::duration;
-  return out;
-}
-
-Place last_of(const Narrower& narrower) {
-  const std::vector<SettingRange>& ranges = narrower.found().ranges;
-  return {ranges.size() - 1, ranges.back().size() - 1};
-}
+using conclusion::MeasuredSetting;
 
 // The names of the groups that even the last setting never trusts.
 std::string never_trusted_by(const TuneRequest& request) {
@@ -64,194 +43,205 @@ std::string never_trusted_by(const TuneRequest& request) {
                 " and ");
 }
 
-// Where no setting meets all targets, the longest wait that is quick enough is named.
-void take_quick_end(const Question& question, Selection& selection) {
-  const auto is_quick = [&](const Figures& one) {
-    return !one.always_suspects && question.standing(one, false) == Verdict::met;
-  };
-  const Figures& own = selection.all[selection.chosen].figures;
-  if (question.standing(own) != Verdict::missed && !question.is_refuted(own)) return;
-  if (is_quick(own)) return;
-  for (std::size_t i = 0; i < selection.all.size(); ++i) {
-    if (is_quick(selection.all[i].figures)) selection.chosen = i;
-  }
-}
-
-class ScenarioSearch {
- public:
-  ScenarioSearch(const TuneRequest& request, const Question& question, const TrialOptions& options)
-      : request_(request),
-        question_(question),
-        options_(options),
-        longest_(reach_of_search(request, question)) {}
-
-  [[nodiscard]] Selection select() const {
-    const bool is_cheap = request_.search_interval && question_.prefer == Preference::cheap &&
-                          !sweeps_interval(request_, sites_of(request_));
-    Selection out = is_cheap ? cheapest() : selection_of(narrower_of(whole_space()));
-    take_quick_end(question_, out);
+// The unlisted value of a sweep, or else its next step, with the options of `tune`.
+std::string step_of(const conclusion::Conclusion& c) {
+  using Step = conclusion::NextStep::Kind;
+  if (const std::optional<MeasuredSetting>& value = c.unlisted()) {
+    const char* gain = c.next && c.next->kind == Step::headroom_value ? "has the headroom"
+                       : value->time.mean < c.choice.best->time.mean  ? "is faster"
+                                                                      : "is quieter";
+    std::string out = is_proved(c.choice)
+                          ? fmt::format("{} is not listed, but meets your targets too, and {}. ",
+                                        report::capital(value->named->name), gain)
+                          : "";
+    out += "To list that value, add ";
+    for (const std::string& word : axis_options(*value)) out += " " + for_shell(word);
     return out;
   }
+  if (c.next && c.next->kind == Step::estimate)
+    return "To estimate rarer false alarms, add  --set down_to=" + c.next->add.back();
+  if (c.next && c.next->kind == Step::longer_run)
+    return "A longer run can tell more:  --set " + c.next->add.back();
+  return "";
+}
 
-  // The setting that a sweep names. Nothing if losses decide, or if more than the grid is searched.
-  [[nodiscard]] std::optional<Selection> as_swept() const {
-    if (!options_.grid || request_.losses) return std::nullopt;
-    const Space space = whole_space();
-    std::optional<SweepChoice> choice = options_.grid->choose(request_, space);
-    if (!choice) return std::nullopt;
-    const Narrower narrower(request_, question_, options_, space);
-    const Place last = last_of(narrower);
-    if (!choice->place && !narrower.nearest() && !rare::has_one_offs(request_.base()) &&
-        !narrower.found().at(last).never_trusts)
-      fail_as_useless(request_);
-    Selection out = around(narrower, choice->place.value_or(last));
-    out.is_swept = true;
-    out.told = *std::move(choice);
+bool is_fully_listed(const loading::LoadedScenario& loaded) {
+  return std::ranges::all_of(conclusion::tunables_in(loaded, false), [](const auto& one) {
+    return !one.wait || !one.wait->listed.empty();
+  });
+}
+
+sweep::Plan searched_plan(const TuneRequest& request, const sweep::Plan& given,
+                          const Question& question) {
+  loading::LoadedScenario loaded = loading::scenario_of(given);
+  loaded.scenario.targets = request.targets;
+  loaded.scenario.prefer = request.prefer;
+  loaded = opened(std::move(loaded), request);
+  // A fitted model is searched by the limits that its record can prove.
+  loaded.scenario.targets.clear();
+  for (const Asked& asked : question.asked) {
+    if (asked.decides) loaded.scenario.targets.push_back(asked.target);
+  }
+  // Costs compare all waits, up to one whose false alarms cost next to nothing.
+  if (request.losses && std::ranges::none_of(request.targets, &scenario::Target::is_rate))
+    loaded.scenario.targets.append_range(
+        conclusion::given_targets({}, {format_number(question.monthly, 2) + "/month"}));
+  const bool frees_interval = request.search_interval || (!given.chosen.empty() && !request.losses);
+  // Where false alarms can only be counted, a free value gets as long a run as it needs.
+  if (given.chosen.empty() && !is_fully_listed(loaded) && !declines_estimate(given) &&
+      !rare::obstacle_in(given.base).empty() &&
+      std::ranges::all_of(question.asked, &Asked::decides))
+    loading::choose_duration(loaded);
+  if (request.on_look) request.on_look("searching");
+  loaded = conclusion::with_searched_axes(loaded,
+                                          {.may_change_interval = frees_interval,
+                                           .has_curves = frees_interval,
+                                           .lists_all = request.losses.has_value()},
+                                          request.execute.silent());
+  loaded.scenario.targets = request.targets;
+  return loading::plan_for(loaded, true);
+}
+
+// Turns the settings of a measured table into those of `tune`.
+class TableSettings {
+ public:
+  TableSettings(const TuneRequest& request, const conclusion::MeasuredTable& table,
+                const TrialOptions& options)
+      : request_(request), plan_(*table.plan), options_(options) {
+    request_.plans = {plan_};
+    for (ClusterSetup& one : sites_of(request_))
+      setups_.push_back(std::make_shared<const ClusterSetup>(std::move(one)));
+    const std::vector<Figures> all = figures_in(*table.rows, plan_, options);
+    for (const results::Row& row : table.rows->rows) {
+      const auto cell = static_cast<std::size_t>(row.cell);
+      if (!figures_.contains(cell)) figures_.emplace(cell, all[figures_.size()]);
+    }
+  }
+
+  [[nodiscard]] std::vector<std::size_t> cells() const {
+    return figures_ | std::views::keys | std::ranges::to<std::vector>();
+  }
+
+  // `cells` are those of one setting, under each condition.
+  [[nodiscard]] Shown shown(const std::vector<std::size_t>& cells) const {
+    const sweep::World world = world_of_cell(plan_, cells.front());
+    const sweep::Cell& cell = world.cells.front();
+    const Chosen chosen = chosen_in(plan_, cell.values.empty() ? world.values : cell.values);
+    const auto setup =
+        std::ranges::find(setups_, chosen, [](const auto& one) { return one->chosen; });
+    if (setup == setups_.end() || (*setup)->worlds.size() != cells.size())
+      fail_without_common_setting(plan_);
+    const SettingRange range{0, cell.detector, cell.judged, sweep::dial_of(*cell.judged.info), {}};
+    Shown out{trial_setting(request_, *setup, range, cell.judged), {}};
+    std::vector<Figures> each;
+    for (const std::size_t own : cells) {
+      std::string name;
+      for (const auto& [axis, value] : sweep::assignments_of(plan_, own)) {
+        if (!axis->is_setting) name += (name.empty() ? "" : ", ") + axis->axis.name + "=" + value;
+      }
+      out.by_condition[name] = each.emplace_back(figures_.at(own));
+    }
+    out.figures = under_all_conditions(**setup, each, options_);
+    out.figures.is_swept = true;
     return out;
   }
 
  private:
-  [[nodiscard]] Space whole_space() const {
-    return space_of(request_, longest_, longest_time(request_, question_));
-  }
-
-  [[nodiscard]] Narrower narrower_of(Space space) const {
-    return {request_, question_, options_, coarsen(std::move(space), question_, options_)};
-  }
-
-  // Looks only until a setting meets the targets at this interval, or none can.
-  [[nodiscard]] Narrower at(Duration interval) const {
-    Narrower out = narrower_of(space_at(request_, longest_, interval));
-    while (!out.best() && out.has_hope() && out.narrow(1)) continue;
-    return out;
-  }
-
-  // Shorter intervals meet the targets more easily. So this halves the interval until one does, and
-  // then bisects. If none does, it gives the longest undecided interval, or else the shortest.
-  [[nodiscard]] Narrower at_longest_interval() const {
-    constexpr double kNear = 1.01, kShortestShare = 256;
-    Duration too_long = longest_time(request_, question_), interval = too_long;
-    const double shortest_s = std::max(too_long.seconds() / kShortestShare, 1e-6);
-    std::optional<Narrower> found(at(interval)), undecided;
-    while (!found->best() && interval.seconds() > shortest_s) {
-      const std::optional<Place> nearest = undecided ? std::nullopt : found->nearest();
-      if (nearest && question_.standing(found->found().at(*nearest)) != Verdict::missed)
-        undecided.emplace(*found);
-      too_long = interval;
-      interval = std::get<Duration>(sweep::rounder(interval_parameter(), interval / 2).front());
-      found.emplace(at(interval));
-    }
-    if (!found->best() && undecided) return *std::move(undecided);
-    while (found->best() && too_long.seconds() > kNear * interval.seconds()) {
-      const std::vector<detect::Value> three =
-          sweep::values_between(interval_parameter(), interval, too_long, 2);
-      if (three.size() < 3) break;
-      const Duration middle = std::get<Duration>(three[1]);
-      Narrower here = at(middle);
-      (here.best() ? interval : too_long) = middle;
-      if (here.best()) found.emplace(std::move(here));
-    }
-    return *std::move(found);
-  }
-
-  // The longest interval only just meets the targets, so further looks may not confirm it. Then a
-  // slightly shorter one is tried.
-  [[nodiscard]] Selection cheapest() const {
-    Narrower longest = at_longest_interval();
-    const bool has_passed = longest.best().has_value();
-    const Duration interval = longest.setup_of(0).interval();
-    Selection out = selection_of(std::move(longest));
-    for (const std::int64_t percent : {97, 92, 80}) {
-      if (!has_passed || question_.standing(out.all[out.chosen].figures) == Verdict::met) break;
-      out = selection_of(at(std::get<Duration>(
-          sweep::rounder(interval_parameter(), interval / 100 * percent).front())));
-    }
-    return out;
-  }
-
-  [[nodiscard]] Selection selection_of(Narrower narrower) const {
-    narrower.narrow(Narrower::kAllLooks);
-    const std::optional<Place> best = narrower.best();
-    std::optional<Place> chosen = best ? best : narrower.nearest();
-    if (!chosen) {
-      if (!narrower.found().at(last_of(narrower)).never_trusts) fail_as_useless(request_);
-      Selection out = around(narrower, last_of(narrower));
-      out.told.cautions = "The nodes of " + never_trusted_by(request_) + " are never trusted.";
-      return out;
-    }
-    // Then people ask how slow a setting would have to be.
-    if (!best) narrower.extend(chosen->line);
-    std::optional<conclusion::Headroom> headroom;
-    if (best && !request_.targets.empty() && !request_.seen && is_estimated(request_)) {
-      chosen = proved_by_run(request_, question_, options_, narrower, *chosen);
-      if (request_.base().headroom)
-        headroom = move_to_headroom(request_, question_, options_, narrower, *chosen);
-    }
-    const Place place = request_.in_detail ? narrower.add_slider_values(*chosen) : *chosen;
-    Selection out = around(narrower, place);
-    out.told.headroom = headroom;
-    return out;
-  }
-
-  [[nodiscard]] Shown shown(const Narrower& narrower, Place place,
-                            std::shared_ptr<const ClusterSetup> setup) const {
-    const SettingRange& range = narrower.found().ranges[place.line];
-    return {trial_setting(request_, std::move(setup), range, range.setting(place.value)),
-            narrower.found().at(place)};
-  }
-
-  // The chosen setting among its neighbours.
-  [[nodiscard]] Selection around(const Narrower& narrower, Place chosen) const {
-    constexpr double kBeside = 2, kOnPage = 7;
-    const Found& found = narrower.found();
-    const SettingRange& range = found.ranges[chosen.line];
-    if (range.size() == 1) return among_other_ranges(narrower, chosen);
-    const auto setup = std::make_shared<const ClusterSetup>(narrower.setup_of(chosen.line));
-    const bool is_quiet = question_.standing(found.at(chosen), true) == Verdict::met;
-    Selection out;
-    out.is_listed = range.given;
-    for (std::size_t i = 0; i < range.size(); ++i) {
-      const double ratio =
-          detection_p99_s(found.figures[chosen.line][i]) / detection_p99_s(found.at(chosen));
-      const double apart = std::max(ratio, 1 / ratio);
-      if (is_quiet && !range.given && apart > kOnPage) continue;
-      if (i == chosen.value) out.chosen = out.all.size();
-      out.all.push_back(shown(narrower, {chosen.line, i}, setup));
-      out.all.back().is_beside =
-          range.given || (apart <= kBeside && narrower.is_coarse({chosen.line, i}));
-    }
-    return out;
-  }
-
-  // A setting without neighbours in its range stands among the single settings of its detector,
-  // such as those of an axis `fall`.
-  [[nodiscard]] Selection among_other_ranges(const Narrower& narrower, Place chosen) const {
-    constexpr std::size_t kEachSide = 12;
-    const Found& found = narrower.found();
-    std::vector<std::size_t> ranges;
-    for (std::size_t l = 0; l < found.ranges.size(); ++l) {
-      if (found.figures[l].size() == 1 &&
-          found.ranges[l].detector == found.ranges[chosen.line].detector)
-        ranges.push_back(l);
-    }
-    std::ranges::stable_sort(ranges, {}, [&](std::size_t l) {
-      return detection_p99_s(found.at({l, 0}));
-    });
-    const auto at =
-        static_cast<std::size_t>(std::ranges::find(ranges, chosen.line) - ranges.begin());
-    Selection out;
-    out.chosen = std::min(at, kEachSide);
-    for (std::size_t i = at - out.chosen; i < std::min(ranges.size(), at + kEachSide + 1); ++i)
-      out.all.push_back(shown(narrower, {ranges[i], 0},
-                              std::make_shared<const ClusterSetup>(narrower.setup_of(ranges[i]))));
-    return out;
-  }
-
-  const TuneRequest& request_;
-  const Question& question_;
+  TuneRequest request_;
+  const sweep::Plan& plan_;
   const TrialOptions& options_;
-  Duration longest_;
+  std::vector<std::shared_ptr<const ClusterSetup>> setups_;
+  std::map<std::size_t, Figures> figures_;  // by cell
 };
+
+// The settings on the line of one, or else those of its detector, from the fastest on.
+std::vector<MeasuredSetting> settings_beside(const conclusion::Grid& grid,
+                                             const MeasuredSetting& own) {
+  std::vector<MeasuredSetting> line, of_detector;
+  for (MeasuredSetting one : settings_of(grid)) {
+    if (one.detector != own.detector) continue;
+    of_detector.push_back(one);
+    MeasuredSetting under_own = one;
+    under_own.condition = own.condition;
+    if (share_line(grid, under_own, own)) line.push_back(one);
+  }
+  std::vector<MeasuredSetting>& out = line.size() > 1 ? line : of_detector;
+  if (line.size() == 1) std::ranges::stable_sort(out, conclusion::is_sooner);
+  if (const auto dial = grid.detectors[own.detector].dial; dial && line.size() > 1)
+    std::ranges::stable_sort(
+        out, {}, [&](const MeasuredSetting& one) { return grid.value_of(one, *dial).number; });
+  return out;
+}
+
+// Of the settings that meet the limits, or else of all, the one that loses the least time.
+MeasuredSetting least_costly(const conclusion::Grid& grid, const TableSettings& table,
+                             const Question& question) {
+  const std::deque<MeasuredSetting> all = settings_of(grid);
+  return *std::ranges::min_element(all, {}, [&](const MeasuredSetting& one) {
+    const Figures figures = table.shown(cells_of_setting(grid, one)).figures;
+    return std::tuple(!is_usable(one), question.standing(figures), question.rank(figures));
+  });
+}
+
+// The slider of a page has evenly spaced values, from what is too fast to what nobody would take.
+void add_slider_values(const TuneRequest& request, const TrialOptions& options, Selection& out) {
+  constexpr std::size_t kStops = 150, kCostlyStops = 24;
+  constexpr double kReach = 2.5;
+  const TrialSetting chosen = out.all[out.chosen].setting;
+  SettingRange range = *chosen.range;
+  const auto value_of = [](const Shown& one) { return one.setting.candidate.dial; };
+  if (!range.dial) return;
+  const detect::ParameterInfo& dial = range.judged.info->parameters[*range.dial];
+  const std::vector<detect::Value> far =
+      sweep::values_around(dial, range.values.front(), kReach, 2);
+  range.each_costs = !costs_as_one_value(range.judged, *range.dial, far);
+  range.values =
+      sweep::even_values(dial, far.front(), far.back(), range.each_costs ? kCostlyStops : kStops);
+  std::erase_if(range.values, [&](const detect::Value& stop) {
+    return std::ranges::contains(out.all, stop, value_of);
+  });
+  if (range.values.empty() || !std::ranges::is_sorted(out.all, {}, value_of)) return;
+  const std::vector<Figures> figures = try_out({*chosen.setup}, {range}, 0, options).front();
+  for (std::size_t i = 0; i < range.size(); ++i)
+    out.all.push_back(
+        {trial_setting(request, chosen.setup, range, range.setting(i)), figures[i], false});
+  std::ranges::stable_sort(out.all, {}, value_of);
+  out.chosen = static_cast<std::size_t>(
+      std::ranges::find(out.all, chosen.candidate.dial, value_of) - out.all.begin());
+}
+
+void take_conclusion(const conclusion::Conclusion& c, Selection& out) {
+  out.is_swept = true;
+  if (!c.chosen()) {
+    out.cautions = report::verdict_sentences(c);
+    return;
+  }
+  std::vector cautions{c.keeps_unlisted ? "" : report::outlasting_sentences(c),
+                       report::never_trusted_sentence(c), report::two_holders_sentence(c)};
+  std::erase(cautions, "");
+  out.cautions = fmt::format("{}", fmt::join(cautions, " "));
+  const Verdict own = c.chosen()->judged.verdict;
+  out.standing = own == Verdict::met && !is_proved(c) ? Verdict::missed : own;
+  // Where a record proves nothing, tune's own headline says so.
+  if (own != Verdict::beyond_evidence) out.headline = report::opening_sentences(c);
+  out.step = step_of(c);
+  std::tie(out.headroom, out.groups, out.incident) =
+      std::tie(c.robustness.headroom, c.caveats.groups, c.caveats.incident);
+}
+
+conclusion::Conclusion concluded(const TuneRequest& request, const TrialOptions& options,
+                                 bool weighs_costs) {
+  const sweep::Plan& plan = request.plans.front();
+  if (request.on_look) request.on_look("simulating the settings");
+  const sweep::Control control = request.execute.silent();
+  conclusion::Question question = conclusion::question_for(plan.base, true);
+  if (weighs_costs) question.depth = conclusion::Depth::rows;
+  conclusion::Conclusion c = conclusion::answer(
+      conclusion::table_of_rows(plan, rows_of_plan(plan, options)), question, control);
+  if (!weighs_costs) c = with_unlisted_values(std::move(c), control);
+  if (control.is_stopped()) fail(kInterrupted, "interrupted; nothing was saved");
+  return c;
+}
 
 }  // namespace
 
@@ -276,17 +266,44 @@ void fail_as_useless(const TuneRequest& request) {
        "lets more heartbeats through, or longer times allowed by --within");
 }
 
-Selection best_setting(const TuneRequest& request, const Question& question,
-                       const TrialOptions& options) {
-  const ScenarioSearch search(request, question, options);
-  if (std::optional<Selection> swept = search.as_swept()) return *std::move(swept);
-  Selection out = search.select();
-  Question recurring = question;
-  recurring.counts_one_offs = false;
-  const Figures& own = out.all[out.chosen].figures;
-  // If no setting in time outlasts a one-off fault, the best one apart from that fault is named.
-  const bool is_tripped = !own.tripped_by.empty() && question.standing(own) == Verdict::missed;
-  return is_tripped ? ScenarioSearch(request, recurring, options).select() : out;
+bool can_be_swept(const TuneRequest& request) {
+  return !request.system && !request.seen && request.survives.empty() &&
+         request.plans.size() == 1 && request.origin.files.empty() && !request.record;
+}
+
+Selection swept_setting(TuneRequest& request, const sweep::Plan& given, const Question& question,
+                        const TrialOptions& options) {
+  request.plans.front() = searched_plan(request, given, question);
+  const conclusion::Conclusion c = concluded(request, options, question.losses.has_value());
+  const std::deque<MeasuredSetting> settings = settings_of(c.grid);
+  if (settings.empty()) fail_without_common_setting(request.plans.front());
+  const TableSettings table(request, c.input, options);
+  if (!c.chosen() && !rare::has_one_offs(request.base()) && !settings.back().never_trusts)
+    fail_as_useless(request);
+
+  const MeasuredSetting listed = question.losses ? least_costly(c.grid, table, question)
+                                                 : c.choice.best.value_or(settings.back());
+  Selection out;
+  const auto dial = c.grid.detectors[listed.detector].dial;
+  const sweep::PlacedAxis* const axis = dial ? parameters_of(*c.input.plan)[*dial].axis : nullptr;
+  out.is_listed = axis != nullptr && std::ranges::contains(given.base.sweep.axes, axis->axis.name,
+                                                           &scenario::Axis::name);
+  for (const MeasuredSetting& one : settings_beside(c.grid, listed)) {
+    if (is_same_setting(c.grid, one, listed)) out.chosen = out.all.size();
+    out.all.push_back(table.shown(cells_of_setting(c.grid, one)));
+  }
+  if (c.keeps_unlisted) {
+    const TableSettings own(request, *c.current->table, options);
+    const auto slower = std::ranges::find_if(out.all, [&](const Shown& one) {
+      return one.figures.detection_p99.mean > c.chosen()->p99_s;
+    });
+    out.chosen = static_cast<std::size_t>(slower - out.all.begin());
+    out.all.insert(slower, own.shown(own.cells()));
+  }
+  if (request.in_detail && !out.is_listed && given.base.sweep.where.empty())
+    add_slider_values(request, options, out);
+  if (!question.losses) take_conclusion(c, out);
+  return out;
 }
 
 }  // namespace flatline::study

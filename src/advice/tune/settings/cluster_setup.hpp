@@ -43,8 +43,7 @@ struct ClusterSetup {
 };
 
 /// A range holds settings of one detector in one setup. They differ only in the tuned parameter
-/// (the dial), such as the timeout. A search has its ranges in Space::lines, and Place::line is an
-/// index into those.
+/// (the dial), such as the timeout. Space::lines has them.
 struct SettingRange {
   std::size_t setup = 0;     ///< This is an index into the list of setups.
   std::size_t detector = 0;  ///< This is an index into the scenario's detectors.

@@ -28,31 +28,11 @@ constexpr std::size_t kAllValues = 960;
 constexpr std::size_t kMostValues = 96;
 constexpr std::size_t kFewestValues = 10;
 constexpr std::size_t kTriedByItself = 24;  // where each value is judged by itself
-constexpr std::array<std::int64_t, 6> kWindows{10, 30, 100, 300, 1000, 3000};
 
 // Evenly, with the first and the last; at most so many.
 std::vector<detect::Value> thinned(const std::vector<detect::Value>& values, std::size_t most) {
   std::vector<detect::Value> out;
   for (const std::size_t i : evenly(values.size(), most)) out.push_back(values[i]);
-  return out;
-}
-
-// What is tried besides the scenario's own detectors. Parameters that are not said are the
-// defaults.
-std::vector<JudgedSetting> known_detectors(Duration interval) {
-  const std::string floor = format_duration(interval);
-  std::vector<JudgedSetting> out;
-  using Values = std::initializer_list<std::pair<std::string_view, std::string_view>>;
-  const auto add = [&](const char* name, Values values) {
-    const detect::DetectorInfo* info = detect::find_detector(name);
-    out.push_back({info, value_or_fail(detect::read_setting(*info, values), kFailed)});
-  };
-  add("fixed_timeout", {{"timeout", "1s"}});
-  add("nfd_e", {{"safety_margin", "1s"}});
-  add("two_window", {{"safety_margin", "1s"}});
-  add("phi_normal", {{"threshold", "8"}, {"min_deviation", floor}});
-  add("phi_exponential", {{"threshold", "8"}});
-  add("cassandra", {});
   return out;
 }
 
@@ -225,15 +205,7 @@ Space with_lines(const TuneRequest& request, std::vector<ClusterSetup> sites, Du
     if (request.search_window) add_windows(lines);
     space.lines.insert(space.lines.end(), lines.begin(), lines.end());
   }
-  if (space.lines.empty() && summary_of(request.plans.front()).entries.is_system)
-    fail(kInvalid,
-         "the entries of \"watch\" have different detectors or axes; expected one setting for all "
-         "groups of nodes. flatline sweep judges them together");
-  if (space.lines.empty())
-    fail(kAnswerIsNo,
-         "\"where\" allows no setting under every condition; expected one that tune can judge "
-         "under all of them");
-
+  if (space.lines.empty()) fail_without_common_setting(request.plans.front());
   const std::size_t count = std::clamp(kAllValues / space.lines.size(), kFewestValues, kMostValues);
   std::size_t site = space.sites.size();
   std::optional<sweep::OrdinaryLink> link;
@@ -275,15 +247,6 @@ bool sweeps_interval(const TuneRequest& request, const std::vector<ClusterSetup>
   return std::any_of(sites.begin(), sites.end(), [&](const ClusterSetup& site) {
     return site.interval() != sites.front().interval();
   });
-}
-
-std::vector<detect::Value> slider_stops(const SettingRange& line, const detect::Value& value) {
-  constexpr std::size_t kStops = 150, kCostlyStops = 24;
-  constexpr double kSliderReach = 2.5;
-  const detect::ParameterInfo& dial = line.judged.info->parameters[*line.dial];
-  const std::vector<detect::Value> far = sweep::values_around(dial, value, kSliderReach, 2);
-  return line.allowed(
-      sweep::even_values(dial, far.front(), far.back(), line.each_costs ? kCostlyStops : kStops));
 }
 
 std::vector<detect::Value> rounded_values(const SettingRange& line, std::size_t most) {
@@ -342,10 +305,31 @@ Space space_of(const TuneRequest& request, Duration longest, Duration longest_in
   return with_lines(request, std::move(sites), longest);
 }
 
-Space space_at(const TuneRequest& request, Duration longest, Duration interval) {
-  std::vector<ClusterSetup> sites = sites_of(request);
-  for (ClusterSetup& site : sites) site = at_interval(std::move(site), interval);
-  return with_lines(request, std::move(sites), longest);
+std::vector<JudgedSetting> known_detectors(Duration interval) {
+  const std::string floor = format_duration(interval);
+  std::vector<JudgedSetting> out;
+  using Values = std::initializer_list<std::pair<std::string_view, std::string_view>>;
+  const auto add = [&](const char* name, Values values) {
+    const detect::DetectorInfo* info = detect::find_detector(name);
+    out.push_back({info, value_or_fail(detect::read_setting(*info, values), kFailed)});
+  };
+  add("fixed_timeout", {{"timeout", "1s"}});
+  add("nfd_e", {{"safety_margin", "1s"}});
+  add("two_window", {{"safety_margin", "1s"}});
+  add("phi_normal", {{"threshold", "8"}, {"min_deviation", floor}});
+  add("phi_exponential", {{"threshold", "8"}});
+  add("cassandra", {});
+  return out;
+}
+
+void fail_without_common_setting(const sweep::Plan& plan) {
+  if (summary_of(plan).entries.is_system)
+    fail(kInvalid,
+         "the entries of \"watch\" have different detectors or axes; expected one setting for all "
+         "groups of nodes. flatline sweep judges them together");
+  fail(kAnswerIsNo,
+       "\"where\" allows no setting under every condition; expected one that tune can judge under "
+       "all of them");
 }
 
 }  // namespace flatline::study

@@ -1,6 +1,7 @@
 #pragma once
 // What is searched: the scenario's own axes, the dial of each detector, and what --search opens.
 
+#include <array>
 #include <vector>
 
 #include "tune/settings/cluster_setup.hpp"
@@ -13,18 +14,8 @@ struct Space {
   std::vector<SettingRange> lines;
 };
 
-/// One setting of a line.
-struct Place {
-  std::size_t line = 0;
-  std::size_t value = 0;
-};
-
 /// Each value once.
 std::vector<detect::Value> ascending(std::vector<detect::Value> values);
-
-/// The values of a page's slider around one value of the line's dial, from what is too fast to what
-/// is slower than anyone would take.
-std::vector<detect::Value> slider_stops(const SettingRange& line, const detect::Value& value);
 
 /// At most so many of the line's values, rounded up if "where" allows that. Ascending.
 std::vector<detect::Value> rounded_values(const SettingRange& line, std::size_t most);
@@ -42,7 +33,11 @@ std::vector<ClusterSetup> sites_of(const TuneRequest& request);
 /// `longest`: the longest silence worth waiting for; `longest_interval`: where --search interval
 /// begins.
 Space space_of(const TuneRequest& request, Duration longest, Duration longest_interval);
-/// The same at one interval.
-Space space_at(const TuneRequest& request, Duration longest, Duration interval);
+/// What --search tries besides the scenario's own detectors and windows.
+std::vector<scenario::JudgedSetting> known_detectors(Duration interval);
+inline constexpr std::array<std::int64_t, 6> kWindows{10, 30, 100, 300, 1000, 3000};
+
+/// Throws Failure: no setting of the plan was tried under all of its conditions.
+[[noreturn]] void fail_without_common_setting(const sweep::Plan& plan);
 
 }  // namespace flatline::study

@@ -20,24 +20,18 @@
 #include "tune/request/prepared.hpp"
 #include "tune/trials/cell_figures.hpp"
 #include "tune/trials/rate_sources.hpp"
-#include "tune/trials/swept_grid.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
 namespace {
 
-// The search for the fastest setting asks only which settings keep the limits.
-bool needs_only_verdict(const TrialOptions& options) {
-  return options.wants_fastest && options.troubles.times == 0;
-}
-
 std::vector<sweep::WantedRate> wanted_rates(const TrialOptions& options, bool is_coupled) {
   using rare::Precision;
   // A product's table shows one digit, and each estimate of a whole cluster is slow.
   const bool is_brief = options.is_rough || (options.is_of_product && is_coupled);
-  const Precision of_limit = options.is_patient                        ? Precision::side_at_length
-                             : is_brief || needs_only_verdict(options) ? Precision::side
-                                                                       : Precision::tight_if_cheap;
+  const Precision of_limit = options.is_patient ? Precision::side_at_length
+                             : is_brief         ? Precision::side
+                                                : Precision::tight_if_cheap;
   std::vector<sweep::WantedRate> out{{options.state_of_rates(),
                                       is_brief ? Precision::rough : Precision::tight, 0,
                                       !options.is_of_product || is_coupled}};
@@ -56,13 +50,7 @@ class MeasuredRanges {
       : setups_(setups), ranges_(ranges), number_(number), options_(options), open_(ranges.size()) {
     for (std::size_t l = 0; l < ranges.size(); ++l) {
       found_.emplace_back(ranges[l].size());
-      for (std::size_t i = 0; i < ranges[l].size(); ++i) {
-        if (options.grid && options.grid->has(setups[ranges[l].setup], ranges[l], i)) {
-          found_[l][i] = options.grid->figures(setups[ranges[l].setup], ranges[l], i);
-        } else {
-          open_[l].push_back(i);
-        }
-      }
+      for (std::size_t i = 0; i < ranges[l].size(); ++i) open_[l].push_back(i);
     }
   }
 
@@ -136,35 +124,11 @@ class MeasuredRanges {
     }
   }
 
-  // Whether a rate is surely more than twice its limit.
-  [[nodiscard]] bool is_far_too_noisy(const Figures& one) const {
-    for (std::size_t t = 0; t < one.asked.size(); ++t) {
-      const scenario::Target& target = (*options_.targets)[t];
-      if (target.is_rate() && one.asked[t].lo > 2 * target.most) return true;
-    }
-    return false;
-  }
-
   [[nodiscard]] bool is_count_enough(const Figures& counted) const {
     // So frequent false alarms are counted well already, and would take most of a long run's time.
     constexpr double kOfHeartbeat = 1e-3;
-    if (method_ != Method::estimate)
-      return counted.monthly.lo > kOfHeartbeat * kMonth / counted.interval.seconds();
-    return needs_only_verdict(options_) && is_far_too_noisy(counted) &&
-           rare::is_tight(counted.monthly, 0) && !has_set_times();
-  }
-
-  // The count of such faults depends on the length of the run.
-  [[nodiscard]] bool has_set_times() const {
-    return rare::last_set_time(setups_.front().scenario()).ns > 0;
-  }
-
-  [[nodiscard]] bool keeps_limits(const Figures& one) const {
-    for (std::size_t t = 0; t < one.asked.size(); ++t) {
-      const scenario::Target& target = (*options_.targets)[t];
-      if (target.is_rate() && one.asked[t].hi.value_or(1e300) > target.most) return false;
-    }
-    return true;
+    return method_ != Method::estimate &&
+           counted.monthly.lo > kOfHeartbeat * kMonth / counted.interval.seconds();
   }
 
   ByRange next_stage() {
@@ -209,21 +173,10 @@ class MeasuredRanges {
     }
   }
 
-  // Whether a far faster value of the range keeps the limits, so that nobody would take `last`.
-  [[nodiscard]] bool is_far_too_slow(std::size_t l, std::size_t last) const {
-    constexpr double kFarFaster = 8;
-    const auto suffices = [&](const Figures& one) {
-      return keeps_limits(one) && kFarFaster * one.detection_p99.mean.value_or(1e300) <
-                                      found_[l][last].detection_p99.mean;
-    };
-    return options_.wants_fastest &&
-           std::ranges::any_of(std::span(found_[l]).first(last), suffices);
-  }
-
   // A setting that waits longer makes no more false alarms, so the bound of `last` holds for it.
   void bound_slower_ones(std::size_t l, std::size_t last) {
     const Figures& known = found_[l][last];
-    if (!is_too_rare(known, *options_.targets) && !is_far_too_slow(l, last)) return;
+    if (!is_too_rare(known, *options_.targets)) return;
     for (const std::size_t i : std::exchange(open_[l], {})) {
       for_each_rate(found_[l][i], known, *options_.targets,
                     [](qos::Estimate& rate, const qos::Estimate& bound) {

@@ -26,8 +26,6 @@ struct Frequency {
   double mean = 1, lo = 1, hi = 1;
 };
 
-class SweptGrid;
-
 struct TrialOptions {
   const std::vector<scenario::Target>* targets = nullptr;
   Frequency troubles;
@@ -48,9 +46,7 @@ struct TrialOptions {
   std::string down_to;              ///< The depth of the estimate.
   bool only_counts = false;         ///< The scenario says "down_to": "none".
   bool shows_average = false;       ///< Otherwise Figures::monthly is that of the worst group.
-  bool wants_fastest = false;       ///< Values far slower than a quiet one get only an upper bound.
   bool is_of_product = false;       ///< The length of its scenario's run is no wish of the user.
-  std::shared_ptr<SweptGrid> grid;  ///< Has the figures of the scenario's own settings, if any.
 
   [[nodiscard]] const std::string& state_of_rates() const {
     return rate_state ? *rate_state : state;

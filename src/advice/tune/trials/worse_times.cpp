@@ -85,7 +85,6 @@ std::vector<Variant> in_worse_times(const TuneRequest& request, const Question& 
     }
     if (!applies) continue;
     TrialOptions own = options;
-    own.grid = nullptr;
     own.is_rough = true;
     // What was recorded lasts longer too.
     std::vector<Duration> silences = request.origin.silences;

@@ -6,10 +6,12 @@
 #include "conclusion/caveats/examples.hpp"
 #include "conclusion/caveats/incidents.hpp"
 #include "conclusion/caveats/worse_worlds.hpp"
+#include "conclusion/choice/shortlist.hpp"
 #include "conclusion/steps/next_step.hpp"
 #include "conclusion/trials/node_groups.hpp"
 #include "conclusion/trials/worsening.hpp"
 #include "detect/program.hpp"
+#include "loading/add_ons.hpp"
 #include "random/kept_laws.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
@@ -57,7 +59,7 @@ Caveats tried_caveats(const Decision& d, const sweep::World& worst, const Questi
                       Findings& findings, const sweep::Control& control) {
   constexpr std::size_t kMostWorlds = 4;
   const random::KeptLaws kept;
-  const MeasuredSetting& best = *d.choice.best;
+  const MeasuredSetting& best = *d.chosen();
   const std::string& state = d.grid.state;
   const std::vector<qos::Trouble> faults = sim::knowledge_of(worst.scenario).troubles;
   Caveats out{.counts_loss = worst.scenario.down_to && rare::only_counts_loss(worst.scenario),
@@ -66,8 +68,7 @@ Caveats tried_caveats(const Decision& d, const sweep::World& worst, const Questi
               .has_empty_window = has_empty_window(worst, best)};
   std::vector<sweep::World> worlds;
   std::vector<std::optional<std::int64_t>> lost;
-  for (const std::size_t cell : cells_of_setting(d.grid, best)) {
-    sweep::World world = world_of_cell(*d.plan, cell);
+  for (sweep::World& world : worlds_of(d, best)) {
     lost.push_back(lost_in_a_row(world, state));
     add_unchangeable(world.scenario, out.without_margin);
     if (d.grid.conditions.size() <= kMostWorlds) worlds.push_back(std::move(world));
@@ -86,6 +87,20 @@ Caveats tried_caveats(const Decision& d, const sweep::World& worst, const Questi
       out.incident = find_once(findings.incident, find_incident);
   });
   return out;
+}
+
+// Real nodes pause, so a scenario without pauses is optimistic.
+std::optional<double> pause_survived(const Decision& d, const sweep::World& world,
+                                     const sweep::Control& control) {
+  scenario::Scenario own = world.scenario;
+  const auto is_pause = [](const auto& fault) { return fault.kind == world::FaultKind::stall; };
+  if (!recommends(d) || d.input.survives || own.evidence ||
+      std::ranges::any_of(list_of(own.world.faults), is_pause))
+    return std::nullopt;
+  scenario::DetectorEntry entry = own.detectors[world.cells.front().detector];
+  static_cast<scenario::JudgedSetting&>(entry) = world.cells.front().judged;
+  own.detectors = {entry};
+  return loading::add_on::pause_survived(own, d.grid.state_of_rate_limit, control.silent());
 }
 
 // A fault that an axis varies is no longer an example.
@@ -115,11 +130,13 @@ Caveats caveats_of(const Decision& d, const Question& question, Findings& findin
   const auto world_of = [&](std::int64_t cell) {
     return world_of_cell(*d.plan, static_cast<std::size_t>(cell));
   };
-  const sweep::World world = world_of(d.choice.best ? d.choice.best->cell : 0);
-  const bool is_tried = d.choice.best && question.depth >= Depth::choice && d.can_be_rerun() &&
+  const sweep::World world = d.keeps_unlisted ? worlds_of(d, *d.chosen()).front()
+                                              : world_of(d.choice.best ? d.choice.best->cell : 0);
+  const bool is_tried = d.chosen() && question.depth >= Depth::choice && d.can_be_rerun() &&
 
                         !detect::is_program(*world.cells.front().judged.info);
   Caveats out = is_tried ? tried_caveats(d, world, question, findings, control) : Caveats{};
+  if (is_tried && question.depth == Depth::page) out.survives_s = pause_survived(d, world, control);
   out.never_crashing = never_crashing(world.scenario);
   if (const auto deaf = std::ranges::find_if(d.grid.points, &MeasuredSetting::never_trusts);
       deaf != d.grid.points.end())

@@ -50,7 +50,7 @@ class MarginFinder {
   MarginFinder(const Conclusion& c, std::vector<sweep::World> worlds, const Question& question,
                sweep::Budget& budget, const sweep::Control& control)
       : grid_(c.grid),
-        best_(*c.choice.best),
+        best_(*c.chosen()),
         all_(worsenings_in(worlds)),
         interval_s_(worlds.front().scenario.push.interval.seconds()),
         silence_s_(std::max(best_.time.mean / 2, best_.time.mean - interval_s_ / 2)),

@@ -82,8 +82,8 @@ Margins margins_of(const Conclusion& c, const Question& question, Findings& find
   const std::vector<sweep::World> worlds = worlds_of_choice(c);
   if (worlds.empty()) return {};
   const results::Source& source = c.input.source;
-  const bool has_room = c.choice.ground == Ground::met ||
-                        (c.choice.ground == Ground::surely_quiet && c.choice.settings > 1);
+  const bool has_room =
+      c.meets_limits() || (c.choice.ground == Ground::surely_quiet && c.choice.settings > 1);
   const double whole_ns = side_budget_ns(*c.input.plan);
   Margins out;
   if (question.has_margins && has_room && source.complete && !source.earlier &&
@@ -101,6 +101,7 @@ Margins margins_of(const Conclusion& c, const Question& question, Findings& find
 }
 
 std::vector<sweep::World> worlds_of_choice(const Decision& c) {
+  if (c.keeps_unlisted) return worlds_of(c, *c.chosen());
   if (c.input.source.replayed || !c.choice.best || !c.input.plan) return {};
   const sweep::Plan& plan = *c.input.plan;
   std::vector<const MeasuredSetting*> all, points;

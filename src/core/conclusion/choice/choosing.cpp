@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "base/rates.hpp"
+#include "conclusion/choice/safe.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -46,10 +47,19 @@ Candidates with_known_time(const Candidates& all) {
   return known.empty() ? all : known;
 }
 
-// All rates below the limit of --down-to count as equal.
-Candidates quietest_among(const Grid& grid, const Candidates& all) {
-  return near_least(all, kSameRate, [&](const MeasuredSetting& point) {
-    return std::fmax(measured_rate(point), grid.down_to / kSameRate);
+// An estimate's upper bound never beats a known rate below it. Counts that saw no false alarm all
+// come from one run, so they are the quietest of it.
+Candidates quietest_among(const Grid& grid, const Asked& asked, const Candidates& all) {
+  const double negligible = negligible_rate(grid, asked);
+  const Candidates quiet = near_least(all, kSameRate, [&](const MeasuredSetting& point) {
+    const bool is_bound = grid.is_estimated && !point.rate.has_mean() && point.rate.has_hi();
+    return std::fmax(is_bound ? point.rate.hi : measured_rate(point), negligible / kSameRate);
+  });
+  double least_known = HUGE_VAL;
+  for (const MeasuredSetting* point : quiet) least_known = std::fmin(least_known, point->rate.mean);
+  return filtered(quiet, [&](const MeasuredSetting& point) {
+    return point.rate.has_mean() || !grid.is_estimated ||
+           !(point.rate.hi > std::fmax(least_known, negligible));
   });
 }
 
@@ -59,15 +69,15 @@ struct Eligible {
   Candidates settings;
 };
 
-Eligible eligible_without_targets(const Grid& grid, const Candidates& all) {
+Eligible eligible_without_targets(const Grid& grid, const Asked& asked, const Candidates& all) {
   Candidates quiet =
       filtered(all, [](const MeasuredSetting& p) { return surely_keeps(p, kOnceAMonth); });
   if (!quiet.empty()) return {Ground::surely_quiet, quiet};
   quiet = filtered(all, [](const MeasuredSetting& p) { return seems_to_keep(p, kOnceAMonth); });
   if (!quiet.empty()) return {Ground::seems_quiet, quiet};
   quiet = filtered(all, [](const MeasuredSetting& p) { return seems_to_keep(p, kOnceADay); });
-  if (!quiet.empty()) return {Ground::quietest, quietest_among(grid, quiet)};
-  return {Ground::too_noisy, quietest_among(grid, all)};
+  if (!quiet.empty()) return {Ground::quietest, quietest_among(grid, asked, quiet)};
+  return {Ground::too_noisy, quietest_among(grid, asked, all)};
 }
 
 Eligible eligible_with_targets(const Candidates& all) {
@@ -88,7 +98,12 @@ Eligible eligible_with_targets(const Candidates& all) {
     return recurring != Verdict::missed && p.seems_quiet &&
            (p.is_fast_enough || !p.time.has_mean());
   });
-  if (!likely.empty()) return {ground, likely};
+  // The nearest is never the one of which least is known.
+  const auto upper_end = [](const MeasuredSetting& p) {
+    return p.is_surely_quiet ? 0 : p.rate.has_hi() ? p.rate.hi : HUGE_VAL;
+  };
+  if (!likely.empty())
+    return {ground, ground == Ground::open ? near_least(likely, kSameRate, upper_end) : likely};
   return {ground,
           near_least(best, kSameTime, [](const MeasuredSetting& p) { return p.judged.excess; })};
 }
@@ -108,7 +123,8 @@ Candidates with_most_room(const Asked& asked, const Candidates& all) {
 }
 
 Eligible eligible_of(const Grid& grid, const Asked& asked, const Candidates& all) {
-  return asked.limits.empty() ? eligible_without_targets(grid, all) : eligible_with_targets(all);
+  return asked.limits.empty() ? eligible_without_targets(grid, asked, all)
+                              : eligible_with_targets(all);
 }
 
 bool is_fixed_timeout(const Grid& grid, const MeasuredSetting& point) {
@@ -167,10 +183,10 @@ void add_best_for_each_limit(const Grid& grid, const Asked& asked, const Candida
                              Choice& choice) {
   if (std::isnan(rate_limit(grid, asked)) || std::isnan(time_limit(grid, asked))) return;
   const Candidates fast = filtered(all, [](const MeasuredSetting& p) { return p.is_fast_enough; });
-  if (!fast.empty()) choice.in_time = *fastest_of(grid, quietest_among(grid, fast));
+  if (!fast.empty()) choice.in_time = *most_patient_of(grid, quietest_among(grid, asked, fast));
   Candidates quiet = filtered(all, [](const MeasuredSetting& p) { return p.is_surely_quiet; });
   if (quiet.empty()) quiet = filtered(all, [](const MeasuredSetting& p) { return p.seems_quiet; });
-  if (!quiet.empty()) choice.quiet_enough = *fastest_of(grid, quiet);
+  if (!quiet.empty()) choice.quiet_enough = *pick(grid, asked, Preference::fast, quiet);
 }
 
 // The longest silence that a setting surely survives.
@@ -199,7 +215,8 @@ const MeasuredSetting* beyond_record(const Grid& grid, const Asked& asked, const
     const auto speed = [](const MeasuredSetting& p) { return 1 / p.time.mean; };
     if (in_time.empty()) return nullptr;
     // The record says nothing about other intervals, so its own stays unless it is noisier.
-    const Candidates longest = quietest_among(grid, near_least(in_time, kNearlyAsFast, speed));
+    const Candidates longest =
+        quietest_among(grid, asked, near_least(in_time, kNearlyAsFast, speed));
     const Candidates recorded = filtered(longest, [&](const MeasuredSetting& p) {
       return grid.interval &&
              grid.value_of(p, *grid.interval).number == grid.facts.recorded_interval_s;
@@ -208,7 +225,7 @@ const MeasuredSetting* beyond_record(const Grid& grid, const Asked& asked, const
   }
   const Candidates patient = most_patient(grid, all);
   if (patient.empty() || std::isnan(grid.facts.longest_silence_s)) return nullptr;
-  return pick(grid, Preference::quiet,
+  return pick(grid, asked, Preference::quiet,
               near_least(patient, 1, [&](const MeasuredSetting& p) { return wait_of(grid, p); }));
 }
 
@@ -247,27 +264,35 @@ const MeasuredSetting* fastest_of(const Grid& grid, const Candidates& candidates
 }
 
 Preference preference_of(const Asked& asked) {
-  const bool has_time = !std::ranges::all_of(asked.limits, &Limit::is_rate);
-  return asked.prefer.value_or(has_time ? Preference::quiet : Preference::fast);
+  return asked.prefer.value_or(Preference::safe);
 }
 
-Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& all) {
+double negligible_rate(const Grid& grid, const Asked& asked) {
+  constexpr double kFarBelow = kOnceAYear / kOnceAMonth;
+  return std::isnan(grid.down_to) ? kAbsent
+                                  : std::fmin(grid.down_to, kFarBelow * rate_limit(grid, asked));
+}
+
+Candidates finalists_of(const Grid& grid, const Asked& asked, Preference prefer,
+                        const Candidates& all) {
   constexpr double kSameInterval = 1.02;
   if (prefer == Preference::cheap)
     return near_least(all, kSameInterval,
                       [](const MeasuredSetting& point) { return point.messages; });
-  return prefer == Preference::quiet ? quietest_among(grid, most_patient(grid, all)) : all;
+  return prefer == Preference::quiet ? quietest_among(grid, asked, most_patient(grid, all)) : all;
 }
 
-const MeasuredSetting* pick(const Grid& grid, Preference prefer, const Candidates& candidates) {
-  const Candidates finalists = finalists_of(grid, prefer, candidates);
+const MeasuredSetting* pick(const Grid& grid, const Asked& asked, Preference prefer,
+                            const Candidates& candidates) {
+  if (prefer == Preference::safe) return safe_choice(grid, asked, candidates, candidates).best;
+  const Candidates finalists = finalists_of(grid, asked, prefer, candidates);
   const MeasuredSetting* const best = fastest_of(grid, finalists);
   const auto is_simple = [&](const MeasuredSetting& p) { return is_fixed_timeout(grid, p); };
   const Candidates fixed = filtered(candidates, is_simple);
   if (fixed.empty() || is_simple(*best)) return best;
   // A fixed timeout wins if it is nearly as fast, because the grid's step size alone can cause so
   // small a difference. Where false alarms decide, a tie in those is enough.
-  const MeasuredSetting* const simple = fastest_of(grid, finalists_of(grid, prefer, fixed));
+  const MeasuredSetting* const simple = fastest_of(grid, finalists_of(grid, asked, prefer, fixed));
   const bool ties = prefer == Preference::quiet && std::ranges::contains(finalists, simple) &&
                     simple->time.has_hi();
   const bool wins = (ties || simple->time.mean <= kNearlyAsFast * best->time.mean) &&
@@ -349,7 +374,7 @@ Candidates proved_among(const Asked& asked, const Candidates& all) {
 }
 
 Choice choose(const Grid& grid, const Asked& asked, const Candidates& all,
-              std::optional<std::int64_t> preferred) {
+              std::optional<std::int64_t> preferred, const Candidates* whole) {
   Choice out;
   out.settings = all.size();
   if (!asked.limits.empty()) out.meeting = filtered(all, is_met).size();
@@ -357,16 +382,28 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all,
   if (usable.empty() || limit_without_state(grid, asked) != nullptr) return out;
   const auto is_blind = [](const MeasuredSetting* point) { return std::isinf(point->time.mean); };
   if (out.meeting == 0 && !std::ranges::all_of(usable, is_blind)) std::erase_if(usable, is_blind);
+  if (out.meeting == 0) usable = without_refuted(grid, asked, usable);
   Eligible eligible = eligible_of(grid, asked, usable);
   out.ground = eligible.ground;
   if (out.ground == Ground::met && preference_of(asked) == Preference::quiet && !preferred)
     eligible.settings = with_most_room(asked, eligible.settings);
-  const Candidates finalists = finalists_of(grid, preference_of(asked), eligible.settings);
+  const Candidates finalists = finalists_of(grid, asked, preference_of(asked), eligible.settings);
   const MeasuredSetting* const fastest = fastest_of(grid, finalists);
-  MeasuredSetting best = is_proved(out) || out.ground == Ground::tripped
-                             ? *pick(grid, preference_of(asked), eligible.settings)
-                             : *fastest;
-  out.is_simpler = best.cell != fastest->cell;
+  MeasuredSetting best = *fastest;
+  const bool holds = is_proved(out) || out.ground == Ground::tripped;
+  if (preference_of(asked) == Preference::safe &&
+      (holds || (out.ground == Ground::seems_quiet && grid.is_estimated))) {
+    const SafeChoice safe =
+        safe_choice(grid, asked, eligible.settings, whole != nullptr ? *whole : all);
+    best = *safe.best;
+    out.safe = safe.reason;
+  } else if (holds) {
+    best = *pick(grid, asked, preference_of(asked), eligible.settings);
+    out.is_simpler = best.cell != fastest->cell;
+  } else if (out.ground == Ground::nearest) {
+    add_best_for_each_limit(grid, asked, usable, out);
+    best = out.in_time.value_or(out.quiet_enough.value_or(best));
+  }
   if (is_beyond_record(grid, asked, out)) {
     const Candidates among = filtered(usable, [&](const MeasuredSetting& p) {
       return asked.limits.empty() || out.ground == Ground::nearest ||
@@ -378,8 +415,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all,
     if (point->cell == preferred) best = *point;
   }
   out.best = best;
-  out.faster = faster_than(best, finalists);
-  if (eligible.ground == Ground::nearest) add_best_for_each_limit(grid, asked, usable, out);
+  if (!out.safe) out.faster = faster_than(best, finalists);
   out.trade_offs = trade_offs_around(grid, best, usable);
   const Candidates survivors =
       filtered(usable, [](const MeasuredSetting& p) { return p.outlasts; });

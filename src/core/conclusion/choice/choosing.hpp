@@ -12,6 +12,7 @@ using Candidates = std::vector<const MeasuredSetting*>;
 
 inline constexpr double kRoundingOfLimit = 1 + 1e-4;
 
+/// Those that give a setting its role in the shortlist.
 inline constexpr std::array kPreferences{Preference::fast, Preference::quiet, Preference::cheap};
 /// A setting is much quieter than another if it has at most this share of its false alarms.
 inline constexpr double kMuchQuieter = 1.0 / 3;
@@ -44,18 +45,22 @@ const Limit* limit_without_state(const Grid& grid, const Asked& asked);
 /// REQUIRES: there is a candidate.
 const MeasuredSetting* fastest_of(const Grid& grid, const Candidates& candidates);
 
-/// What --prefer says. Without it, the fewest false alarms win if the time has a limit.
+/// What --prefer says, or else `safe`.
 Preference preference_of(const Asked& asked);
 
 /// The candidates that tie for the best by this preference. The time then decides among them.
-Candidates finalists_of(const Grid& grid, Preference prefer, const Candidates& all);
+Candidates finalists_of(const Grid& grid, const Asked& asked, Preference prefer,
+                        const Candidates& all);
 
 /// The settings that surely meet the targets, or the limit that holds without any.
 Candidates proved_among(const Asked& asked, const Candidates& all);
 
-/// The one rule by which `sweep` and `tune` choose among settings that meet all targets. REQUIRES:
-/// there is a candidate.
-const MeasuredSetting* pick(const Grid& grid, Preference prefer, const Candidates& candidates);
+/// Rates below this one, per second, count as equal. Absent if rates are only counted.
+double negligible_rate(const Grid& grid, const Asked& asked);
+
+/// Chooses among settings that meet all targets. REQUIRES: there is a candidate.
+const MeasuredSetting* pick(const Grid& grid, const Asked& asked, Preference prefer,
+                            const Candidates& candidates);
 
 /// Orders settings by detection time. Unknown times come last.
 bool is_sooner(const MeasuredSetting& a, const MeasuredSetting& b);
@@ -91,8 +96,9 @@ bool fails_on_record(const Grid& grid, const MeasuredSetting& point);
 /// length of its wait, whatever the preference is.
 bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice);
 
-/// The cell `preferred`, which headroom has chosen, wins if it meets the targets.
+/// The cell `preferred`, which headroom has chosen, wins if it meets the targets. If `all` are only
+/// some settings, `whole` has the others too.
 Choice choose(const Grid& grid, const Asked& asked, const Candidates& all,
-              std::optional<std::int64_t> preferred = {});
+              std::optional<std::int64_t> preferred = {}, const Candidates* whole = nullptr);
 
 }  // namespace flatline::conclusion

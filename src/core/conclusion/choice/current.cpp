@@ -6,21 +6,10 @@
 #include "base/text.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/choice/set_arguments.hpp"
-#include "conclusion/conclusion.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::conclusion {
 namespace {
-
-bool has_current_value(const Grid& grid, const MeasuredSetting& point, std::size_t parameter) {
-  constexpr double kRounding = 1e-9;
-  const ColumnFacts& column = grid.facts.columns[parameter];
-  const GridValue& own = grid.value_of(point, parameter);
-  if (!column.today || own.text.empty()) return true;
-  // Of several protocols, the first is the current one.
-  if (column.parameter.column == "watch") return grid.id_of(point, parameter) == 1;
-  return own.text == column.today->text ||
-         std::fabs(own.number - column.today->number) <= kRounding * std::fabs(own.number);
-}
 
 // A grid with one setting, which has the current values in place of those of `listed`.
 Grid grid_of_current(const Grid& whole, MeasuredSetting listed) {
@@ -46,40 +35,62 @@ Grid grid_of_current(const Grid& whole, MeasuredSetting listed) {
   return grid;
 }
 
-}  // namespace
-
-bool has_current(const Decision& c) {
-  return c.grid.facts.has_current && !c.input.survives;
+// The scenario's own values of the axes that the first setting has, as --set takes them.
+std::optional<std::vector<std::string>> own_values(const Decision& c) {
+  if (c.plan == nullptr || c.grid.facts.entries.is_system) return std::nullopt;
+  const std::vector<sweep::ParameterColumn> columns = parameters_of(*c.plan);
+  std::vector<std::string> out;
+  for (const auto& [axis, value] :
+       assignments_of(*c.plan, static_cast<std::size_t>(c.grid.points.front().cell))) {
+    if (!axis->is_setting) continue;
+    const auto column = std::ranges::find(columns, axis, &sweep::ParameterColumn::axis);
+    if (column == columns.end()) return std::nullopt;
+    const std::optional<GridValue>& own =
+        c.grid.facts.columns[static_cast<std::size_t>(column - columns.begin())].today;
+    const std::string text = column->name == "watch" ? value : own.value_or(GridValue()).text;
+    if (!text.empty()) out.push_back(axis->name_in_cell() + "=" + text);
+  }
+  return out;
 }
 
-bool is_current(const Decision& c, const MeasuredSetting& point) {
-  if (!has_current(c) || point.detector != 0) return false;
-  for (std::size_t p = 0; p < c.grid.values.size(); ++p) {
-    if (!has_current_value(c.grid, point, p)) return false;
+}  // namespace
+
+bool has_current_value(const Grid& grid, const MeasuredSetting& point, std::size_t parameter) {
+  constexpr double kRounding = 1e-9;
+  const ColumnFacts& column = grid.facts.columns[parameter];
+  const GridValue& own = grid.value_of(point, parameter);
+  if (!column.today || own.text.empty()) return true;
+  // Of several protocols, the first is the current one.
+  if (column.parameter.column == "watch") return grid.id_of(point, parameter) == 1;
+  return own.text == column.today->text ||
+         std::fabs(own.number - column.today->number) <= kRounding * std::fabs(own.number);
+}
+
+bool is_current(const Grid& grid, const MeasuredSetting& point) {
+  if (!grid.facts.has_current || point.detector != 0) return false;
+  for (std::size_t p = 0; p < grid.values.size(); ++p) {
+    if (!has_current_value(grid, point, p)) return false;
   }
   return true;
 }
 
 std::optional<Unlisted> unlisted_current(const Decision& c) {
-  const auto is_it = [&](const MeasuredSetting& point) { return is_current(c, point); };
+  const auto is_it = [&](const MeasuredSetting& point) { return is_current(c.grid, point); };
   // A `where` may keep it from some conditions, and it is then no setting of the grid.
-  if (!has_current(c) || c.grid.points.empty() || std::ranges::any_of(settings_of(c.grid), is_it))
+  if (!c.grid.facts.has_current || c.grid.points.empty() ||
+      std::ranges::any_of(settings_of(c.grid), is_it))
     return std::nullopt;
   const Grid grid = grid_of_current(c.grid, c.grid.points.front());
   return Unlisted{setting_name(grid, grid.points.front()),
-                  set_in_columns(grid, grid.points.front())};
+                  own_values(c).or_else([&] { return set_in_columns(grid, grid.points.front()); }),
+                  numbers_of(grid, grid.points.front())};
 }
 
-bool only_current_holds(const Conclusion& c) {
-  return !is_proved(c.choice) && !c.asked.limits.empty() && c.current && c.current->worst &&
-         is_met(*c.current->worst);
-}
-
-std::optional<Current> current_figures(const Conclusion& c, const Grid& grid) {
+std::optional<Current> current_figures(const Decision& c, const Grid& grid) {
   if (c.current && c.current->worst && &grid == &c.grid) return c.current;
-  if (!has_current(c)) return std::nullopt;
+  if (!c.grid.facts.has_current) return std::nullopt;
   for (const MeasuredSetting& setting : settings_of(grid)) {
-    if (!is_current(c, setting)) continue;
+    if (!is_current(c.grid, setting)) continue;
     Current out{setting_name(grid, setting), setting, {}};
     for (const MeasuredSetting& point : grid.points) {
       if (is_same_setting(grid, point, setting)) out.points.push_back(point);

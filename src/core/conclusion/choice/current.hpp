@@ -9,29 +9,19 @@
 
 namespace flatline::conclusion {
 
-struct Conclusion;
+/// Whether a listed setting is the current one. A scenario in which flatline chose the detectors
+/// has none, nor has a fitted one or a product.
+bool is_current(const Grid& grid, const MeasuredSetting& point);
 
-struct Current {
-  std::string name;
-  std::optional<MeasuredSetting> worst = {};  ///< Under all conditions. Empty if not measured.
-  std::vector<MeasuredSetting> points = {};   ///< One for each condition.
-};
-
-/// A scenario in which flatline chose the detectors has none, nor has a fitted one or a product.
-bool has_current(const Decision& decision);
-
-/// Whether a listed setting is the current one.
-bool is_current(const Decision& decision, const MeasuredSetting& point);
+/// Whether a setting has the scenario's own value of this parameter.
+bool has_current_value(const Grid& grid, const MeasuredSetting& point, std::size_t parameter);
 
 /// What names the current setting. Empty unless the grid lacks it.
 std::optional<Unlisted> unlisted_current(const Decision& decision);
 
 /// The current setting with its figures, whether it is listed or not.
-/// Empty if there is none, or if it was not measured. `grid` is that of the conclusion, or that of
+/// Empty if there is none, or if it was not measured. `grid` is that of the decision, or that of
 /// another state of the same table.
-std::optional<Current> current_figures(const Conclusion& conclusion, const Grid& grid);
-
-/// Whether the current setting meets the limits, although no listed one is proved to.
-bool only_current_holds(const Conclusion& conclusion);
+std::optional<Current> current_figures(const Decision& decision, const Grid& grid);
 
 }  // namespace flatline::conclusion

@@ -6,7 +6,9 @@
 
 #include "base/text.hpp"
 #include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/safe.hpp"
 #include "conclusion/choice/set_arguments.hpp"
+#include "conclusion/trials/current_plan.hpp"
 #include "conclusion/trials/headroom.hpp"
 #include "loading/question_plan.hpp"
 #include "random/kept_laws.hpp"
@@ -17,15 +19,16 @@
 namespace flatline::conclusion {
 namespace {
 
-// REQUIRES: the decision and `meeting` outlive the result.
-Contest::Rule rule_for(const Decision& d, Preference prefer, const Candidates& meeting) {
+// REQUIRES: the decision, `meeting` and `all` outlive the result.
+Contest::Rule rule_for(const Decision& d, Preference prefer, const Candidates& meeting,
+                       const Candidates& all) {
   Asked asked = d.asked;
   asked.prefer = prefer;
-  return [&d, &meeting, asked](const Contest::Numbers& some) {
+  return [&d, &meeting, &all, asked](const Contest::Numbers& some) {
     Candidates left;
     left.reserve(some.size());
     for (const std::size_t s : some) left.push_back(meeting[s]);
-    const Choice choice = choose(d.grid, asked, left);
+    const Choice choice = choose(d.grid, asked, left, {}, &all);
     Contest::Numbers best;
     for (const std::size_t s : some) {
       if (meeting[s]->cell == choice.best->cell) best.insert(best.begin(), s);
@@ -66,19 +69,17 @@ void choose_for_headroom(Decision& d, const sweep::Plan& plan, const Question& q
     return worlds;
   };
   // The rule that holds without --prefer comes first.
-  Asked plain = d.asked;
-  plain.prefer.reset();
-  std::vector<Preference> order(kPreferences.begin(), kPreferences.end());
-  std::stable_partition(order.begin(), order.end(),
-                        [&](auto one) { return one == preference_of(plain); });
-  contest.best_of = rule_for(d, order.front(), meeting);
+  std::vector order{Preference::safe};
+  order.append_range(kPreferences);
+  contest.best_of = rule_for(d, order.front(), meeting, all);
   for (const Preference prefer : std::span(order).subspan(1)) {
-    contest.further_rules.push_back(rule_for(d, prefer, meeting));
+    contest.further_rules.push_back(rule_for(d, prefer, meeting, all));
     if (prefer == d.asked.prefer) contest.chosen_rule = contest.further_rules.size();
   }
   // The answer also says whether today's setting may stay.
   contest.further_rules.emplace_back([&](const Contest::Numbers& some) {
-    const auto now = std::ranges::find_if(some, [&](auto s) { return is_current(d, *meeting[s]); });
+    const auto now =
+        std::ranges::find_if(some, [&](auto s) { return is_current(d.grid, *meeting[s]); });
     return now == some.end() ? contest.best_of(some) : Contest::Numbers{*now};
   });
   const HeadroomChoice& found = find_once(findings.headroom, [&] {
@@ -143,6 +144,33 @@ void move_to_headroom(Decision& d, const Question& question, Findings& findings,
   }
 }
 
+// A current setting that no axis lists competes with the choice among the listed ones.
+void weigh_current(Decision& d, const Question& question, const sweep::Control& control) {
+  if (!d.current || !d.current->worst || proved_among(d.asked, {&*d.current->worst}).empty())
+    return;
+  const MeasuredSetting& current = *d.current->worst;
+  const Preference prefer = preference_of(d.asked);
+  const bool has_rival = is_proved(d.choice);
+  if (has_rival &&
+      (prefer == Preference::safe
+           ? !keeps_aim(d.asked, current) || (!current.outlasts && d.choice.best->outlasts)
+           : pick(d.grid, d.asked, prefer, {&*d.choice.best, &current}) != &current))
+    return;
+  Robustness own;
+  if (question.headroom && question.depth >= Depth::choice) {
+    const Contest alone{.settings = {Contest::Setting{}},
+                        .worlds_of = [&](const auto&) { return worlds_of(d, current); },
+                        .best_of = std::identity()};
+    own.headroom =
+        choose_with_headroom(alone, *question.headroom, with_usual_limit(question), control)
+            .headroom;
+    if (has_rival && own.headroom->factor < d.robustness.headroom.value_or(Headroom()).factor)
+      return;
+  }
+  d.robustness = own;
+  d.keeps_unlisted = true;
+}
+
 // The plan, if the table was described by it and has only its cells.
 const sweep::Plan* plan_of_grid(const Decision& d) {
   const auto is_planned = [&](const MeasuredSetting& point) {
@@ -193,6 +221,10 @@ Decision decide(MeasuredTable table, Grid grid, const Question& question, Findin
   if (d.choice.best && needs_trials) move_to_headroom(d, question, findings, control);
   if (d.choice.best) d.choice.set = set_arguments_of(d, *d.choice.best);
   if (d.plan == nullptr) return d;
+  // An exit code needs the current setting only if no listed one meets the limits.
+  if (question.depth >= (d.meets_limits() ? Depth::choice : Depth::verdicts))
+    d.current = current_of(d, question, findings, control);
+  weigh_current(d, question, control);
   const auto cell = static_cast<std::size_t>(d.choice.best ? d.choice.best->cell : 0);
   describe_faults(world_of_cell(*d.plan, cell).scenario, d.input.source);
   if (d.choice.best) restore_digits(*d.plan, cell, d);

@@ -1,10 +1,12 @@
 #include "conclusion/choice/decision.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/evenly.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/choice/set_arguments.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -47,6 +49,26 @@ std::vector<std::size_t> cells_of_setting(const Grid& grid, const MeasuredSettin
       cells[point.condition] = static_cast<std::size_t>(point.cell);
   }
   return cells;
+}
+
+std::vector<sweep::World> worlds_of(const Decision& d, const MeasuredSetting& setting) {
+  std::vector<sweep::World> out;
+  if (setting.cell >= 0) {
+    for (const std::size_t cell : cells_of_setting(d.grid, setting))
+      out.push_back(world_of_cell(*d.plan, cell));
+    return out;
+  }
+  const sweep::Plan& own = *d.current->table->plan;
+  for (const sweep::WorldOutline& world : own.worlds) {
+    if (world.skipped_cells == 0) out.push_back(world_of_cell(own, world.first_cell));
+  }
+  return out;
+}
+
+bool Decision::is_searched() const {
+  return input.manifest.chosen &&
+         std::ranges::any_of(*input.manifest.chosen,
+                             [](const std::string& part) { return part.starts_with("/sweep/"); });
 }
 
 }  // namespace flatline::conclusion

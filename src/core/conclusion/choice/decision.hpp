@@ -15,13 +15,13 @@ namespace flatline::conclusion {
 /// Why a setting was chosen.
 enum class Ground : std::uint8_t {
   // With targets:
-  met,       ///< It surely meets them. Only this gives exit code 0.
+  met,       ///< It surely meets them.
   open,      ///< It may meet them, and no other setting surely does.
   unproven,  ///< The record behind the scenario is too short to promise them.
   tripped,   ///< All settings miss them, and this one only because a one-off fault trips it.
   nearest,   ///< All settings miss them, and this one comes nearest.
   // Without targets:
-  surely_quiet,  ///< The fastest that surely makes at most one false alarm a node and month.
+  surely_quiet,  ///< It surely makes at most one false alarm a node and month.
   /// The fastest that made at most that many. The run is too short to prove the rate.
   seems_quiet,
   quietest,   ///< All made more. This is the fastest of those with about the fewest.
@@ -30,7 +30,26 @@ enum class Ground : std::uint8_t {
   nothing  ///< There is no setting, or all suspect healthy nodes all the time.
 };
 
-/// A choice among settings.
+/// Why the rule `safe` has taken its setting.
+struct SafeReason {
+  enum class Kind : std::uint8_t {
+    kept,     ///< It is the current setting.
+    room,     ///< It waits about twice as long as it must.
+    longest,  ///< The time limit allows no longer wait.
+    least     ///< Shorter waits would do here, but nobody should deploy them.
+  };
+  Kind kind = Kind::room;
+  MeasuredSetting by_steps;  ///< The choice if the current setting were not kept.
+  /// The shortest wait on that line that is quiet enough, if a shorter one is not.
+  std::optional<MeasuredSetting> shortest = {};
+  bool changes_interval = false;
+  bool misses_aim =
+      false;             ///< Only the time has a limit, and no setting in time keeps one a month.
+  bool is_thin = false;  ///< The current setting only just meets the limits.
+  bool is_near = false;  ///< No value between the listed ones would be clearly better.
+};
+
+/// A choice among the settings of a table.
 struct Choice {
   Ground ground = Ground::nothing;
   std::size_t settings = 0;
@@ -49,6 +68,7 @@ struct Choice {
   std::optional<MeasuredSetting> survivor = {};
   /// The KEY=VALUE that give the best setting with `flatline run --set`. Empty if they are unknown.
   std::optional<std::vector<std::string>> set = {};
+  std::optional<SafeReason> safe = {};  ///< If that rule has chosen.
 };
 
 struct ConditionChoice {
@@ -72,6 +92,14 @@ struct Robustness {
   }
 };
 
+/// The setting that the user runs.
+struct Current {
+  std::string name;
+  std::optional<MeasuredSetting> worst = {};  ///< Under all conditions. Empty if not measured.
+  std::vector<MeasuredSetting> points = {};   ///< One for each condition.
+  std::shared_ptr<const MeasuredTable> table = {};  ///< Its own, if no axis lists it.
+};
+
 struct Decision {
   MeasuredTable input;
   Asked asked;
@@ -81,7 +109,18 @@ struct Decision {
   /// The choices under at most 12 evenly spaced conditions. Empty if no condition varies.
   std::vector<ConditionChoice> by_condition = {};
   Robustness robustness = {};
-  const sweep::Plan* plan = nullptr;  ///< That of `input`, if it has the cells of the grid.
+  const sweep::Plan* plan = nullptr;    ///< That of `input`, if it has the cells of the grid.
+  std::optional<Current> current = {};  ///< Only where no axis lists it.
+  bool keeps_unlisted = false;  ///< That setting wins over the choice among the listed ones.
+
+  /// The setting that the answer is about.
+  [[nodiscard]] const std::optional<MeasuredSetting>& chosen() const {
+    return keeps_unlisted ? current->worst : choice.best;
+  }
+  /// Whether it surely meets the user's limits. Only that gives exit code 0.
+  [[nodiscard]] bool meets_limits() const { return keeps_unlisted || choice.ground == Ground::met; }
+  /// Whether flatline has searched the values of some axis.
+  [[nodiscard]] bool is_searched() const;
 
   /// Whether today's simulation of the plan gives the rows.
   [[nodiscard]] bool can_be_rerun() const {
@@ -96,5 +135,8 @@ Decision decide_by_rows(MeasuredTable table, Asked asked, Grid grid,
 
 /// The cell of a setting under each condition.
 std::vector<std::size_t> cells_of_setting(const Grid& grid, const MeasuredSetting& setting);
+
+/// The world of a setting under each condition, also of an unlisted current one. REQUIRES: `plan`.
+std::vector<sweep::World> worlds_of(const Decision& decision, const MeasuredSetting& setting);
 
 }  // namespace flatline::conclusion

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/shortlist.hpp"
 #include "conclusion/grid/grid_roles.hpp"
 
 namespace flatline::conclusion {
@@ -68,6 +69,8 @@ std::vector<MeasuredSetting> line_around(const Grid& grid, const MeasuredSetting
 }
 
 std::optional<GridGap> gap_beside_choice(const Decision& c) {
+  if (c.keeps_unlisted || (c.choice.safe && (c.choice.safe->is_near || keeps_current(c))))
+    return std::nullopt;
   if (c.robustness.chosen) return std::nullopt;  // The rows do not tell which values have headroom.
   const Grid& grid = c.grid;
   if (!c.choice.best || !c.choice.best->time.has_mean()) return std::nullopt;
@@ -83,8 +86,9 @@ std::optional<GridGap> gap_beside_choice(const Decision& c) {
   const bool rises =
       below != nullptr ? !is_slower(*below, best) : above == nullptr || !is_slower(best, *above);
   const double most = quiet_limit(grid, c.asked), within = time_limit(grid, c.asked);
-  const bool wants_faster =
-      is_proved(c.choice) && !std::isnan(most) && preference_of(c.asked) != Preference::quiet;
+  const bool wants_faster = is_proved(c.choice) && !std::isnan(most) &&
+                            preference_of(c.asked) != Preference::quiet &&
+                            !(c.choice.safe && c.choice.safe->kind == SafeReason::Kind::longest);
   const MeasuredSetting* const next = wants_faster == rises ? below : above;
   if (wants_faster) {
     if (next != nullptr && !has_room_towards(*next, best, most)) return std::nullopt;

@@ -44,6 +44,16 @@ const ShortRow* much_quieter(const Shortlist& rows);
 /// How a setting stands to the targets, or without any to one false alarm a month.
 Verdict verdict_in(const Decision& decision, const MeasuredSetting& setting);
 
+/// Whether Decision::chosen() surely meets the targets, or the limit that holds without any.
+bool is_proved(const Decision& decision);
+
+/// Whether that is the current setting.
+bool keeps_current(const Decision& decision);
+
+/// The setting that the rule `safe` would take in its place, if the current one has a thin margin,
+/// or is over three times as slow.
+std::optional<MeasuredSetting> instead_of_current(const Decision& decision);
+
 /// Whether the answer recommends a setting. Otherwise it only names the nearest.
 bool recommends(const Decision& decision);
 

@@ -177,15 +177,6 @@ MeasuredLines stored_lines(const std::string& folder, const Decision& c) {
   return curves_csv(c.grid, lines) == text.value() ? lines : listed;
 }
 
-std::string setting_name_at(Grid grid, const MeasuredLine& line, double value) {
-  const MeasuredSetting& point = line.points.front();
-  const std::size_t dial = line.parameter.value();
-  const std::string text = format_number(value);
-  grid.values[dial][grid.id_of(point, dial)] = {text, value,
-                                                parameter_value(grid.table.parameters[dial], text)};
-  return setting_name(grid, point);
-}
-
 const MeasuredLine* measured_line(const MeasuredLines& lines, const MeasuredSetting& listed) {
   const auto is_it = [&](const MeasuredSetting& one) { return one.cell == listed.cell; };
   const auto line = std::ranges::find_if(

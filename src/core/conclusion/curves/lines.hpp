@@ -32,9 +32,6 @@ std::string curves_csv(const Grid& grid, const MeasuredLines& lines);
 /// The lines in the folder's curves.csv. Only the listed ones if that file is of other rows.
 MeasuredLines stored_lines(const std::string& folder, const Decision& decision);
 
-/// Names the setting that has this value of the line's parameter. REQUIRES: the line has one.
-std::string setting_name_at(Grid grid, const MeasuredLine& line, double value);
-
 /// The measured line through a listed setting, or null.
 const MeasuredLine* measured_line(const MeasuredLines& lines, const MeasuredSetting& listed);
 

@@ -25,6 +25,24 @@
 #include "sweep/estimated_plan.hpp"
 
 namespace flatline::conclusion {
+
+// Gives a detector any value of a line's parameter.
+class LineParameter {
+ public:
+  // Empty unless the line's settings share a simulation, and differ in one continuous parameter.
+  static std::optional<LineParameter> of(const sweep::Plan& plan, const Grid& grid,
+                                         const MeasuredLine& line);
+
+  // Empty if the detector refuses the value.
+  [[nodiscard]] std::optional<sweep::Cell> at(double value) const;
+  // With one of the listed settings as its cell.
+  [[nodiscard]] const sweep::World& world() const { return world_; }
+
+ private:
+  sweep::World world_;
+  std::size_t parameter_ = 0;
+};
+
 namespace {
 
 constexpr std::size_t kMostLines = 100;
@@ -233,7 +251,7 @@ void measure_lines(const sweep::Plan& plan, const Grid& grid, MeasuredLines& lin
     measure_world(grid, std::next(by_world.begin(), static_cast<std::ptrdiff_t>(w))->second,
                   budget::kCurvesNs / worlds, {.stop = control.stop, .cores = &cores});
     const std::lock_guard lock(telling);
-    control.report(kShareOfLines * ++done / worlds);
+    control.report(++done / worlds);
   });
   add_up_lines(grid, lines);
 }
@@ -283,28 +301,21 @@ std::optional<sweep::Cell> LineParameter::at(double value) const {
   return cell;
 }
 
-Curves curves_of(const Conclusion& c, const Question& question, Findings& findings,
-                 const sweep::Control& control) {
+MeasuredLines lines_of(const Conclusion& c, const sweep::Control& control) {
   const random::KeptLaws kept;
   const MeasuredTable& table = c.input;
   const sweep::Plan& plan = *table.plan;
   const bool only_counts = table.manifest.down_to || declines_estimate(plan);
-  Curves out = c.curves;
-  out.lines = only_counts || table.folder.empty() ? listed_lines(c) : stored_lines(table.folder, c);
-  if (only_counts || out.lines.empty() || out.lines.size() > kMostLines || !c.can_be_rerun() ||
+  MeasuredLines out =
+      only_counts || table.folder.empty() ? listed_lines(c) : stored_lines(table.folder, c);
+  if (only_counts || out.empty() || out.size() > kMostLines || !c.can_be_rerun() ||
       plan.base.evidence)
     return out;
+  // The search has listed the values that matter, so the lines between them must come cheap.
+  const double most_ns = c.is_searched() ? 2 * budget::kTableWithCurvesNs : budget::kCurvesNs;
   const auto is_listed = [](const auto& one) { return one.listed().size() == one.points.size(); };
-  if (std::ranges::all_of(out.lines, is_listed) && price_of(plan).estimate_ns < budget::kCurvesNs)
-    measure_lines(plan, c.grid, out.lines, control);
-  // A product has names and units of its own, and `tune` knows which values it takes.
-  if (table.survives || only_current_holds(c)) return out;
-  const UnlistedValues& values = find_once(findings.unlisted, [&] {
-    return unlisted_values(c, out.lines, with_usual_limit(question), control);
-  });
-  const auto placed = [&](const FoundValue& value) { return setting_at(c, value); };
-  out.between = values.between.transform(placed);
-  out.safer = values.safer.transform(placed);
+  if (std::ranges::all_of(out, is_listed) && price_of(plan).estimate_ns < most_ns)
+    measure_lines(plan, c.grid, out, control);
   return out;
 }
 

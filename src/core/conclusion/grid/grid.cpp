@@ -3,6 +3,7 @@
 #include "conclusion/grid/grid.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
 #include "conclusion/grid/grid_counter.hpp"
@@ -13,6 +14,7 @@ namespace {
 
 // `joint` stands between the detector and its values.
 std::string name_with(const char* joint, const Grid& grid, const MeasuredSetting& point) {
+  if (point.named) return point.named->name;
   const GridDetector& detector = grid.detectors[point.detector];
   if (pulling_of(grid, point) != nullptr)
     return (grid.detectors.size() == 1 ? "" : detector.name + joint) + counter_name(grid, point);
@@ -64,6 +66,14 @@ std::string setting_name(const Grid& grid, const MeasuredSetting& point) {
 
 std::string name_in_sentence(const Grid& grid, const MeasuredSetting& point) {
   return name_with(" with ", grid, point);
+}
+
+std::vector<double> numbers_of(const Grid& grid, const MeasuredSetting& point) {
+  if (point.named && !point.named->numbers.empty()) return point.named->numbers;
+  std::vector<double> out(grid.values.size());
+  for (std::size_t p = 0; p < out.size() && !point.named; ++p)
+    out[p] = std::fmax(0, grid.value_of(point, p).number);
+  return out;
 }
 
 void add_part(std::string& list, const std::string& part) {

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -60,6 +61,8 @@ struct Grid {
   RatePeriod period = {};        ///< Of the limit on the rate. Sentences and tables use it.
   /// Limit::state of the limits that `time` and `rate` belong to.
   std::string state_of_time_limit = {}, state_of_rate_limit = {};
+  /// By parameter: the unit in which names give its times. Others take the one that reads best.
+  std::map<std::size_t, TimeUnit> units = {};
 
   [[nodiscard]] std::uint32_t id_of(const MeasuredSetting& point, std::size_t parameter) const {
     return value_ids[point.index * values.size() + parameter];
@@ -93,6 +96,9 @@ std::string setting_name(const Grid& grid, const MeasuredSetting& point);
 /// setting_name() for use within a sentence.
 std::string name_in_sentence(const Grid& grid, const MeasuredSetting& point);
 
+/// The value of a setting in each column, or 0 if that is no number.
+std::vector<double> numbers_of(const Grid& grid, const MeasuredSetting& point);
+
 /// Adds a part to a name, after a comma.
 void add_part(std::string& list, const std::string& part);
 
@@ -107,8 +113,8 @@ Result<std::monostate> for_each_setting(
     const MeasuredTable& table, const Asked& asked,
     const std::function<void(std::span<const results::Row>)>& use);
 
-/// The question with what this table tells, in place of what another has told: lost majorities, and
-/// the sums of a system. Throws Failure.
+/// The question with what this table tells, in place of what another has told: lost majorities, the
+/// sums of a system, and the preference of an earlier edition or a fitted model. Throws Failure.
 Question for_table(Question question, const MeasuredTable& table);
 
 /// The settings under one condition that differ in one parameter, and what was measured between

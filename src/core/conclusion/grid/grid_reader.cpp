@@ -176,6 +176,8 @@ class GridReader {
   void take_facts() {
     std::vector<results::Parameter>& parameters = grid_.table.parameters;
     const Facts& facts = grid_.facts = facts_for(input_, parameters);
+    // The scenario of a product only has the values that its axes begin with.
+    if (input_.survives) grid_.facts.has_current = false;
     // Without a plan, only the run can tell.
     if (!facts.is_planned)
       grid_.facts.misses_gray_failures = has_missed_gray_ && !has_detected_gray_;

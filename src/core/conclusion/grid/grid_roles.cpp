@@ -10,6 +10,7 @@
 
 #include "base/text.hpp"
 #include "conclusion/grid/grid_counter.hpp"
+#include "scenario/keys.hpp"
 #include "sweep/dial.hpp"
 
 namespace flatline::conclusion {
@@ -61,19 +62,14 @@ void round_values(const results::Parameter& parameter, std::vector<GridValue>& v
   }
 }
 
-std::optional<std::size_t> interval_among(const std::vector<ColumnFacts>& columns) {
-  for (const std::string name :
-       {"interval", "period", "probe_interval", "heartbeat_interval", "heartbeat"}) {
-    for (std::size_t p = 0; p < columns.size(); ++p) {
-      const results::Parameter& one = columns[p].parameter;
-      if (one.is_time && one.label.empty() && !one.is_condition && columns[p].key == name) return p;
-    }
+std::optional<std::size_t> interval_among(const Grid& grid) {
+  for (std::size_t p = 0; p < grid.facts.columns.size(); ++p) {
+    if (part_of(grid, p) == Tunes::interval) return p;
   }
   return std::nullopt;
 }
 
-// Protocols and plug-ins declare no dial, so this prefers some of their keys. It only lays out the
-// curves.
+// Plug-ins declare no dial, so this prefers some of their keys.
 bool sounds_like_dial(const std::string& name) {
   constexpr std::array kDialWords{"timeout",    "threshold", "margin", "suspic",
                                   "dead_after", "duration",  "fail"};
@@ -100,11 +96,12 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
   const auto is_own_dial = [&](std::size_t p) {
     return parameters[p].label == detector.label && parameters[p].name == own_dial;
   };
-  // Of pings and checks, the wait runs along a line, or else the number of failures.
+  // Of pings and checks, the wait runs along a line, unless the number of failures has more values.
   const std::optional<Pulling>& pull = grid.facts.pull;
   const auto claim_in_pull = [&](std::size_t p) {
     if (!pull || !is_counter(grid, detector)) return 0;
-    return p == pull->wait.axis ? 2 : p == pull->fall.axis ? 1 : 0;
+    if (p != pull->fall.axis) return p == pull->wait.axis ? 2 : 0;
+    return pull->wait.axis && used[p].size() > used[*pull->wait.axis].size() ? 3 : 1;
   };
   std::vector<std::size_t> varying;
   for (std::size_t p = 0; p < parameters.size(); ++p) {
@@ -113,8 +110,9 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
     if (parameters[p].varies && used[p].size() > 1) varying.push_back(p);
   }
   const auto claim = [&](std::size_t p) {
-    return std::tuple(p != grid.interval, is_own_dial(p), claim_in_pull(p),
-                      sounds_like_dial(grid.facts.columns[p].key), used[p].size());
+    return std::tuple(part_of(grid, p) != Tunes::interval, is_own_dial(p), claim_in_pull(p),
+                      part_of(grid, p) == Tunes::wait, sounds_like_dial(grid.facts.columns[p].key),
+                      used[p].size());
   };
   for (const std::size_t p : varying) {
     const auto is_number = [&](std::uint32_t id) { return !std::isnan(grid.values[p][id].number); };
@@ -123,7 +121,7 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
       detector.dial = p;
   }
   const auto place = [&](std::size_t p) {
-    return std::tuple(p == grid.interval, !is_own_dial(p), p != detector.dial);
+    return std::tuple(part_of(grid, p) == Tunes::interval, !is_own_dial(p), p != detector.dial);
   };
   std::stable_sort(detector.named.begin(), detector.named.end(),
                    [&](std::size_t a, std::size_t b) { return place(a) < place(b); });
@@ -145,10 +143,23 @@ void assign_roles_of(const Grid& grid, const std::vector<std::set<std::uint32_t>
 
 }  // namespace
 
+Tunes part_of(const Grid& grid, std::size_t parameter) {
+  const ColumnFacts& column = grid.facts.columns[parameter];
+  if (!column.parameter.label.empty() || column.parameter.is_condition) return Tunes::nothing;
+  return scenario::tuning_of(column.key);
+}
+
+std::optional<std::size_t> interval_of(const Grid& grid, const MeasuredSetting& point) {
+  for (std::size_t p = 0; p < grid.values.size(); ++p) {
+    if (grid.id_of(point, p) != 0 && part_of(grid, p) == Tunes::interval) return p;
+  }
+  return std::nullopt;
+}
+
 void assign_roles(Grid& grid) {
   const std::size_t count = grid.values.size();
   for (std::size_t p = 0; p < count; ++p) round_values(grid.table.parameters[p], grid.values[p]);
-  grid.interval = interval_among(grid.facts.columns);
+  grid.interval = interval_among(grid);
   std::vector used(grid.detectors.size(), std::vector<std::set<std::uint32_t>>(count));
   for (const MeasuredSetting& point : grid.points) {
     for (std::size_t p = 0; p < count; ++p) {
@@ -172,15 +183,18 @@ bool share_line(const Grid& grid, const MeasuredSetting& a, const MeasuredSettin
 }
 
 std::string exact_value(const Grid& grid, std::size_t parameter, const GridValue& value) {
-  return std::isnan(value.number) ? value.said
-                                  : parameter_value(grid.table.parameters[parameter], value.text);
+  if (std::isnan(value.number)) return value.said;
+  if (const auto unit = grid.units.find(parameter); unit != grid.units.end())
+    return format_number(value.number / unit->second.seconds) + " " +
+           std::string(unit->second.name);
+  return parameter_value(grid.table.parameters[parameter], value.text);
 }
 
 std::string knob_name(const Grid& grid, std::size_t parameter, const GridValue& value,
                       bool is_exact) {
   const results::Parameter& known = grid.table.parameters[parameter];
   if (value.said.empty() || known.column == "watch") return value.said;
-  return (parameter == grid.interval ? "every" : known.name) + " " +
+  return (part_of(grid, parameter) == Tunes::interval ? "every" : known.name) + " " +
          (is_exact ? exact_value(grid, parameter, value) : value.said);
 }
 

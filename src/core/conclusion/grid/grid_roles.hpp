@@ -3,6 +3,7 @@
 // separates the lines, and the rest separate the panels.
 
 #include "conclusion/grid/grid.hpp"
+#include "flatline/base/shape.hpp"
 
 namespace flatline::conclusion {
 
@@ -19,5 +20,11 @@ std::string knob_name(const Grid& grid, std::size_t parameter, const GridValue& 
 
 /// Whether two settings lie on one line. A parameter that "where" ties to the dial varies along it.
 bool share_line(const Grid& grid, const MeasuredSetting& a, const MeasuredSetting& b);
+
+/// The part that the protocols give to the key of a column. A detector's key has none.
+Tunes part_of(const Grid& grid, std::size_t parameter);
+
+/// The column that says how often the nodes of this setting send, if there is one.
+std::optional<std::size_t> interval_of(const Grid& grid, const MeasuredSetting& point);
 
 }  // namespace flatline::conclusion

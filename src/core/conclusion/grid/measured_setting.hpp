@@ -36,9 +36,10 @@ struct Figure : Estimate {
 struct Unlisted {
   std::string name;
   std::optional<std::vector<std::string>> set;  ///< As Choice::set.
+  std::vector<double> numbers = {};             ///< As numbers_of().
   // Only for a value on a line:
   std::string label = {};
-  std::string axis = {};                ///< The value of --axis that lists it.
+  std::vector<std::string> axes = {};   ///< The values of --axis that list it.
   std::optional<double> headroom = {};  ///< As Headroom::promised().
 };
 

@@ -6,6 +6,7 @@
 
 #include "base/failure.hpp"
 #include "base/rates.hpp"
+#include "results/one_off_columns.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -108,6 +109,11 @@ void add_up_lines(const Grid& grid, MeasuredLines& lines) {
 }
 
 Question for_table(Question question, const MeasuredTable& table) {
+  // A fitted model knows no silence that its record lacks, so its rates give no room for error.
+  const bool is_fitted =
+      question.rarest_per_hour && question.prefer.value_or(Preference::safe) == Preference::safe;
+  if (is_fitted || (!question.prefer && table.manifest.edition < results::kFirstWithSafeChoice))
+    question.prefer = question.limits_time() ? Preference::quiet : Preference::fast;
   if (table.facts) question.lost_majority = table.facts->lost_majority;
   question.of_system.reset();
   question.nodes_of_system = 0;

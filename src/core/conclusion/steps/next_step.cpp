@@ -29,6 +29,8 @@ using scenario::Target;
 // no limit is enough.
 std::vector<double> needed_factors(const Conclusion& c, const Question& question, std::size_t t) {
   constexpr double kForNoise = 1.05;  // Another limit on the rate may bring another estimate.
+  // The next search stops a little short of its time limit.
+  const double for_search = c.is_searched() ? 1.1 : 1;
   std::map<std::int64_t, double> by_cell;
   const auto add = [&](std::span<const results::Row> rows) {
     const Judgement now = judge(rows, question, t);
@@ -37,7 +39,7 @@ std::vector<double> needed_factors(const Conclusion& c, const Question& question
     Question relaxed = question;
     Target& target = relaxed.targets[t];
     target.most = std::max(now.measured.hi.value_or(0), now.rarest.value_or(0)) *
-                  (target.is_rate() ? kForNoise : 1);
+                  (target.is_rate() ? kForNoise : for_search);
     const bool is_met = judge(rows, relaxed, t).verdict == Verdict::met;
     factor = is_met ? target.most / question.targets[t].most : HUGE_VAL;
   };
@@ -52,9 +54,13 @@ std::vector<double> needed_factors(const Conclusion& c, const Question& question
   return out;
 }
 
-// Takes the setting for which the product of all factors is least.
+// Takes the time limit that the fastest quiet setting needs. If the false alarms are only open, or
+// no setting is quiet enough, it takes the setting for which the product of all factors is least.
 std::optional<NextStep> nearest_limit(const Conclusion& c, const Question& question) {
   constexpr double kLoosest = 10;  // A limit that is further away answers another question.
+  const std::optional<MeasuredSetting>& quiet = c.choice.quiet_enough;
+  const bool takes_time =
+      quiet && quiet->is_surely_quiet && quiet->outlasts && quiet->time.has_hi();
   std::vector<Target> targets = question.targets;
   std::vector<std::vector<double>> factors;
   std::vector<double> products;
@@ -63,8 +69,9 @@ std::optional<NextStep> nearest_limit(const Conclusion& c, const Question& quest
     if (std::ranges::count(targets, targets[t].measure, &Target::measure) > 1) return std::nullopt;
     const std::vector<double>& own = factors.emplace_back(needed_factors(c, question, t));
     products.resize(own.size(), 1);
+    const double loosest = !takes_time ? kLoosest : targets[t].is_rate() ? 1 : HUGE_VAL;
     for (std::size_t s = 0; s < own.size(); ++s)
-      products[s] *= own[s] <= kLoosest ? own[s] : HUGE_VAL;
+      products[s] *= own[s] <= loosest ? own[s] : HUGE_VAL;
     if (targets[t].state == loading::add_on::verdict_state(c.input.source))
       targets[t].state.clear();
   }
@@ -139,9 +146,9 @@ std::optional<NextStep> longer_run(const Conclusion& c, const sweep::Plan& plan,
 std::optional<NextStep> step_after(const Conclusion& c, const sweep::Plan* plan,
                                    const Question& question) {
   if (!is_proved(c.choice) && c.unlisted())
-    return NextStep{NextStep::Kind::unlisted_value, {"--axis", c.unlisted()->named->axis}};
+    return NextStep{NextStep::Kind::unlisted_value, axis_options(*c.unlisted())};
   if (c.curves.safer && c.robustness.headroom && c.robustness.headroom->is_short())
-    return NextStep{NextStep::Kind::headroom_value, {"--axis", c.curves.safer->named->axis}};
+    return NextStep{NextStep::Kind::headroom_value, axis_options(*c.curves.safer)};
   if (!c.choice.best) return std::nullopt;
   constexpr double kLongestS = 120;
   std::optional<NextStep> longer;
@@ -154,29 +161,39 @@ std::optional<NextStep> step_after(const Conclusion& c, const sweep::Plan* plan,
   return limit ? limit : longer;
 }
 
+// A folder beside that of the table, if its command has --out.
+std::string next_out_of(const MeasuredTable& table) {
+  if (table.source.replayed || !table.manifest.command.contains(" --out")) return "";
+  const std::string stem = table.folder.substr(0, table.folder.find_last_not_of('/') + 1);
+  return stem + (stem.ends_with('.') ? "/next" : "-next");
+}
+
 }  // namespace
 
+std::vector<std::string> axis_options(const MeasuredSetting& unlisted) {
+  std::vector<std::string> out;
+  for (const std::string& axis : unlisted.named->axes) out.insert(out.end(), {"--axis", axis});
+  return out;
+}
+
 std::optional<NextStep> next_step(const Conclusion& c, const Question& question) {
-  if (c.plan != nullptr && question.depth < Depth::choice) return std::nullopt;
+  if (c.keeps_unlisted || (c.plan != nullptr && question.depth < Depth::choice))
+    return std::nullopt;
   std::optional<NextStep> step = step_after(c, c.plan, question);
-  if (step) step->out = next_out_of(c.input);
+  // Other limits change the plan only if flatline chooses the axes for them.
+  if (step && (step->kind != NextStep::Kind::nearest_limit || c.is_searched()))
+    step->out = next_out_of(c.input);
   return step;
 }
 
 std::optional<WayToDecide> way_to_decide(const Conclusion& c, const Question& question) {
-  if (c.next || c.choice.ground != Ground::open) return std::nullopt;
+  if (c.next || c.keeps_unlisted || c.choice.ground != Ground::open) return std::nullopt;
   const MeasuredSetting& best = *c.choice.best;
   // No longer run narrows an estimate, or the times of a team.
   if ((best.is_estimated && question.targets[best.judged.target].is_rate()) ||
       c.grid.facts.has_roles)
     return std::nullopt;
   return way_to_decide(best.judged, question);
-}
-
-std::string next_out_of(const MeasuredTable& table) {
-  if (table.source.replayed || !table.manifest.command.contains(" --out")) return "";
-  const std::string stem = table.folder.substr(0, table.folder.find_last_not_of('/') + 1);
-  return stem + (stem.ends_with('.') ? "/next" : "-next");
 }
 
 std::vector<std::string> option_for(const Target& target, double times) {

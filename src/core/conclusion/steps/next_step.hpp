@@ -12,8 +12,8 @@ namespace flatline::conclusion {
 /// By the decision, its caveats, and the values that are not listed.
 std::optional<NextStep> next_step(const Conclusion& conclusion, const Question& question);
 
-/// For NextStep::out: a folder beside that of the table, if its command has --out.
-std::string next_out_of(const MeasuredTable& table);
+/// The options that list such a setting.
+std::vector<std::string> axis_options(const MeasuredSetting& unlisted);
 
 /// For Conclusion::to_decide.
 std::optional<WayToDecide> way_to_decide(const Conclusion& conclusion, const Question& question);

@@ -1,30 +1,22 @@
 #pragma once
-// Names a value that a sweep does not list, and says how to list it.
+// Names a value that the user's axes do not list, and says how to list it.
 
-#include <string>
+#include <optional>
 
 #include "conclusion/choice/decision.hpp"
-#include "sweep/axes.hpp"
 #include "sweep/control.hpp"
 
 namespace flatline::conclusion {
 
-/// As --set takes it.
-std::string text_for(const sweep::ParameterColumn& column, double value);
-
-/// What a search has found out about such a value.
+/// What the search has found out about such a value.
 struct FoundValue {
   Unlisted named;
-  std::int64_t beside = 0;  ///< The cell of a listed setting on its line.
-  double time_s = kAbsent;
+  std::int64_t beside = 0;  ///< The cell of a listed setting of its detector.
+  double time_s = kAbsent, messages = kAbsent;
   Estimate rate = {};  ///< As MeasuredSetting::rate.
 };
 
-/// The setting of a line with another value of its parameter. It has no figures yet.
-FoundValue unlisted_at(const Grid& grid, const sweep::Plan& plan, const MeasuredLine& line,
-                       double value);
-
-/// It takes all that the search has not measured from its listed neighbour.
+/// It takes all that the search has not measured from that listed setting.
 MeasuredSetting setting_at(const Decision& decision, const FoundValue& value);
 
 /// Where a record can prove no rate, the longest timeout within the time limit is the safest. This
@@ -36,8 +28,9 @@ struct UnlistedValues {
   std::optional<FoundValue> between, safer;
 };
 
-/// REQUIRES: the decision can be rerun, and the question has targets.
-UnlistedValues unlisted_values(const Decision& decision, const MeasuredLines& lines,
-                               const Question& question, const sweep::Control& control);
+/// Runs the search for the detector of the choice, as if its wait were not listed. If no listed
+/// setting meets the limits, it may also shorten the interval.
+UnlistedValues unlisted_values(const Decision& decision, const Question& question,
+                               const sweep::Control& control);
 
 }  // namespace flatline::conclusion

@@ -64,6 +64,8 @@ struct Facts {
   double down_to = kAbsent;       ///< Per second.
   double rarest = kAbsent;        ///< Per second and node: the rarest rate that a record backs.
   double longest_silence_s = kAbsent, recorded_interval_s = kAbsent;  ///< Of that record.
+  /// The interval that the scenario states. Absent if it follows a wait, or if protocols differ.
+  double own_interval_s = kAbsent;
   bool has_current = false;              ///< The scenario without its axes is what the user runs.
   std::set<std::int64_t> two_holders;    ///< The cells whose timers let two nodes hold a lease.
   std::set<std::int64_t> lost_majority;  ///< The cells in which some crash can have no failover.

@@ -4,6 +4,7 @@
 
 #include "base/rates.hpp"
 #include "base/text.hpp"
+#include "scenario/keys.hpp"
 #include "scenario/node.hpp"
 #include "scenario/places.hpp"
 #include "sweep/axes.hpp"
@@ -45,6 +46,14 @@ GridValue value_at_place(const scenario::Node& root, const std::string& place) {
   return {node->text, number ? number.value() : kAbsent, ""};
 }
 
+double stated_interval_s(const scenario::Node& root) {
+  const std::string& protocol = root.find("watch")->members.front().name;
+  const scenario::Key* const key = scenario::tuned_key(protocol, Tunes::interval);
+  return key == nullptr
+             ? kAbsent
+             : value_at_place(root, "/watch/" + protocol + "/" + std::string(key->name)).number;
+}
+
 }  // namespace
 
 Facts facts_of(const sweep::Plan& plan) {
@@ -64,13 +73,14 @@ Facts facts_of(const sweep::Plan& plan) {
                             axis != nullptr && !axis->is_setting},
                            key,
                            column.is_count});
-    if (out.has_current && written && axis != nullptr && axis->is_setting) {
+    if (written && axis != nullptr && axis->is_setting) {
       const std::vector<std::string>& places = axis->places_in(0);
       out.columns.back().today =
           value_at_place(written.value(), (places.empty() ? axis->places : places).front());
     }
     sweeps_transport = sweeps_transport || key == "transport";
   }
+  if (written && all.entries.all.empty()) out.own_interval_s = stated_interval_s(written.value());
   out.is_run = !all.is_swept;
   out.pull = pulling_of(plan, columns);
   out.names_pull = std::ranges::any_of(

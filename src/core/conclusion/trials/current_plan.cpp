@@ -5,8 +5,7 @@
 
 #include "base/budgets.hpp"
 #include "base/failure.hpp"
-#include "conclusion/trials/further_crashes.hpp"
-#include "loading/add_ons.hpp"
+#include "conclusion/trials/further_work.hpp"
 #include "loading/question_plan.hpp"
 #include "results/row_cells.hpp"
 #include "scenario/axis_places.hpp"
@@ -72,9 +71,9 @@ bool keep_conditions(loading::LoadedScenario& loaded, const std::vector<std::str
 
 // Empty if it cannot be measured. Throws Failure if only the values of its axes make the scenario
 // valid.
-std::optional<Grid> measure_current(const std::string& folder, const Question& question,
-                                    Findings& findings, const sweep::Control& control) {
-  loading::LoadedScenario loaded = loading::add_on::load(folder + "/scenario.json", {});
+std::optional<MeasuredTable> measure_current(const sweep::Plan& whole, const Question& question,
+                                             Findings& findings, const sweep::Control& control) {
+  loading::LoadedScenario loaded = loading::scenario_of(whole);
   loaded.scenario.targets = with_usual_limit(question).targets;
   std::vector<std::string> notes;
   const sweep::Plan plan = plan_of_current(loaded, is_one_system(loaded), {}, notes);
@@ -84,15 +83,13 @@ std::optional<Grid> measure_current(const std::string& folder, const Question& q
     rows = value_or_fail(
         read_rows(value_or_fail(results::read_csv(*findings.current_rows), kInvalid)), kInvalid);
   } else if (auto measured = rows_of_current(plan, {control.silent(), suitable_engine(plan)})) {
-    rows =
-        *with_further_crashes(table_of_rows(plan, *std::move(measured)), question, control.silent())
-             .rows;
+    rows = *with_further_work(table_of_rows(plan, *std::move(measured)), question, control.silent())
+                .rows;
     findings.current_rows = write_csv(table_of(*rows));
   } else {
     return std::nullopt;
   }
-  const MeasuredTable table = table_of_rows(plan, *std::move(rows));
-  return value_or_fail(read_grid(table, asked_by(for_table(question, table))), kInvalid);
+  return table_of_rows(plan, *std::move(rows));
 }
 
 // A setting numbers its names and values within its own grid, which is not that of the sweep.
@@ -154,15 +151,16 @@ std::optional<Current> current_of(const Decision& d, const Question& question, F
   if (!named) return std::nullopt;
   Current out{.name = named->name};
   try {
-    const std::optional<Grid> grid =
-        d.can_be_rerun() && !d.input.folder.empty()
-            ? measure_current(d.input.folder, question, findings, control)
-            : std::nullopt;
-    if (!grid) return out;
-    for (const MeasuredSetting& point : grid->points)
-      out.points.push_back(placed_in(d.grid, *grid, point));
-    for (const MeasuredSetting& point : settings_of(*grid))
-      out.worst = placed_in(d.grid, *grid, point);
+    std::optional<MeasuredTable> table =
+        d.can_be_rerun() ? measure_current(*d.plan, question, findings, control) : std::nullopt;
+    if (!table) return out;
+    const Grid grid =
+        value_or_fail(read_grid(*table, asked_by(for_table(question, *table))), kInvalid);
+    for (const MeasuredSetting& point : grid.points)
+      out.points.push_back(placed_in(d.grid, grid, point));
+    for (const MeasuredSetting& point : settings_of(grid))
+      out.worst = placed_in(d.grid, grid, point);
+    out.table = std::make_shared<const MeasuredTable>(*std::move(table));
   } catch (const Failure&) {
     return out;
   }

@@ -28,7 +28,7 @@ sweep::Plan plan_of_current(loading::LoadedScenario& loaded, bool is_system,
 std::expected<results::Rows, sweep::Skipped> rows_of_current(const sweep::Plan& plan,
                                                              const sweep::ExecuteOptions& options);
 
-/// The current setting of a folder's sweep. Empty unless the grid lacks it. It has no figures if it
+/// The current setting of a sweep. Empty unless the grid lacks it. It has no figures if it
 /// cannot be simulated again, or if that would take too long.
 std::optional<Current> current_of(const Decision& decision, const Question& question,
                                   Findings& findings, const sweep::Control& control);

@@ -20,7 +20,7 @@ namespace {
 
 constexpr const char* kFindingsFile = ".flatline-findings";
 // Raise it when the fields change, so that no build reads what another has written.
-constexpr int kFindingsFormat = 2;
+constexpr int kFindingsFormat = 3;
 
 // Structured bindings name the fields, so that a new field cannot be forgotten.
 auto fields_of(Estimate& all) {
@@ -52,24 +52,20 @@ auto fields_of(Margin& all) {
   return std::tie(fault, aspect, factor, end);
 }
 auto fields_of(Unlisted& all) {
-  auto& [name, set, label, axis, headroom] = all;
-  return std::tie(name, set, label, axis, headroom);
+  auto& [name, set, numbers, label, axes, headroom] = all;
+  return std::tie(name, set, numbers, label, axes, headroom);
 }
 auto fields_of(FoundValue& all) {
-  auto& [named, beside, time_s, rate] = all;
-  return std::tie(named, beside, time_s, rate);
+  auto& [named, beside, time_s, messages, rate] = all;
+  return std::tie(named, beside, time_s, messages, rate);
 }
 auto fields_of(UnlistedValues& all) {
   auto& [between, safer] = all;
   return std::tie(between, safer);
 }
-auto fields_of(NextStep& all) {
-  auto& [kind, add, seconds, setting, out] = all;
-  return std::tie(kind, add, seconds, setting, out);
-}
 auto fields_of(Findings& all) {
-  auto& [headroom, worse_rates, groups, incident, margins, unlisted, faster, current_rows] = all;
-  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted, faster, current_rows);
+  auto& [headroom, worse_rates, groups, incident, margins, unlisted, current_rows] = all;
+  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted, current_rows);
 }
 template <typename First, typename Second>
 auto fields_of(std::pair<First, Second>& all) {
@@ -151,8 +147,7 @@ KeptFindings::KeptFindings(const MeasuredTable& table, const Question& question)
 
 void KeptFindings::keep(const MeasuredTable& table, const Question& question) {
   const bool has_values = unlisted && (unlisted->between || unlisted->safer);
-  if (table.folder.empty() || !(headroom || margins || has_values || faster || current_rows))
-    return;
+  if (table.folder.empty() || !(headroom || margins || has_values || current_rows)) return;
   if (input_digest_.empty()) input_digest_ = input_digest(table, question);
   std::stringstream text;
   text << input_digest_;

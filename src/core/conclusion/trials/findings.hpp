@@ -23,7 +23,6 @@ struct Findings {
   std::optional<std::optional<Incident>> incident;
   std::optional<std::vector<Margin>> margins;
   std::optional<UnlistedValues> unlisted;
-  std::optional<std::optional<NextStep>> faster;
   std::optional<std::string> current_rows;  ///< As CSV, if the sweep does not list the setting.
 };
 

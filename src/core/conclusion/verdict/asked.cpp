@@ -4,6 +4,16 @@
 
 namespace flatline::conclusion {
 
+namespace {
+
+// "150s" of "detection_time p99 <= 150s of dead".
+std::string typed_time(const std::string& target) {
+  const std::size_t begin = target.find_first_of("0123456789", target.find("<="));
+  return begin == std::string::npos ? "" : target.substr(begin, target.find(' ', begin) - begin);
+}
+
+}  // namespace
+
 Asked asked_by(const Question& question) {
   Asked asked{.limits = {},
               .question = std::make_shared<const Question>(question),
@@ -13,7 +23,8 @@ Asked asked_by(const Question& question) {
                             .most = target.most,
                             .state = target.state,
                             .said = target.is_rate() ? limit_text(target) : "",
-                            .period = rate_period_of(target)});
+                            .period = rate_period_of(target),
+                            .typed = target.is_rate() ? "" : typed_time(target.text)});
   }
   return asked;
 }

@@ -24,6 +24,7 @@ struct Limit {
   /// A rate in the unit that was typed: "once in 1000 hours in the cluster". May be empty.
   std::string said = {};
   RatePeriod period = {};
+  std::string typed = {};  ///< Of a time: "150s".
 
   [[nodiscard]] bool is_rate() const {
     return measure == results::Measure::alarms_of_node ||
@@ -41,7 +42,7 @@ struct Asked {
   std::vector<Limit> limits;
   /// What rows are judged by. Null if they are only to be shown.
   std::shared_ptr<const Question> question = {};
-  /// Nothing: quiet if the time has a limit, and otherwise fast.
+  /// Nothing: safe.
   std::optional<Preference> prefer = {};
 
   [[nodiscard]] const scenario::Scenario* scenario() const {

@@ -94,6 +94,14 @@ Question with_usual_limit(Question question) {
   return question;
 }
 
+Question with_usual_aim(Question question) {
+  if (question.limits_rate()) return question;
+  scenario::Target aim = given_targets({}, {"1/month"}).front();
+  if (!question.targets.empty()) aim.state = question.targets.back().state;
+  question.targets.push_back(std::move(aim));
+  return question;
+}
+
 Question for_each_node(Question question) {
   std::erase_if(question.targets, [](const scenario::Target& one) { return one.of_cluster(); });
   return question;

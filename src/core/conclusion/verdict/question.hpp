@@ -83,4 +83,7 @@ Question with_usual_limit(Question question);
 /// Without the targets of the whole cluster.
 Question for_each_node(Question question);
 
+/// Adds that target unless false alarms have a limit. The rule `safe` aims at it.
+Question with_usual_aim(Question question);
+
 }  // namespace flatline::conclusion

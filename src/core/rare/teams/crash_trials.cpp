@@ -74,14 +74,21 @@ std::vector<Victims> crash_plan(const TeamWorld& team, const world::Faults& faul
 }
 
 // A large team takes long to warm up, and hardly notices that one member in twenty is down. So the
-// crashes that a product has only for timing share an experiment. In a ring they would be one
-// event.
+// crashes that a product has only for timing share an experiment, and so do fewer of the single
+// crashes of some hundred members. In a ring they would be one event, and a controller would make
+// them wait for each other.
 std::size_t victims_at_once(const TeamWorld& team, const std::vector<Victims>& plan) {
-  constexpr std::size_t kOneIn = 20;
+  constexpr std::size_t kOneIn = 20, kOneInLarge = 50, kLarge = 200;
+  if (team.has_leader() || std::holds_alternative<protocol::TotemSettings>(team.scenario.watch))
+    return 1;
+  if (std::ranges::all_of(plan, &Victims::is_timing_only))
+    return std::max<std::size_t>(1, plan.size() / kOneIn);
   const bool are_apart =
-      !team.has_leader() && !std::holds_alternative<protocol::TotemSettings>(team.scenario.watch) &&
-      std::ranges::all_of(plan, [](const Victims& one) { return one.is_timing_only; });
-  return are_apart ? std::max<std::size_t>(1, plan.size() / kOneIn) : 1;
+      plan.size() >= kLarge &&
+      !std::holds_alternative<protocol::ControllerSettings>(team.scenario.watch) &&
+      !world::has_shared_queue(team.scenario.world) &&
+      std::ranges::all_of(plan, [](const Victims& one) { return one.nodes.size() == 1; });
+  return are_apart ? std::min(plan.size(), team.watched.size()) / kOneInLarge + 1 : 1;
 }
 
 // Runs from `now` on until each of the `open` rows has detected all victims, or until `limit`. It

@@ -288,9 +288,10 @@ Curves curves_of(const Grid& grid, const Conclusion& conclusion, bool is_for_pri
   out.most = rate_limit(grid, conclusion.asked);
   if (!is_for_print) out.current = current_figures(conclusion, grid);
   if (!grid.facts.is_run && conclusion.choice.settings > 1 && !is_for_print)
-    out.choice_word = names_unlisted(conclusion) ? "nearest listed"
-                      : recommends(conclusion)   ? "recommended"
-                                                 : "nearest";
+    out.choice_word = conclusion.keeps_unlisted    ? "best listed"
+                      : names_unlisted(conclusion) ? "nearest listed"
+                      : recommends(conclusion)     ? "recommended"
+                                                   : "nearest";
   if (out.within > 0 || out.most > 0) {
     out.wanted =
         out.names_states && !has_two_states(grid) ? "limits of " + grid.state : "your limits";

@@ -23,13 +23,16 @@ class FigureColumn {
   [[nodiscard]] const std::string& heading() const { return heading_; }
   /// "2.4 s" or "8,400". A bound has its "<", and a rough rate its "~".
   [[nodiscard]] std::string cell(const MeasuredSetting& point) const;
+  /// " (up to 22.7)" if that end of the figure's interval leaves the verdict open. Otherwise empty.
+  [[nodiscard]] std::string open_end(const MeasuredSetting& point) const;
+  [[nodiscard]] const TimeUnit& time_unit() const { return of_time_; }
   /// Empty if there is none.
   [[nodiscard]] std::string limit() const;
 
  private:
   FigureColumn(const Grid& grid, bool is_rate, double most)
       : grid_(&grid), is_rate_(is_rate), most_(most) {}
-  void choose_time_unit(const MeasuredSetting& setting);
+  void choose_time_unit(const Conclusion& conclusion, const MeasuredSetting& setting);
   [[nodiscard]] Estimate figure_in(const MeasuredSetting& point) const;
 
   const Grid* grid_;
@@ -40,5 +43,12 @@ class FigureColumn {
   TimeUnit of_time_{"s", 1};
   RatePeriod period_;
 };
+
+/// A copy of the grid whose names give each parameter of these rows in one unit. A wait has that of
+/// the detection times where it fits.
+Grid with_one_unit_each(const Conclusion& conclusion, const Shortlist& rows);
+
+/// The name of a setting, listed or not, in the units of such a copy of `grid`.
+std::string name_in_units(const Grid& in_units, const Grid& grid, const MeasuredSetting& point);
 
 }  // namespace flatline::report

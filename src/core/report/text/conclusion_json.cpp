@@ -53,7 +53,7 @@ OrderedJson row_json(const Conclusion& c, const ShortRow& row) {
   OrderedJson out = setting_json(c, at, row.set);
   const auto tried = c.robustness.has_headroom.find(at.cell);
   const bool has_it =
-      at.cell == c.choice.best->cell || (tried != c.robustness.has_headroom.end() && tried->second);
+      at.cell == c.chosen()->cell || (tried != c.robustness.has_headroom.end() && tried->second);
   out["headroom"] = c.robustness.headroom && has_it
                         ? c.robustness.headroom->promised().value_or(kAbsent)
                         : kAbsent;
@@ -82,21 +82,23 @@ std::string conclusion_json(const Conclusion& c) {
   const std::optional<Headroom>& headroom = c.robustness.headroom;
   OrderedJson contenders = OrderedJson::array();
   for (const Contender& one : c.alternatives.contenders) {
-    const bool has_it =
-        headroom && one.ground == c.choice.ground && one.headroom == RivalHeadroom::same;
+    const bool has_it = headroom && !c.keeps_unlisted && one.ground == c.choice.ground &&
+                        one.headroom == RivalHeadroom::same;
     contenders.push_back(setting_json(c, one.best, one.set));
     contenders.back()["headroom"] = has_it ? headroom->promised().value_or(kAbsent) : kAbsent;
   }
   OrderedJson all{
-      {"choice", c.choice.best ? setting_json(c, *c.choice.best, c.choice.set) : OrderedJson()},
+      {"choice", c.chosen() ? setting_json(c, *c.chosen(),
+                                           c.keeps_unlisted ? c.chosen()->named->set : c.choice.set)
+                            : OrderedJson()},
       {"contenders", contenders},
-      {"estimated", c.choice.best && c.choice.best->is_estimated},
+      {"estimated", c.chosen() && c.chosen()->is_estimated},
       {"example_troubles", c.assumptions.examples},
       {"margins", margins},
       {"untried", gap_json(c)}};
   all.update(OrderedJson::parse(
       robustness_json(c.robustness.headroom, c.caveats.groups, c.caveats.incident)));
-  if (c.choice.best) all["choice"]["headroom"] = all["headroom"];
+  if (c.chosen()) all["choice"]["headroom"] = all["headroom"];
   all.erase("headroom");
   all["between"] = nullptr;
   if (const std::optional<MeasuredSetting>& between = c.curves.between)

@@ -44,9 +44,9 @@ void add_idle_connection(const Conclusion& c, ConclusionWords& out) {
   double interval_s = grid.facts.idle_interval_s;
   // A recording does not tell its transport.
   const bool is_recorded = c.input.source.replayed || grid.facts.rarest > 0;
-  if (!c.choice.best || (is_recorded && grid.facts.idles_over_udp)) return;
-  if (grid.interval && !std::isnan(interval_s))
-    interval_s = grid.value_of(*c.choice.best, *grid.interval).number;
+  if (!c.chosen() || (is_recorded && grid.facts.idles_over_udp)) return;
+  if (grid.interval && !std::isnan(interval_s) && !c.keeps_unlisted)
+    interval_s = grid.value_of(*c.chosen(), *grid.interval).number;
   std::string text = idle_sentence(interval_s, grid.facts.idles_over_udp);
   if (text.empty() && grid.facts.disconnects())
     text = "A proxy's idle timeout (often 60 s) is not simulated, and may cut a wait short.";
@@ -67,7 +67,7 @@ void add_idle_counter(const Conclusion& c, ConclusionWords& out) {
 
 // Targets may judge the time in one state and the rate in another. No system acts on both.
 void add_two_states(const Conclusion& c, ConclusionWords& out) {
-  const auto& best = c.choice.best;
+  const auto& best = c.chosen();
   if (!best || !best->has_two_states || c.asked.has_further_limits() ||
       !std::isfinite(best->time_in_rate_state))
     return;
@@ -82,14 +82,14 @@ void add_two_states(const Conclusion& c, ConclusionWords& out) {
 // Gives the reason if the choice is only counted, or if a counted setting might have won.
 void add_only_counted(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
-  const auto& best = c.choice.best;
+  const auto& best = c.chosen();
   if (!best) return;
   const auto because = [&](const MeasuredSetting& point) {
     return " only counted, because " + grid.reasons_to_count[point.counted_because] + ".";
   };
   if (best->counted_because != 0)
     return out.cautions.add("The rate of this setting is" + because(*best));
-  const bool is_proved = conclusion::is_proved(c.choice);
+  const bool is_proved = conclusion::is_proved(c);
   if (c.caveats.counts_loss)
     out.cautions.add(
         "For this protocol and these links, false alarms from loss and delay alone are "
@@ -97,7 +97,8 @@ void add_only_counted(const Conclusion& c, ConclusionWords& out) {
   const auto might_win = [&](const MeasuredSetting& point) {
     const bool is_open = c.asked.limits.empty() ? !(point.rate.lo > kOnceAMonth)
                                                 : point.judged.verdict == Verdict::undecided;
-    return point.counted_because != 0 && is_open && (!is_proved || is_faster(point, *best));
+    return point.counted_because != 0 && is_open &&
+           (!is_proved || (is_faster(point, *best) && !keeps_current(c)));
   };
   const auto first = std::find_if(grid.points.begin(), grid.points.end(), might_win);
   if (first == grid.points.end()) return;
@@ -108,7 +109,7 @@ void add_only_counted(const Conclusion& c, ConclusionWords& out) {
 
 // What the figures of the choice cannot show by themselves.
 void add_crashes_and_splits(const Conclusion& c, ConclusionWords& out) {
-  const auto& best = c.choice.best;
+  const auto& best = c.chosen();
   const std::size_t splitting =
       count_points(c.grid, [](const MeasuredSetting& p) { return p.splits; });
   if (splitting > 0) {
@@ -214,7 +215,7 @@ void add_nodes(const Conclusion& c, const MeasuredSetting& best, ConclusionWords
 
 // A central monitor bears all the load, which the total of all nodes does not show.
 std::string busiest_sentence(const Conclusion& c) {
-  std::vector<MeasuredSetting> points{*c.choice.best};
+  std::vector<MeasuredSetting> points{*c.chosen()};
   for (const Contender& one : c.alternatives.contenders) points.push_back(one.best);
   std::vector<std::string> protocols, parts;
   for (const MeasuredSetting& point : points) {
@@ -257,12 +258,15 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
   const Grid& grid = c.grid;
   if (!c.input.source.complete && !c.input.source.name.empty())
     out.cautions.add("These results are incomplete: rows are missing.");
-  if (const std::optional<MeasuredSetting>& best = c.choice.best) {
+  if (const std::optional<MeasuredSetting>& best = c.chosen()) {
     constexpr double kNotable = 0.01;
     if (best->no_leader_share > kNotable)
       out.cautions.add("Nobody leads for " +
                        plain_number(in_digits(100 * best->no_leader_share, 2)) + " % of the run.");
-    out.cautions.add(outlasting_sentences(c));
+    if (const std::optional<double> survives_s = c.caveats.survives_s; survives_s > 0)
+      out.add_minor("Your scenario has no pauses. This setting survives one of " +
+                    round_time(rounded_down(*survives_s)) + ".");
+    if (!c.keeps_unlisted) out.cautions.add(outlasting_sentences(c));
     add_nodes(c, *best, out);
     if (compares_protocols(grid)) out.add_minor(busiest_sentence(c));
     // Without a choice, the answer itself names the nodes that are never trusted.
@@ -294,7 +298,7 @@ void add_notes(const Conclusion& c, ConclusionWords& out) {
         "This setting misses gray failures, in which a service dies while its heartbeats go on. "
         "Other listed settings detect them.");
   }
-  if (c.choice.best && c.choice.best->misses_crashes)
+  if (c.chosen() && c.chosen()->misses_crashes)
     out.details.add("Some crashed nodes were back before this setting detected them.");
   const std::size_t always_suspecting = count_points(
       grid, [](const MeasuredSetting& p) { return p.always_suspects && !p.never_trusts; });

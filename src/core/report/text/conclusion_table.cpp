@@ -68,6 +68,17 @@ void add_contenders(const Conclusion& c, Shortlist& rows) {
   }
 }
 
+// If no setting meets both limits, these two show what each of them costs.
+std::string limit_role(const Conclusion& c, const ShortRow& row) {
+  const auto is_it = [&](const auto& one) {
+    return one && row.is_listed() && one->index == row.at.index;
+  };
+  if (c.grid.facts.is_run || is_proved(c)) return "";
+  return is_it(c.choice.in_time)        ? "quietest in time"
+         : is_it(c.choice.quiet_enough) ? "quiet enough"
+                                        : "";
+}
+
 // With several protocols or conditions, or with more detectors than the shortlist holds, their best
 // rows take the place of the roles.
 Shortlist rows_to_show(const Conclusion& c, std::size_t few,
@@ -85,11 +96,28 @@ Shortlist rows_to_show(const Conclusion& c, std::size_t few,
                      });
   const bool compares = compares_protocols(c.grid) || !c.by_condition.empty() ||
                         !std::ranges::all_of(c.alternatives.contenders, has_row);
+  const std::optional<MeasuredSetting> instead = instead_of_current(c);
+  const auto is_instead = [&](const ShortRow& row) {
+    return instead && row.is_listed() && row.at.index == instead->index;
+  };
   const auto is_spare = [&](const ShortRow& row) {
-    return compares ? !row.has(Role::now) && !row.has(Role::unlisted)
+    return compares ? !row.has(Role::now) && !row.has(Role::unlisted) &&
+                          limit_role(c, row).empty() && !is_instead(row)
                     : !saves && row.roles == std::vector{Role::cheapest};
   };
   rows.erase(std::remove_if(rows.begin() + 1, rows.end(), is_spare), rows.end());
+  // Rates far below the limit count as equal, so the quietest is often no quieter than the choice.
+  const auto quietest =
+      std::ranges::find_if(rows, [](const ShortRow& row) { return row.has(Role::quietest); });
+  if (quietest != rows.begin() && quietest != rows.end() &&
+      !is_quieter(quietest->at, rows.front().at)) {
+    std::erase(quietest->roles, Role::quietest);
+    const bool is_only_of_detector =
+        std::ranges::count(rows, quietest->at.detector,
+                           [](const ShortRow& row) { return row.at.detector; }) == 1;
+    if (quietest->roles.empty() && !is_instead(*quietest) && !is_only_of_detector)
+      rows.erase(quietest);
+  }
   const std::optional<Headroom>& headroom = c.robustness.headroom;
   for (ShortRow& row : rows) {
     if (!saves) std::erase(row.roles, Role::cheapest);
@@ -115,12 +143,14 @@ std::string tags_of(const Conclusion& c, const ShortRow& row, bool is_answer) {
   bool is_implied = is_recommended;
   for (const Role role : row.roles) {
     if (role < Role::now && is_recommended) continue;  // The answer has said by which rule.
+    if (role < Role::now && row.has(Role::now)) continue;
     tags.emplace_back(role == Role::unlisted ? "not listed"
                       : role == Role::now    ? "current"
                                              : name_of(role));
     is_implied = is_implied || role < Role::now ||
                  (role == Role::unlisted && row.at.judged.verdict == Verdict::met);
   }
+  if (const std::string role = limit_role(c, row); !role.empty() && tags.empty()) return role;
   if (!is_implied && (!c.asked.limits.empty() || row.at.is_ruled_out))
     tags.push_back(verdict_word(c, row.at));
   return joined(tags, ", ");
@@ -155,7 +185,7 @@ bool shows_tie(const Conclusion& c, const Shortlist& rows) {
             times.cell(at) != times.cell(fastest->at)) ||
            (quietest != nullptr && measured_rate(at) < measured_rate(quietest->at) &&
             rates.cell(at) != rates.cell(quietest->at) &&
-            !(measured_rate(quietest->at) <= c.grid.down_to));
+            !(measured_rate(quietest->at) <= negligible_rate(c.grid, c.asked)));
   });
 }
 
@@ -185,7 +215,8 @@ class TableWriter {
   void add(const std::string& name, const ShortRow& row, bool is_marked) {
     const MeasuredSetting& point = row.at;
     std::vector<std::string> cells{name};
-    for (const FigureColumn& column : figures_) cells.push_back(column.cell(point));
+    for (const FigureColumn& column : figures_)
+      cells.push_back(column.cell(point) + column.open_end(point));
     if (is_rough(point)) table_.note = rough_rate_note(c_.grid);
     if (c_.input.survives) cells.push_back(c_.input.survives(point.cell));
     if (!c_.input.source.replayed) cells.push_back(messages_cell(point));
@@ -198,7 +229,7 @@ class TableWriter {
 
   // The best setting of a single condition has no headroom, so it is no rival of a choice with
   // headroom. The rows then follow the choice through the conditions.
-  void add_conditions(bool is_one_setting) {
+  void add_conditions(bool is_one_setting, const Grid& in_units) {
     const Grid& grid = c_.grid;
     for (const ConditionChoice& one : c_.by_condition) {
       const std::string& name = grid.conditions[one.condition];
@@ -208,7 +239,7 @@ class TableWriter {
       } else if (is_one_setting || c_.robustness.chosen) {
         add((is_one_setting ? "" : "the choice with ") + name, {*best}, false);
       } else {
-        add(name + ": " + name_in_table(c_, *best), {*best}, false);
+        add(name + ": " + shortened_name(c_, *best, setting_name(in_units, *best)), {*best}, false);
       }
     }
     table_.columns.front() = is_one_setting ? "" : "worst of all " + condition_word(grid) + "s";
@@ -302,19 +333,19 @@ PageTable short_table(const Conclusion& c, std::size_t few, const std::optional<
                               });
   TableWriter table(c);
   const Shortlist rows = rows_to_show(c, is_run ? std::max(few, kMostOfRun) : few, earlier);
+  const Grid in_units = with_one_unit_each(c, rows);
   for (const ShortRow& row : rows) {
     if (is_one_setting) break;
     // The mark follows the answer, which may name a value that is not listed.
-    const bool is_answer = only_current_holds(c) ? row.has(Role::now)
+    const bool is_answer = c.keeps_unlisted ? row.has(Role::now)
                            : names_unlisted(c)
                                ? row.has(Role::unlisted)
                                : row.is_listed() && row.at.index == c.choice.best->index;
-    table.add(
-        row.is_listed() ? name_in_table(c, row.at) : shortened_name(c, row.at, row.at.named->name),
-        row, !is_run && is_answer);
+    table.add(shortened_name(c, row.at, name_in_units(in_units, c.grid, row.at)), row,
+              !is_run && is_answer);
   }
   if (c.current && !c.current->worst) table.add_cells({c.current->name, "unknown"}, "current");
-  if (!c.by_condition.empty()) table.add_conditions(is_one_setting);
+  if (!c.by_condition.empty()) table.add_conditions(is_one_setting, in_units);
   PageTable out = table.take();
   if (out.note.empty() && !rows.empty() && shows_tie(c, rows))
     out.note = "Figures this close count as equal.";

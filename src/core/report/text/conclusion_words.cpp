@@ -12,6 +12,7 @@
 #include "conclusion/choice/shortlist.hpp"
 #include "conclusion/grid/grid_roles.hpp"
 #include "report/text/alarm_words.hpp"
+#include "report/text/change_words.hpp"
 #include "report/text/comparison_words.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/doubt_words.hpp"
@@ -31,9 +32,10 @@ class ConclusionWriter {
 
   // `has_rows`: the words follow a table of all rows, which has the figures.
   ConclusionWords words(bool has_rows) {
-    if (choice_.best && !never_fails_over()) {
-      add_headline(*choice_.best);
-      add_answer(*choice_.best, has_rows);
+    has_rows_ = has_rows;
+    if (c_.chosen() && !never_fails_over()) {
+      add_headline(*c_.chosen());
+      add_answer(*c_.chosen(), has_rows);
       out_.cautions.add(has_rows ? "" : comparison_sentence(c_));
       add_room(c_, rows_, out_);
       out_.step = step_sentence(c_);
@@ -42,8 +44,7 @@ class ConclusionWriter {
     }
     const bool shows_limits = shows_all_limits(c_) && !has_rows;
     if (!c_.asked.limits.empty())
-      (shows_limits || (has_rows && is_proved(choice_)) ? out_.details : out_.answer)
-          .add(asked_words());
+      (shows_limits || (has_rows && is_proved(c_)) ? out_.details : out_.answer).add(asked_words());
     add_notes(c_, out_);
     out_.facts = facts_of(c_);
     if (!has_rows) fit_screen(c_, out_);
@@ -51,8 +52,8 @@ class ConclusionWriter {
   }
 
   std::string opening() {
-    add_headline(*choice_.best);
-    const std::string setting = introduction(*choice_.best);
+    add_headline(*c_.chosen());
+    const std::string setting = introduction(*c_.chosen());
     return out_.headline + (setting.empty() ? "." : ". " + setting);
   }
 
@@ -75,8 +76,11 @@ class ConclusionWriter {
   void add_headline(const MeasuredSetting& best) {
     out_.headline = headline(best);
     const std::string too_short = " " + basis() + " is too short to choose";
-    if (only_current_holds(c_)) {
-      out_.headline = "Keep your current setting: " + c_.current->name + " meets your limits";
+    if (keeps_current(c_) && !is_beyond_record(grid_, c_.asked, choice_)) {
+      out_.headline =
+          "Keep your current setting: " + name(best) +
+          (c_.asked.limits.empty() ? " makes at most " + one_a_month() : " meets your limits") +
+          under(grid_, "every");
     } else if (is_beyond_record(grid_, c_.asked, choice_)) {
       out_.headline = headline_beyond_record(best);
     } else if (const auto& value = c_.unlisted(); value && !is_proved(choice_)) {
@@ -117,12 +121,14 @@ class ConclusionWriter {
     return name_in_sentence(grid_, point);
   }
   [[nodiscard]] bool has_conditions() const { return !c_.by_condition.empty(); }
-  [[nodiscard]] bool is_single() const { return choice_.settings == 1; }
+  [[nodiscard]] bool is_single() const { return choice_.settings == 1 && !c_.keeps_unlisted; }
   // A run shows its settings side by side, and recommends none.
   [[nodiscard]] bool lists_settings() const { return grid_.facts.is_run && !is_single(); }
 
   // "Recommended: a heartbeat every 250 ms, with a timeout of 5 s"
   [[nodiscard]] std::string recommendation(const MeasuredSetting& point) const {
+    if (const std::string change = change_words(c_); !change.empty())
+      return "Recommended: " + change;
     return "Recommended: " + (pulling_of(grid_, point) != nullptr
                                   ? ping_recommendation(grid_, point)
                                   : described(point));
@@ -136,17 +142,18 @@ class ConclusionWriter {
     for (const std::size_t p : detector.named) {
       const GridValue& value = grid_.value_of(point, p);
       if (value.said.empty()) continue;
-      const std::string& knob = grid_.table.parameters[p].name;
-      if (p == grid_.interval) {
-        every = (grid_.facts.pull ? "a ping every " : "a heartbeat every ") +
-                exact_value(grid_, p, value);
+      if (part_of(grid_, p) == Tunes::interval) {
+        every = knob_phrase(grid_, p, value);
       } else {
-        if (knobs.empty()) is_timeout_first = knob == "timeout";
-        knobs.push_back(knob == "timeout" || knob == "wait"
-                            ? "a " + knob + " of " + exact_value(grid_, p, value)
-                            : knob_name(grid_, p, value));
+        if (knobs.empty()) is_timeout_first = grid_.table.parameters[p].name == "timeout";
+        knobs.push_back(knob_phrase(grid_, p, value));
       }
     }
+    // An interval that would follow the wait has an axis with its one value.
+    if (const auto held = interval_of(grid_, point);
+        held && every.empty() && grid_.facts.columns[*held].key != "interval")
+      knobs.push_back(grid_.facts.columns[*held].key + " " +
+                      exact_value(grid_, *held, grid_.value_of(point, *held)));
     const std::string with = joined(knobs, " and ");
     if (detector.name == "fixed_timeout" && is_timeout_first)
       return every.empty() ? with : every + ", with " + with;
@@ -185,6 +192,7 @@ class ConclusionWriter {
   }
 
   [[nodiscard]] std::string seemingly_quiet(const MeasuredSetting& best) const {
+    if (choice_.safe) return "Probably quiet enough: " + name(best);
     return std::string(choice_.faster ? "A fast setting" : "Fastest") +
            (best.rate.has_mean() ? " with few " + alarm_word(grid_) + "s"
                                  : " without a " + alarm_word(grid_)) +
@@ -232,8 +240,7 @@ class ConclusionWriter {
   // Names the setting that the figures describe. Empty if the headline has named that setting.
   [[nodiscard]] std::string introduction(const MeasuredSetting& best) const {
     const Ground ground = choice_.ground;
-    if (only_current_holds(c_))
-      return "No listed setting is proved to. The nearest is " + name(best) + ".";
+    if (c_.keeps_unlisted) return "";
     if (is_single()) return "Setting: " + name(best) + ".";
     if (ground == Ground::tripped)
       return "Apart from " + format_trips(grid_, best) + ", the best is " + name(best) + ".";
@@ -243,6 +250,8 @@ class ConclusionWriter {
       return "The nearest is " + (c_.unlisted() ? c_.unlisted()->named->name : name(best)) +
              ", which may not be enough.";
     }
+    if (const std::string conflict = conflict_sentence(c_); !conflict.empty() && !c_.unlisted())
+      return conflict + (has_rows_ ? " The nearest is " + name(best) + "." : "");
     if (c_.unlisted() && !is_proved(choice_))
       return "The nearest listed one is " + name(best) + ".";
     if (ground == Ground::open || ground == Ground::unproven || ground == Ground::nearest)
@@ -272,7 +281,7 @@ class ConclusionWriter {
     answer.add(introduction(best));
     answer.add(groups_sentence(best));
     // A table has no intervals, so the answer shows the one that leaves the verdict open.
-    const bool is_open = choice_.ground == Ground::open && !c_.unlisted();
+    const bool is_open = choice_.ground == Ground::open && !c_.unlisted() && !c_.keeps_unlisted;
     const bool is_rate = is_open && c_.asked.limits[best.judged.target].is_rate();
     const bool lacks_time = !std::isfinite(best.time.mean) && !lists_settings();
     ((is_open && !is_rate) || lacks_time ? answer : figures).add(time_sentence(best));
@@ -285,12 +294,15 @@ class ConclusionWriter {
     figures.add(traffic_sentence(c_, best));
     (c_.caveats.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
         .add(lost_heartbeats_sentence(c_.caveats.lost_in_a_row));
-    if (!is_single() && !lists_settings() && best.time.has_mean()) answer.add(rule(best));
+    if (!is_single() && !lists_settings() && best.time.has_mean()) {
+      const bool is_safe = (choice_.safe && is_proved(choice_)) || c_.keeps_unlisted;
+      is_safe ? add_reason(c_, answer) : answer.add(rule(best));
+    }
     if (fails_on_record(grid_, best) && !lists_settings() && !outlasts_record(c_))
       answer.add("It fails on " + longest_silence(grid_) + ".");
-    if (is_proved(choice_) && !is_single()) answer.add(may_stay(best));
+    if (is_proved(choice_) && !is_single() && !keeps_current(c_)) answer.add(may_stay(best));
     if (c_.asked.limits.empty() && !is_single() && !lists_settings())
-      (is_proved(choice_) ? out_.answer : out_.details)
+      (is_proved(c_) ? out_.answer : out_.details)
           .add("Set your own targets with --within and --at-most.");
   }
 
@@ -298,6 +310,7 @@ class ConclusionWriter {
   [[nodiscard]] std::string groups_sentence(const MeasuredSetting& best) const {
     const results::WatchEntries& entries = grid_.facts.entries;
     std::set<std::string> others;
+    if (!best.is_listed) return "";
     for (const MeasuredSetting& point : grid_.points) {
       if (entries.is_system && is_same_setting(grid_, point, best) && name(point) != name(best))
         others.insert(entries.of(point.cell).group + " has " + name(point));
@@ -317,8 +330,7 @@ class ConclusionWriter {
   [[nodiscard]] std::string may_stay(const MeasuredSetting& best) const {
     const ShortRow* const now = row_with(rows_, Role::now);
     if (best.has_two_holders) return "";
-    if (now == &rows_.front()) return "It is your current setting, so keep it.";
-    if (now == nullptr || proved_among(c_.asked, {&now->at}).empty() ||
+    if (now == nullptr || choice_.safe || proved_among(c_.asked, {&now->at}).empty() ||
         fails_on_record(grid_, now->at) || (best.outlasts && !now->at.outlasts))
       return "";
     const std::map<std::int64_t, bool>& tried = c_.robustness.has_headroom;
@@ -428,6 +440,7 @@ class ConclusionWriter {
   const Grid& grid_;
   const Choice& choice_;
   Shortlist rows_;
+  bool has_rows_ = true;
   ConclusionWords out_;
 };
 
@@ -447,7 +460,8 @@ std::string verdict_sentences(const Conclusion& conclusion) {
   const ConclusionWords words = ConclusionWriter(conclusion).words(true);
   const Choice& choice = conclusion.choice;
   Sentences all;
-  if (choice.ground == Ground::met && choice.settings > 1 && !conclusion.grid.facts.is_run)
+  if (choice.ground == Ground::met && choice.settings > 1 && !conclusion.keeps_unlisted &&
+      !conclusion.grid.facts.is_run)
     all.add(std::to_string(choice.meeting) + " of " + plural(choice.settings, "setting") +
             (choice.meeting == 1 ? " meets" : " meet") + " your limits.");
   all.add(words.headline + ".");
@@ -457,31 +471,6 @@ std::string verdict_sentences(const Conclusion& conclusion) {
     all.add("The rows \"pull\" take no part in this verdict.");
   all.add(words.step);
   return all.text();
-}
-
-std::string earlier_sentences(const Conclusion& c, const Earlier& earlier) {
-  Sentences out;
-  out.add(earlier.changes);
-  if (earlier.choice.empty()) return out.text();
-  const std::string choice = std::string("Your last ") +
-                             (earlier.was_proved ? "choice, " : "nearest setting, ") +
-                             earlier.choice + ", ";
-  if (!earlier.here) {
-    out.add(choice + "is not in this grid.");
-    return out.text();
-  }
-  const MeasuredSetting& here = *earlier.here;
-  const bool holds = verdict_in(c, here) == Verdict::met;
-  const bool fails = verdict_in(c, here) == Verdict::missed;
-  if (!earlier.was_proved) {
-    out.add(choice + (holds ? "holds now." : fails ? "does not hold." : "is not proved."));
-  } else {
-    out.add(choice + (!holds ? (fails ? "no longer holds." : "is no longer proved.")
-                      : c.robustness.lacks_headroom(here.cell)
-                          ? "still holds, but lacks the headroom."
-                          : "still holds."));
-  }
-  return out.text();
 }
 
 std::string opening_sentences(const Conclusion& conclusion) {

@@ -15,7 +15,9 @@
 #include "conclusion/choice/grid_gap.hpp"
 #include "conclusion/curves/lines.hpp"
 #include "conclusion/grid/grid_roles.hpp"
+#include "conclusion/steps/next_step.hpp"
 #include "report/text/alarm_words.hpp"
+#include "report/text/change_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/robustness_words.hpp"
 #include "report/text/text.hpp"
@@ -159,12 +161,19 @@ std::string sentence_without_step(const Conclusion& c) {
          c.caveats.never_crashing + R"(", "mean_time_between": "6h", "down": "2m"}}.)";
 }
 
+std::string shell_words(const std::vector<std::string>& words) {
+  std::string out;
+  for (const std::string& word : words) out += " " + for_shell(word);
+  return out;
+}
+
 // What may help if even the nearest setting is too noisy.
 std::string way_out(const Conclusion& c) {
   constexpr double kNearLimit = 0.75;
   const MeasuredSetting& best = *c.choice.best;
   if (c.asked.has_further_limits() || c.choice.settings == 1) return "";
-  if (!(best.time.mean > kNearLimit * time_limit(c.grid, c.asked))) return "Try longer waits.";
+  if (!c.is_searched() && !(best.time.mean > kNearLimit * time_limit(c.grid, c.asked)))
+    return "Try longer waits.";
   if (!(best.cause_share > 0) ||
       c.grid.table.causes[best.cause] == name_of(qos::Cause::combination))
     return "Allow more time, or accept more " + alarm_word(c.grid) + "s.";
@@ -193,14 +202,14 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
   const std::string headroom =
       c.robustness.headroom ? headroom_sentence(*c.robustness.headroom, c.choice.settings > 1) : "";
   // Headroom is open as long as the targets are, and the answer has said that.
-  (is_proved(c.choice) ? words.room : words.details)
+  (is_proved(c) ? words.room : words.details)
       .add(c.unlisted() && !is_proved(c.choice) ? "" : headroom);
   const std::string tightest = c.robustness.chosen ? "" : format_margins(c, 1);
   words.room.add(tightest);
   if (const std::string all = format_margins(c, SIZE_MAX); all != tightest) words.details.add(all);
-  if (const ShortRow* quieter = much_quieter(rows))
+  if (const ShortRow* quieter = rule_of(c) == Preference::safe ? nullptr : much_quieter(rows))
     words.room.add("For more room, take " + name_in_sentence(c.grid, quieter->at) +
-                   ": add --prefer quiet.");
+                   ": use --prefer quiet.");
   words.cautions.add(format_examples(c.assumptions));
   if (c.robustness.without_headroom)
     words.details.add("Without headroom, the choice is " +
@@ -216,18 +225,19 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
                                 : std::ranges::any_of(rows, [&](const ShortRow& row) {
                                     return !row.has(Role::unlisted) && is_less(row.at);
                                   });
-    const std::string equal = "Rates below " + limit_said(c.grid.down_to) + " count as equal.";
-    shows_less ? words.add_minor(equal) : words.details.add(equal);
+    const std::string equal =
+        "Rates below " + limit_said(negligible_rate(c.grid, c.asked)) + " count as equal.";
+    shows_less&& rule_of(c) != Preference::safe ? words.add_minor(equal) : words.details.add(equal);
   }
   if (const std::optional<MeasuredSetting>& value = c.unlisted()) {
-    words.details.add("To list " + value->named->name + ", sweep with --axis " +
-                      for_shell(value->named->axis));
+    words.details.add("To list " + value->named->name + ", sweep with" +
+                      shell_words(axis_options(*value)));
   } else if (const auto gap = c.alternatives.gap;
              gap && !c.grid.facts.is_run &&
              (!gap->neighbour || measured_line(c.curves.lines, *c.choice.best) == nullptr)) {
     words.details.add(format_gap(c.grid, *gap) + ".");
   }
-  const MeasuredSetting& best = *c.choice.best;
+  const MeasuredSetting& best = *c.chosen();
   if (is_beyond_record(c.grid, c.asked, c.choice) || best.is_assumed ||
       (c.grid.facts.rarest > 0 && !best.rate.has_mean()))
     words.add_minor("Its rate rests on the fitted model alone, which may lack longer silences.");
@@ -269,12 +279,11 @@ std::string step_sentence(const Conclusion& c) {
     return "To estimate the margin for longer silences, ask the recording: " +
            tune_command(c.assumptions.tune_arguments);
   if (!step) {
-    if (only_current_holds(c)) return "";
+    if (c.keeps_unlisted) return "";
     if (c.choice.ground == Ground::nearest && !c.choice.best->seems_quiet) return way_out(c);
     return sentence_without_step(c);
   }
-  std::string options;
-  for (const std::string& word : c.next->options()) options += " " + for_shell(word);
+  const std::string options = shell_words(c.next->options());
   const std::string again = c.grid.facts.is_run ? "run again with" : "sweep again with";
   const std::string cost =
       step->seconds < kLongSeconds
@@ -287,8 +296,6 @@ std::string step_sentence(const Conclusion& c) {
     case NextStep::Kind::headroom_value:
       return "With " + c.curves.safer.value().named->name + " you get that headroom: " + again +
              options;
-    case NextStep::Kind::faster_values:
-      return "With " + step->setting + ", you meet your limits: " + again + options;
     case NextStep::Kind::estimate:
       return "To estimate rare " + alarm_word(c.grid) + "s" + cost + ", " + again + options;
     case NextStep::Kind::longer_run:
@@ -296,6 +303,9 @@ std::string step_sentence(const Conclusion& c) {
     case NextStep::Kind::nearest_limit:
       break;
   }
+  if (!conflict_sentence(c).empty() && c.choice.quiet_enough && step->add.front() == "--within" &&
+      step->add.size() == 2)
+    return (c.choice.in_time ? "Fix the cause, or allow more time:" : "Allow more time:") + options;
   return "The nearest limit that a listed setting surely meets is" + options;
 }
 

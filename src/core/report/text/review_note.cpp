@@ -33,7 +33,7 @@ std::string note_table(const Conclusion& c) {
 
 std::string current_sentence(const Conclusion& c) {
   const std::optional<Current> current = current_figures(c, c.grid);
-  if (!current || !has_table(c) || (c.choice.best && c.choice.best->cell == current->worst->cell))
+  if (!current || !has_table(c) || (c.chosen() && c.chosen()->cell == current->worst->cell))
     return "";
   const MeasuredSetting& own = *current->worst;
   std::string out = "Current: " + current->name + ".";

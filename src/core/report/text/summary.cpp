@@ -19,10 +19,17 @@ std::string summary_lines(const std::string& text, std::size_t width) {
   return out;
 }
 
+// Each remark begins a line.
+std::string remark_lines(const Sentences& remarks, std::size_t width) {
+  std::string out;
+  for (const std::string& one : remarks.all) out += summary_lines(one, width);
+  return out;
+}
+
 std::string answer_lines(const Conclusion& c, const ConclusionWords& words, std::size_t width,
                          const std::optional<Earlier>& earlier) {
   return summary_lines(earlier ? earlier_sentences(c, *earlier) : "", width) +
-         summary_lines(words.headline + ".", width) + summary_lines(words.answer.text(), width);
+         summary_lines(words.headline + ".", width) + remark_lines(words.answer, width);
 }
 
 std::ptrdiff_t words_in(const std::string& text) {
@@ -53,7 +60,7 @@ void fit_screen(const Conclusion& c, ConclusionWords& words) {
 std::string screen_lead(const Conclusion& c, std::size_t width,
                         const std::optional<Earlier>& earlier) {
   // If no listed setting is proved, a value on the curves may still change the answer.
-  const bool is_final = is_proved(c.choice) || c.grid.facts.is_run;
+  const bool is_final = is_proved(c) || c.grid.facts.is_run;
   return is_final ? answer_lines(c, words_of(c), width, earlier) : "";
 }
 
@@ -61,12 +68,11 @@ std::string screen_text(const Conclusion& c, std::size_t width,
                         const std::optional<Earlier>& earlier) {
   const ConclusionWords words = words_of(c);
   const PageTable rows = short_table(c, 0, earlier);
-  std::string out =
-      answer_lines(c, words, width, earlier) + summary_lines(words.room.text(), width);
+  std::string out = answer_lines(c, words, width, earlier) + remark_lines(words.room, width);
   if (!rows.rows.empty())
     out += "\n" + fitted_table(on_single_lines(rows, width), TableKind::summary, width) +
            summary_lines(rows.note, width) + "\n";
-  return out + summary_lines(words.cautions.text(), width) + summary_lines(words.step, width);
+  return out + remark_lines(words.cautions, width) + summary_lines(words.step, width);
 }
 
 std::string details_text(const Conclusion& c, std::size_t width) {

@@ -5,9 +5,12 @@
 
 #include "base/words.hpp"
 #include "conclusion/choice/choosing.hpp"
+#include "conclusion/choice/current.hpp"
 #include "conclusion/grid/grid_counter.hpp"
 #include "loading/edits.hpp"
 #include "report/text/column_units.hpp"
+#include "report/text/conclusion_words.hpp"
+#include "results/one_off_columns.hpp"
 
 namespace flatline::report {
 namespace {
@@ -66,18 +69,59 @@ std::optional<MeasuredSetting> choice_in_other(const Conclusion& from, const Con
   return same_settings(from, in, {*from.choice.best}).front();
 }
 
+// An earlier edition did not note what it chose, but the same parts were left out then.
+std::string edits_of_user(const Conclusion& before, const Conclusion& after) {
+  const auto written = [](const Conclusion& own, const Conclusion& other) {
+    const bool has_noted = own.input.manifest.edition >= results::kFirstWithSafeChoice;
+    const auto& chosen = (has_noted ? own : other).input.manifest.chosen;
+    return loading::as_written(own.input.source.scenario,
+                               chosen.value_or(std::vector<std::string>()));
+  };
+  return loading::edits_between(written(before, after), written(after, before));
+}
+
 }  // namespace
 
 Earlier earlier_words(const Conclusion& then, const Conclusion& now) {
-  const std::string edits =
-      loading::edits_between(then.input.source.scenario, now.input.source.scenario);
+  const std::string edits = edits_of_user(then, now);
   Earlier out;
   if (!edits.empty()) out.changes = "You " + edits + ".";
   if (!then.choice.best || then.choice.settings < 2) return out;
-  out.choice = name_in_sentence(then.grid, *then.choice.best);
-  out.here = choice_in_other(then, now);
-  out.was_proved = is_proved(then.choice);
+  out.choice = name_in_sentence(then.grid, *then.chosen());
+  out.was_proved = is_proved(then);
+  if (!then.keeps_unlisted) {
+    out.here = choice_in_other(then, now);
+  } else if (const auto current = current_figures(now, now.grid);
+             current && current->name == out.choice) {
+    out.here = current->worst;
+  }
   return out;
+}
+
+std::string earlier_sentences(const Conclusion& c, const Earlier& earlier) {
+  Sentences out;
+  out.add(earlier.changes);
+  if (earlier.choice.empty()) return out.text();
+  const std::string choice = std::string("Your last ") +
+                             (earlier.was_proved ? "choice, " : "nearest setting, ") +
+                             earlier.choice + ", ";
+  if (!earlier.here) {
+    // flatline lists other values each time, and that is no news.
+    if (!c.is_searched()) out.add(choice + "is not in this grid.");
+    return out.text();
+  }
+  const MeasuredSetting& here = *earlier.here;
+  const bool holds = verdict_in(c, here) == Verdict::met;
+  const bool fails = verdict_in(c, here) == Verdict::missed;
+  if (!earlier.was_proved) {
+    out.add(choice + (holds ? "holds now." : fails ? "does not hold." : "is not proved."));
+  } else {
+    out.add(choice + (!holds ? (fails ? "no longer holds." : "is no longer proved.")
+                      : c.robustness.lacks_headroom(here.cell)
+                          ? "still holds, but lacks the headroom."
+                          : "still holds."));
+  }
+  return out.text();
 }
 
 ChartPage two_sweeps_page(const conclusion::TwoSweeps& sweeps) {
@@ -85,8 +129,7 @@ ChartPage two_sweeps_page(const conclusion::TwoSweeps& sweeps) {
   const auto standing = [](const Conclusion& c, const std::optional<MeasuredSetting>& point) {
     return point ? std::optional(verdict_in(c, *point)) : std::nullopt;
   };
-  const std::string edits =
-      loading::edits_between(a.input.source.scenario, b.input.source.scenario);
+  const std::string edits = edits_of_user(a, b);
   std::vector<std::string> rules, limits;
   if (own.input.source.targets != b.input.source.targets) rules.emplace_back("targets");
   if (own.asked.question->headroom != b.asked.question->headroom) rules.emplace_back("headroom");

@@ -1,6 +1,4 @@
-// Tests the choice of `tune` against worse faults (headroom), and for each group of nodes.
-
-#include "tune/search/robust_choice.hpp"
+#include "tune/search/robustness.hpp"
 
 #include <algorithm>
 
@@ -12,7 +10,6 @@
 #include "rare/scripted.hpp"
 #include "sweep/axes.hpp"
 #include "tune/request/prepared.hpp"
-#include "tune/trials/cell_figures.hpp"
 #include "tune/trials/trial_worlds.hpp"
 
 namespace flatline::study {
@@ -52,80 +49,14 @@ std::string why_no_headroom(const TuneRequest& request, Verdict standing) {
   if (request.targets.empty()) return "it needs --within or --at-most";
   if (standing != Verdict::met) return "it needs a setting that surely meets the targets";
   if (request.seen || !request.survives.empty()) return "--seen and --survives choose without it";
-  return "this scenario needs a grid for it, and flatline sweep";
-}
-
-Place proved_by_run(const TuneRequest& request, const Question& question,
-                    const TrialOptions& options, const Narrower& narrower, Place chosen) {
-  constexpr double kClose = 0.75;
-  constexpr std::size_t kMostSteps = 8;
-  const SettingRange& range = narrower.found().ranges[chosen.line];
-  const ClusterSetup& setup = narrower.setup_of(chosen.line);
-  for (std::size_t i = chosen.value; i < std::min(range.size(), chosen.value + kMostSteps); ++i) {
-    const Figures& own = narrower.found().at({chosen.line, i});
-    if (question.standing(own) != Verdict::met) continue;
-    bool is_close = false;
-    for (std::size_t t = 0; t < own.asked.size(); ++t)
-      is_close |=
-          request.targets[t].is_rate() && own.asked[t].hi > kClose * request.targets[t].most;
-    if (!is_close || own.is_swept) return {chosen.line, i};
-    std::vector<sweep::World> worlds = worlds_at(request, setup, {range.setting(i)}, options);
-    for (sweep::World& world : worlds) world.scenario = rare::without_one_offs(world.scenario);
-    const Figures run =
-        under_all_conditions(setup, estimated_figures(worlds, options, {}), options);
-    if (question.standing(run, true) == Verdict::met) return {chosen.line, i};
-  }
-  return chosen;
-}
-
-conclusion::Headroom move_to_headroom(const TuneRequest& request, const Question& question,
-                                      const TrialOptions& options, const Narrower& narrower,
-                                      Place& chosen) {
-  if (request.on_look) request.on_look("looking for headroom");
-  const Found& found = narrower.found();
-  conclusion::Contest contest;
-  std::vector<Place> places;
-  const auto add = [&](Place place) {
-    const Figures& own = found.at(place);
-    places.push_back(place);
-    contest.settings.push_back({place.line, detection_p99_s(own), 1 / own.interval.seconds(),
-                                own.monthly.mean.value_or(0)});
-  };
-  add(chosen);
-  for (std::size_t l = 0; l < found.ranges.size(); ++l) {
-    for (std::size_t i = 0; i < found.figures[l].size(); ++i) {
-      const Figures& own = found.at({l, i});
-      if (&own != &found.at(chosen) && narrower.is_coarse({l, i}) && !own.always_suspects &&
-          question.standing(own) == Verdict::met)
-        add({l, i});
-    }
-  }
-  contest.worlds_of = [&](const conclusion::Contest::Numbers& some) {
-    std::vector<scenario::JudgedSetting> settings;
-    settings.reserve(some.size());
-    for (const std::size_t s : some)
-      settings.push_back(found.ranges[places[s].line].setting(places[s].value));
-    return worlds_at(request, narrower.setup_of(places[some.front()].line), settings, options);
-  };
-  contest.best_of = [&](const conclusion::Contest::Numbers& some) {
-    if (std::ranges::contains(some, std::size_t{0})) return conclusion::Contest::Numbers{0};
-    std::vector<Question::Rival> rivals;
-    rivals.reserve(some.size());
-    for (const std::size_t s : some) rivals.push_back(found.rival(places[s]));
-    return conclusion::Contest::Numbers{some[question.best_of(rivals)]};
-  };
-  const conclusion::HeadroomChoice choice =
-      choose_with_headroom(contest, *request.base().headroom, judging_for(request.base(), question),
-                           request.execute.silent());
-  chosen = places[choice.setting];
-  return choice.headroom;
+  return request.losses ? "costs choose without it" : "a fitted model has no faults to make worse";
 }
 
 void add_robustness(const TuneRequest& request, const TrialOptions& options, const Shown& chosen,
                     const Selection& searched, Advice& out) {
   const Verdict standing = out.standing;
   std::tie(out.headroom, out.groups, out.incident) =
-      std::tie(searched.told.headroom, searched.told.groups, searched.told.incident);
+      std::tie(searched.headroom, searched.groups, searched.incident);
   if (request.base().headroom && !out.headroom)
     out.headroom = {*request.base().headroom, why_no_headroom(request, standing)};
   out.conditions = conditions_of(request.plans.front());

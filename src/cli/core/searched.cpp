@@ -1,0 +1,22 @@
+#include "cli/core/searched.hpp"
+
+#include "cli/core/output.hpp"
+#include "conclusion/search/search.hpp"
+
+namespace flatline::cli {
+
+loading::LoadedScenario with_chosen_axes(loading::LoadedScenario loaded, bool simulates,
+                                         unsigned jobs, bool quiet) {
+  if (loaded.chosen.empty()) return loaded;
+  ProgressMeter meter(quiet || !simulates);
+  meter.enter(1, "searching");
+  const sweep::Control control{
+      .jobs = jobs, .stop = &interrupted(), .on_progress = [&](const sweep::Progress& progress) {
+        meter.advance(progress.done);
+      }};
+  loaded = conclusion::with_searched_axes(loaded, {.simulates = simulates}, control);
+  meter.finish();
+  return loaded;
+}
+
+}  // namespace flatline::cli
