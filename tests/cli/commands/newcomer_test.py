@@ -49,6 +49,12 @@ class Reports(ProgramTest):
         self.succeed("report", "r", "--quiet")
         return (self.folder / "r/report.html").read_text()
 
+    def test_a_scenario_without_pauses_is_told_which_pause_it_survives(self):
+        """The timeout of 2 s, less the interval of 1 s and a little for delays."""
+        self.write("s.json", small(link={"delay": "5ms"}, sweep={"timeout": ["2s", "4s"]}))
+        shown = self.succeed("sweep", "s.json", "--within", "3s", "--summary", "--no-margins").out
+        self.assertRegex(shown, r"Your scenario has no pauses\. This setting survives one of (0\.[89]\d? s|[89]\d0 ms)")
+
     def test_a_report_recommends_what_an_operator_sets_and_not_another_network(self):
         self.write("rtt.tsv", "0.5 80\n80 0.5\n")
         page = self.report(small(
@@ -59,7 +65,7 @@ class Reports(ProgramTest):
                    "timeout": ["2s", "3s", "4s"]}))
         self.assertNotIn("jitter", re.search("<h1>(.*)</h1>", page)[1])
         page = page.replace("\N{NO-BREAK SPACE}", " ")
-        self.assertEqual(re.findall(r'"row">jitter exponential mean (\d+ ms): timeout \d s, every [\d ms]+<', page),
+        self.assertEqual(re.findall(r'"row">jitter exponential mean (\d+ ms): timeout \d s, every [\d. ms]+<', page),
                          ["20 ms", "400 ms"])
 
     def test_a_timeout_below_the_interval_is_counted_and_never_recommended(self):

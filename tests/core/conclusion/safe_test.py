@@ -78,7 +78,6 @@ class Rule(Asking):
     def test_without_faults_the_wait_survives_two_lost_heartbeats(self):
         answer = self.ask(cluster(faults=[]), "--at-most", "1/month")
         self.assertTrue(3 < seconds(answer.values["timeout"]) <= 5, answer.values)
-        self.assertIn("Your scenario has no pauses", answer.text)
 
     def test_the_interval_shrinks_only_if_no_wait_does(self):
         answer = self.ask(lossy("3s"), "--within", "5s", "--at-most", "1/month")

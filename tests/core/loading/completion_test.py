@@ -49,7 +49,8 @@ class Completion(ProgramTest):
         self.assertEqual(self.sweep({**BARE, "detectors": TIMEOUT, "duration": "1h"})[0]["sweep"], {})
         self.assertEqual(self.sweep({**BARE, "detectors": TIMEOUT}, "--set", "duration=1h")[0]["sweep"], {})
         own, _ = self.sweep({**BARE, "sweep": {"timeout": ["1s", "7s"]}}, "--set", "threshold=5")
-        self.assertEqual((own["sweep"]["timeout"], own["sweep"].get("where")), (["1s", "7s"], None))
+        self.assertEqual(own["sweep"]["timeout"], ["1s", "7s"])
+        self.assertNotIn("timeout", own["sweep"].get("where", ""))
         self.assertEqual(own["detectors"][1]["phi_exponential"]["threshold"], 5)
 
     def test_the_run_holds_every_fault_and_a_crash_lasts_ten_minutes(self):

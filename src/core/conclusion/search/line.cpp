@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <ranges>
 
 #include "init/starter_parts.hpp"
 #include "scenario/node.hpp"

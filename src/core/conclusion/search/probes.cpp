@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 #include "base/budgets.hpp"
 #include "base/evenly.hpp"
@@ -12,6 +13,7 @@
 #include "conclusion/verdict/judge.hpp"
 #include "loading/question_plan.hpp"
 #include "rare/one_offs.hpp"
+#include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "scenario/node.hpp"
 #include "scenario/write.hpp"

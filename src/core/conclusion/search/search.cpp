@@ -12,6 +12,7 @@
 #include "init/starter_parts.hpp"
 #include "loading/completion.hpp"
 #include "loading/question_plan.hpp"
+#include "random/kept_laws.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/node.hpp"
 #include "scenario/places.hpp"

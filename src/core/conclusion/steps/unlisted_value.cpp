@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 #include <set>
 
 #include "base/budgets.hpp"
@@ -16,6 +17,7 @@
 #include "conclusion/trials/headroom.hpp"
 #include "conclusion/trials/rerun.hpp"
 #include "conclusion/verdict/judge.hpp"
+#include "random/kept_laws.hpp"
 #include "scenario/keys.hpp"
 #include "scenario/node.hpp"
 #include "scenario/write.hpp"

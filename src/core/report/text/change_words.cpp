@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "base/text.hpp"
 #include "base/words.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/choice/current.hpp"
@@ -10,6 +11,7 @@
 #include "conclusion/grid/grid_roles.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/grid_words.hpp"
+#include "report/text/text.hpp"
 
 namespace flatline::report {
 namespace {

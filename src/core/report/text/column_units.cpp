@@ -5,6 +5,7 @@
 #include <cmath>
 #include <ranges>
 
+#include "base/text.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/grid/grid_roles.hpp"
 #include "report/text/alarm_words.hpp"
