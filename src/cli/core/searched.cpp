@@ -1,5 +1,6 @@
 #include "cli/core/searched.hpp"
 
+#include "cli/core/command.hpp"
 #include "cli/core/output.hpp"
 #include "conclusion/search/search.hpp"
 

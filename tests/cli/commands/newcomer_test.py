@@ -50,10 +50,10 @@ class Reports(ProgramTest):
         return (self.folder / "r/report.html").read_text()
 
     def test_a_scenario_without_pauses_is_told_which_pause_it_survives(self):
-        """The timeout of 2 s, less the interval of 1 s and a little for delays."""
+        """The timeout of 2 s, less the interval of 1 s."""
         self.write("s.json", small(link={"delay": "5ms"}, sweep={"timeout": ["2s", "4s"]}))
         shown = self.succeed("sweep", "s.json", "--within", "3s", "--summary", "--no-margins").out
-        self.assertRegex(shown, r"Your scenario has no pauses\. This setting survives one of (0\.[89]\d? s|[89]\d0 ms)")
+        self.assertIn("Your scenario has no pauses. This setting survives one of 1 s.", shown)
 
     def test_a_report_recommends_what_an_operator_sets_and_not_another_network(self):
         self.write("rtt.tsv", "0.5 80\n80 0.5\n")

@@ -19,7 +19,7 @@ def words(text):
 
 def by_extremes(targets):
     """These tests are about the rules `quiet` and `fast`. conclusion/safe_test.py has the default."""
-    return (*targets, "--prefer", "quiet" if "--within" in targets else "fast")
+    return targets if "--prefer" in targets else (*targets, "--prefer", "quiet" if "--within" in targets else "fast")
 
 
 class Concluding(ProgramTest):
@@ -226,7 +226,7 @@ class Simulated(Concluding):
             targets = ("--within", within, "--at-most", most)
             code = self.flatline("sweep", "s.json", "--out", "r", *targets).code
             # Two detectors and two conditions have a row each, and each name takes two lines.
-            text = self.summary("r", most_lines=25)  # The folder remembers the targets.
+            text = self.summary("r", "--prefer", "quiet", most_lines=25)  # The folder remembers the targets.
             self.assertEqual(text, self.summary("r", *targets, most_lines=25))
             self.assertEqual(code == 0, text.startswith("Recommended"), text)
             seen.add(code)

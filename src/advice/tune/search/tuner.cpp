@@ -4,9 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/failure.hpp"
-#include "base/shell_path.hpp"
+#include "base/shell.hpp"
 #include "base/words.hpp"
 #include "conclusion/answer.hpp"
 #include "conclusion/choice/choosing.hpp"
@@ -23,6 +24,7 @@
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/one_off_words.hpp"
+#include "report/text/verdict_words.hpp"
 #include "scenario/axis.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/dial.hpp"
@@ -158,7 +160,7 @@ class TableSettings {
 std::vector<MeasuredSetting> settings_beside(const conclusion::Grid& grid,
                                              const MeasuredSetting& own) {
   std::vector<MeasuredSetting> line, of_detector;
-  for (MeasuredSetting one : settings_of(grid)) {
+  for (const MeasuredSetting& one : settings_of(grid)) {
     if (one.detector != own.detector) continue;
     of_detector.push_back(one);
     MeasuredSetting under_own = one;
@@ -208,6 +210,16 @@ void add_slider_values(const TuneRequest& request, const TrialOptions& options, 
   std::ranges::stable_sort(out.all, {}, value_of);
   out.chosen = static_cast<std::size_t>(
       std::ranges::find(out.all, chosen.candidate.dial, value_of) - out.all.begin());
+}
+
+// The plan of a current setting has no axes, but the answer names its values of all listed keys.
+void add_own_values(const MeasuredSetting& current, Shown& out) {
+  auto& setting = out.setting.candidate.setting;
+  for (const std::string& pair : current.named->set.value_or(std::vector<std::string>())) {
+    const std::string key = pair.substr(0, pair.find('='));
+    if (!std::ranges::contains(setting | std::views::keys, key.substr(key.find_last_of("./") + 1)))
+      setting.emplace_back(key, pair.substr(key.size() + 1));
+  }
 }
 
 void take_conclusion(const conclusion::Conclusion& c, Selection& out) {
@@ -298,7 +310,7 @@ Selection swept_setting(TuneRequest& request, const sweep::Plan& given, const Qu
       return one.figures.detection_p99.mean > c.chosen()->p99_s;
     });
     out.chosen = static_cast<std::size_t>(slower - out.all.begin());
-    out.all.insert(slower, own.shown(own.cells()));
+    add_own_values(*c.chosen(), *out.all.insert(slower, own.shown(own.cells())));
   }
   if (request.in_detail && !out.is_listed && given.base.sweep.where.empty())
     add_slider_values(request, options, out);
