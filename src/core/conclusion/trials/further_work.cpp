@@ -11,6 +11,7 @@
 #include "results/caches.hpp"
 #include "results/counted_mark.hpp"
 #include "results/row_cells.hpp"
+#include "sim/external/programs.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"
 
