@@ -3,6 +3,7 @@
 // targets it runs the search of tuner.cpp, and without targets it only offers some settings.
 
 #include <algorithm>
+#include <ranges>
 
 #include "conclusion/verdict/question.hpp"
 #include "product_study/store_outage.hpp"
@@ -258,12 +259,45 @@ class Adviser {
     }
   }
 
-  // Picks a step on the ladder of each range, and takes the best of those.
   void pick_across_ranges(const TrialSetting* today) {
     if (request_.on_look) request_.on_look("trying settings");
+    auto [ladder, picked] = best_pick(request_, today);
+    if (const SettingEvaluator::Id found = ladder.steps[picked.chosen];
+        misses_at_other_interval(found)) {
+      // Then the other interval has to spare some false alarms for sure.
+      TuneRequest as_it_is = request_;
+      as_it_is.search_interval = false;
+      auto plain = best_pick(as_it_is, today);
+      const SettingEvaluator::Id own = plain.first.steps[plain.second.chosen];
+      evaluator_.simulate({own});
+      const Figures figures = evaluator_.figures(own);
+      if (!figures.always_suspects && question_.standing(figures, false) == Verdict::met &&
+          !(figures.monthly.lo > evaluator_.figures(found).monthly.hi)) {
+        advice_.reasons.push_back(why_not_more_often(request_));
+        std::tie(ladder, picked) = std::move(plain);
+      }
+    }
+    take(ladder, picked);
+  }
+
+  // Whether a setting changes the interval, and still misses the limit on false alarms.
+  bool misses_at_other_interval(SettingEvaluator::Id id) {
+    if (!request_.search_interval || question_.prefer == Preference::cheap) return false;
+    evaluator_.simulate({id});
+    const Figures figures = evaluator_.figures(id);
+    const auto is_missed = [&](std::size_t t) {
+      return question_.standing_of_wish(figures, t) == Verdict::missed;
+    };
+    return evaluator_.tried(id).setup->interval() != request_.base().push.interval &&
+           figures.monthly.mean > 0 && question_.standing(figures, false) == Verdict::met &&
+           std::ranges::any_of(std::views::iota(0UZ, request_.targets.size()), is_missed);
+  }
+
+  // Picks a step on the ladder of each range, and gives the best of those.
+  std::pair<Ladder, Pick> best_pick(const TuneRequest& request, const TrialSetting* today) {
     const Duration longest =
         std::max(longest_time(request_, {}), longest_time(request_, question_));
-    const Space space = space_of(request_, longest, longest_time(request_, question_));
+    const Space space = space_of(request, longest, longest_time(request_, question_));
     std::vector<std::shared_ptr<const ClusterSetup>> setups;
     setups.reserve(space.sites.size());
     for (const ClusterSetup& setup : space.sites)
@@ -276,8 +310,7 @@ class Adviser {
       found.push_back(evaluator_.candidate(ladder.steps[picked.chosen], 0));
       picks.emplace_back(std::move(ladder), picked);
     }
-    const auto& [ladder, picked] = picks[best_among(found, question_)];
-    take(ladder, picked);
+    return std::move(picks[best_among(found, question_)]);
   }
 
   // The table has the nearest settings that detect crashes notably sooner or later.

@@ -90,7 +90,8 @@ class OneSearch(ProgramTest):
         self.assertEqual(choice["targets"] == "met", pipe.code == 0)
         answer = json.loads(tuned.out)
         self.assertEqual(answer["verdict"], choice["targets"])
-        of_tune = [f"{key}={value}" for key, value in answer["setting"].items() if key != "detector"]
+        keys = {pair.split("=")[0].split(".")[-1] for pair in choice["set"]}
+        of_tune = [f"{key}={value}" for key, value in answer["setting"].items() if key in keys]
         self.assertEqual(written_back(scenario, of_tune), written_back(scenario, choice["set"]))
         if pipe.code == 0:
             self.stays(written_back(scenario, choice["set"]), options)

@@ -8,6 +8,7 @@
 
 #include "base/failure.hpp"
 #include "base/shell.hpp"
+#include "base/text.hpp"
 #include "base/words.hpp"
 #include "conclusion/answer.hpp"
 #include "conclusion/choice/choosing.hpp"
