@@ -10,7 +10,8 @@ HINT = "The program mine ran only with the setting 0. Sweep others with --axis m
 
 class NoSetting(WithPrograms):
     def sweep(self, *options):
-        self.write("s.json", small(duration="1h", link={"delay": "5ms"}, sweep={"fixed_timeout.timeout": ["3s", "5s"]}))
+        self.write("s.json", small(duration="1h", link={"delay": "5ms"}, sweep={"fixed_timeout.timeout": ["3s", "5s"]},
+                                   current="none"))
         return self.flatline("sweep", "s.json", "--program", f"mine={DETECTORS} timeout", "--out", "r", *options)
 
     @slow
