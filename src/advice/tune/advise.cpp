@@ -288,8 +288,8 @@ class Adviser {
     const auto is_missed = [&](std::size_t t) {
       return question_.standing_of_wish(figures, t) == Verdict::missed;
     };
-    return evaluator_.tried(id).setup->interval() != request_.base().push.interval &&
-           figures.monthly.mean > 0 && question_.standing(figures, false) == Verdict::met &&
+    return figures.interval != request_.base().push.interval && figures.monthly.mean > 0 &&
+           question_.standing(figures, false) == Verdict::met &&
            std::ranges::any_of(std::views::iota(0UZ, request_.targets.size()), is_missed);
   }
 
