@@ -257,8 +257,9 @@ class WhatTheScenarioSays(Relations):
         for protocol in TEAMS[1:]:
             with self.subTest(protocol=protocol):
                 scenario = calm(protocol, duration="5m", down_to="none", faults=[{"crash": {"node": "b", "at": "10s"}}])
-                rows, _ = self.simulate(scenario, "--within", "p50:10m")
-                done = self.succeed("tune", "s.json", "--within", "p50:10m", "--search", "interval", "--format", "json")
+                limit = "p50:10m" if protocol == "controller" else "p50:40s"  # The search tries waits up to it.
+                rows, _ = self.simulate(scenario, "--within", limit)
+                done = self.succeed("tune", "s.json", "--within", limit, "--search", "interval", "--format", "json")
                 self.assertEqual({row["targets"] for row in rows.values()} - {None}, {json.loads(done.out)["verdict"]})
 
 
