@@ -7,6 +7,7 @@
 #include "cli/core/command.hpp"
 #include "cli/core/terminal.hpp"
 #include "loading/question_plan.hpp"
+#include "rare/vouched.hpp"
 #include "report/text/text.hpp"
 #include "results/rows.hpp"
 #include "results/table.hpp"
@@ -57,7 +58,7 @@ std::string remark_on_estimates(const results::TableLots& table, bool shows_rows
     const Result<results::Rows> read = results::read_rows(batch);
     if (!read) return read.problems();
     for (const results::Row& row : read.value().rows) {
-      if (!row.is_short_of_goal) continue;
+      if (!row.is_short_of_goal || row.counted_because == rare::kNotNeeded) continue;
       if (!row.is_estimated()) {
         ++counted[row.counted_because];
         continue;

@@ -51,6 +51,8 @@ inline constexpr double kPatientCrashesNs = 1 * kSecond;
 /// The estimate that comes by itself is left out if it is forecast at more than this, apart from
 /// its groups. It ends after twice as much.
 inline constexpr double kOwnEstimateNs = 30 * kSecond;
+/// A sweep whose estimate is forecast at more than this estimates only the judged states.
+inline constexpr double kAllStatesNs = 4 * kSecond;
 /// The settings that share their episodes: at least, for a smooth curve, to seek rare ways to a
 /// false alarm, and at most.
 inline constexpr double kLeastEpisodesNs = 4e7;
@@ -103,10 +105,14 @@ inline constexpr double kFurtherCrashesNs = 13 * kSecond;
 inline constexpr double kRerunCountNs = 60 * kSecond;
 /// A rerun for a detector without memory is cut to what gives its detection time.
 inline constexpr double kRerunTimingHeartbeats = 1e5;
+/// A few nodes of each kind stand for all in a rerun of more heartbeats.
+inline constexpr double kRerunOfAllNodesHeartbeats = 4e5;
 /// The count of one group of the choice.
 inline constexpr double kGroupOfChoiceNs = 3 * kSecond;
 /// The estimate of a rerun is given up after this.
 inline constexpr double kRerunEstimateNs = 15 * kSecond;
+/// A sweep whose estimate is forecast at more than this measures only the curves of its choice.
+inline constexpr double kAllCurvesNs = 10 * kSecond;
 /// All curves together.
 inline constexpr double kCurvesNs = 60 * kSecond;
 /// The search for a value that the user's axes do not list.

@@ -7,6 +7,7 @@
 #include "conclusion/caveats/worse_worlds.hpp"
 #include "conclusion/trials/headroom.hpp"
 #include "conclusion/trials/node_groups.hpp"
+#include "conclusion/trials/rerun.hpp"
 #include "sim/prices.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/estimated_plan.hpp"

@@ -213,7 +213,8 @@ KnownPlan known_in(const std::string& folder, const sweep::Plan& plan, const Dig
     same = same_plan_in(folder, noted, plan, {{"on_monitor_wake=timers"}, {}, {}});
   if (!same) return today;
   return {noted.plan_sha256, noted.edition,
-          noted.edition == results::kEdition && same->base.down_to != plan.base.down_to};
+          noted.edition == results::kEdition && (same->base.down_to != plan.base.down_to ||
+                                                 same->judged_states != plan.judged_states)};
 }
 
 void hand_over(const std::string& folder, const sweep::Plan& plan, const KnownPlan& from,

@@ -172,9 +172,8 @@ bool has_current_wait(const Completed& out, const Document& written, const Scena
   if (wait == nullptr || wait->tunes == Tunes::shipped_wait) return true;
   const scenario::Node* const value = protocol.value.find(wait->name);
   const scenario::Key* const answer = scenario::tuned_key(protocol.name, Tunes::answer_wait);
-  const bool is_ping =
-      value != nullptr && answer != nullptr && value->text == "1" && world::has_tcp(own.world);
-  return (is_ping ? protocol.value.find(answer->name) : value) != nullptr;
+  return (value != nullptr && is_single_ping(own) ? protocol.value.find(answer->name) : value) !=
+         nullptr;
 }
 
 // Twice the time until the last fault with a set time begins, so that its effects are in the run.
@@ -207,6 +206,11 @@ std::optional<Duration> whole_periods(const Scenario& own, Duration usual) {
 }
 
 }  // namespace
+
+bool is_single_ping(const Scenario& scenario) {
+  const auto* const pull = std::get_if<protocol::PullSettings>(&scenario.watch);
+  return pull != nullptr && pull->fall == 1 && world::has_tcp(scenario.world);
+}
 
 Duration chosen_duration(const Document& document, const Scenario& own,
                          const std::vector<Duration>& intervals, Duration longest_wait,

@@ -34,4 +34,7 @@ struct LoadedScenario;
 /// on. Throws Failure.
 void choose_duration(LoadedScenario& loaded);
 
+/// Whether a connection ends at its first late answer. Its wait is then that for the answer.
+bool is_single_ping(const scenario::Scenario& scenario);
+
 }  // namespace flatline::loading

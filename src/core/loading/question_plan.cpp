@@ -35,8 +35,8 @@ std::string depth_for(const sweep::Plan& plan, const std::vector<scenario::Targe
 
 sweep::Plan with_needed_estimate(sweep::Plan plan) {
   const scenario::Scenario& given = plan.base;
-  if (given.down_to || declines_estimate(plan) || sim::has_program(given) || given.evidence)
-    return plan;
+  if (given.down_to) return aimed(std::move(plan));
+  if (declines_estimate(plan) || sim::has_program(given) || given.evidence) return plan;
   const bool is_needed = summary_of(plan).is_swept ||
                          std::ranges::any_of(given.targets, &scenario::Target::is_rate) ||
                          counts_few_phases(plan);
@@ -52,7 +52,7 @@ sweep::Plan plan_for(LoadedScenario& loaded, bool axes) {
   loaded.document = value_or_fail(
       loaded.document.with("/duration", format_duration(*shorter), "--down-to"), kFailed);
   loaded.scenario.duration = *shorter;
-  return plan_of(loaded, axes);
+  return with_needed_estimate(plan_of(loaded, axes));
 }
 
 }  // namespace flatline::loading

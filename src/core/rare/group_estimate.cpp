@@ -3,8 +3,10 @@
 #include "rare/group_estimate.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <mutex>
+#include <ranges>
 #include <utility>
 
 #include "base/budgets.hpp"
@@ -95,7 +97,8 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
       may_fail_together_(sim::may_fail_pings_together(steady)),
       work_of_run_(work_of_run(steady, group.episodes)) {
   for (const SenderClass& one : classes)
-    sources_.emplace_back(probe_, one.sender, group, kRarest * task_.down_to);
+    sources_.emplace_back(probe_, one.sender, group, kRarest * task_.down_to).stands_for =
+        one.stands_for;
   can_faults_coincide_ = std::ranges::any_of(sources_, [](const FaultSources& one) {
     return !one.faults.empty() || one.pairs.size() > 1;
   });
@@ -180,10 +183,10 @@ VouchedRate GroupEstimate::rate(std::size_t row) const {
 }
 
 VouchedRate GroupEstimate::rate_at_seen_phases(std::size_t row) const {
-  if (!task_.goals[row].is_read) return {{}, "no target needs this state"};
+  if (!task_.goals[row].is_read) return {{}, kNotNeeded};
   if (is_frequent(row)) return {rows_[row].all.rate(), {}};
   if (!task_.goals[row].is_wanted && (share_tried() < 1 || need_of(row) == Need::exploring))
-    return {{}, "no target needs this state"};
+    return {{}, kNotNeeded};
   if (share_tried() < 1 && !can_end_early())
     return {{}, "trying every kind of fault would take the estimate too long"};
   if (rows_[row].all.heard() <= 0) return {};
@@ -229,10 +232,12 @@ void GroupEstimate::add_run(std::size_t of_class, WeightedAlarms& found) {
   sources_[of_class].proposals.add_variances(*found.variances);
   for (std::size_t row = 0; row < rows_.size(); ++row) {
     const double share = row < found.pair_rows ? senders.share_of_pairs : senders.share_of_nodes;
-    for (double& monthly : found.monthly[row]) monthly *= share;
-    rows_[row].all.add(of_class, found.monthly[row], share * found.heard[row]);
-    for (double& monthly : found.spared[row]) monthly *= share;
-    rows_[row].spared.add(of_class, found.spared[row], share * found.heard[row]);
+    RowEstimate& own = rows_[row];
+    const std::array sums{&own.all, &own.spared, &own.unseen, &own.repeated};
+    for (auto&& [sum, by_cause] : std::views::zip(sums, found.monthly[row])) {
+      for (double& monthly : by_cause) monthly *= share;
+      sum->add(of_class, by_cause, share * found.heard[row]);
+    }
   }
   Progress& progress = progress_[of_class];
   progress.runs += 1;

@@ -9,6 +9,7 @@
 // - only hard settings are left, which continue in a new group; or the budget is used up.
 // The constants trade time against the risk of stopping before a rare way is found.
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -31,11 +32,16 @@ double usual_work(const scenario::Scenario& steady, std::size_t classes, const G
 
 /// What the episodes so far say about a row.
 struct RowEstimate {
-  explicit RowEstimate(std::size_t classes) : all(classes), spared(classes) {}
+  explicit RowEstimate(std::size_t classes)
+      : all(classes), spared(classes), unseen(classes), repeated(classes) {}
 
-  RateEstimator all;
-  RateEstimator spared;        ///< The false alarms that the next longer timeout would not make.
-  double work = 0;             ///< Of the groups that the row was in.
+  /// The share of its rate that a sample of monitors may have added wrongly.
+  [[nodiscard]] double overstated() const {
+    return all.mean() > 0 ? std::min(unseen.mean(), repeated.mean()) / all.mean() : 0;
+  }
+
+  RateEstimator all, spared, unseen, repeated;  ///< See Sum.
+  double work = 0;                              ///< Of the groups that the row was in.
   std::uint32_t next_run = 0;  ///< No earlier group has used the draws of this one.
 };
 

@@ -25,7 +25,9 @@ constexpr std::int64_t kMostCorrelated = 10, kMostLingering = 1000;  // interval
 
 std::string size_obstacle(const scenario::Scenario& scenario) {
   if (scenario.team) {
-    if (scenario.team->members.size() <= kMostMembers) return {};
+    if (scenario.team->members.size() <= kMostMembers ||
+        members_in_trials(scenario) <= kMostMembers)
+      return {};
     return "the team has more than " + std::to_string(kMostMembers) +
            " members, and each would be simulated in every trial";
   }

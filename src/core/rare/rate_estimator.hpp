@@ -41,6 +41,14 @@ class RateEstimator {
   [[nodiscard]] std::size_t least_known() const;
   /// With its 95 % interval; empty if no false alarm was seen.
   [[nodiscard]] Rate rate() const;
+  /// Not yet divided by heard().
+  [[nodiscard]] double mean() const { return sum_of_means(&Sums::monthly); }
+  /// What the runs of one class say about its own nodes.
+  [[nodiscard]] RateEstimator of_class(std::size_t number) const {
+    RateEstimator out(0);
+    out.classes_ = {classes_[number]};
+    return out;
+  }
 
  private:
   struct Sums {
@@ -50,7 +58,6 @@ class RateEstimator {
     [[nodiscard]] double variance_of_mean() const;
   };
   [[nodiscard]] double sum_of_means(double Sums::*value) const;
-  [[nodiscard]] double mean() const { return sum_of_means(&Sums::monthly); }
 
   std::vector<Sums> classes_;
 };

@@ -1,12 +1,16 @@
-// Sorts the watched nodes into classes with equal faults, links, clocks and monitors.
+// Sorts the watched nodes into classes with equal faults, links, clocks and monitors, so that a few
+// nodes can stand for all.
 #include "rare/senders.hpp"
 
 #include <algorithm>
 #include <bit>
+#include <cmath>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <numeric>
 #include <optional>
+#include <ranges>
 #include <set>
 
 #include "rare/node_kinds.hpp"
@@ -280,6 +284,63 @@ std::vector<SenderClass> classes_of(const scenario::Scenario& scenario) {
     one.share_of_pairs /= pairs;
   }
   return classes;
+}
+
+bool sample_monitors(scenario::Scenario& scenario, std::vector<SenderClass>& classes) {
+  const world::Model& model = scenario.world;
+  protocol::PushSettings& push = scenario.push;
+  // Two of a kind show a cause that strikes both. Faults need a third, which tells it from chance.
+  const std::size_t of_kind = list_of(model.faults).empty() ? 2 : 3;
+  const auto couples = [](const world::LinkRule& rule) {
+    return rule.queue || (has_bursts(rule) && !rule.loss->bursts->shared.empty());
+  };
+  if (push.most_monitors() <= of_kind || push.asks || model.stand_ins ||
+      !places_struck(model).empty() || world::any_link_rule(model, couples))
+    return false;
+  std::vector<Marks> marks = marks_of(model, true);
+  for (std::size_t i = 0; model.zones && i < marks.size(); ++i) marks[i].pop_back();
+  const scenario::PairTraits traits(model);
+  std::vector<SenderClass> sampled = classes;
+  std::vector<std::vector<NodeId>> hearers(push.from.size());
+  for (SenderClass& one : sampled) {
+    std::map<std::pair<Marks, scenario::PairTraits::Traits>, std::vector<NodeId>> kinds;
+    for (const NodeId monitor : push.monitors_of(one.sender))
+      kinds[{marks[monitor.value], traits.of(push.from[one.sender], monitor)}].push_back(monitor);
+    for (const std::vector<NodeId>& alike : kinds | std::views::values) {
+      const std::size_t count = std::min(alike.size(), of_kind);
+      for (const NodeId monitor : alike | std::views::take(count))
+        one.stands_for[monitor] = static_cast<double>(alike.size()) / static_cast<double>(count);
+    }
+    hearers[one.sender] = one.stands_for | std::views::keys | std::ranges::to<std::vector>();
+    if (3 * one.stands_for.size() > 2 * push.most_monitors()) return false;
+  }
+  push.hearers = std::move(hearers);
+  classes = std::move(sampled);
+  return true;
+}
+
+void sample_senders(scenario::Scenario& scenario, double share) {
+  std::vector<std::vector<std::size_t>> classes = partition_senders(scenario);
+  std::ranges::sort(classes);
+  scenario::NodeSample sample;
+  sample.stratum_of.assign(scenario.world.cluster.size(), classes.size());
+  std::vector<NodeId> kept;
+  for (const std::vector<std::size_t>& senders : classes) {
+    std::vector<NodeId> nodes;
+    nodes.reserve(senders.size());
+    for (const std::size_t sender : senders) nodes.push_back(scenario.push.from[sender]);
+    const auto stands_for = static_cast<std::size_t>(std::llround(count_in_fleet(scenario, nodes)));
+    nodes.resize(static_cast<std::size_t>(
+        std::max(1.0, std::ceil(share * static_cast<double>(nodes.size())))));
+    for (const NodeId node : nodes) sample.stratum_of[node.value] = sample.strata.size();
+    kept.append_range(nodes);
+    sample.watched += stands_for;
+    sample.strata.push_back({std::move(nodes), stands_for});
+  }
+  sample.simulated = kept.size();
+  if (kept.empty()) return;
+  watch_only(scenario, kept);
+  scenario.node_sample = std::make_shared<scenario::NodeSample>(std::move(sample));
 }
 
 }  // namespace flatline::rare

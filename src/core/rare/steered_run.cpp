@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
+#include <functional>
 #include <numeric>
+#include <ranges>
 #include <utility>
 
 #include "base/sort_stretches.hpp"
@@ -256,8 +258,9 @@ struct Weighing {
   SimInstant at{};
   std::size_t row = 0;
   qos::Cause cause{};
-  bool is_spared = false;
+  Sum sum = Sum::all;
   const Group::Member* member = nullptr;
+  double times = 1;
 
   auto operator<=>(const Weighing&) const = default;
 };
@@ -274,17 +277,52 @@ bool is_spared(const qos::Mistake& alarm, const std::vector<qos::Mistake>& longe
   return true;
 }
 
+bool is_in_slot(const qos::Mistake& alarm, const Episodes& episodes, const Group::Member& member) {
+  const Duration left = episodes.end(episodes.at(alarm.start)) - member.earlier - alarm.start;
+  return left.ns > 0 && left <= episodes.slot;
+}
+
 // `longer`: the false alarms of the next longer timeout, if there is one.
 void add_weighings(const std::vector<qos::Mistake>& alarms, const std::vector<qos::Mistake>* longer,
-                   std::size_t row, bool is_of_pair, const Episodes& episodes,
-                   const Group::Member& member, std::vector<Weighing>& out) {
+                   std::size_t row, bool is_of_pair, const FaultSources& sources,
+                   const Episodes& episodes, const Group::Member& member,
+                   std::vector<Weighing>& out) {
+  const double usual =
+      std::ranges::fold_left(sources.stands_for | std::views::values, 0.0, std::plus()) /
+      static_cast<double>(sources.pairs.size());
   for (const qos::Mistake& alarm : alarms) {
-    const SimInstant end = episodes.end(episodes.at(alarm.start));
-    const Duration left = end - member.earlier - alarm.start;
-    if (left.ns <= 0 || left > episodes.slot) continue;
-    out.push_back({alarm.start, row, alarm.cause, false, &member});
-    if (alarm.end < end && longer != nullptr && is_spared(alarm, *longer, is_of_pair))
-      out.push_back({alarm.end, row, alarm.cause, true, &member});
+    if (!is_in_slot(alarm, episodes, member)) continue;
+    const double times = is_of_pair && usual > 0 ? sources.stands_for.at(alarm.monitor) / usual : 1;
+    out.push_back({alarm.start, row, alarm.cause, Sum::all, &member, times});
+    if (alarm.end < episodes.end(episodes.at(alarm.start)) && longer != nullptr &&
+        is_spared(alarm, *longer, is_of_pair))
+      out.push_back({alarm.end, row, alarm.cause, Sum::spared, &member, times});
+  }
+}
+
+// How many monitors take part in a false alarm is known when it ends, so this is weighed then.
+void add_unseen_monitors(const std::vector<qos::Mistake>& of_node,
+                         const std::vector<qos::Mistake>& of_pairs, std::size_t row,
+                         const FaultSources& sources, const Episodes& episodes,
+                         const Group::Member& member, std::vector<Weighing>& out) {
+  std::vector<NodeId> monitors;
+  for (const qos::Mistake& alarm : of_node) {
+    if (!is_in_slot(alarm, episodes, member)) continue;
+    const SimInstant known =
+        std::min(alarm.end, episodes.end(episodes.at(alarm.start)) - nanoseconds(1));
+    monitors.clear();
+    double times = 1;
+    for (auto own = std::ranges::lower_bound(of_pairs, alarm.start, {}, &qos::Mistake::start);
+         own != of_pairs.end() && own->start <= known; ++own) {
+      if (std::ranges::contains(monitors, own->monitor)) continue;
+      monitors.push_back(own->monitor);
+      times *= sources.stands_for.at(own->monitor);
+    }
+    if (monitors.size() == 1)
+      out.push_back({known, row, alarm.cause, Sum::all, &member, times - 1});
+    if (monitors.size() <= 2)
+      out.push_back({known, row, alarm.cause, monitors.size() == 1 ? Sum::unseen : Sum::repeated,
+                     &member, times - 1});
   }
 }
 
@@ -309,15 +347,15 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
   std::iota(places.begin(), places.end(), std::size_t{0});
   const Subset members(world.scenario(), with_guests, places);
   const std::vector<Subset::Row>& rows = members.rows;
+  const bool is_sample = !sources.stands_for.empty();
   std::vector<std::vector<qos::Mistake>> alarms(members.all_rows.size());  // by row of the tally
   for (const sim::JudgedRow& row : members.all_rows) {
-    if (!group.unread.contains(row.state))
+    if (!group.unread.contains(row.state) || (is_sample && row.state <= State::dead))
       alarms[row.tallied] = tally.first_mistakes.of(row.tallied);
   }
   WeightedAlarms out;
   for (const Subset::Row& row : rows) out.pair_rows += row.among_all < tally.pair_rows ? 1U : 0U;
   out.monthly.resize(rows.size());
-  out.spared.resize(rows.size());
   Proposals& variances = out.variances.emplace(sources.proposals.without_variances());
   out.heard.resize(rows.size());
   out.alarms.resize(settings.size());
@@ -326,26 +364,31 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
     return row < out.pair_rows ? static_cast<double>(sources.pairs.size()) : 1;
   };
   const auto add = [&](const Weighing& one, double weight) {
-    weight *= run.weight_of_checks(*one.member, one.at);
+    weight *= one.times * run.weight_of_checks(*one.member, one.at);
     const double monthly = weight / (months * pairs_of(one.row));
-    (one.is_spared ? out.spared : out.monthly)[one.row][index_of(one.cause)] += monthly;
-    if (monthly > 0 && !one.is_spared && one.row < urgency.size())
+    out.monthly[one.row][std::to_underlying(one.sum)][index_of(one.cause)] += monthly;
+    if (monthly > 0 && one.sum == Sum::all && one.row < urgency.size())
       run.add_variance(one.at, monthly * monthly * urgency[one.row], variances);
   };
   std::vector<Weighing> plain, joint;
+  std::size_t of_pairs = 0;
   for (const auto& [setting, state, row, tallied] : rows) {
+    if (row < out.pair_rows) of_pairs = tallied;
     // In whole runs of a pair. Rounding drops the moments before a first heartbeat.
     const double unheard = static_cast<double>(tally.rows[tallied].batches.front().unknown_ns) /
                            static_cast<double>(episodes.whole_run().ns);
     out.heard[row] = 1 - std::round(unheard) / pairs_of(row);
     out.alarms[setting] += alarms[tallied].size();
+    if (group.unread.contains(state)) continue;
     const Group::Member& member = group.members[setting];
     if (row < out.pair_rows && sources.pairs.size() > 1 && group.needs_agreement())
       out.suspicions[row] = suspicions_of(run, episodes, sources, member, alarms[tallied]);
     add_weighings(alarms[tallied],
                   member.longer ? &alarms[members.among_all(*member.longer, state)] : nullptr, row,
-                  row < out.pair_rows, episodes, member,
+                  row < out.pair_rows, sources, episodes, member,
                   state == State::majority || state == State::all ? joint : plain);
+    if (is_sample && state == State::first)
+      add_unseen_monitors(alarms[tallied], alarms[of_pairs], row, sources, episodes, member, plain);
     for (const Weighing& one : plain) add(one, run.weight_at(one.at));
     plain.clear();
   }

@@ -17,6 +17,12 @@
 //
 // If a monitor looks only now and then, its false alarms also get the weight of check_proposal.hpp.
 //
+// A few monitors may stand for many. A false alarm of the row `first` that only one of them raises
+// then counts once for each monitor like it (Good, 1953). That is exact for causes of one pair and
+// for causes of all pairs. A cause that trips each monitor with some chance, as a pause and one
+// loss do, is counted too often. The false alarms that exactly two monitors raise show by how much
+// (Good and Toulmin, 1956).
+//
 // Some episodes force nothing, so the weights are bounded and average to 1. The constants of a
 // proposal therefore change only the variance, as long as its draws and its ratio use the same
 // ones. That does not hold for the constants that size an episode (groups.cpp) or end the work
@@ -33,12 +39,19 @@
 
 namespace flatline::rare {
 
+/// What is added up for each row.
+enum class Sum : std::uint8_t {
+  all,      ///< An unbiased estimate of the false alarms of one pair or node.
+  spared,   ///< The part of those that the next longer timeout would have spared.
+  unseen,   ///< The part that stands for monitors outside the sample.
+  repeated  ///< About how many of those are counted more than once.
+};
+inline constexpr std::size_t kSums = 4;
+
 /// What a run found.
 struct WeightedAlarms {
-  /// By row and cause: an unbiased estimate of the false alarms per month of one pair or node.
-  std::vector<std::array<double, qos::kCauses>> monthly;
-  /// The part of those that the next longer timeout would have spared.
-  std::vector<std::array<double, qos::kCauses>> spared;
+  /// Per month, by row, sum and cause.
+  std::vector<std::array<std::array<double, qos::kCauses>, kSums>> monthly;
   std::optional<Proposals> variances;  ///< The variance that each proposal has added.
   /// By row: the share of its pairs, or of its node, that the monitors have heard from at all.
   std::vector<double> heard;

@@ -12,11 +12,22 @@
 
 namespace flatline::rare {
 
+/// Why a row has no estimate although it could have one.
+inline constexpr const char* kNotNeeded = "no target needs this state";
+
+/// What the episodes of one class of watched nodes say about those nodes.
+struct ClassRate {
+  NodeId node;       ///< One of them.
+  double share = 0;  ///< Of all watched nodes.
+  qos::Estimate monthly;
+};
+
 struct VouchedRate {
   Rate rate;
   /// Why the estimate may have missed false alarms, as a clause. Empty if it vouches for the rate.
   std::string doubt;
-  double lasting_share = 0;  ///< Of the false alarms that split a team for good.
+  double lasting_share = 0;             ///< Of the false alarms that split a team for good.
+  std::vector<ClassRate> classes = {};  ///< Empty if only their average is known.
 };
 
 /// How well a caller has to know a rate.
@@ -58,9 +69,10 @@ std::optional<std::vector<VouchedRate>> estimate_with_doubts(
     const Task& task);
 
 /// About how many nanoseconds one core of 2 GHz takes for that. Unlike expected_ns(), this
-/// simulates a little to learn how long the settings wait.
+/// simulates a little to learn how long the settings wait. `reads_agreement`: whether the states
+/// `majority` or `all` are needed.
 double planned_ns(const scenario::Scenario& scenario,
                   const std::vector<scenario::JudgedSetting>& settings, double down_to,
-                  Precision precision);
+                  Precision precision, bool reads_agreement);
 
 }  // namespace flatline::rare

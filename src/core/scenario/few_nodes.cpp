@@ -4,12 +4,15 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <valarray>
 #include <variant>
 #include <vector>
 
+#include "flatline/random/distribution.hpp"
 #include "scenario/small_cluster.hpp"
 #include "world/fault_list.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -53,6 +56,27 @@ bool keep_first_nodes(world::Model& model, const NodeList& all, std::size_t most
   return true;
 }
 
+// Shortens each group to the nodes in these lists, which get their new numbers.
+void keep_listed(world::Cluster& cluster, const std::vector<NodeList*>& lists) {
+  std::vector<world::NodeGroup> groups = cluster.groups();
+  std::uint32_t first = 0;
+  for (world::NodeGroup& group : groups) {
+    const std::uint32_t end = first + group.count;
+    group.count = 1;
+    for (const NodeList* list : lists) {
+      for (const NodeId node : *list) {
+        if (node.value >= first && node.value < end)
+          group.count = std::max(group.count, node.value - first + 1);
+      }
+    }
+    first += group.count;
+    for (NodeList* list : lists) {
+      for (NodeId& node : *list) node.value -= node.value >= end ? end - first : 0;
+    }
+  }
+  cluster = world::Cluster(std::move(groups));
+}
+
 template <typename Settings>
 void set_team(Scenario& scenario, Settings team) {
   scenario.push.from = scenario.push.to = team.members;
@@ -74,7 +98,69 @@ void keep_sample(Scenario& scenario) {
   set_team(scenario, std::move(sample));
 }
 
+// Whether an eviction seldom waits for another, and no fault takes many nodes at once.
+bool evicts_one_by_one(const Scenario& scenario, const protocol::ControllerSettings& team) {
+  constexpr double kSeldom = 0.1, kOfWait = 0.05;
+  if (!team.evict || team.evict->zone > 0) return false;
+  double crashes = 0;  // in a second
+  for (const world::RandomCrashes& fault : scenario.world.faults.random_crashes) {
+    if (!fault.is_timing_only)
+      crashes += static_cast<double>(fault.target.nodes.size()) /
+                 (fault.variation.between
+                      ? random::compile(*fault.variation.between).value().mean_seconds()
+                      : fault.mean_time_between.seconds());
+  }
+  const auto spares_controller = [&](const auto& fault) {
+    return fault.sides != nullptr ||
+           (fault.target != nullptr && !fault.strikes_any(team.controller));
+  };
+  const auto cuts_one = [&](const world::RandomPartitions& fault) {
+    return fault.each && !std::ranges::contains(fault.sides.a, team.controller.front());
+  };
+  const world::Faults& faults = scenario.world.faults;
+  const double turn_s = 1 / team.evict->rate;
+  return std::ranges::all_of(list_of(faults), spares_controller) &&
+         faults.scheduled_partitions.empty() &&
+         std::ranges::all_of(faults.random_partitions, cuts_one) &&
+         (crashes == 0 || (crashes * turn_s < kSeldom &&
+                           turn_s < kOfWait * (team.grace + team.evict->toleration).seconds()));
+}
+
+template <typename Settings>
+void keep_watched(Scenario& scenario, Settings team, NodeList Settings::*monitors,
+                  std::size_t most) {
+  if (team.watched.size() < 2 * most || scenario.push.from != team.members ||
+      world::has_shared_queue(scenario.world) ||
+      !keep_first_nodes(scenario.world, team.watched, most))
+    return;
+  team.watched.resize(most);
+  if (scenario.world.cluster.places().empty()) {
+    std::vector<NodeList*> lists = node_lists_of(scenario.world).value();
+    lists.insert(lists.end(), {&team.watched, &(team.*monitors)});
+    keep_listed(scenario.world.cluster, lists);
+  }
+  team.gather_members();
+  set_team(scenario, std::move(team));
+}
+
 }  // namespace
+
+Scenario with_few_watched(Scenario scenario) {
+  // Enough that a few dead nodes are no large share, and that each server has several clients.
+  constexpr std::size_t kNodes = 16, kOfServer = 8;
+  if (const auto* sessions = std::get_if<protocol::SessionSettings>(&scenario.watch)) {
+    // A server reports all its clients on one connection, where one loss holds up the others.
+    if (sessions->servers.size() == 1 || !world::has_tcp(scenario.world))
+      keep_watched(scenario, *sessions, &protocol::SessionSettings::servers,
+                   kOfServer * sessions->servers.size());
+  } else if (const auto* team = std::get_if<protocol::ControllerSettings>(&scenario.watch)) {
+    if (!evicts_one_by_one(scenario, *team)) return scenario;
+    protocol::ControllerSettings sample = *team;
+    if (std::cmp_greater(team->watched.size(), team->evict->large)) sample.evict->large = 0;
+    keep_watched(scenario, std::move(sample), &protocol::ControllerSettings::controller, kNodes);
+  }
+  return scenario;
+}
 
 void drop_unused_nodes(Scenario& scenario) {
   const auto of_world = node_lists_of(scenario.world);
@@ -87,23 +173,7 @@ void drop_unused_nodes(Scenario& scenario) {
     pull->to = scenario.push.from;
     lists.insert(lists.end(), {&pull->from, &pull->to});
   }
-  std::vector<world::NodeGroup> groups = scenario.world.cluster.groups();
-  std::uint32_t first = 0;
-  for (world::NodeGroup& group : groups) {
-    const std::uint32_t end = first + group.count;
-    group.count = 1;
-    for (const NodeList* list : lists) {
-      for (const NodeId node : *list) {
-        if (node.value >= first && node.value < end)
-          group.count = std::max(group.count, node.value - first + 1);
-      }
-    }
-    first += group.count;
-    for (NodeList* list : lists) {
-      for (NodeId& node : *list) node.value -= node.value >= end ? end - first : 0;
-    }
-  }
-  scenario.world.cluster = world::Cluster(std::move(groups));
+  keep_listed(scenario.world.cluster, lists);
 }
 
 void keep_few_senders(Scenario& scenario, std::size_t most) {

@@ -15,4 +15,8 @@ void keep_few_senders(Scenario& scenario, std::size_t most);
 /// has left out. The others get new numbers, but keep their names, and so their draws.
 void drop_unused_nodes(Scenario& scenario);
 
+/// The nodes of a controller and the clients of sessions hardly affect each other. If they are many
+/// and all alike, a sample of them has the same rates and times.
+Scenario with_few_watched(Scenario scenario);
+
 }  // namespace flatline::scenario

@@ -239,7 +239,8 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
   Estimated out;
   out.down_to_ = scenario::parse_down_to(*scenario.down_to).value();
   out.rows_.assign(tallied_rows(rows), {{{}, "the estimate cannot serve a program"}});
-  std::vector<rare::RowGoal> goals = goals_of(reported(rows, world), out.rows_.size(), wanted);
+  std::vector<rare::RowGoal> goals = out.goals_ =
+      goals_of(reported(rows, world), out.rows_.size(), wanted);
 
   std::vector<Count> counts(out.rows_.size());
   std::vector<bool> can_be_tried(world.cells.size()), needs_episodes(world.cells.size());
@@ -258,7 +259,7 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
       take_shares(out.rows_[row].found, tally, row);
       goals[row].is_wanted = false;
     } else if (can_be_tried[setting]) {
-      out.rows_[row].found.doubt = "no target needs this state";
+      out.rows_[row].found.doubt = rare::kNotNeeded;
     }
     if (can_be_tried[setting] && goals[row].is_wanted) needs_episodes[setting] = true;
   }
@@ -321,8 +322,26 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   set("mistake_recurrence_mean_s", qos::reciprocal(qos::times(hourly, 1 / units::kSecondsPerHour)));
 }
 
+// The ends of the intervals are averaged too, which is a little too wide.
+qos::Estimate Estimated::of_nodes(std::size_t row, const std::vector<NodeId>& nodes) const {
+  if (is_counted(row)) return {};
+  double all = 0, mean = 0, lo = 0, hi = 0;
+  bool is_seen = true;
+  for (const auto& [node, share, monthly] : rows_[row].found.classes) {
+    if (!std::ranges::contains(nodes, node)) continue;
+    if (!monthly.hi) return {};
+    is_seen = is_seen && monthly.mean;
+    all += share;
+    mean += share * monthly.mean.value_or(0);
+    lo += share * monthly.lo.value_or(0);
+    hi += share * *monthly.hi;
+  }
+  if (all == 0) return {};
+  return is_seen ? qos::Estimate{mean / all, lo / all, hi / all} : qos::Estimate{{}, {}, hi / all};
+}
+
 void Estimated::describe(std::size_t row, results::Row& out) const {
-  const auto& [rate, doubt, lasting_share] = rows_[row].found;
+  const auto& [rate, doubt, lasting_share, classes] = rows_[row].found;
   out.down_to = rate_text(down_to_);
   out.is_short_of_goal = !doubt.empty() || !rare::is_tight(rate.monthly, down_to_);
   out.is_counted = is_counted(row);

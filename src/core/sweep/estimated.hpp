@@ -53,6 +53,9 @@ class Estimated {
   }
   /// Why the estimate cannot vouch for the row, as a clause. Mostly empty.
   [[nodiscard]] const std::string& doubt(std::size_t row) const { return rows_[row].found.doubt; }
+  /// What the estimate of all nodes says about these alone. All parts are empty if that is nothing.
+  [[nodiscard]] qos::Estimate of_nodes(std::size_t row, const std::vector<NodeId>& nodes) const;
+  [[nodiscard]] const rare::RowGoal& goal(std::size_t row) const { return goals_[row]; }
   /// Says in `out` how the rate of a row was measured, and adds the shares of its causes.
   void describe(std::size_t row, results::Row& out) const;
   /// The faults that repeat only a few times, and trip the row. The estimate leaves them out.
@@ -68,7 +71,9 @@ class Estimated {
   };
 
   double down_to_ = 0;
-  std::vector<Row> rows_;  // as in a tally
+  // As in a tally.
+  std::vector<Row> rows_;
+  std::vector<rare::RowGoal> goals_;
 };
 
 }  // namespace flatline::sweep

@@ -1,12 +1,16 @@
 #include "sweep/estimated_plan.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/budgets.hpp"
+#include "base/evenly.hpp"
 #include "rare/one_offs.hpp"
+#include "rare/teams/team_estimate.hpp"
 #include "sim/prices.hpp"
 #include "sim/uncertainty/phases.hpp"
+#include "sweep/axes.hpp"
 #include "sweep/planner.hpp"
 #include "sweep/work_size.hpp"
 
@@ -74,6 +78,25 @@ Plan with_estimate(Plan plan, const std::optional<std::string>& down_to) {
   return plan;
 }
 
+Plan aimed(Plan plan) {
+  constexpr std::size_t kMostWorlds = 50;
+  const auto has_states = [&](std::size_t w) {
+    const scenario::Scenario own = plan.world(w).scenario;
+    return !rare::is_coupled(own) && sim::has_several_monitors(own.push);
+  };
+  plan.judged_states.clear();
+  if (!has_estimate(plan) || !summary_of(plan).is_swept ||
+      std::ranges::none_of(evenly(plan.worlds.size(), kMostWorlds), has_states) ||
+      price_of(plan).estimate_ns <= budget::kAllStatesNs)
+    return plan;
+  std::set<std::string> states{""};
+  for (const scenario::Target& target : plan.base.targets) {
+    if (target.is_rate()) states.insert(target.state);
+  }
+  plan.judged_states.assign(states.begin(), states.end());
+  return plan;
+}
+
 Plan with_affordable_estimate(Plan plan, const std::string& down_to) {
   // The forecast of a larger plan is always too long.
   constexpr std::size_t kMostWorlds = 300;
@@ -82,7 +105,7 @@ Plan with_affordable_estimate(Plan plan, const std::string& down_to) {
   const double left_ns = budget::kOwnEstimateNs * (plan.has_groups ? kWithGroups : 1) -
                          sim::price::kEstimateOfRowNs * static_cast<double>(plan.rows);
   if (plan.worlds.size() <= kMostWorlds && left_ns > 0) {
-    Plan estimated = with_estimate(plan, down_to);
+    Plan estimated = aimed(with_estimate(plan, down_to));
     if (price_of(estimated).estimate_ns <= left_ns) return estimated;
   }
   plan.base.down_to = down_to;

@@ -27,4 +27,7 @@ Plan with_affordable_estimate(Plan plan, const std::string& down_to);
 /// The plan with shorter_duration(). Plan::resolved stays, so it is not for a results folder.
 Plan shortened(Plan plan);
 
+/// A sweep whose estimate is dear leaves out the states that no target judges.
+Plan aimed(Plan plan);
+
 }  // namespace flatline::sweep

@@ -245,6 +245,8 @@ class Executor {
     const Plan& plan = plans_[running.portion.plan];
     want.worlds = plan.worlds.size();
     want.groups = plan.has_groups;
+    for (const std::string& state : plan.judged_states)
+      want.states.push_back({.state = state, .reads_others = false});
     if (const double own = outline(running.portion).estimate_ns; own > 0 && plan.estimates_by_itself)
       want.most_ns = 2 * budget::kOwnEstimateNs * own / of_estimates_;
     double counted = 0;

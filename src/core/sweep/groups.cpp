@@ -1,10 +1,12 @@
-// Each group is counted and estimated alone, from the smallest to the largest. No group can have
-// more false alarms than all nodes together. That bound spares most large groups their simulation,
-// and is all that is known of a group that cannot be simulated alone.
+// The estimate of all nodes mostly tells which group is the worst, and how bad it is. A group that
+// it leaves open is counted and estimated alone. No group can have more false alarms than all nodes
+// together. That bound spares most large groups their simulation, and is all that is known of a
+// group that cannot be simulated alone.
 #include "sweep/groups.hpp"
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <map>
 #include <ranges>
 
@@ -44,6 +46,7 @@ std::vector<Weight> weights_by_node(const scenario::Scenario& scenario) {
 struct Group {
   std::vector<NodeId> nodes;
   Weight share;
+  std::vector<qos::Estimate> known = {};  // By row of a tally, from the estimate of all nodes.
 };
 
 std::vector<Group> groups_by_size(const scenario::Scenario& scenario) {
@@ -71,6 +74,22 @@ World world_of_group(World world, const Group& group, double most_count_ns) {
   Duration& duration = world.scenario.duration;
   if (part < 1) duration.ns = std::llround(part * static_cast<double>(duration.ns));
   return world;
+}
+
+// Those that seem worst come first, because their rates spare the others a simulation.
+std::vector<Group> groups_in_turn(const World& world, std::size_t tallied,
+                                  const std::optional<Estimated>& estimated) {
+  std::vector<Group> groups = groups_by_size(world.scenario);
+  const auto rows = estimated ? judged_rows(world) : std::vector<sim::JudgedRow>();
+  for (Group& group : groups) {
+    group.known.resize(tallied);
+    for (const sim::JudgedRow& row : rows)
+      group.known[row.tallied] = estimated->of_nodes(row.tallied, group.nodes);
+  }
+  std::ranges::stable_sort(groups, std::greater(), [](const Group& group) {
+    return std::ranges::max(group.known, {}, &qos::Estimate::mean).mean;
+  });
+  return groups;
 }
 
 // The false alarms of a group in one state.
@@ -110,6 +129,20 @@ struct Search {
 
   [[nodiscard]] double bound(const qos::Estimate& average, double share) const {
     return (average.hi.value_or(HUGE_VAL) - accounted) / share;
+  }
+  // Whether a group with this bound and this figure needs a simulation of its own.
+  [[nodiscard]] bool needs(double most, const qos::Estimate& known, const rare::RowGoal& goal,
+                           double deepest) const {
+    constexpr double kNearBound = 1.1, kOfCurve = 4;
+    most = std::min(most, known.hi.value_or(HUGE_VAL));
+    if (!goal.is_wanted || most <= std::max(kNearBound * worst.monthly.hi.value_or(0), deepest))
+      return false;
+    const std::optional<double> least = std::max(known.lo, worst.monthly.lo);
+    if (goal.precision >= rare::Precision::side && goal.limit > 0)
+      return most >= goal.limit && !(least > goal.limit);
+    if (goal.precision == rare::Precision::of_curve)
+      return !known.hi || most > kOfCurve * least.value_or(0);
+    return !known.hi || !rare::is_tight({{}, least, most}, deepest);
   }
   void add(const std::string& name, const OwnRate& own, double most, double share) {
     qos::Estimate& rate = worst.monthly;
@@ -167,9 +200,9 @@ std::vector<std::string> names_of_group(const scenario::Scenario& scenario,
   }
   std::vector<std::string> names;
   for (const auto& [group, part] : parts) {
-    const double in_fleet = count_in_fleet(scenario, part);
-    const auto others = static_cast<std::uint64_t>(std::llround(in_fleet)) - 1;
-    names.push_back(part.size() == cluster.find(group).size()
+    const auto others = static_cast<std::size_t>(std::llround(count_in_fleet(scenario, part))) - 1;
+    const std::size_t size = cluster.find(group).size();
+    names.push_back(part.size() == size || others + 1 == size
                         ? group
                         : cluster.name(part.front()) +
                               (others > 0 ? " with " + std::to_string(others) +
@@ -197,12 +230,12 @@ std::string obstacle_to_groups(const scenario::Scenario& scenario) {
 
 std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
                                                     const std::vector<qos::Estimate>& averages,
+                                                    const std::optional<Estimated>& estimated,
                                                     const std::vector<WantedRate>& wanted,
                                                     double most_ns, Budget& budget,
                                                     const Control& control) {
-  constexpr double kNearBound = 1.1;
   const scenario::Scenario& scenario = world.scenario;
-  const std::vector<Group> groups = groups_by_size(scenario);
+  const std::vector<Group> groups = groups_in_turn(world, averages.size(), estimated);
   const auto count = static_cast<double>(groups.size());
   const bool are_many = groups.size() > kMostGroups;
   const bool is_estimated = can_estimate_each(world, groups, most_ns);
@@ -225,9 +258,11 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
     std::vector<bool> is_open(world.cells.size());
     for (const sim::JudgedRow& row : rows) {
       const Search& own = found[row.tallied];
-      const double enough = std::max(kNearBound * own.worst.monthly.hi.value_or(0), deepest);
+      const qos::Estimate& known = groups[g].known[row.tallied];
       if (can_be_alone && !detect::is_program(*world.cells[row.setting].judged.info) &&
-          own.bound(averages[row.tallied], share_in(groups[g], row)) > enough)
+          (is_estimated || !known.hi) &&
+          own.needs(own.bound(averages[row.tallied], share_in(groups[g], row)), known,
+                    estimated ? estimated->goal(row.tallied) : rare::RowGoal{}, deepest))
         is_open[row.setting] = true;
     }
     World alone = common;
@@ -258,7 +293,9 @@ std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
     for (const sim::JudgedRow& row : rows) {
       Search& own = found[row.tallied];
       const double share = share_in(groups[g], row);
-      own.add(name, rate_for(world, row.state, rates[row.setting]),
+      const qos::Estimate& known = groups[g].known[row.tallied];
+      const OwnRate alone_found = rate_for(world, row.state, rates[row.setting]);
+      own.add(name, alone_found.is_vague && known.hi ? OwnRate{"", known, false} : alone_found,
               own.bound(averages[row.tallied], share), share);
     }
   }

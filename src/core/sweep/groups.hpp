@@ -30,10 +30,12 @@ struct WorstGroup {
   qos::Estimate monthly;
 };
 
-/// The worst group of each row of a tally. `averages` has the rates of all nodes together. Empty if
+/// The worst group of each row of a tally. `averages` has the rates of all nodes together, and
+/// `estimated` their estimate. Empty if
 /// the work is stopped, or once the budget is spent. REQUIRES: the world has no one-off faults.
 std::optional<std::vector<WorstGroup>> worst_groups(const World& world,
                                                     const std::vector<qos::Estimate>& averages,
+                                                    const std::optional<Estimated>& estimated,
                                                     const std::vector<WantedRate>& wanted,
                                                     double most_ns, Budget& budget,
                                                     const Control& control);

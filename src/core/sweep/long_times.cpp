@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <memory>
 #include <numeric>
 #include <set>
 
@@ -14,7 +13,6 @@
 #include "rare/senders.hpp"
 #include "rare/subset.hpp"
 #include "results/consequence.hpp"
-#include "scenario/node_sample.hpp"
 #include "sim/prices.hpp"
 #include "sim/uncertainty/phases.hpp"
 #include "sweep/axes.hpp"
@@ -95,25 +93,6 @@ std::vector<std::size_t> vague_settings(const World& world, const std::vector<Wi
   return out;
 }
 
-// One node stands for its kind, as in the sample of a fleet.
-void watch_one_of_each_kind(scenario::Scenario& scenario) {
-  constexpr double kNodes = 1e6;
-  std::vector<rare::SenderClass> kinds = rare::classes_of(scenario);
-  std::ranges::sort(kinds, {}, &rare::SenderClass::sender);
-  scenario::NodeSample sample;
-  sample.stratum_of.assign(scenario.world.cluster.size(), kinds.size());
-  std::vector<NodeId> nodes;
-  for (const rare::SenderClass& kind : kinds) {
-    sample.stratum_of[nodes.emplace_back(scenario.push.from[kind.sender]).value] =
-        sample.simulated++;
-    const auto stands_for = static_cast<std::size_t>(std::ceil(kNodes * kind.share_of_nodes));
-    sample.strata.push_back({{nodes.back()}, stands_for});
-    sample.watched += stands_for;
-  }
-  watch_only(scenario, nodes);
-  if (kinds.size() > 1) scenario.node_sample = std::make_shared<scenario::NodeSample>(sample);
-}
-
 // Without its duration.
 World world_for_times(World world) {
   // Each replication has one set of phases for the pings of several monitors, or for ticks.
@@ -123,7 +102,7 @@ World world_for_times(World world) {
   scenario.down_to.reset();
   scenario.times_all.reset();
   if (!scenario.push.gossips && !world::has_shared_queue(scenario.world))
-    watch_one_of_each_kind(scenario);
+    rare::sample_senders(scenario, 0);
   const State widest = sim::has_several_monitors(scenario.push) ? State::all : State::suspected;
   const bool keeps_phases = std::ranges::any_of(world.cells, [&](const Cell& cell) {
     return sim::phases_of(scenario, cell.judged, widest) == sim::Phases::kept;

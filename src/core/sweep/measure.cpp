@@ -55,7 +55,11 @@ Trips trips_in(const World& world) {
 std::expected<void, Skipped> add_times(const World& world, const Want& want, Measured& measured,
                                        Budget& budget, const Control& control) {
   if (!want.times) return {};
-  if (add_crashes(world, want, measured)) budget.spend(rare::expected_crashes_ns(world.scenario));
+  if (add_crashes(world, want, measured))
+    budget.spend(
+        std::min(rare::expected_crashes_ns(world.scenario),
+                 crash_budget_ns(world.scenario, static_cast<double>(measured.count.tally.messages),
+                                 want.worlds)));
   const double share_ns =
       want.is_one_of_many ? 0 : budget::kLongRunsNs / static_cast<double>(want.worlds);
   auto times = long_times(
@@ -85,7 +89,7 @@ bool add_rates(World world, const Want& want, double most_ns, Measured& measured
   std::vector<qos::Estimate> averages(tally.rows.size());
   for (const sim::JudgedRow& row : judged_rows(world))
     averages[row.tallied] = monthly_of(measurer.measure(row.tallied, 0, measured.rates).measures);
-  auto worst = worst_groups(world, averages, want.states, share * most_ns, budget,
+  auto worst = worst_groups(world, averages, measured.rates, want.states, share * most_ns, budget,
                             control.part(share, share));
   if (!worst) return false;
   measured.worst = *std::move(worst);

@@ -96,7 +96,9 @@ std::size_t place_in_file(const scenario::Scenario& base, const std::string& lab
 
 World Plan::world(std::size_t w) const {
   FLATLINE_CHECK(w < worlds.size(), "the world is one of the plan");
-  return how(*this, worlds[w]);
+  World out = how(*this, worlds[w]);
+  if (!judged_states.empty()) out.judged_states = judged_states;
+  return out;
 }
 
 std::string Plan::sha256(const std::string& version) const {
@@ -112,7 +114,8 @@ std::string Plan::sha256(const std::string& version) const {
     if (is_of(edition)) moved.clear();
   }
   // Earlier editions know a folder without the estimate that comes by itself.
-  const std::string own = estimates_by_itself ? *std::exchange(named.down_to, {}) : "";
+  std::string own = estimates_by_itself ? *std::exchange(named.down_to, {}) : "";
+  for (const std::string& state : judged_states) own += " of " + state;
   return results::sha256_hex(version + "\n" + scenario::resolved_without_texts(named) + "\n" +
                              worlds_sha256 + "\n" + moved + (is_of(results::kEdition) ? own : ""));
 }

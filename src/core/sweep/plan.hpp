@@ -36,6 +36,7 @@ struct World {
   /// Why its scenario has no "down_to" although the plan has, as a clause.
   std::string counted_because = {};
   bool only_counts = false;  ///< No longer run adds to its detection times.
+  std::vector<std::string> judged_states = {};  ///< As in its plan.
 };
 
 /// What a plan keeps of a world, so that a million worlds have room: World is made of it when it
@@ -87,6 +88,8 @@ struct Plan {
   std::string not_estimable = {};
   /// The question has brought the "down_to", so `resolved` lacks it, and the work has a limit.
   bool estimates_by_itself = false;
+  /// If there are any, only these states are estimated. "" is the one that a cluster acts on.
+  std::vector<std::string> judged_states = {};
   bool has_groups = false;  ///< The watched nodes of some world differ in their links or faults.
   /// JSON pointers of the parts of `resolved` that flatline has chosen, and not the user.
   std::vector<std::string> chosen = {};

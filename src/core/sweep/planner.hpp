@@ -65,11 +65,13 @@ class Planner : public std::enable_shared_from_this<Planner> {
   /// The values of a world as its rows show them.
   [[nodiscard]] std::vector<std::string> shown(std::vector<std::string> values) const;
 
+  /// A plan's "down_to" and its judged states.
+  using Depth = std::pair<std::optional<std::string>, std::vector<std::string>>;
   /// Keeps what `find` returns, for price_of().
-  Price price(const std::optional<std::string>& down_to, const std::function<Price()>& find) const {
+  Price price(const Depth& depth, const std::function<Price()>& find) const {
     const std::lock_guard lock(pricing_);
-    if (!prices_.contains(down_to)) prices_.emplace(down_to, find());
-    return prices_.at(down_to);
+    if (!prices_.contains(depth)) prices_.emplace(depth, find());
+    return prices_.at(depth);
   }
 
  private:
@@ -135,7 +137,7 @@ class Planner : public std::enable_shared_from_this<Planner> {
   PlanSummary summary_;
   std::string moved_defaults_;
   mutable std::mutex pricing_;
-  mutable std::map<std::optional<std::string>, Price> prices_;
+  mutable std::map<Depth, Price> prices_;
 
   // While the worlds are counted.
   bool names_files_ = false;  // the scenario or an axis does

@@ -146,22 +146,28 @@ double estimate_ns(const World& world, rare::Precision precision) {
   for (const std::size_t c : evenly(world.cells.size(), kMostSettings)) {
     if (!detect::is_program(*world.cells[c].judged.info)) settings.push_back(world.cells[c].judged);
   }
-  // The estimate of pairs already grows with their groups. That of a team is repeated for each.
+  // The estimate of pairs grows with their groups, and is repeated for the worst at most. That of a
+  // team is repeated for each.
   const std::size_t groups =
       obstacle_to_groups(world.scenario).empty() ? unlike_groups(world.scenario).size() : 0;
   const std::size_t times =
-      std::clamp<std::size_t>(groups, 1, rare::is_coupled(world.scenario) ? SIZE_MAX : 3);
+      std::clamp<std::size_t>(groups, 1, rare::is_coupled(world.scenario) ? SIZE_MAX : 2);
+  const auto is_joint = [](const std::string& state) {
+    return state == "majority" || state == "all";
+  };
+  const bool reads_agreement = world.judged_states.empty()
+                                   ? precision == rare::Precision::tight
+                                   : std::ranges::any_of(world.judged_states, is_joint);
+  const double down_to = scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value();
   return static_cast<double>(times) *
-         rare::planned_ns(
-             world.scenario, settings,
-             scenario::parse_down_to(world.scenario.down_to.value_or("1/year")).value(), precision);
+         rare::planned_ns(world.scenario, settings, down_to, precision, reads_agreement);
 }
 
 Price price_of(const Plan& plan) {
   const auto find = [&] { return forecast_of(plan); };
-  return plan.planner
-             ? plan.planner->price(has_estimate(plan) ? plan.base.down_to : std::nullopt, find)
-             : find();
+  if (!plan.planner) return find();
+  return plan.planner->price(
+      {has_estimate(plan) ? plan.base.down_to : std::nullopt, plan.judged_states}, find);
 }
 
 }  // namespace flatline::sweep

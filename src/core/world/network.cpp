@@ -81,11 +81,15 @@ std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const 
   LinkLaw law = links_->law(from, to);
   const Steering* steering = truth_->steering();
   const bool is_steered = steering != nullptr && steering->steers_messages();
+  const bool is_tcp = law.transport == Transport::tcp;
   path->remembers = (steering != nullptr && steering->needs_every_link()) ||
-                    law.duplicate > 0 || law.order == Order::fifo || law.correlation_time.ns > 0 ||
-                    law.record || law.queue.bytes_per_second > 0 ||
-                    law.transport == Transport::tcp || !truth_->hold_ups(from, to).empty() ||
+                    law.duplicate > 0 || (law.order == Order::fifo && !is_tcp) || law.correlation_time.ns > 0 ||
+                    law.record || law.queue.bytes_per_second > 0 || !truth_->hold_ups(from, to).empty() ||
                     !truth_->route_shifts(from, to).empty() || !truth_->backlogs(from, to).empty();
+  constexpr std::size_t kLargeTeam = 256;
+  path->connects_late = is_tcp && !path->remembers && !law.bursts && !law.tcp.redial_after &&
+                        kind_of_.size() > kLargeTeam;
+  path->remembers = path->remembers || is_tcp;
   if (law.bursts) {
     law.loss = law.bursts->law.loss_good;
     if (!path->remembers && !is_steered) path->bursts = std::move(law.bursts);
@@ -115,11 +119,26 @@ Passage Network::transmit_steered(SimInstant t, Path& path, const random::Stream
 
 Passage Network::transmit_by_link(SimInstant t, Path& path, std::uint64_t index, NodeId from,
                                   NodeId to, std::int64_t bytes) {
-  PairLinks::Pair& pair = pairs_->of(from, to, path.bursts ? &*path.bursts : nullptr);
+  PairLinks::Pair& pair =
+      pairs_->of(from, to, path.bursts || path.connects_late, path.bursts ? &*path.bursts : nullptr);
   if (t < pair.calm_until) {
     if (path.cuts.covers(t)) return {Fate::cut, {}, {}};
     if (path.may_lose && path.loses(pair.loss_draws.bits(index))) return {Fate::lost, {}, {}};
     return {Fate::delivered, path.arrival(t, path.delay(pair.delay_draws.bits(index))), {}};
+  }
+  if (path.connects_late && !pair.link && pair.first_arrival == SimInstant::before_all() &&
+      !path.cuts.covers(t)) {
+    Steering* const steering = truth_->steering();
+    const std::optional<Transmission> decided =
+        steering != nullptr && steering->steers_messages() ? steering->transmit(from, to, t)
+                                                           : std::nullopt;
+    if (!(decided ? decided->is_lost : path.may_lose && path.loses(pair.loss_draws.bits(index)))) {
+      const bool has_delay = decided && decided->delay;
+      pair.first_arrival = path.arrival(
+          t, has_delay ? decided->delay->time.ns : path.delay(pair.delay_draws.bits(index)));
+      return {Fate::delivered, pair.first_arrival, {}};
+    }
+    if (decided) steering->repeats_loss = true;
   }
   if (!pair.link) pair.link = std::make_unique<Link>(open_(from, to));
   if (path.bursts) {
@@ -127,7 +146,10 @@ Passage Network::transmit_by_link(SimInstant t, Path& path, std::uint64_t index,
     if (now.probability == static_cast<double>(path.threshold) * 0x1p-64 && !path.always_loses)
       pair.calm_until = now.until;
   }
-  return pair.link->transmit(t, index, bytes);
+  Passage passage = pair.link->transmit(t, index, bytes);
+  if (passage.fate == Fate::delivered)
+    passage.arrival = std::max(passage.arrival, pair.first_arrival);
+  return passage;
 }
 
 }  // namespace flatline::world

@@ -64,6 +64,7 @@ class Network {
     random::Sampler delay;
     Duration shift{};
     bool remembers = false, is_only_steered = false, may_lose = false, always_loses = false;
+    bool connects_late = false;  // See pair_links.hpp.
     std::uint64_t threshold = 0;
     TimelineView cuts;
     std::optional<BurstLaw> bursts;  // if they are all that its links remember

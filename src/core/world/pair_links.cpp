@@ -27,9 +27,9 @@ const std::string& PairLinks::name_of(NodeId node) {
   return name;
 }
 
-PairLinks::Pair& PairLinks::add(NodeId from, NodeId to, const BurstLaw* bursts) {
+PairLinks::Pair& PairLinks::add(NodeId from, NodeId to, bool has_draws, const BurstLaw* bursts) {
   Pair& pair = by_sender_[from.value].add({to.value});
-  if (bursts == nullptr) return pair;
+  if (!has_draws) return pair;
   // This is link_name(), without a new string.
   name_.assign("link/").append(name_of(from)).append(1, '/').append(name_of(to));
   const auto stream = [this, length = name_.size()](std::string_view purpose) {
@@ -38,6 +38,7 @@ PairLinks::Pair& PairLinks::add(NodeId from, NodeId to, const BurstLaw* bursts) 
   };
   pair.loss_draws = stream("/loss");
   pair.delay_draws = stream("/delay");
+  if (bursts == nullptr) return pair;
   const std::string& shared = bursts->law.shared;
   pair.calm_until = first_burst(
       *bursts, shared.empty() ? stream("/bursts") : streams_.stream("shared/" + shared + "/bursts"),

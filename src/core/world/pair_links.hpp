@@ -5,6 +5,9 @@
 // of its pair. But if bursts of loss are all that a link remembers, it acts between two bursts like
 // a link without memory. Such a pair therefore keeps only its two streams of draws, and the instant
 // at which its next burst begins. It gets a Link when that burst comes. The results are the same.
+//
+// Likewise, a connection in a large team is opened only for its second message, or if the first is
+// lost. It then lacks one sample of its round trip.
 
 #include <cstdint>
 #include <memory>
@@ -28,6 +31,7 @@ class PairLinks {
     std::uint32_t about = 0;  ///< The receiver.
     /// Before this instant the pair is in no burst, and needs no link.
     SimInstant calm_until = SimInstant::before_all();
+    SimInstant first_arrival = SimInstant::before_all();  ///< Of a message that had no connection.
     random::Stream loss_draws = {}, delay_draws = {};
     std::unique_ptr<Link> link = {};
   };
@@ -38,13 +42,13 @@ class PairLinks {
 
   /// `bursts` is null unless they are all that the link remembers. The result is valid until the
   /// next call.
-  Pair& of(NodeId from, NodeId to, const BurstLaw* bursts) {
+  Pair& of(NodeId from, NodeId to, bool has_draws, const BurstLaw* bursts) {
     Pair* const known = by_sender_[from.value].find(to.value);
-    return known != nullptr ? *known : add(from, to, bursts);
+    return known != nullptr ? *known : add(from, to, has_draws, bursts);
   }
 
  private:
-  Pair& add(NodeId from, NodeId to, const BurstLaw* bursts);
+  Pair& add(NodeId from, NodeId to, bool has_draws, const BurstLaw* bursts);
   const std::string& name_of(NodeId node);
 
   const Cluster& cluster_;

@@ -91,6 +91,8 @@ class Steering {
 
   /// The member whose timer began the exchange of the current message. The engine sets it.
   NodeId initiator{};
+  /// transmit() has lost the packet that a link asks about next. That link resets this.
+  bool repeats_loss = false;
 };
 
 }  // namespace flatline::world

@@ -87,7 +87,7 @@ class ExactSetting(ProgramTest):
         self.assertEqual(answer["verdict"], "missed")
         self.assertLess(answer["false_alarms_per_node_month"]["hi"], 150)
         self.assertRegex(answer["sentences"][0], "^No listed setting meets your limits, but fail_after")
-        self.assertRegex(answer["sentences"][1], "has false alarms during the stall at 10")
+        self.assertRegex(answer["sentences"][1], "omit the stall at 10.min, which trips gossip")
 
     @slow
     def test_the_scenario_of_the_answer_has_the_chosen_wait(self):

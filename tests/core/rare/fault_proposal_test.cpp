@@ -265,7 +265,7 @@ TEST_CASE("the mixture of all proposals gives the rates of a pair and of all mon
     const WeightedAlarms found = run_episodes(world, settings, sources, group, run, {});
     for (const sim::JudgedRow& row : sim::rows_of(settings, true)) {
       double monthly = 0;
-      for (const double of_cause : found.monthly[row.tallied]) monthly += of_cause;
+      for (const double of_cause : found.monthly[row.tallied].front()) monthly += of_cause;
       if (row.state == State::suspected) of_pair.add(monthly / units::kSecondsPerMonth);
       if (row.state == State::all) of_all.add(monthly / units::kSecondsPerMonth);
     }

@@ -88,10 +88,10 @@ class Teams(ProgramTest):
         self.assertEqual((row[RATE], row["estimated"]), (None, "down to 1/year"))
 
     def test_loss_that_is_only_counted_is_named(self):
-        scenario = {**team({"vrrp": {}}, 3, {"loss": 0.001}), "down_to": "1/year"}
+        scenario = {**team({"totem": {}}, 3, {"loss": 0.001}), "down_to": "1/year"}
         text = flowing(self.succeed("run", self.write("s.json", scenario), "--summary").out)
         self.assertIn("from loss and delay alone are only counted", text)
-        self.assertGreater(self.rows(scenario)["replaced"][RATE + "_hi"], 1 / 12)
+        self.assertGreater(min(row[RATE + "_hi"] for row in self.rows(scenario).values()), 1 / 12)
 
     def test_crash_experiments_give_the_times_of_a_long_run(self):
         crashes = [{"crash": {"nodes": "n", "mean_time_between": "1h", "down": "1m"}}]
@@ -109,10 +109,10 @@ class Teams(ProgramTest):
         self.assertAlmostEqual(row["detection_time_mean_s"], 1.152, delta=0.02)
 
     @slow
-    def test_a_large_team_gets_more_crashes_only_for_the_setting_that_may_be_chosen(self):
+    def test_a_large_team_gets_enough_crashes_to_prove_its_time(self):
         self.write("s.json", team({"swim": {"suspicion": "3s"}}, 1000, duration="5s", sweep={"indirect": [1, 2, 3, 4]}))
         done = self.flatline("sweep", "s.json", "--within", "60s", "--summary")
-        self.assertRegex(flowing(done.out), "^Recommended: swim with .* undecided")
+        self.assertRegex(flowing(done.out), "^Keep your current setting: indirect 3 meets your limits")
 
     @slow
     def test_groups_headroom_and_the_same_bytes(self):

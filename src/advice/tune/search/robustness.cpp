@@ -67,7 +67,8 @@ void add_robustness(const TuneRequest& request, const TrialOptions& options, con
   const sweep::Control control = request.execute.silent();
   const std::vector<sweep::World> worlds =
       worlds_at(request, *chosen.setting.setup, {chosen.setting.range->judged}, options);
-  if (!searched.is_swept) out.groups = group_rates(worlds, judging, figures.rate_state, control);
+  if (!searched.is_swept)
+    out.groups = group_rates(worlds, judging, figures.rate_state, "", control);
   if (!searched.is_swept && figures.monthly.mean && figures.detection_p99.mean &&
       worlds.size() == 1)
     out.incident = conclusion::incident_in(worlds.front(), figures.rate_state,

@@ -57,9 +57,7 @@ std::string step_of(const conclusion::Conclusion& c) {
                           ? fmt::format("{} is not listed, but meets your targets too, and {}. ",
                                         report::capital(value->named->name), gain)
                           : "";
-    out += "To list that value, add ";
-    for (const std::string& word : axis_options(*value)) out += " " + for_shell(word);
-    return out;
+    return out + "To list that value, add " + shell_words(axis_options(*value));
   }
   if (c.next && c.next->kind == Step::estimate)
     return "To estimate rarer false alarms, add  --set down_to=" + c.next->add.back();

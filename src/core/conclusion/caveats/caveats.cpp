@@ -75,7 +75,9 @@ Caveats tried_caveats(const Decision& d, const sweep::World& worst, const Questi
   }
   out.lost_in_a_row = std::ranges::min(lost);
 
-  const auto find_groups = [&] { return group_rates(worlds, question, state, control); };
+  const auto find_groups = [&] {
+    return group_rates(worlds, question, state, std::string(best.node_rate.group()), control);
+  };
   const auto find_incident = [&] {
     return incident_in(worst, state, best.time.mean, best.average / kOnceAMonth);
   };

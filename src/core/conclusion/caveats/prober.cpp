@@ -8,6 +8,7 @@
 
 #include "conclusion/trials/rerun.hpp"
 #include "conclusion/verdict/judge.hpp"
+#include "rare/teams/team_estimate.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -19,7 +20,7 @@ constexpr double kUsedOfLimit = 0.95;
 
 double probe_ns(sweep::World world, const Question& question) {
   prepare_rerun(world, question);
-  return count_ns(world) +
+  return count_ns(with_few_nodes(world, question)) +
          (world.scenario.down_to ? estimate_ns(world, rare::Precision::side_unseen) : 0);
 }
 
@@ -59,6 +60,10 @@ ProbeResult Prober::try_world(const sweep::World& world) {
   using Outcome = ProbeResult::Outcome;
   const double most_ns = budget_.left_ns() / 2;
   if (planned_ns_ > most_ns * static_cast<double>(worlds_.size())) return {};
+  // Worse faults may need all nodes of a team, of which a sample was enough before.
+  if (world.scenario.team && question_.limits_time() &&
+      rare::expected_crashes_ns(world.scenario) > std::max(2 * most_ns, budget::kPatientCrashesNs))
+    return {};
   const Rerun how{.rates = wanted_for(question_, world.scenario, ceiling_), .give_up_ns = most_ns};
   const sweep::Evaluated found = rerun(world, question_, how, budget_, control_);
   if (!found) return {};

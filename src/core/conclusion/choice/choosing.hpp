@@ -14,6 +14,9 @@ inline constexpr double kRoundingOfLimit = 1 + 1e-4;
 
 /// Those that give a setting its role in the shortlist.
 inline constexpr std::array kPreferences{Preference::fast, Preference::quiet, Preference::cheap};
+/// The same, after the rule that holds without --prefer.
+inline constexpr std::array kRules{Preference::safe, Preference::fast, Preference::quiet,
+                                   Preference::cheap};
 /// A setting is much quieter than another if it has at most this share of its false alarms.
 inline constexpr double kMuchQuieter = 1.0 / 3;
 

@@ -68,11 +68,8 @@ void choose_for_headroom(Decision& d, const sweep::Plan& plan, const Question& q
     }
     return worlds;
   };
-  // The rule that holds without --prefer comes first.
-  std::vector order{Preference::safe};
-  order.append_range(kPreferences);
-  contest.best_of = rule_for(d, order.front(), meeting, all);
-  for (const Preference prefer : std::span(order).subspan(1)) {
+  contest.best_of = rule_for(d, kRules.front(), meeting, all);
+  for (const Preference prefer : std::span(kRules).subspan(1)) {
     contest.further_rules.push_back(rule_for(d, prefer, meeting, all));
     if (prefer == d.asked.prefer) contest.chosen_rule = contest.further_rules.size();
   }
@@ -91,8 +88,8 @@ void choose_for_headroom(Decision& d, const sweep::Plan& plan, const Question& q
     d.robustness.rivals[meeting[setting]->cell] = headroom;
   for (const auto& [setting, holds] : found.tried)
     d.robustness.has_headroom[meeting[setting]->cell] = holds;
-  for (std::size_t rule = 0; rule < order.size(); ++rule)
-    d.robustness.picks[order[rule]] =
+  for (std::size_t rule = 0; rule < kRules.size(); ++rule)
+    d.robustness.picks[kRules[rule]] =
         meeting[rule < found.picks.size() ? found.picks[rule] : found.setting]->cell;
   d.robustness.chosen = meeting[found.setting]->cell;
   if (d.choice.best->cell != d.robustness.chosen) d.robustness.without_headroom = d.choice.best;

@@ -174,7 +174,7 @@ class SafeRule {
     const bool is_answer = wait && grid_.facts.pull && grid_.facts.pull->wait.axis == wait;
     const bool counts_losses = grid_.facts.idles_over_udp && !is_answer && interval_s > 0;
     if (has_plain_wait(grid_, point) && grid_.facts.columns[*wait].is_count)
-      return counts_losses ? kLeastMisses : 0;
+      return least_count(counts_losses);
     return least_wait_s(interval_s, counts_losses);
   }
 
@@ -294,7 +294,7 @@ class SafeRule {
 double least_wait_s(double interval_s, bool counts_losses) {
   // The heartbeat after the lost ones may be a little late.
   constexpr double kForJitter = 0.25;
-  return counts_losses ? (kLeastMisses + kForJitter) * interval_s : std::fmin(1, interval_s);
+  return counts_losses ? (least_count(true) + kForJitter) * interval_s : std::fmin(1, interval_s);
 }
 
 SafeChoice safe_choice(const Grid& grid, const Asked& asked, const Candidates& meeting,

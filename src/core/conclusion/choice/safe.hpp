@@ -8,8 +8,6 @@ namespace flatline::conclusion {
 
 /// The wait is about so many times the shortest that is quiet enough.
 inline constexpr double kRoom = 2;
-/// Over UDP, a count of failures survives two lost heartbeats.
-inline constexpr double kLeastMisses = 3;
 
 /// An upper bound that is so many times that of a longer wait hides false alarms.
 inline constexpr double kFarWider = 10;
@@ -17,6 +15,10 @@ inline constexpr double kFarWider = 10;
 /// The shortest wait that an engineer would deploy, whatever the scenario's faults are. If lost
 /// heartbeats count, it survives two of them. Otherwise it is a second, or one shorter interval.
 double least_wait_s(double interval_s, bool counts_losses);
+/// The same for a wait that is a count of failures.
+constexpr double least_count(bool counts_losses) {
+  return counts_losses ? 3 : 0;
+}
 
 struct SafeChoice {
   const MeasuredSetting* best = nullptr;

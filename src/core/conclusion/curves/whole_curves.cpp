@@ -230,14 +230,24 @@ void measure_world(const Grid& grid, LinesOfWorld lines, double most_ns,
   }
 }
 
+// With `only_beside`, it measures only the line of that setting, and those that share its world.
 void measure_lines(const sweep::Plan& plan, const Grid& grid, MeasuredLines& lines,
+                   const std::optional<MeasuredSetting>& only_beside,
                    const sweep::Control& control) {
   constexpr double kWellCounted = 4;
   const auto is_known = [&](const MeasuredSetting& one) {
     return one.is_estimated || own_rate(grid, one).hi < kWellCounted * own_rate(grid, one).lo;
   };
+  const auto outline = [&](const MeasuredSetting& one) {
+    return &outline_of_cell(plan, static_cast<std::size_t>(one.cell));
+  };
+  const auto is_wanted = [&](const MeasuredSetting& one) {
+    return !only_beside || outline(one) == outline(*only_beside) ||
+           is_same_setting(grid, one, *only_beside);
+  };
   std::map<std::pair<std::size_t, std::string>, LinesOfWorld> by_world;
   for (MeasuredLine& line : lines) {
+    if (std::ranges::none_of(line.listed(), is_wanted)) continue;
     if (line.is_measured() || !(grid.is_estimated || std::ranges::all_of(line.points, is_known)))
       continue;
     if (auto dial = LineParameter::of(plan, grid, line))
@@ -314,8 +324,12 @@ MeasuredLines lines_of(const Conclusion& c, const sweep::Control& control) {
   // The search has listed the values that matter, so the lines between them must come cheap.
   const double most_ns = c.is_searched() ? 2 * budget::kTableWithCurvesNs : budget::kCurvesNs;
   const auto is_listed = [](const auto& one) { return one.listed().size() == one.points.size(); };
-  if (std::ranges::all_of(out, is_listed) && price_of(plan).estimate_ns < most_ns)
-    measure_lines(plan, c.grid, out, control);
+  if (!std::ranges::all_of(out, is_listed) || price_of(plan).estimate_ns >= most_ns) return out;
+  // The points of a curve multiply the work on groups.
+  const bool is_dear =
+      price_of(plan).estimate_ns > budget::kAllCurvesNs || (c.is_searched() && plan.has_groups);
+  measure_lines(plan, c.grid, out,
+                is_dear && !c.grid.facts.entries.is_system ? c.choice.best : std::nullopt, control);
   return out;
 }
 

@@ -20,10 +20,6 @@ constexpr std::array kRoundDigits{1., 1.2, 1.5, 1.8, 2., 2.5, 3., 3.5, 4., 4.5, 
 constexpr std::array kUsualDigits{1., 1.5, 2., 3., 4., 6., 8.};
 constexpr double kFineRatio = 1.02;
 
-Duration duration_of(double seconds) {
-  return {std::llround(seconds * 1e9)};
-}
-
 void add_graded(Graded& all, double value, Grade grade) {
   all[value] = std::max(all[value], grade);
 }

@@ -24,7 +24,7 @@ struct Probed {
   std::optional<double> time_share = {};  ///< Of the time limit. 0 if it suspects all the time.
   bool is_in_time = true;
   std::optional<Noise> noise = {};
-  double bound = kAbsent;  ///< Of the rate, if that is all that is known.
+  double bound = kAbsent;  ///< Of the rate over its limit, if that is all that is known.
 };
 
 /// How readily people type a value: 9.6 s, 8 s, 10 s.
@@ -50,6 +50,8 @@ struct SearchLine {
   std::vector<Wait> steps = {};  ///< They ascend. A detector without a wait has one.
   std::optional<std::size_t> longest = {};   ///< The last step within the time limit.
   std::optional<std::size_t> shortest = {};  ///< The first step that seems quiet enough.
+  /// Even a long estimate has left only a bound far above the limit, so more of them tell nothing.
+  bool is_vague = false;
 
   /// The last step of at least this grade that tolerates no more than this, or else the first.
   [[nodiscard]] std::size_t at_most(double silence_s, Grade grade = Grade::fine) const;

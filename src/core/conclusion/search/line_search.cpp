@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/budgets.hpp"
 #include "base/evenly.hpp"
 #include "conclusion/choice/safe.hpp"
 #include "init/starter_parts.hpp"
@@ -85,7 +84,7 @@ void LineSearch::find_longest(SearchLine& line) {
   for (int round = 0; round < kMostRounds; ++round) {
     const LimitBetween bracket = around_time_limit(line);
     const SomeSteps open = bracket.inside(line, Grade::fine);
-    const double near_enough = shares ? 0.97 : is_dear() ? 0.75 : 0.92;
+    const double near_enough = shares ? 0.97 : probes_.is_dear() ? 0.75 : 0.92;
     if (open.empty() || (bracket.below && line.steps[*bracket.below].time_share() >= near_enough))
       break;
     if (bracket.below || bracket.above) silence_s = next_silence_s(line, bracket);
@@ -106,13 +105,13 @@ void LineSearch::find_longest(SearchLine& line) {
 void LineSearch::narrow(SearchLine& line, Grade grade, bool needs_first) {
   const bool shares = line.tunable->shares_worlds();
   while (!line.steps.empty()) {
-    const std::size_t at_once = shares && !is_dear() ? 6 : 1;
+    const std::size_t at_once = shares && !probes_.is_dear() ? 6 : 1;
     const LimitBetween bracket = around_rate_limit(line);
     SomeSteps open = bracket.inside(line, grade);
     line.shortest = bracket.above;
     if (open.empty() || (bracket.above && needs_first)) return;
     const double noisy_s = bracket.below ? line.steps[*bracket.below].silence_s : 0;
-    const double near_enough = is_dear() ? 1.5 : shares ? 1 : 1.26;
+    const double near_enough = probes_.is_dear() ? 1.5 : shares ? 1 : 1.26;
     if (bracket.above && line.steps[*bracket.above].silence_s <= near_enough * noisy_s) return;
     SomeSteps some;
     if (bracket.above) {
@@ -129,11 +128,11 @@ void LineSearch::narrow(SearchLine& line, Grade grade, bool needs_first) {
   }
 }
 
-bool LineSearch::meets_limits(SearchLine& line) {
-  constexpr double kManyIntervals = 200, kMostOfShortest = 8;
+bool LineSearch::meets_limits(SearchLine& line, bool needs_long_wait) {
+  constexpr double kMostOfShortest = 8;
   if (line.steps.empty()) return false;
   const bool is_far = !(within_s_ <= kManyIntervals * line.interval_s);
-  if (is_far && !limits_only_time_) {
+  if (is_far && !limits_only_time_ && !needs_long_wait) {
     // Nobody wants the waits near such a limit, unless they are needed.
     narrow(line, Grade::round, true);
     if (!line.shortest) return find_longest(line), false;
@@ -150,6 +149,9 @@ bool LineSearch::meets_limits(SearchLine& line) {
   };
   if (std::ranges::any_of(line.steps | std::views::take(step + 1), is_proved)) return true;
   if (!line.steps[step].noise()) probes_.count(line, {step}, question_);
+  // A rate that the rule only aims at is not worth a dear proof.
+  if (limits_only_time_ && probes_.is_dear() && line.steps[step].noise() == Noise::open)
+    return true;
   probes_.prove(line, step, question_);
   return line.steps[step].noise().value_or(Noise::noisy) <= Noise::unseen;
 }
@@ -159,6 +161,13 @@ bool LineSearch::has_headroom(const SearchLine& line) {
 }
 
 void LineSearch::find_shortest(SearchLine& line) {
+  // Bounds that are dear and vague cannot tell where a line becomes quiet.
+  const std::optional<std::size_t> known = around_rate_limit(line).above;
+  if (known && probes_.is_dear() && line.steps[*known].noise() != Noise::quiet &&
+      (limits_only_time_ || line.is_vague)) {
+    line.shortest = known;
+    return;
+  }
   // A team's own value is a good first guess, and its verdict is needed anyway.
   const std::optional<std::size_t> own = own_step(line);
   if (own && !line.tunable->shares_worlds() && !line.steps[*own].noise() &&
@@ -168,8 +177,23 @@ void LineSearch::find_shortest(SearchLine& line) {
   if (line.shortest && line.tunable->shares_worlds()) narrow(line, Grade::fine, false);
 }
 
-bool LineSearch::is_dear() const {
-  return probes_.dearest_ns() > budget::kDearProbeNs;
+void LineSearch::prove_shortest(SearchLine& line) {
+  constexpr int kMostSteps = 4;
+  constexpr double kLonger = 1.3;
+  for (int round = 0; round < kMostSteps && line.shortest; ++round) {
+    const std::size_t step = *line.shortest;
+    probes_.prove(line, step, question_);
+    const std::optional<Noise> noise = line.steps[step].noise();
+    if (noise <= Noise::unseen || line.is_vague) return;
+    // A rate so near its limit would stay undecided in the table.
+    for (Probed& one : line.steps[step].probed | std::views::values)
+      one.noise = one.noise == Noise::open ? Noise::noisy : one.noise;
+    const std::size_t next =
+        std::max(step + 1, line.at_most(kLonger * line.steps[step].silence_s, Grade::round));
+    if (next < line.steps.size() && !line.steps[next].noise())
+      probes_.count(line, {next}, question_);
+    narrow(line, Grade::round, true);
+  }
 }
 
 std::size_t LineSearch::most_patient(const SearchLine& line) const {
@@ -189,7 +213,7 @@ std::optional<std::size_t> LineSearch::step_for(const SearchLine& line, Preferen
   const bool counts_losses =
       of.interval && !of.waits_for_answer() && !world::has_tcp(of.scenario->world);
   const double least_s = of.wait && of.wait->is_count
-                             ? (counts_losses ? kLeastMisses * line.interval_s : 0)
+                             ? least_count(counts_losses) * line.interval_s
                              : least_wait_s(line.interval_s, counts_losses);
   // If the search has left a wide gap, the shortest quiet wait lies about in its middle.
   constexpr double kNarrowGap = 1.26;

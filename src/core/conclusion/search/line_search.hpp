@@ -7,6 +7,9 @@
 
 namespace flatline::conclusion {
 
+/// A time limit of more intervals says little about the wait that is needed.
+inline constexpr double kManyIntervals = 200;
+
 class LineSearch {
  public:
   /// Without a limit on false alarms, it aims at one a month. REQUIRES: `probes` outlives this.
@@ -14,12 +17,14 @@ class LineSearch {
 
   /// Sets SearchLine::longest, if the time has a limit that some step keeps.
   void find_longest(SearchLine& line);
-  /// Whether some wait meets all limits.
-  bool meets_limits(SearchLine& line);
+  /// Whether some wait meets all limits. With `needs_long_wait`, it begins at the time limit.
+  bool meets_limits(SearchLine& line, bool needs_long_wait = false);
   /// Whether it also has the headroom that the question asks for. REQUIRES: meets_limits().
   bool has_headroom(const SearchLine& line);
   /// Sets SearchLine::shortest, if need be beyond the time limit.
   void find_shortest(SearchLine& line);
+  /// Moves that on to a step that is surely quiet enough.
+  void prove_shortest(SearchLine& line);
 
   /// The step that this preference takes. Empty if no step seems to meet the limits.
   [[nodiscard]] std::optional<std::size_t> step_for(const SearchLine& line,
@@ -32,7 +37,6 @@ class LineSearch {
 
  private:
   void narrow(SearchLine& line, Grade grade, bool needs_first);
-  [[nodiscard]] bool is_dear() const;
   [[nodiscard]] std::size_t most_patient(const SearchLine& line) const;
 
   Probes& probes_;

@@ -14,6 +14,12 @@ double second_of(const Listing& one) {
   return std::isnan(one.second) ? one.tunable->second->own : one.second;
 }
 
+std::string joined_by(const std::vector<std::string>& parts, const char* word) {
+  std::string out;
+  for (const std::string& part : parts) out += (out.empty() ? "" : word) + part;
+  return out;
+}
+
 class AxisWriter {
  public:
   explicit AxisWriter(const std::vector<Listing>& listings) : listings_(listings) {
@@ -41,6 +47,7 @@ class AxisWriter {
     }
     for (const Listing& one : listings_) hold_interval(*one.tunable, loaded);
     std::string where = condition();
+    // Without its condition, the table merely has more rows.
     if (where.empty() || where.size() > scenario::kLongestCondition / 2) return;
     if (const std::string& own = loaded.scenario.sweep.where; !own.empty())
       where = "(" + own + ") and " + where;
@@ -128,12 +135,6 @@ class AxisWriter {
       parts.push_back("(" + joined_by(each, " or ") + ")");
     }
     return joined_by(parts, " and ");
-  }
-
-  static std::string joined_by(const std::vector<std::string>& parts, const char* word) {
-    std::string out;
-    for (const std::string& part : parts) out += (out.empty() ? "" : word) + part;
-    return out;
   }
 
   const std::vector<Listing>& listings_;

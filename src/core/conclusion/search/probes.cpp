@@ -65,7 +65,7 @@ void shorten(sweep::World& world, double silence_s) {
   const double enough_s =
       std::max(part * own.duration.seconds(),
                kFewestSilences * std::max(silence_s, own.push.interval.seconds()));
-  if (enough_s < own.duration.seconds()) own.duration = {std::llround(enough_s * 1e9)};
+  if (enough_s < own.duration.seconds()) own.duration = duration_of(enough_s);
 }
 
 Noise noise_of(const Judgement& judged) {
@@ -149,9 +149,10 @@ std::vector<Probes::Trial> Probes::trials(const SearchLine& line,
   return out;
 }
 
-sweep::Evaluated Probes::measure(const sweep::World& world, const Question& question,
+sweep::Evaluated Probes::measure(const sweep::World& whole, const Question& question,
                                  rare::Precision precision) {
   constexpr double kShareOfRest = 0.06;
+  const sweep::World world = with_few_nodes(whole, question);
   if (budget_.is_spent() || count_ns(world) > budget::kRerunCountNs)
     return std::unexpected(sweep::Skipped::too_costly);
   const bool has_rates = question.limits_rate();
@@ -226,14 +227,17 @@ bool Probes::count(SearchLine& line, const std::vector<std::size_t>& steps,
     if (is_aim) one.world.scenario = rare::without_one_offs(std::move(one.world.scenario));
     shorten(one.world, line.steps[steps.back()].silence_s);
   }
-  const auto results = judge_all(all, with_limits_on(question, true), precision);
+  const Question limits = with_limits_on(question, true);
+  const auto results = judge_all(all, limits, precision);
   if (!results) return false;
   const scenario::Scenario& own = all.front().world.scenario;
   const bool only_counts = !own.down_to || rare::only_counts_loss(own);
   for (const auto& [place, judged] : *results) {
     Probed& probed = line.steps[place.first].probed[place.second];
     probed.noise = noise_of(judged);
-    probed.bound = judged.measured.mean > 0 ? kAbsent : judged.measured.hi.value_or(HUGE_VAL);
+    probed.bound = judged.measured.mean > 0
+                       ? kAbsent
+                       : judged.measured.hi.value_or(HUGE_VAL) / limits.targets[judged.target].most;
     if (probed.noise == Noise::open && only_counts && !(judged.measured.mean > 0))
       probed.noise = Noise::unseen;
   }
@@ -243,16 +247,24 @@ bool Probes::count(SearchLine& line, const std::vector<std::size_t>& steps,
     return one.second.noise == Noise::open && one.second.bound > 0;
   };
   for (const std::size_t s : steps) {
-    if (precision == rare::Precision::side_unseen &&
-        std::ranges::any_of(line.steps[s].probed, is_vague))
+    if (precision == rare::Precision::side_unseen && rare::is_coupled(own) && !line.is_vague &&
+        !is_dear() && std::ranges::any_of(line.steps[s].probed, is_vague))
       count(line, {s}, question, rare::Precision::side);
   }
   return true;
 }
 
 void Probes::prove(SearchLine& line, std::size_t step, const Question& question) {
-  if (line.steps[step].noise() == Noise::open)
-    count(line, {step}, question, rare::Precision::side_at_length);
+  constexpr double kFarAbove = 4;
+  // The estimate of pairs has already done all that it can.
+  if (line.steps[step].noise() != Noise::open || line.is_vague ||
+      !rare::is_coupled(*line.tunable->scenario) ||
+      !count(line, {step}, question, rare::Precision::side_at_length))
+    return;
+  line.is_vague = line.steps[step].noise() == Noise::open &&
+                  std::ranges::none_of(line.steps[step].probed, [](const auto& one) {
+                    return one.second.noise == Noise::open && !(one.second.bound > kFarAbove);
+                  });
 }
 
 bool Probes::has_headroom(const SearchLine& line, std::size_t step, const Question& question) {

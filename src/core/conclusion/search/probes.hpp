@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/budgets.hpp"
 #include "conclusion/search/line.hpp"
 #include "conclusion/verdict/question.hpp"
 #include "conclusion/verdict/verdict.hpp"
@@ -32,6 +33,7 @@ class Probes {
 
   /// The most work that one probe has taken.
   [[nodiscard]] double dearest_ns() const { return dearest_ns_; }
+  [[nodiscard]] bool is_dear() const { return dearest_ns_ > budget::kDearProbeNs; }
 
  private:
   struct Place {
@@ -49,7 +51,7 @@ class Probes {
                                           const Question& question) const;
   bool count(SearchLine& line, const std::vector<std::size_t>& steps, const Question& question,
              rare::Precision precision);
-  sweep::Evaluated measure(const sweep::World& world, const Question& question,
+  sweep::Evaluated measure(const sweep::World& whole, const Question& question,
                            rare::Precision precision);
   std::optional<Results> judge_all(const std::vector<Trial>& trials, const Question& question,
                                    rare::Precision precision);

@@ -194,11 +194,11 @@ class Search {
       for (const Listing& one : listings) {
         if (one.tunable == &of)
           worlds.insert(worlds.end(), of.shares_worlds() ? 1 : one.waits.size(),
-                        {std::llround(one.interval_s * 1e9)});
+                        duration_of(one.interval_s));
       }
       if (!worlds.empty())
         least = std::min(least, loading::chosen_duration(of.alone, *of.scenario, worlds,
-                                                         {std::llround(reach_s(of) * 1e9)}, true));
+                                                         duration_of(reach_s(of)), true));
     }
     return least;
   }
@@ -235,9 +235,9 @@ class Search {
 
   [[nodiscard]] static sweep::Plan plan_of_table(const loading::LoadedScenario& loaded) {
     const sweep::Plan plan = plan_of(loaded, true);
-    return plan.base.down_to || declines_estimate(plan)
-               ? plan
-               : with_estimate(plan, loading::depth_for(plan, loaded.scenario.targets));
+    return aimed(plan.base.down_to || declines_estimate(plan)
+                     ? plan
+                     : with_estimate(plan, loading::depth_for(plan, loaded.scenario.targets)));
   }
 
   void add_lines_for_curves() {
@@ -246,7 +246,7 @@ class Search {
       return;
     for (const double times : {0.5, 2.0}) {
       const double interval_s =
-          init::round_near({std::llround(times * first.interval->own * 1e9)}).seconds();
+          init::round_near(duration_of(times * first.interval->own)).seconds();
       if (!(2 * interval_s > search_.time_limit_s()) &&
           !line_of(loaded_, first, interval_s).steps.empty())
         add_line(first, interval_s);

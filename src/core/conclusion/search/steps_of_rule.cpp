@@ -10,7 +10,7 @@ namespace flatline::conclusion {
 namespace {
 
 double usual_near(double seconds) {
-  return init::round_near({std::llround(seconds * 1e9)}).seconds();
+  return init::round_near(duration_of(seconds)).seconds();
 }
 
 class RuleSteps {
@@ -34,12 +34,13 @@ class RuleSteps {
     auto [own, is_met] = line_at(own_s_);
     FoundLines out{std::move(own), {}, is_met};
     const bool is_enough = is_met && search_.has_headroom(out.own);
-    if (!is_enough && question_.limits_time()) shorten_interval(out);
+    if (!is_enough && !out.own.is_vague && question_.limits_time()) shorten_interval(out);
     if (is_enough && question_.prefer == Preference::cheap) lengthen_interval(out);
 
     // The table shows what the scenario's own interval would need, unless a shorter one will do.
     const bool is_only_aim = search_.limits_only_time() && !is_met;
     if (is_met || (!out.meets_limits && !is_only_aim)) search_.find_shortest(out.own);
+    if (!out.meets_limits && !is_only_aim && !of_.shares_worlds()) search_.prove_shortest(out.own);
     if (out.meets_limits && !out.others.empty()) search_.find_shortest(out.others.back());
     if (is_met && out.others.empty()) add_fallback(out);
     return out;
@@ -108,7 +109,10 @@ class RuleSteps {
     std::optional<SearchLine> nearest;
     for (const double second : seconds_) {
       SearchLine line = line_of(loaded_, of_, interval_s, second);
-      if (search_.meets_limits(line)) return {std::move(line), true};
+      // Each wait of a team is a probe of its own, and a shorter interval seldom needs far less.
+      const bool needs_long_wait = interval_s < own_s_ && !of_.shares_worlds() &&
+                                   search_.time_limit_s() <= kManyIntervals * own_s_;
+      if (search_.meets_limits(line, needs_long_wait)) return {std::move(line), true};
       if (!nearest || (!nearest->longest && line.longest)) nearest = std::move(line);
     }
     return {*std::move(nearest), false};

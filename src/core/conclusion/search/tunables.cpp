@@ -6,7 +6,9 @@
 
 #include "base/text.hpp"
 #include "detect/program.hpp"
+#include "flatline/random/distribution.hpp"
 #include "init/starter_parts.hpp"
+#include "loading/completion.hpp"
 #include "rare/model_queries.hpp"
 #include "rare/tails.hpp"
 #include "scenario/axis_places.hpp"
@@ -14,7 +16,6 @@
 #include "scenario/node.hpp"
 #include "scenario/places.hpp"
 #include "sweep/dial.hpp"
-#include "world/link_rules.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -107,9 +108,8 @@ void find_protocol_waits(const KeyFinder& keys, Tunable& out) {
   out.wait = keys.of_protocol(Tunes::wait);
   out.second = keys.of_protocol(Tunes::answer_wait);
   if (!out.wait || !out.second) return;
-  // A connection that ends at the first late answer has no count to raise.
-  const bool is_ping = world::has_tcp(out.scenario->world) && out.wait->own == 1;
-  if (is_ping && out.wait->listed.empty()) out.wait = std::exchange(out.second, std::nullopt);
+  if (loading::is_single_ping(*out.scenario) && out.wait->listed.empty())
+    out.wait = std::exchange(out.second, std::nullopt);
 }
 
 void find_keys(const loading::LoadedScenario& loaded, bool is_system, Tunable& out) {
@@ -136,8 +136,7 @@ void find_keys(const loading::LoadedScenario& loaded, bool is_system, Tunable& o
 
 std::string TunedKey::text(double value) const {
   constexpr int kAllDigits = 15;
-  return is_time ? format_duration(Duration{std::llround(value * 1e9)})
-                 : format_number(value, kAllDigits);
+  return is_time ? format_duration(duration_of(value)) : format_number(value, kAllDigits);
 }
 
 bool Tunable::waits_for_answer() const {

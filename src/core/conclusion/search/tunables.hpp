@@ -1,6 +1,7 @@
 #pragma once
 // Finds the keys that the search may set, from the marks in the tables of protocols and detectors.
 
+#include <cmath>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +11,11 @@
 #include "loading/loading.hpp"
 
 namespace flatline::conclusion {
+
+/// The search keeps times in seconds, so that they are numbers like any other wait.
+inline Duration duration_of(double seconds) {
+  return {std::llround(seconds * 1e9)};
+}
 
 struct TunedKey {
   std::string axis;   ///< The name of its axis.

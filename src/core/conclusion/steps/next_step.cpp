@@ -101,6 +101,12 @@ std::optional<NextStep> estimate(const Conclusion& c, const sweep::Plan& plan,
                                  const Question& question) {
   constexpr double kSame = 0.99;
   if (!question.can_estimate || !lacks_alarms(c)) return std::nullopt;
+  if (c.grid.reasons_to_count[c.choice.best->counted_because] == rare::kNotNeeded) {
+    NextStep step{NextStep::Kind::estimate, {}};
+    for (const Target& target : question.targets) step.add.append_range(option_for(target, 1));
+    step.seconds = 1e-9 * (sweep::expected_ns(plan) + price_of(plan).estimate_ns);
+    return step;
+  }
   const std::string down_to = loading::depth_for(plan, question.targets);
   const double depth = scenario::parse_down_to(down_to).value() * kOnceAMonth;
   const bool is_new = !has_estimate(plan) || (!is_proved(c.choice) && c.choice.best->is_estimated &&

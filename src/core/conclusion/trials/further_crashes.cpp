@@ -49,8 +49,7 @@ std::set<std::int64_t> open_cells(const Grid& grid, const Asked& asked,
   });
   std::set<std::int64_t> cells;
   if (settings.empty()) return cells;
-  for (const Preference prefer :
-       {Preference::safe, Preference::fast, Preference::quiet, Preference::cheap}) {
+  for (const Preference prefer : kRules) {
     for (const MeasuredSetting& point :
          open_points(*pick(grid, asked, prefer, candidates_in(settings))))
       cells.insert(point.cell);

@@ -100,7 +100,10 @@ class RateProver {
     const bool needs_count =
         !own.down_to || point.counted_because != 0 || rare::only_counts_loss(own);
     if (!needs_count && !is_first) return false;
-    if (needs_count) {
+    // Faults alone may prove that a rate is too high, which spares a long count.
+    const bool tries_faults = is_first && own.down_to && point.counted_because == 0 &&
+                              point.rate.has_mean() && !point.seems_quiet;
+    if (needs_count && !tries_faults) {
       // A run without a false alarm must be so long to prove the limit.
       const double nodes = grid.is_of_cluster ? 1 : std::fmax(point.own_nodes, 1);
       const double proving_s =
@@ -123,7 +126,8 @@ class RateProver {
                      .states = wanted_for(question_, own),
                      .is_one_of_many = true};
     for (sweep::WantedRate& one : want.states)
-      one.precision = needs_count ? rare::Precision::side : rare::Precision::side_at_length;
+      one.precision =
+          needs_count && !tries_faults ? rare::Precision::side : rare::Precision::side_at_length;
     want.most_ns = budget::kRerunEstimateNs;
     control_.report(std::min(1.0, budget_.used_ns() / (budget_.used_ns() + count_ns(world) + 1)));
     sweep::Budget used;

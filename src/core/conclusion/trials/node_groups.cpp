@@ -9,7 +9,6 @@
 #include "conclusion/verdict/judge.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/never_trusted.hpp"
-#include "world/link_rules.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -28,13 +27,9 @@ std::vector<std::string> never_trusted_names(const sweep::World& world, const st
       world.scenario, sweep::never_trusted_in(world)[row_in_state(rows, state, state_of).tallied]);
 }
 
-bool are_pairs_independent(const scenario::Scenario& scenario) {
-  return !scenario.team && !scenario.push.gossips && !world::has_shared_queue(scenario.world);
-}
-
 std::vector<GroupRate> group_rates(const std::vector<sweep::World>& worlds,
                                    const Question& question, const std::string& state,
-                                   const sweep::Control& control) {
+                                   const std::string& judged, const sweep::Control& control) {
   const Question of_node = for_each_node(question);
   std::vector<GroupRate> out;
   for (const sweep::World& whole : worlds) {
@@ -43,15 +38,17 @@ std::vector<GroupRate> group_rates(const std::vector<sweep::World>& worlds,
       sweep::World world = whole;
       watch_only(world.scenario, group);
       prepare_rerun(world, question);
-      if (count_ns(world) > budget::kGroupOfChoiceNs) return {};
+      if (count_ns(with_few_nodes(world, question)) > budget::kGroupOfChoiceNs) return {};
+      GroupRate own{sweep::names_of_group(whole.scenario, group), {}};
+      Rerun how{.times = WhenTimed::always};
+      if (sweep::name_of_group(own.names) != judged)
+        how.rates = {{.state = state, .precision = rare::Precision::rough, .reads_others = false}};
       sweep::Budget unlimited;
-      const sweep::Evaluated found = rerun(
-          world, of_node, {.rates = {{state}}, .times = WhenTimed::always}, unlimited, control);
+      const sweep::Evaluated found = rerun(world, of_node, how, unlimited, control);
       if (!found) return {};
       const sweep::SettingRows& rows = found->front();
-      GroupRate own{sweep::names_of_group(whole.scenario, group),
-                    row_in_state(rows, state).of(results::Measure::alarms_of_node)};
-      if (!own.monthly.has_mean() && !own.monthly.has_hi()) return {};
+      own.monthly = row_in_state(rows, state).of(results::Measure::alarms_of_node);
+      if (!how.rates.empty() && !own.monthly.has_mean() && !own.monthly.has_hi()) return {};
       for (std::size_t t = 0; t < of_node.targets.size(); ++t)
         own.is_too_slow |=
             !of_node.targets[t].is_rate() && judge(rows, of_node, t).verdict == Verdict::missed;

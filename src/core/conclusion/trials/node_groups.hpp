@@ -15,13 +15,11 @@ using sweep::unlike_groups;
 /// The groups whose nodes the only setting of this world never trusts in `state`.
 std::vector<std::string> never_trusted_names(const sweep::World& world, const std::string& state);
 
-/// Whether a node fares the same if the others are not watched.
-bool are_pairs_independent(const scenario::Scenario& scenario);
-
 /// The rates of one setting in `state`, with the worst group first. `worlds` has one for each
 /// condition, and each group counts with its worst. Empty if they are alike, or if one is unknown.
+/// The caller has the rate of the group with the name `judged`, so that one is only timed.
 std::vector<GroupRate> group_rates(const std::vector<sweep::World>& worlds,
                                    const Question& question, const std::string& state,
-                                   const sweep::Control& control);
+                                   const std::string& judged, const sweep::Control& control);
 
 }  // namespace flatline::conclusion

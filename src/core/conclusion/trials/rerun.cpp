@@ -9,11 +9,13 @@
 #include "rare/estimate.hpp"
 #include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
+#include "rare/senders.hpp"
 #include "scenario/node_sample.hpp"
 #include "scenario/target_words.hpp"
 #include "sim/uncertainty/knowledge.hpp"
 #include "sweep/axes.hpp"
 #include "world/fault_list.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -33,6 +35,13 @@ void shorten_run(sweep::World& world) {
       std::min(scenario.duration, std::max(enough, scenario.push.interval * kFewestIntervals));
 }
 
+// A limit on the 99.9th percentile or on the maximum needs the whole run.
+bool needs_tail(const Question& question) {
+  return std::ranges::any_of(question.targets, [](const auto& target) {
+    return target.measure == "detection_time_p999_s" || target.measure == "detection_time_max_s";
+  });
+}
+
 bool fails_a_limit(const std::vector<results::Row>& rows, const Question& question, bool on_rate) {
   for (std::size_t t = 0; t < question.targets.size(); ++t) {
     if (question.targets[t].is_rate() == on_rate &&
@@ -43,6 +52,10 @@ bool fails_a_limit(const std::vector<results::Row>& rows, const Question& questi
 }
 
 }  // namespace
+
+bool are_pairs_independent(const scenario::Scenario& scenario) {
+  return !scenario.team && !scenario.push.gossips && !world::has_shared_queue(scenario.world);
+}
 
 bool is_memoryless_in(const sweep::World& world) {
   if (world.scenario.team) return false;
@@ -56,16 +69,23 @@ bool is_memoryless_in(const sweep::World& world) {
 }
 
 void prepare_rerun(sweep::World& world, const Question& question) {
-  // A limit on the 99.9th percentile or on the maximum needs the whole run.
-  const bool needs_tail = std::ranges::any_of(question.targets, [](const auto& target) {
-    return target.measure == "detection_time_p999_s" || target.measure == "detection_time_max_s";
-  });
   world.scenario = rare::without_one_offs(std::move(world.scenario));
   const bool needs_no_time = !question.targets.empty() &&
                              std::ranges::all_of(question.targets, &scenario::Target::is_rate);
   // A team gets its detection times from crash experiments.
-  if (needs_no_time || (!needs_tail && (world.scenario.team || is_memoryless_in(world))))
+  if (needs_no_time || (!needs_tail(question) && (world.scenario.team || is_memoryless_in(world))))
     shorten_run(world);
+}
+
+sweep::World with_few_nodes(sweep::World world, const Question& question) {
+  scenario::Scenario& own = world.scenario;
+  if (!own.down_to || !are_pairs_independent(own) || needs_tail(question) ||
+      rare::last_set_time(own).ns > 0 || rare::has_one_offs(own))
+    return world;
+  const double share =
+      budget::kRerunOfAllNodesHeartbeats / planned_heartbeats(sweep::plan_of({world}));
+  if (share < 0.5) rare::sample_senders(own, share);
+  return world;
 }
 
 std::vector<sweep::WantedRate> wanted_for(const Question& question,
@@ -79,8 +99,9 @@ std::vector<sweep::WantedRate> wanted_for(const Question& question,
   return wanted;
 }
 
-sweep::Evaluated rerun(const sweep::World& world, const Question& question, const Rerun& how,
+sweep::Evaluated rerun(const sweep::World& whole, const Question& question, const Rerun& how,
                        sweep::Budget& budget, const sweep::Control& control) {
+  const sweep::World world = with_few_nodes(whole, question);
   if (budget.is_spent() || count_ns(world) > budget::kRerunCountNs)
     return std::unexpected(sweep::Skipped::too_costly);
   const bool estimates = world.scenario.down_to && !how.rates.empty();

@@ -14,11 +14,18 @@
 
 namespace flatline::conclusion {
 
+/// Whether a node fares the same if the others are not watched.
+bool are_pairs_independent(const scenario::Scenario& scenario);
+
 /// Whether no detector remembers anything, and no fault strikes a monitor.
 bool is_memoryless_in(const sweep::World& world);
 
 /// Takes out the one-off faults, and shortens the run as far as the targets allow.
 void prepare_rerun(sweep::World& world, const Question& question);
+
+/// Where rates are estimated, a few nodes of each kind give the detection times of a large cluster.
+/// The world must not be changed afterwards.
+sweep::World with_few_nodes(sweep::World world, const Question& question);
 
 /// Asks only on which side of each limit a rate lies. The limits count with `share` of their value.
 std::vector<sweep::WantedRate> wanted_for(const Question& question,
@@ -38,7 +45,7 @@ struct Rerun {
 
 /// Evaluates as much as the verdicts on the question need. If all settings miss a limit on the time
 /// that comes first, their rates are only counted. It reports no progress.
-sweep::Evaluated rerun(const sweep::World& world, const Question& question, const Rerun& how,
+sweep::Evaluated rerun(const sweep::World& whole, const Question& question, const Rerun& how,
                        sweep::Budget& budget, const sweep::Control& control);
 
 /// Picks among the rows of one setting. An empty `state` means the state that a cluster acts on.

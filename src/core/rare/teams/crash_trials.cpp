@@ -17,6 +17,7 @@
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
 #include "rare/teams/team_faults.hpp"
+#include "scenario/small_cluster.hpp"
 #include "sim/short_run.hpp"
 #include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
@@ -396,16 +397,16 @@ std::optional<Duration> measure_patience(TeamWorld& team, const OpenEndedWorld& 
 double expected_crashes_ns(const scenario::Scenario& scenario) {
   constexpr double kOfMember = 8e3, kOverTcp = 6;  // in a trial
   return std::max(budget::kCheapCrashesNs, kEnough * kOfMember *
-                                               static_cast<double>(scenario.push.to.size()) *
+                                               static_cast<double>(members_in_trials(scenario)) *
                                                (world::has_tcp(scenario.world) ? kOverTcp : 1));
 }
 
-std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
+std::optional<qos::Tally> crash_experiments(const scenario::Scenario& whole,
                                             const std::vector<scenario::JudgedSetting>& settings,
                                             double budget_ns, bool is_patient,
                                             std::int64_t wanted) {
   const random::KeptLaws kept;
-  const scenario::Scenario recurring = recurring_part(scenario);
+  const scenario::Scenario scenario = with_few_watched(whole), recurring = recurring_part(scenario);
   TeamWorld team(recurring, settings);
   const std::optional links = has_outages(team) ? std::optional(TeamLinks(team)) : std::nullopt;
   const OpenEndedWorld world(links ? without_bursts(recurring) : recurring);

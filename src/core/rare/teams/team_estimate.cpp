@@ -13,12 +13,14 @@
 #include "base/time_units.hpp"
 #include "qos/scaled.hpp"
 #include "rare/group_estimate.hpp"
+#include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/fault_trials.hpp"
 #include "rare/teams/team_crashes.hpp"
 #include "rare/teams/team_past.hpp"
 #include "rare/teams/team_strata.hpp"
 #include "rare/teams/tilts.hpp"
+#include "scenario/small_cluster.hpp"
 
 namespace flatline::rare {
 namespace {
@@ -68,7 +70,7 @@ class TeamEstimate {
         past_(team, faults_),
         in_a_row_(is_forgetful(team) ? kInARow : 1),
         count_length_(std::max(patience * 4, team.pace * kCountedPaces)) {
-    if (can_tilt(team, links_)) tilts_.emplace(team, links_, calm, patience);
+    if (can_tilt(team, links_, patience)) tilts_.emplace(team, links_, calm, patience);
     if (tilts_ && !tilts_->empty() && !team.scenario.world.faults.random_crashes.empty())
       down_ = std::make_unique<DownMembers>(team, without_faults(without_bursts(team.scenario)),
                                             patience);
@@ -117,9 +119,10 @@ class TeamEstimate {
       TeamRate found = rate_of(row);
       allow_for_past(found.rate.monthly, found.calm_share, found.is_forced);
       const double most = *found.rate.monthly.hi;
-      out[row.tallied] = most < lowest || found.is_only_bound
-                             ? VouchedRate{{{{}, {}, std::max(most, lowest)}}, {}}
-                             : VouchedRate{found.rate, {}, found.lasting_share};
+      out[row.tallied] =
+          most < lowest || (found.is_only_bound && !is_above_limit(row, found.rate.monthly.lo))
+              ? VouchedRate{{{{}, {}, std::max(most, lowest)}}, {}}
+              : VouchedRate{found.rate, {}, found.lasting_share};
     }
     return out;
   }
@@ -148,6 +151,7 @@ class TeamEstimate {
         std::clamp(kTrialsInBudget * of_trial / static_cast<double>(in_a_row_),
                    team_.scenario.team ? budget::kTeamEstimateNs : 3 * budget::kTeamEstimateNs,
                    budget::kMostTeamEstimateNs);
+    budget_ = std::min(budget_, std::max(task_.most_work, budget::kTeamEstimateNs));
     const std::vector<LengthBand>& bands = faults_.bands();
     const double wanted = kForced + kOfBand * static_cast<double>(bands.size());
     // The bounds allow for what few trials may hide, so a loose bound needs fewer to begin with.
@@ -246,7 +250,9 @@ class TeamEstimate {
   [[nodiscard]] TeamRate rate_of(const sim::JudgedRow& row) const {
     const auto first = std::ranges::find(team_.rows, row.setting, &sim::JudgedRow::setting);
     const double watched = team_.watched_by(row);
-    TeamRate out = rate_of_row(strata_, row.tallied, team_.scenario.team ? 0 : first->tallied,
+    // The members of some teams act without telling of a suspicion first.
+    const bool suspects = team_.scenario.team && strata_.all[TeamStrata::kForced].rows[0].peaks > 0;
+    TeamRate out = rate_of_row(strata_, row.tallied, suspects ? 0 : first->tallied,
                                watched / team_.watched_by({0, State::first}));
     out.rate.monthly =
         qos::times(out.rate.monthly, units::kSecondsPerMonth / (watched * up_share(row)));
@@ -261,6 +267,9 @@ class TeamEstimate {
 
   [[nodiscard]] RowGoal goal_of(const sim::JudgedRow& row) const {
     return row.tallied < task_.goals.size() ? task_.goals[row.tallied] : RowGoal{};
+  }
+  [[nodiscard]] bool is_above_limit(const sim::JudgedRow& row, std::optional<double> rate) const {
+    return goal_of(row).limit > 0 && rate > goal_of(row).limit;
   }
   [[nodiscard]] bool is_main(const sim::JudgedRow& row) const {
     return goal_of(row).is_wanted && goal_of(row).is_main;
@@ -301,7 +310,10 @@ class TeamEstimate {
                            (*rate.hi - rate.lo.value_or(0)) / (*rate.hi + task_.down_to));
       if (own <= most) continue;
       most = own;
-      next = found.least_known;
+      // A count takes long, and can only add to a rate that seems too high already.
+      const bool counts_in_vain =
+          !tilts_ && found.least_known == TeamStrata::kCounted && is_above_limit(row, rate.mean);
+      next = counts_in_vain ? found.least_precise : found.least_known;
     }
     return next;
   }
@@ -386,19 +398,22 @@ bool only_counts_loss(const Scenario& scenario) {
   const std::vector<scenario::JudgedSetting> none;
   const TeamWorld team(scenario, none);
   const TeamLinks links(team);
-  if (links.is_harmless()) return team.family == Family::other && has_timing_noise(scenario);
-  return !can_tilt(team, links);
+  if (links.is_harmless()) return team.family > Family::raft && has_timing_noise(scenario);
+  if (!can_tilt(team, links, kLongestTime)) return true;
+  if (links.lasting_delay().ns == 0) return false;
+  return !can_tilt(team, links,
+                   patience_of_team(steady_part(scenario), {scenario.detectors.front()}));
 }
 
 std::optional<std::vector<VouchedRate>> estimate_team(
     const Scenario& scenario, const std::vector<scenario::JudgedSetting>& settings,
     const Task& task) {
-  Scenario steady = recurring_part(scenario);
+  Scenario steady = with_few_watched(recurring_part(scenario));
+  const auto watched = static_cast<double>(steady.push.from.size());
   std::vector<double> weights = watch_sample(steady, settings.size());
   TeamWorld team(steady, settings);
   team.weight_of = std::move(weights);
-  team.judged_share =
-      static_cast<double>(steady.push.from.size()) / static_cast<double>(scenario.push.from.size());
+  team.judged_share = static_cast<double>(steady.push.from.size()) / watched;
   const auto in_doubt = [&](const char* why) {
     return std::vector<VouchedRate>(std::max(kStates.size(), team.rows.size()), {{}, why});
   };
@@ -415,9 +430,13 @@ Duration patience_of_team(const Scenario& steady,
   return measure_patience(team, OpenEndedWorld(without_faults(steady))).value_or(steady.duration);
 }
 
+std::size_t members_in_trials(const Scenario& scenario) {
+  return with_few_watched(recurring_part(scenario)).push.to.size();
+}
+
 double expected_team_ns(const Scenario& scenario, std::size_t settings) {
   constexpr double kOfMember = 2e4, kUsualShare = 0.5;  // in a trial
-  const auto members = static_cast<double>(scenario.push.to.size());
+  const auto members = static_cast<double>(members_in_trials(scenario));
   if (scenario.team)
     return kUsualShare * std::clamp(kTrialsInBudget * members * kOfMember, budget::kTeamEstimateNs,
                                     budget::kMostTeamEstimateNs);

@@ -31,6 +31,9 @@ std::optional<std::vector<VouchedRate>> estimate_team(
 /// About how many nanoseconds of a core with 2 GHz that takes.
 double expected_team_ns(const scenario::Scenario& scenario, std::size_t settings);
 
+/// How many members each trial simulates.
+std::size_t members_in_trials(const scenario::Scenario& scenario);
+
 /// How long a silence has to last, at most, to trip any of these settings.
 Duration patience_of_team(const scenario::Scenario& steady,
                           const std::vector<scenario::JudgedSetting>& settings);
@@ -40,7 +43,7 @@ inline constexpr std::int64_t kCrashesForBound = 368;
 /// The tally of members that crash amid the scenario's recurring faults. The experiments stop early
 /// once their events would take about `budget_ns`. Empty if none is detected. They go on until
 /// there are `wanted` crashes, if that is more than usual. REQUIRES: a team.
-std::optional<qos::Tally> crash_experiments(const scenario::Scenario& scenario,
+std::optional<qos::Tally> crash_experiments(const scenario::Scenario& whole,
                                             const std::vector<scenario::JudgedSetting>& settings,
                                             double budget_ns, bool is_patient, std::int64_t wanted);
 /// About how many nanoseconds they take if their budget is enough.

@@ -33,8 +33,9 @@ class TeamLinks {
   [[nodiscard]] const std::vector<Duration>& late_after() const { return late_after_; }
   /// No message is lost or late outside of faults.
   [[nodiscard]] bool is_harmless() const { return late_after_.empty() && !loses_; }
-  /// One late message makes others late, so forcing messages one by one misses the usual way.
-  [[nodiscard]] bool has_lasting_delays() const { return has_lasting_delays_; }
+  /// One late message makes others late for up to this time, or 0. Forcing messages one by one
+  /// misses that way to a silence.
+  [[nodiscard]] Duration lasting_delay() const { return lasting_delay_; }
   [[nodiscard]] bool has_brief_contacts() const { return has_brief_contacts_; }
 
  private:
@@ -44,7 +45,8 @@ class TeamLinks {
   std::size_t kinds_ = 0;
   std::vector<Link> links_;
   std::vector<Duration> late_after_;
-  bool loses_ = false, has_lasting_delays_ = false, has_brief_contacts_ = false;
+  Duration lasting_delay_{};
+  bool loses_ = false, has_brief_contacts_ = false;
 };
 
 bool has_too_many_kinds(const scenario::Scenario& scenario);

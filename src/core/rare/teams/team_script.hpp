@@ -69,6 +69,7 @@ class TeamScript : public world::Steering {
     Way(TeamScript& script, NodeId from, NodeId to) : script_(script), from_(from), to_(to) {}
     [[nodiscard]] SimInstant next_window(SimInstant t) const override { return t; }
     std::optional<world::Transmission> transmit(SimInstant, SimInstant at, bool) override {
+      if (std::exchange(script_.repeats_loss, false)) return world::Transmission{true};
       return script_.transmit(from_, to_, at);
     }
     [[nodiscard]] std::shared_ptr<const std::vector<SimInstant>> burst_changes() const override {

@@ -109,7 +109,7 @@ class RowSum {
   [[nodiscard]] TeamRate total() const {
     constexpr double kSquaredDeviations = 4;  // of an interval
     TeamRate out;
-    double hidden = 0, most = 0;
+    double hidden = 0, most = 0, most_seen = 0;
     for (std::size_t s = 0; s < all_.size(); ++s) {
       const double square = unseen_[s] * unseen_[s];
       hidden += square;
@@ -118,6 +118,8 @@ class RowSum {
       const double gain = (kSquaredDeviations * variances_[s] + square) / (work + 1);
       if (gain > most) out.least_known = s;
       most = std::max(most, gain);
+      if (variances_[s] / (work + 1) > most_seen) out.least_precise = s;
+      most_seen = std::max(most_seen, variances_[s] / (work + 1));
     }
     if (wants_count_ && out.least_known == TeamStrata::kForced)
       out.least_known = TeamStrata::kCounted;

@@ -76,9 +76,10 @@ struct TeamStrata {
 /// The false alarms of the whole team in a second.
 struct TeamRate {
   Rate rate;
-  std::size_t least_known = 0;  ///< The stratum in which work narrows the interval most.
-  double calm_share = 0;        ///< Of the rate, that comes without a fault.
-  bool is_forced = false;       ///< That part comes from forced loss, and not from the count.
+  std::size_t least_known = 0;    ///< The stratum in which work narrows the interval most.
+  std::size_t least_precise = 0;  ///< The same for its lower end.
+  double calm_share = 0;          ///< Of the rate, that comes without a fault.
+  bool is_forced = false;         ///< That part comes from forced loss, and not from the count.
   double lasting_share = 0;
   bool is_only_bound = false;  ///< The trials may have missed several times what they have found.
 };

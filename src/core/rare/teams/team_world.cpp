@@ -57,6 +57,14 @@ Family family_of(const scenario::Scenario& scenario) {
   if (scenario.push.gossips) return Family::exchange_gossip;
   if (std::holds_alternative<protocol::GossipSettings>(watch)) return Family::push_gossip;
   if (std::holds_alternative<protocol::RaftSettings>(watch)) return Family::raft;
+  if (std::holds_alternative<protocol::VrrpSettings>(watch)) return Family::vrrp;
+  // No tilt silences most connections of a holder and spares the rest.
+  if (const auto* lease = std::get_if<protocol::LeaseSettings>(&watch))
+    return lease->grantors.size() > 1 && world::has_tcp(scenario.world) ? Family::other
+                                                                        : Family::lease;
+  // Copies load the links, so that one false alarm can cause others.
+  if (const auto* controller = std::get_if<protocol::ControllerSettings>(&watch))
+    return controller->copy ? Family::other : Family::controller;
   return std::holds_alternative<protocol::SwimSettings>(watch) ||
                  std::holds_alternative<protocol::MemberlistSettings>(watch)
              ? Family::probes

@@ -12,8 +12,18 @@
 
 namespace flatline::rare {
 
-/// The protocols whose false alarms from loss can be forced. `probes`: SWIM and memberlist.
-enum class Family : std::uint8_t { probes, push_gossip, exchange_gossip, raft, other };
+/// The protocols whose false alarms from loss can be forced. `probes`: SWIM and memberlist. From
+/// `raft` on, members have roles and fixed partners.
+enum class Family : std::uint8_t {
+  probes,
+  push_gossip,
+  exchange_gossip,
+  raft,
+  vrrp,
+  controller,
+  lease,
+  other
+};
 Family family_of(const scenario::Scenario& scenario);
 
 /// No fault of a trial is felt for more paces. A run has room for a trial with many such faults.

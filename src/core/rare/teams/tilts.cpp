@@ -46,6 +46,18 @@ std::vector<Tilt> tilts_of(Family family, double patience, bool has_classes) {
               {false, true, false, strong, patience},
               {false, false, true, 0.6, patience},
               {true, false, false, 0.6, patience}};
+    case Family::vrrp:
+      // A backup hears nothing, or no backup does.
+      return {{false, false, true, strong, patience}, {false, true, false, strong, patience}};
+    case Family::controller:
+      // A node is silent. Over TCP, lost acknowledgements lengthen its waits for a retry.
+      return {{false, true, false, strong, patience}, {false, true, true, 0.5, patience}};
+    case Family::lease:
+      // A renewal fails on the way there or back, at one grantor or at most of them.
+      return {{true, false, false, 0.3, patience},
+              {true, false, false, 0.5, patience},
+              {false, true, false, 0.7, patience},
+              {false, true, true, 0.5, patience}};
     case Family::push_gossip:
       return {{false, false, false, 0, patience, rest},
               {false, false, false, 0, patience, 0.35},
@@ -107,9 +119,11 @@ struct Circle {
 
 }  // namespace
 
-bool can_tilt(const TeamWorld& team, const TeamLinks& links) {
+bool can_tilt(const TeamWorld& team, const TeamLinks& links, Duration patience) {
+  // Beside so long a wait, a delay is next to nothing of a silence.
+  constexpr std::int64_t kOfDelay = 8;
   // Two members that push have no choice. They miss rounds only when their draws find no partner.
-  return team.family != Family::other && !links.has_lasting_delays() &&
+  return team.family != Family::other && links.lasting_delay() <= patience / kOfDelay &&
          (team.family != Family::push_gossip || team.members.size() > 2);
 }
 

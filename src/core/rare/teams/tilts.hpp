@@ -35,7 +35,7 @@ struct Tilt {
 };
 
 /// Whether Tilts covers the ways in which such links make false alarms.
-bool can_tilt(const TeamWorld& team, const TeamLinks& links);
+bool can_tilt(const TeamWorld& team, const TeamLinks& links, Duration patience);
 
 class Tilts {
  public:

@@ -10,6 +10,7 @@
 #include "conclusion/grid/grid_counter.hpp"
 #include "conclusion/grid/grid_roles.hpp"
 #include "report/text/alarm_words.hpp"
+#include "report/text/column_units.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/text.hpp"
 
@@ -22,8 +23,9 @@ using Why = conclusion::SafeReason::Kind;
 std::string own_value(const Grid& grid, std::size_t parameter) {
   const GridValue own = grid.facts.columns[parameter].today.value_or(GridValue());
   if (std::isnan(own.number)) return own.text;
-  return grid.table.parameters[parameter].is_time ? exact_time(own.number)
-                                                  : format_number(own.number);
+  return grid.table.parameters[parameter].is_time
+             ? exact_value(grid, parameter, {own.text, own.number, exact_time(own.number)})
+             : format_number(own.number);
 }
 
 std::vector<std::size_t> changed_columns(const Conclusion& c) {
@@ -74,8 +76,10 @@ std::string on_wait(const Conclusion& c) {
   if (reason.kind == Why::least)
     return "Shorter waits would do here, but leave no room for a brief delay.";
   if (reason.shortest && reason.shortest->index != best.index)
-    return capitalised(wait_said(c.grid, *reason.shortest)) + " would just " + limits +
-           ". This leaves room for error.";
+    return capitalised(
+               wait_said(with_one_unit_each(c, c.alternatives.shortlist), *reason.shortest)) +
+           (verdict_in(c, *reason.shortest) == Verdict::met ? " would just " : " might just ") +
+           limits + ". This leaves room for error.";
   return "Of the " + listed + "waits that " + limits + ", it is the nearest to twice the shortest.";
 }
 
@@ -97,9 +101,10 @@ std::string change_words(const Conclusion& c) {
   std::vector<std::string> changes;
   const std::vector<std::size_t> columns = changed_columns(c);
   changes.reserve(columns.size());
+  const Grid in_units = with_one_unit_each(c, c.alternatives.shortlist);
   for (const std::size_t p : columns)
-    changes.push_back(knob_phrase(c.grid, p, c.grid.value_of(best, p)) +
-                      (columns.size() == 1 ? "," : "") + " in place of " + own_value(c.grid, p));
+    changes.push_back(knob_phrase(in_units, p, c.grid.value_of(best, p)) +
+                      (columns.size() == 1 ? "," : "") + " in place of " + own_value(in_units, p));
   if (changes.empty()) return "";
   const std::optional<std::size_t> interval = interval_of(c.grid, best);
   const double own_s =

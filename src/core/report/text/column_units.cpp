@@ -17,7 +17,12 @@ namespace flatline::report {
 namespace {
 
 constexpr std::array<TimeUnit, 4> kTableUnits{{{"h", 3600}, {"min", 60}, {"s", 1}, {"ms", 1e-3}}};
-constexpr double kLeastInUnit = 0.1, kMostInUnit = 10'000;
+constexpr double kMostInUnit = 10'000;
+
+// People read 0.5 s, but not 0.5 min.
+double least_in(const TimeUnit& unit) {
+  return unit.seconds > 1 ? 1 : 0.1;
+}
 
 // Of "150s" or "10m". Null if it has several.
 const TimeUnit* unit_typed(const std::string& time) {
@@ -31,8 +36,8 @@ const TimeUnit* unit_typed(const std::string& time) {
 bool fit(const std::vector<double>& seconds, const TimeUnit& unit) {
   return std::ranges::all_of(seconds, [&](double one) {
     const double value = one / unit.seconds;
-    return value == 0 || (value >= kLeastInUnit / 2 && value < kMostInUnit &&
-                          in_digits(value, 3) == in_digits(value, 9));
+    return value == 0 || (value >= least_in(unit) / (unit.seconds > 1 ? 1 : 2) &&
+                          value < kMostInUnit && in_digits(value, 3) == in_digits(value, 9));
   });
 }
 
@@ -117,7 +122,7 @@ void FigureColumn::choose_time_unit(const Conclusion& c, const MeasuredSetting& 
       waits.push_back(c.grid.value_of(row.at, *dial).number);
   }
   for (const TimeUnit* unit = typed; unit != nullptr && unit != kTableUnits.end(); ++unit) {
-    if (own_s >= kLeastInUnit * unit->seconds && own_s < kMostInUnit * unit->seconds &&
+    if (own_s >= least_in(*unit) * unit->seconds && own_s < kMostInUnit * unit->seconds &&
         (unit->seconds <= 1 || fit(waits, *unit))) {
       of_time_ = *unit;
       return;

@@ -161,12 +161,6 @@ std::string sentence_without_step(const Conclusion& c) {
          c.caveats.never_crashing + R"(", "mean_time_between": "6h", "down": "2m"}}.)";
 }
 
-std::string shell_words(const std::vector<std::string>& words) {
-  std::string out;
-  for (const std::string& word : words) out += " " + for_shell(word);
-  return out;
-}
-
 // What may help if even the nearest setting is too noisy.
 std::string way_out(const Conclusion& c) {
   constexpr double kNearLimit = 0.75;
@@ -209,7 +203,9 @@ void add_room(const Conclusion& c, const Shortlist& rows, ConclusionWords& words
   if (const std::string all = format_margins(c, SIZE_MAX); all != tightest) words.details.add(all);
   if (const ShortRow* quieter = rule_of(c) == Preference::safe ? nullptr : much_quieter(rows))
     words.room.add("For more room, take " + name_in_sentence(c.grid, quieter->at) +
-                   ": use --prefer quiet.");
+                   (c.is_searched() && rule_of(c) == Preference::cheap
+                        ? ": run flatline report on the results with --prefer quiet."
+                        : ": use --prefer quiet."));
   words.cautions.add(format_examples(c.assumptions));
   if (c.robustness.without_headroom)
     words.details.add("Without headroom, the choice is " +

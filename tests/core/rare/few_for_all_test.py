@@ -1,0 +1,93 @@
+#!/usr/bin/env python3
+"""A few monitors, nodes or connections stand for all, and a dear sweep estimates only what is judged."""
+
+import csv
+import json
+import math
+
+from program import ProgramTest, flowing, main
+from tiers import slow
+
+RATE = "false_alarms_per_node_month"
+MONTH_S = 30 * 86400
+
+
+def mesh(size, loss, faults):
+    return {"name": "mesh", "nodes": {"n": size}, "watch": {"all_to_all": {"members": "n", "interval": "1s"}},
+            "link": {"delay": "2ms", "loss": loss}, "faults": faults, "duration": "1m", "down_to": "1/year",
+            "detectors": [{"fixed_timeout": {"timeout": "3500ms"}}], "sweep": {"timeout": ["3500ms", "40s"]}}
+
+
+class FewForAll(ProgramTest):
+    def rows(self, command, scenario, *options):
+        self.write("s.json", scenario)
+        rows = json.loads(self.succeed(command, "s.json", "--format", "json", "-q", *options).out)
+        return {row["state"]: row for row in reversed(rows)}
+
+    def check_rate(self, row, truth, name=RATE):
+        """The formulas are exact to a few per cent, so the interval gets 5 % more on each side."""
+        self.assertEqual(row["estimated"], "down to 1/year")
+        self.assertLess(row[name + "_lo"] / 1.05, truth)
+        self.assertGreater(row[name + "_hi"] * 1.05, truth)
+
+    @slow
+    def test_a_loss_counts_for_each_monitor(self):
+        rows = self.rows("sweep", mesh(120, 0.002, []))
+        self.check_rate(rows["first"], 119 * MONTH_S * 0.002 ** 3)
+        self.assertIn("no target needs this state", rows["majority"]["estimated"])
+
+    @slow
+    def test_a_pause_and_one_loss_count_once(self):
+        # After such a pause, some monitor mostly has the loss that trips it. `run` simulates them all.
+        pause = {"stall": {"nodes": "n", "mean_time_between": "5m", "length": "2200ms"}}
+        scenario = mesh(100, 0.02, [pause])
+        scenario["detectors"][0]["fixed_timeout"]["timeout"] = scenario["sweep"]["timeout"][0] = "3600ms"
+        few = self.rows("sweep", scenario)["first"]
+        del scenario["sweep"]
+        every = self.rows("run", scenario)["first"]
+        self.assertLess(few[RATE + "_lo"], every[RATE + "_hi"])
+        self.assertGreater(few[RATE + "_hi"], every[RATE + "_lo"])
+
+    @slow
+    def test_a_report_on_another_state_names_the_sweep_that_decides_it(self):
+        self.write("s.json", mesh(60, 0.002, []))
+        self.succeed("sweep", "s.json", "--out", "r")
+        done = self.flatline("report", "r", "--at-most", "1/month of majority", "--summary")
+        self.assertIn("sweep again with --at-most '1/month of majority'", flowing(done.out))
+        self.succeed("sweep", "s.json", "--out", "r", "--at-most", "1/month of majority")
+        with open(self.folder / "r/cells.csv") as table:
+            joint = [row["estimated"] for row in csv.DictReader(table) if row["state"] == "majority"]
+        self.assertNotIn("no target", joint[-1])
+
+    def test_a_backup_router_misses_three_adverts(self):
+        scenario = {"nodes": {"n": 3}, "watch": {"vrrp": {"members": "n"}}, "link": {"delay": "2ms", "loss": 0.002},
+                    "duration": "1m", "down_to": "1/year"}
+        self.check_rate(self.rows("run", scenario)["replaced"], 2 * MONTH_S * 0.002 ** 3)
+
+    @slow
+    def test_a_controller_of_5000_nodes_has_an_estimate(self):
+        watch = {"controller": "m", "nodes": "n", "interval": "1s", "grace": "3500ms", "check_every": "100ms",
+                 "evict": {}}
+        scenario = {"nodes": {"n": 5000, "m": 1}, "watch": {"controller": watch},
+                    "link": {"delay": "2ms", "loss": 0.005}, "duration": "10s", "down_to": "1/year"}
+        self.check_rate(self.rows("run", scenario)["dead"], MONTH_S * 0.005 ** 3)
+
+    def test_a_holder_fails_to_renew_three_times(self):
+        watch = {"holders": "n", "grantors": "s", "ttl": "3500ms", "renew_every": "1s"}
+        scenario = {"nodes": {"n": 2, "s": 1}, "watch": {"lease": watch}, "link": {"delay": "2ms", "loss": 0.002},
+                    "duration": "1m", "down_to": "1/year"}
+        self.check_rate(self.rows("run", scenario)["acted"], MONTH_S * (1 - 0.998 ** 2) ** 3)
+
+    @slow
+    def test_a_large_team_loses_first_messages_too(self):
+        # Only a cluster of over 256 nodes opens its connections late. Bystanders change nothing else.
+        watch = {"members": "n", "suspicion": "2s", "indirect": 1}
+        counts = [self.rows("run", {"nodes": {"n": 250, "idle": idle}, "watch": {"swim": watch}, "duration": "10s",
+                                    "link": {"transport": "tcp", "round_trip": "100ms", "loss": 0.25}},
+                            "--down-to", "none")["first"]["mistakes"] for idle in (1, 10)]
+        self.assertGreater(min(counts), 15)
+        self.assertLess(abs(counts[0] - counts[1]), 3 * math.sqrt(sum(counts)))  # Three standard deviations.
+
+
+if __name__ == "__main__":
+    main()
