@@ -105,8 +105,8 @@ inline constexpr double kFurtherCrashesNs = 13 * kSecond;
 inline constexpr double kRerunCountNs = 60 * kSecond;
 /// A rerun for a detector without memory is cut to what gives its detection time.
 inline constexpr double kRerunTimingHeartbeats = 1e5;
-/// A few nodes of each kind stand for all in a rerun of more heartbeats.
-inline constexpr double kRerunOfAllNodesHeartbeats = 4e5;
+/// A few nodes of each kind stand for all in a rerun of more heartbeats or pairs.
+inline constexpr double kRerunOfAllNodesHeartbeats = 4e5, kRerunOfAllNodesPairs = 1000;
 /// The count of one group of the choice.
 inline constexpr double kGroupOfChoiceNs = 3 * kSecond;
 /// The estimate of a rerun is given up after this.

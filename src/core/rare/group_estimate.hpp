@@ -40,6 +40,14 @@ struct RowEstimate {
     return all.mean() > 0 ? std::min(unseen.mean(), repeated.mean()) / all.mean() : 0;
   }
 
+  [[nodiscard]] RowEstimate of_class(std::size_t number) const {
+    RowEstimate out(0);
+    out.all = all.of_class(number);
+    out.unseen = unseen.of_class(number);
+    out.repeated = repeated.of_class(number);
+    return out;
+  }
+
   RateEstimator all, spared, unseen, repeated;  ///< See Sum.
   double work = 0;                              ///< Of the groups that the row was in.
   std::uint32_t next_run = 0;  ///< No earlier group has used the draws of this one.

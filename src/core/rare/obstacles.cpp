@@ -19,8 +19,9 @@
 namespace flatline::rare {
 namespace {
 
-// All monitors of a node, or all members of a team, are simulated in every episode.
-constexpr std::size_t kMostMonitors = 200, kMostMembers = 2000;
+// Unless a sample stands for them, all monitors of a node, or all members of a team, are simulated
+// in every episode.
+constexpr std::size_t kMostMonitors = 500, kMostMembers = 2000;
 constexpr std::int64_t kMostCorrelated = 10, kMostLingering = 1000;  // intervals
 
 std::string size_obstacle(const scenario::Scenario& scenario) {

@@ -302,7 +302,8 @@ void add_weighings(const std::vector<qos::Mistake>& alarms, const std::vector<qo
 
 // How many monitors take part in a false alarm is known when it ends, so this is weighed then.
 void add_unseen_monitors(const std::vector<qos::Mistake>& of_node,
-                         const std::vector<qos::Mistake>& of_pairs, std::size_t row,
+                         const std::vector<qos::Mistake>& of_pairs,
+                         const std::vector<qos::Mistake>* longer, std::size_t row,
                          const FaultSources& sources, const Episodes& episodes,
                          const Group::Member& member, std::vector<Weighing>& out) {
   std::vector<NodeId> monitors;
@@ -320,6 +321,9 @@ void add_unseen_monitors(const std::vector<qos::Mistake>& of_node,
     }
     if (monitors.size() == 1)
       out.push_back({known, row, alarm.cause, Sum::all, &member, times - 1});
+    if (monitors.size() == 1 && alarm.end == known && longer != nullptr &&
+        is_spared(alarm, *longer, false))
+      out.push_back({known, row, alarm.cause, Sum::spared, &member, times - 1});
     if (monitors.size() <= 2)
       out.push_back({known, row, alarm.cause, monitors.size() == 1 ? Sum::unseen : Sum::repeated,
                      &member, times - 1});
@@ -383,12 +387,13 @@ WeightedAlarms run_episodes(const sim::PreparedWorld& world,
     const Group::Member& member = group.members[setting];
     if (row < out.pair_rows && sources.pairs.size() > 1 && group.needs_agreement())
       out.suspicions[row] = suspicions_of(run, episodes, sources, member, alarms[tallied]);
-    add_weighings(alarms[tallied],
-                  member.longer ? &alarms[members.among_all(*member.longer, state)] : nullptr, row,
-                  row < out.pair_rows, sources, episodes, member,
+    const auto* const longer =
+        member.longer ? &alarms[members.among_all(*member.longer, state)] : nullptr;
+    add_weighings(alarms[tallied], longer, row, row < out.pair_rows, sources, episodes, member,
                   state == State::majority || state == State::all ? joint : plain);
     if (is_sample && state == State::first)
-      add_unseen_monitors(alarms[tallied], alarms[of_pairs], row, sources, episodes, member, plain);
+      add_unseen_monitors(alarms[tallied], alarms[of_pairs], longer, row, sources, episodes, member,
+                          plain);
     for (const Weighing& one : plain) add(one, run.weight_at(one.at));
     plain.clear();
   }

@@ -3,6 +3,7 @@
 #include "rare/unforced.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "base/budgets.hpp"
 #include "base/time_units.hpp"
@@ -20,6 +21,8 @@ using scenario::Scenario;
 
 // The wait of an adaptive detector varies by up to this multiple of the spread of the gaps.
 constexpr double kSpreadsOfLearner = 4;
+// Fewer gaps are now and then so even that the wait collapses, and so it varies by far more.
+constexpr double kSteadyWindow = 30;
 // With a longer window, delays hardly change the wait. Steering covers their tails.
 constexpr std::int64_t kShortWindow = 100;
 // The heartbeats of a count, over all classes. It grows until its interval is tight, and the
@@ -71,7 +74,9 @@ void mark_marginal(const Scenario& clean, const std::vector<JudgedSetting>& sett
   for (const JudgedSetting& judged : settings) {
     const std::int64_t samples = samples_of(judged);
     const double of_delays_s = samples < kShortWindow ? std::max(0.0, delays.seconds()) : 0;
-    reach_s.push_back(samples > 0 ? kSpreadsOfLearner * (jitter_s + of_delays_s) : jitter_s);
+    const double fewer = std::max(1.0, kSteadyWindow / std::max(1.0, static_cast<double>(samples)));
+    const double spreads = kSpreadsOfLearner * fewer * std::sqrt(fewer);
+    reach_s.push_back(samples > 0 ? spreads * (jitter_s + of_delays_s) : jitter_s);
   }
   if (*std::max_element(reach_s.begin(), reach_s.end()) == 0) return;
   const qos::Tally tally = run_clean(clean, settings, sender, kIntervals, true);

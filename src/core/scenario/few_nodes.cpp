@@ -101,7 +101,11 @@ void keep_sample(Scenario& scenario) {
 // Whether an eviction seldom waits for another, and no fault takes many nodes at once.
 bool evicts_one_by_one(const Scenario& scenario, const protocol::ControllerSettings& team) {
   constexpr double kSeldom = 0.1, kOfWait = 0.05;
-  if (!team.evict || team.evict->zone > 0) return false;
+  const auto shares_bursts = [](const world::LinkRule& rule) {
+    return rule.loss && rule.loss->bursts && !rule.loss->bursts->shared.empty();
+  };
+  if (!team.evict || team.evict->zone > 0 || world::any_link_rule(scenario.world, shares_bursts))
+    return false;
   double crashes = 0;  // in a second
   for (const world::RandomCrashes& fault : scenario.world.faults.random_crashes) {
     if (!fault.is_timing_only)

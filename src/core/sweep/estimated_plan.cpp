@@ -69,6 +69,7 @@ bool counts_few_phases(const Plan& plan) {
 Plan with_estimate(Plan plan, const std::optional<std::string>& down_to) {
   plan.base.down_to.reset();
   plan.not_estimable.clear();
+  if (!down_to) plan.judged_states.clear();
   for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
     plan.worlds[w].estimate_ns = 0;
     if (down_to) plan_estimate(plan, plan.world(w).scenario, w);

@@ -55,11 +55,14 @@ Trips trips_in(const World& world) {
 std::expected<void, Skipped> add_times(const World& world, const Want& want, Measured& measured,
                                        Budget& budget, const Control& control) {
   if (!want.times) return {};
-  if (add_crashes(world, want, measured))
-    budget.spend(
-        std::min(rare::expected_crashes_ns(world.scenario),
-                 crash_budget_ns(world.scenario, static_cast<double>(measured.count.tally.messages),
-                                 want.worlds)));
+  if (add_crashes(world, want, measured)) {
+    constexpr double kOfMemberNs = 1e6;  // The first crashes are timed whatever the budget is.
+    const scenario::Scenario& own = world.scenario;
+    const auto messages = static_cast<double>(measured.count.tally.messages);
+    budget.spend(std::min(rare::expected_crashes_ns(own),
+                          std::max(crash_budget_ns(own, messages, want.worlds),
+                                   kOfMemberNs * static_cast<double>(own.push.to.size()))));
+  }
   const double share_ns =
       want.is_one_of_many ? 0 : budget::kLongRunsNs / static_cast<double>(want.worlds);
   auto times = long_times(

@@ -83,8 +83,9 @@ std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const 
   const bool is_steered = steering != nullptr && steering->steers_messages();
   const bool is_tcp = law.transport == Transport::tcp;
   path->remembers = (steering != nullptr && steering->needs_every_link()) ||
-                    law.duplicate > 0 || (law.order == Order::fifo && !is_tcp) || law.correlation_time.ns > 0 ||
-                    law.record || law.queue.bytes_per_second > 0 || !truth_->hold_ups(from, to).empty() ||
+                    law.duplicate > 0 || (law.order == Order::fifo && !is_tcp) ||
+                    law.correlation_time.ns > 0 || law.record || law.queue.bytes_per_second > 0 ||
+                    !truth_->hold_ups(from, to).empty() ||
                     !truth_->route_shifts(from, to).empty() || !truth_->backlogs(from, to).empty();
   constexpr std::size_t kLargeTeam = 256;
   path->connects_late = is_tcp && !path->remembers && !law.bursts && !law.tcp.redial_after &&
@@ -119,8 +120,8 @@ Passage Network::transmit_steered(SimInstant t, Path& path, const random::Stream
 
 Passage Network::transmit_by_link(SimInstant t, Path& path, std::uint64_t index, NodeId from,
                                   NodeId to, std::int64_t bytes) {
-  PairLinks::Pair& pair =
-      pairs_->of(from, to, path.bursts || path.connects_late, path.bursts ? &*path.bursts : nullptr);
+  const bool has_draws = path.bursts || path.connects_late;
+  PairLinks::Pair& pair = pairs_->of(from, to, has_draws, path.bursts ? &*path.bursts : nullptr);
   if (t < pair.calm_until) {
     if (path.cuts.covers(t)) return {Fate::cut, {}, {}};
     if (path.may_lose && path.loses(pair.loss_draws.bits(index))) return {Fate::lost, {}, {}};

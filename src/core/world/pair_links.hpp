@@ -40,8 +40,8 @@ class PairLinks {
   PairLinks(const Cluster& cluster, const random::StreamFactory& streams, SimInstant begin)
       : cluster_(cluster), streams_(streams), begin_(begin), by_sender_(cluster.size()) {}
 
-  /// `bursts` is null unless they are all that the link remembers. The result is valid until the
-  /// next call.
+  /// `has_draws`: the pair may send without a link. `bursts` is null unless they are all that the
+  /// link remembers. The result is valid until the next call.
   Pair& of(NodeId from, NodeId to, bool has_draws, const BurstLaw* bursts) {
     Pair* const known = by_sender_[from.value].find(to.value);
     return known != nullptr ? *known : add(from, to, has_draws, bursts);

@@ -59,6 +59,13 @@ class FewForAll(ProgramTest):
             joint = [row["estimated"] for row in csv.DictReader(table) if row["state"] == "majority"]
         self.assertNotIn("no target", joint[-1])
 
+    @slow
+    def test_the_wait_of_a_short_window_can_collapse(self):
+        scenario = {**mesh(60, 0, []), "link": {"delay": "1ms..300ms"}, "sweep": {"threshold": [30, 40]},
+                    "detectors": [{"phi_normal": {"threshold": 30, "window": 10}}]}
+        counted = self.rows("sweep", scenario, "--down-to", "none", "--set", "duration=4h")["first"]
+        self.assertGreater(self.rows("sweep", scenario)["first"][RATE + "_hi"], counted[RATE + "_lo"])
+
     def test_a_backup_router_misses_three_adverts(self):
         scenario = {"nodes": {"n": 3}, "watch": {"vrrp": {"members": "n"}}, "link": {"delay": "2ms", "loss": 0.002},
                     "duration": "1m", "down_to": "1/year"}

@@ -328,8 +328,11 @@ MeasuredLines lines_of(const Conclusion& c, const sweep::Control& control) {
   // The points of a curve multiply the work on groups.
   const bool is_dear =
       price_of(plan).estimate_ns > budget::kAllCurvesNs || (c.is_searched() && plan.has_groups);
-  measure_lines(plan, c.grid, out,
-                is_dear && !c.grid.facts.entries.is_system ? c.choice.best : std::nullopt, control);
+  const bool has_line =
+      c.choice.best && !c.grid.facts.entries.is_system &&
+      are_pairs_independent(
+          world_of_cell(plan, static_cast<std::size_t>(c.choice.best->cell)).scenario);
+  measure_lines(plan, c.grid, out, is_dear && has_line ? c.choice.best : std::nullopt, control);
   return out;
 }
 

@@ -50,7 +50,8 @@ struct SearchLine {
   std::vector<Wait> steps = {};  ///< They ascend. A detector without a wait has one.
   std::optional<std::size_t> longest = {};   ///< The last step within the time limit.
   std::optional<std::size_t> shortest = {};  ///< The first step that seems quiet enough.
-  /// Even a long estimate has left only a bound far above the limit, so more of them tell nothing.
+  /// Even a long estimate has ended with nothing, or with a bound far above the limit. More of them
+  /// would tell nothing.
   bool is_vague = false;
 
   /// The last step of at least this grade that tolerates no more than this, or else the first.

@@ -85,11 +85,12 @@ void distrust_wide_bounds(SearchLine& line) {
   }
 }
 
-// The table measures again, with other luck. So a time at the very limit does not count.
-bool is_in_time(const Judgement& judged) {
+// The table measures again, with other luck. So a time at the very limit does not count, and one
+// that is not proved counts as longer.
+void note_time(const Judgement& judged, Probed& out) {
   constexpr double kIfProved = 0.995, kIfOpen = 0.9;
-  return judged.verdict != Verdict::missed &&
-         judged.excess <= (judged.verdict == Verdict::met ? kIfProved : kIfOpen);
+  out.time_share = judged.excess * (judged.verdict == Verdict::undecided ? kIfProved / kIfOpen : 1);
+  out.is_in_time = judged.verdict != Verdict::missed && out.time_share <= kIfProved;
 }
 
 }  // namespace
@@ -205,11 +206,8 @@ bool Probes::time(SearchLine& line, const std::vector<std::size_t>& steps,
   }
   const auto results =
       judge_all(all, with_limits_on(question, false), rare::Precision::side_unseen);
-  for (const auto& [place, judged] : results.value_or(Results())) {
-    Probed& probed = line.steps[place.first].probed[place.second];
-    probed.time_share = judged.excess;
-    probed.is_in_time = is_in_time(judged);
-  }
+  for (const auto& [place, judged] : results.value_or(Results()))
+    note_time(judged, line.steps[place.first].probed[place.second]);
   return results.has_value();
 }
 
@@ -229,6 +227,7 @@ bool Probes::count(SearchLine& line, const std::vector<std::size_t>& steps,
   }
   const Question limits = with_limits_on(question, true);
   const auto results = judge_all(all, limits, precision);
+  line.is_vague = line.is_vague || (!results && !all.empty());
   if (!results) return false;
   const scenario::Scenario& own = all.front().world.scenario;
   const bool only_counts = !own.down_to || rare::only_counts_loss(own);

@@ -26,9 +26,16 @@ namespace {
 enum class Density : std::uint8_t { least, sparse, dense };
 
 double table_ns(const sweep::Plan& plan) {
+  constexpr double kOfPairNs = 3e4;  // to set it up
   const sweep::Price price = price_of(plan);
   double out = price.estimate_ns + price.crashes_ns;
-  for (std::size_t w = 0; w < plan.worlds.size(); ++w) out += sweep::count_ns(plan.world(w));
+  for (std::size_t w = 0; w < plan.worlds.size(); ++w) {
+    const sweep::World world = plan.world(w);
+    const protocol::PushSettings& push = world.scenario.push;
+    const auto pairs =
+        static_cast<double>(world.scenario.team ? 0 : push.from.size() * push.most_monitors());
+    out += sweep::count_ns(world) + kOfPairNs * pairs;
+  }
   return out;
 }
 

@@ -15,6 +15,7 @@
 #include "loading/add_ons.hpp"
 #include "loading/question_plan.hpp"
 #include "rare/estimate.hpp"
+#include "rare/vouched.hpp"
 #include "scenario/target_period.hpp"
 #include "scenario/target_words.hpp"
 #include "sweep/estimated_plan.hpp"
@@ -97,16 +98,22 @@ bool lacks_alarms(const Conclusion& c) {
          (c.choice.ground == Ground::open && best.seems_quiet && !best.is_surely_quiet);
 }
 
+// A dear sweep has estimated only the states of its own limits, so it needs these.
+std::optional<NextStep> judged_state(const Conclusion& c, const sweep::Plan& plan,
+                                     const Question& question) {
+  if (!question.can_estimate || !c.choice.best || !lacks_alarms(c) ||
+      c.grid.reasons_to_count[c.choice.best->counted_because] != rare::kNotNeeded)
+    return std::nullopt;
+  NextStep step{
+      NextStep::Kind::estimate, {}, 1e-9 * (sweep::expected_ns(plan) + price_of(plan).estimate_ns)};
+  for (const Target& target : question.targets) step.add.append_range(option_for(target, 1));
+  return step;
+}
+
 std::optional<NextStep> estimate(const Conclusion& c, const sweep::Plan& plan,
                                  const Question& question) {
   constexpr double kSame = 0.99;
   if (!question.can_estimate || !lacks_alarms(c)) return std::nullopt;
-  if (c.grid.reasons_to_count[c.choice.best->counted_because] == rare::kNotNeeded) {
-    NextStep step{NextStep::Kind::estimate, {}};
-    for (const Target& target : question.targets) step.add.append_range(option_for(target, 1));
-    step.seconds = 1e-9 * (sweep::expected_ns(plan) + price_of(plan).estimate_ns);
-    return step;
-  }
   const std::string down_to = loading::depth_for(plan, question.targets);
   const double depth = scenario::parse_down_to(down_to).value() * kOnceAMonth;
   const bool is_new = !has_estimate(plan) || (!is_proved(c.choice) && c.choice.best->is_estimated &&
@@ -151,6 +158,7 @@ std::optional<NextStep> longer_run(const Conclusion& c, const sweep::Plan& plan,
 
 std::optional<NextStep> step_after(const Conclusion& c, const sweep::Plan* plan,
                                    const Question& question) {
+  if (auto step = plan != nullptr ? judged_state(c, *plan, question) : std::nullopt) return step;
   if (!is_proved(c.choice) && c.unlisted())
     return NextStep{NextStep::Kind::unlisted_value, axis_options(*c.unlisted())};
   if (c.curves.safer && c.robustness.headroom && c.robustness.headroom->is_short())

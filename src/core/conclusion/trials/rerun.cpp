@@ -82,8 +82,10 @@ sweep::World with_few_nodes(sweep::World world, const Question& question) {
   if (!own.down_to || !are_pairs_independent(own) || needs_tail(question) ||
       rare::last_set_time(own).ns > 0 || rare::has_one_offs(own))
     return world;
+  const auto pairs = static_cast<double>(own.push.from.size() * own.push.most_monitors());
   const double share =
-      budget::kRerunOfAllNodesHeartbeats / planned_heartbeats(sweep::plan_of({world}));
+      std::min(budget::kRerunOfAllNodesPairs / pairs,
+               budget::kRerunOfAllNodesHeartbeats / planned_heartbeats(sweep::plan_of({world})));
   if (share < 0.5) rare::sample_senders(own, share);
   return world;
 }

@@ -396,9 +396,10 @@ std::optional<Duration> measure_patience(TeamWorld& team, const OpenEndedWorld& 
 
 double expected_crashes_ns(const scenario::Scenario& scenario) {
   constexpr double kOfMember = 8e3, kOverTcp = 6;  // in a trial
-  return std::max(budget::kCheapCrashesNs, kEnough * kOfMember *
-                                               static_cast<double>(members_in_trials(scenario)) *
-                                               (world::has_tcp(scenario.world) ? kOverTcp : 1));
+  return std::max(budget::kCheapCrashesNs,
+                  kEnough * kOfMember *
+                      static_cast<double>(with_few_watched(scenario).push.to.size()) *
+                      (world::has_tcp(scenario.world) ? kOverTcp : 1));
 }
 
 std::optional<qos::Tally> crash_experiments(const scenario::Scenario& whole,

@@ -30,6 +30,8 @@ using scenario::Scenario;
 // A large team gets more than the usual budget, because an interval needs some hundred trials,
 // whatever each one costs.
 constexpr double kTrialsInBudget = 1500;
+// The trials of crashes are many and long. Only a wide interval gets this larger budget.
+constexpr double kForCrashes = 3;
 
 Scenario without_faults(Scenario scenario) {
   scenario.world.faults = {};
@@ -161,8 +163,6 @@ class TeamEstimate {
     const double part =
         (is_unseen ? kPartIfUnseen : 1) *
         std::min(1 / static_cast<double>(in_a_row_), budget_ / 4 / of_trial / wanted);
-    // The trials of crashes are many and long. Only a wide interval gets this larger budget.
-    constexpr double kForCrashes = 3;
     usual_budget_ = budget_;
     if (!struck_.scenario.world.faults.random_crashes.empty() && team_.judged_share == 1)
       budget_ = std::min(kForCrashes * budget_, budget::kMostTeamEstimateNs);
@@ -280,7 +280,7 @@ class TeamEstimate {
                                         const qos::Estimate& rate) const {
     constexpr double kSmoothRatio = 1.25, kRough = 3, kForLimit = 0.4, kForTight = 0.9,
                      kUsualLimit = 1;
-    const double for_smooth = 0.2 * usual_budget_ / budget_;
+    const double for_smooth = 0.2 * std::min(usual_budget_, budget::kLongTeamEstimateNs) / budget_;
     const RowGoal goal = goal_of(row);
     const double lo = rate.lo.value_or(0), hi = *rate.hi;
     if (!goal.is_wanted || hi < kLowest * task_.down_to || hi <= kSmoothRatio * lo) return 0;
@@ -400,7 +400,7 @@ bool only_counts_loss(const Scenario& scenario) {
   const TeamLinks links(team);
   if (links.is_harmless()) return team.family > Family::raft && has_timing_noise(scenario);
   if (!can_tilt(team, links, kLongestTime)) return true;
-  if (links.lasting_delay().ns == 0) return false;
+  if (links.lasting_delay().ns == 0 || !team.has_leader()) return false;
   return !can_tilt(team, links,
                    patience_of_team(steady_part(scenario), {scenario.detectors.front()}));
 }
@@ -437,9 +437,15 @@ std::size_t members_in_trials(const Scenario& scenario) {
 double expected_team_ns(const Scenario& scenario, std::size_t settings) {
   constexpr double kOfMember = 2e4, kUsualShare = 0.5;  // in a trial
   const auto members = static_cast<double>(members_in_trials(scenario));
-  if (scenario.team)
-    return kUsualShare * std::clamp(kTrialsInBudget * members * kOfMember, budget::kTeamEstimateNs,
-                                    budget::kMostTeamEstimateNs);
+  if (scenario.team) {
+    // A count seldom gets precise, so it takes the whole budget.
+    const bool counts = family_of(scenario) == Family::other && only_counts_loss(scenario);
+    const double share = !counts                                        ? kUsualShare
+                         : scenario.world.faults.random_crashes.empty() ? 1
+                                                                        : kForCrashes;
+    return share * std::clamp(kTrialsInBudget * members * kOfMember, budget::kTeamEstimateNs,
+                              budget::kMostTeamEstimateNs / std::max(1.0, share));
+  }
   // Gossip mostly uses its whole budget. These are the costs of one round for a pair.
   constexpr double kRounds = 25'000, kOfNews = 60, kOfJudging = 300, kOfSetting = 80;
   const double of_member =

@@ -122,8 +122,13 @@ struct Circle {
 bool can_tilt(const TeamWorld& team, const TeamLinks& links, Duration patience) {
   // Beside so long a wait, a delay is next to nothing of a silence.
   constexpr std::int64_t kOfDelay = 8;
+  // Only the states of a leader all wait about as long as the slowest one.
+  const auto* const controller = std::get_if<protocol::ControllerSettings>(&team.scenario.watch);
+  const Duration wait = controller != nullptr ? controller->grace
+                        : team.has_leader()   ? patience
+                                              : Duration{};
   // Two members that push have no choice. They miss rounds only when their draws find no partner.
-  return team.family != Family::other && links.lasting_delay() <= patience / kOfDelay &&
+  return team.family != Family::other && links.lasting_delay() <= wait / kOfDelay &&
          (team.family != Family::push_gossip || team.members.size() > 2);
 }
 

@@ -18,12 +18,21 @@ class AffectedPairs {
       : nodes_(what == What::nodes),
         push_(&scenario.push),
         senders_(role(scenario, scenario.push.from)),
-        monitors_(role(scenario, scenario.push.to)) {}
+        monitors_(role(scenario, scenario.push.to)) {
+    if (push_->hearers.empty()) return;
+    senders_.partners.resize(senders_.has.size());
+    monitors_.partners.resize(senders_.has.size());
+    for (std::size_t i = 0; i < push_->from.size(); ++i) {
+      senders_.partners[push_->from[i].value] = push_->hearers[i];
+      for (const NodeId monitor : push_->hearers[i])
+        monitors_.partners[monitor.value].push_back(push_->from[i]);
+    }
+  }
 
   // The pairs with a sender in `from` and a monitor in `to`. No node watches itself. REQUIRES:
   // neither list repeats a node.
   [[nodiscard]] double between(const Nodes& from, const Nodes& to) const {
-    if (!nodes_ && !push_->hearers.empty()) return count_one_by_one(marked(from), marked(to));
+    if (!nodes_ && !push_->hearers.empty()) return pairs_among(senders_, from, marked(to));
     return count(number(senders_, from), number(monitors_, to), [&] {
       std::vector<NodeId> both;
       Nodes a = from, b = to;
@@ -45,25 +54,27 @@ class AffectedPairs {
     const auto none = [] { return 0.0; };
     std::vector<double> out;
     out.reserve(sides.a.size());
+    const std::vector<bool> in_b = marked(sides.b);
     for (const NodeId node : sides.a) {
-      if (!push_->hearers.empty()) {
-        out.push_back(between({{node}, sides.b, sides.direction}));
-        continue;
-      }
       const bool sends = senders_.has[node.value] && sides.direction != world::Direction::b_to_a;
       const bool hears = monitors_.has[node.value] && sides.direction != world::Direction::a_to_b;
+      if (!nodes_ && !push_->hearers.empty()) {
+        out.push_back((sends ? pairs_among(senders_, {node}, in_b) : 0) +
+                      (hears ? pairs_among(monitors_, {node}, in_b) : 0));
+        continue;
+      }
       out.push_back((sends ? count(1, monitors, none) : 0) + (hears ? count(senders, 1, none) : 0));
     }
     return out;
   }
   // The pairs whose sender is one of `nodes`.
   [[nodiscard]] double watched(const Nodes& nodes) const {
-    if (!nodes_ && !push_->hearers.empty()) return count_one_by_one(marked(nodes), monitors_.has);
+    if (!nodes_ && !push_->hearers.empty()) return pairs_among(senders_, nodes, monitors_.has);
     return count(number(senders_, nodes), monitors_.all, [&] { return number_of_both(nodes); });
   }
   // The pairs whose monitor is one of `nodes`.
   [[nodiscard]] double watching(const Nodes& nodes) const {
-    if (!nodes_ && !push_->hearers.empty()) return count_one_by_one(senders_.has, marked(nodes));
+    if (!nodes_ && !push_->hearers.empty()) return pairs_among(monitors_, nodes, senders_.has);
     return count(senders_.all, number(monitors_, nodes), [&] { return number_of_both(nodes); });
   }
   [[nodiscard]] bool watches(NodeId node) const { return monitors_.has[node.value]; }
@@ -72,6 +83,7 @@ class AffectedPairs {
   struct Role {
     std::vector<bool> has;  // by node
     double all = 0;
+    std::vector<Nodes> partners = {};  // by node, if each sender has its own monitors
   };
   static Role role(const scenario::Scenario& scenario, const Nodes& nodes) {
     Role role{std::vector<bool>(scenario.world.cluster.size()), static_cast<double>(nodes.size())};
@@ -92,13 +104,11 @@ class AffectedPairs {
     for (const NodeId node : nodes) out[node.value] = true;
     return out;
   }
-  // For scenarios in which each sender has its own monitors.
-  [[nodiscard]] double count_one_by_one(const std::vector<bool>& from,
-                                        const std::vector<bool>& to) const {
+  // The pairs of these nodes with the marked ones, if each sender has its own monitors.
+  static double pairs_among(const Role& role, const Nodes& nodes, const std::vector<bool>& others) {
     double pairs = 0;
-    for (std::size_t i = 0; i < push_->from.size(); ++i) {
-      if (!from[push_->from[i].value]) continue;
-      for (const NodeId monitor : push_->monitors_of(i)) pairs += to[monitor.value] ? 1 : 0;
+    for (const NodeId node : nodes) {
+      for (const NodeId partner : role.partners[node.value]) pairs += others[partner.value] ? 1 : 0;
     }
     return pairs;
   }
