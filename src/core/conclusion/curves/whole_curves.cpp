@@ -325,14 +325,12 @@ MeasuredLines lines_of(const Conclusion& c, const sweep::Control& control) {
   const double most_ns = c.is_searched() ? 2 * budget::kTableWithCurvesNs : budget::kCurvesNs;
   const auto is_listed = [](const auto& one) { return one.listed().size() == one.points.size(); };
   if (!std::ranges::all_of(out, is_listed) || price_of(plan).estimate_ns >= most_ns) return out;
-  // The points of a curve multiply the work on groups.
+  // The points of a curve multiply the work on groups. Teams have a high price, but no such points.
+  const bool has_teams = std::ranges::any_of(plan.worlds, &sweep::WorldOutline::coupled);
   const bool is_dear =
       price_of(plan).estimate_ns > budget::kAllCurvesNs || (c.is_searched() && plan.has_groups);
-  const bool has_line =
-      c.choice.best && !c.grid.facts.entries.is_system &&
-      are_pairs_independent(
-          world_of_cell(plan, static_cast<std::size_t>(c.choice.best->cell)).scenario);
-  measure_lines(plan, c.grid, out, is_dear && has_line ? c.choice.best : std::nullopt, control);
+  const bool aims = is_dear && !has_teams && !c.grid.facts.entries.is_system;
+  measure_lines(plan, c.grid, out, aims ? c.choice.best : std::nullopt, control);
   return out;
 }
 
