@@ -13,6 +13,7 @@
 #include <ranges>
 #include <set>
 
+#include "rare/model_queries.hpp"
 #include "rare/node_kinds.hpp"
 #include "scenario/node_sample.hpp"
 #include "scenario/pair_traits.hpp"

@@ -183,6 +183,7 @@ class FaultCollector {
     if (fault.node != nullptr) return {{*fault.node}};
     if (fault.together != nullptr) return {*fault.together};
     std::vector<std::vector<NodeId>> places;
+    places.reserve(fault.target->nodes.size() + fault.target->places.size());
     for (const NodeId each : fault.target->nodes) places.push_back({each});
     for (const auto& place : fault.target->places) places.push_back(place.nodes);
     return places;
