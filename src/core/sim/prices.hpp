@@ -21,4 +21,7 @@ inline constexpr double kEstimateOfGroupNs = 2e8, kEstimateOfSettingNs = 1e6,
 /// The incidents of a choice.
 inline constexpr double kIncidentsOfChoiceNs = 2e8;
 
+/// For each member of a team: the crash experiments that are made whatever their budget is.
+inline constexpr double kFirstCrashesNs = 1e6;
+
 }  // namespace flatline::sim::price

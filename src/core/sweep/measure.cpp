@@ -10,6 +10,7 @@
 #include "flatline/detect/registry.hpp"
 #include "rare/scripted.hpp"
 #include "rare/teams/team_estimate.hpp"
+#include "sim/prices.hpp"
 #include "sim/uncertainty/team_crashes.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/long_times.hpp"
@@ -56,12 +57,12 @@ std::expected<void, Skipped> add_times(const World& world, const Want& want, Mea
                                        Budget& budget, const Control& control) {
   if (!want.times) return {};
   if (add_crashes(world, want, measured)) {
-    constexpr double kOfMemberNs = 1e6;  // The first crashes are timed whatever the budget is.
     const scenario::Scenario& own = world.scenario;
     const auto messages = static_cast<double>(measured.count.tally.messages);
-    budget.spend(std::min(rare::expected_crashes_ns(own),
-                          std::max(crash_budget_ns(own, messages, want.worlds),
-                                   kOfMemberNs * static_cast<double>(own.push.to.size()))));
+    budget.spend(
+        std::min(rare::expected_crashes_ns(own),
+                 std::max(crash_budget_ns(own, messages, want.worlds),
+                          sim::price::kFirstCrashesNs * static_cast<double>(own.push.to.size()))));
   }
   const double share_ns =
       want.is_one_of_many ? 0 : budget::kLongRunsNs / static_cast<double>(want.worlds);
