@@ -9,6 +9,7 @@
 #include "scenario/axis_places.hpp"
 #include "scenario/shapes_scenario.hpp"
 #include "scenario/time_range.hpp"
+#include "scenario/way_documents.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -245,7 +246,10 @@ class SweepReader {
     std::size_t found = 0;
     std::optional<std::string> first;  // what the first value gives
     bool changes = count < 2;
+    const bool is_of_ways = is_axis_of_ways(sweep_.axes[axis].name) && known_.empty();
+    const auto parts = is_of_ways ? WayDocuments::of(context_.document()) : std::nullopt;
     for (std::size_t i = 0; i < count && found < kMostProblemsPerAxis; i += step) {
+      if (changes && parts && step == 1 && is_valid_way(parts->for_way(i), draft.values[i])) continue;
       const Spot& spot = draft.spots.empty() ? draft.spot : draft.spots[i];
       const auto changed = with_value_at(document, draft.places_in(way), draft.values[i], "");
       if (!changed) {
@@ -270,6 +274,11 @@ class SweepReader {
       }
     }
     return changes;
+  }
+
+  bool is_valid_way(const Document& document, const std::string& way) {
+    const auto alone = document.with("/watch", way, "");
+    return alone && read_alone(alone.value());
   }
 
   Result<Scenario> read_alone(const Document& document) {

@@ -106,33 +106,6 @@ std::string text_of(const scenario::Matrix& matrix) {
   return text;
 }
 
-std::vector<NodeId> watched_nodes(const Scenario& world) {
-  if (const auto* lease = std::get_if<protocol::LeaseSettings>(&world.watch)) return lease->holders;
-  if (world.team && !world.team->watched.empty()) return world.team->watched;
-  std::vector<NodeId> out;
-  for (std::size_t i = 0; i < world.push.from.size(); ++i) {
-    if (!world.push.monitors_of(i).empty()) out.push_back(world.push.from[i]);
-  }
-  return out;
-}
-
-void add_entry(const Scenario& world, std::size_t first_cell, results::WatchEntries& entries) {
-  const std::vector<NodeId> nodes = watched_nodes(world);
-  const scenario::Node written = scenario::nodes_node(world.world.cluster, nodes);
-  std::vector<std::string> names;
-  for (const scenario::Member& one : written.members) names.push_back(one.value.text);
-  if (names.size() > 3) names = {names[0], names[1], "others"};
-  results::WatchEntry entry{static_cast<std::int64_t>(first_cell),
-                            "group " + (names.empty() ? written.text : joined(names, " and ")),
-                            {},
-                            world.detectors.size() == 1};
-  for (const NodeId node : nodes) entry.nodes.insert(world.world.cluster.name(node));
-  entries.is_system =
-      (entries.all.size() == 1 || entries.is_system) &&
-      std::ranges::none_of(entries.all, [&](const auto& one) { return one.overlaps(entry); });
-  entries.all.push_back(std::move(entry));
-}
-
 }  // namespace
 
 void plan_estimate(Plan& plan, const Scenario& scenario, std::size_t w) {
@@ -225,6 +198,11 @@ Result<Plan> Planner::plan(bool use_axes, std::size_t cells_at_once) {
         document_.file(), 0, "/sweep/where", "no combination of the axes is left", {}, {}};
   }
   if (auto problem = settle_warm_up(plan)) return *std::move(problem);
+  if (ways_) {
+    PlanSummary of_cluster;
+    of_cluster.add(base_, 0);
+    summary_.nodes = of_cluster.nodes;
+  }
   if (summary_.entries.is_system) axes_[*way_axis_].is_setting = false;
   for (const PlacedAxis& axis : axes_) {
     if (!axis.of_detectors) plan.settings.push_back(axis.is_setting);
@@ -291,6 +269,11 @@ void Planner::place_axes(bool all, Problems& problems) {
     if (scenario::is_axis_of_ways(axis.name)) way_axis_ = axes_.size();
     axes_.push_back(std::move(placed));
   }
+  const auto keeps_cluster = [](const PlacedAxis& axis) {
+    return axis.is_setting || scenario::is_axis_of_ways(axis.axis.name);
+  };
+  if (way_axis_ && std::ranges::all_of(axes_, keeps_cluster))
+    ways_ = scenario::WayDocuments::of(with_sweep_);
   if (!all || base_.sweep.where.empty()) return;
   where_text_ = where_with_values(base_.sweep, document_, base_);
   auto condition = scenario::Condition::parse(where_text_, base_.sweep.axes);
@@ -328,7 +311,7 @@ Planner::Values Planner::values_of(const Choice& choice) const {
 }
 
 void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
-  const auto made = read(choice);
+  const auto made = read_for_planning(choice);
   if (!made.ok()) {
     if (!is_left_out(choice))
       problems.insert(problems.end(), made.problems().begin(), made.problems().end());
@@ -374,7 +357,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   }
   if (document_.watches_in_several_ways() &&
       std::exchange(last_way_, way_of(choice)) != way_of(choice))
-    add_entry(world.scenario, plan.cells, summary_.entries);
+    add_entry(world.scenario, plan.cells);
   note_sample(choice, world);
   if (world.scenario.down_to != base_.down_to && problems.empty())
     problems.push_back({document_.file(), 0, "/sweep", "down_to is an axis",
@@ -399,8 +382,7 @@ void Planner::add_world(Plan& plan, const Choice& choice, Problems& problems) {
   if (!world.scenario.warm_up) longest_ = std::max(longest_, world.scenario.duration);
 }
 
-Result<World> Planner::read(const Choice& choice) const {
-  scenario::Document document = document_;
+Result<World> Planner::read(const Choice& choice, scenario::Document document) const {
   World world;
   for (std::size_t i = 0; i < axes_.size(); ++i) {
     if (axes_[i].of_detectors) continue;

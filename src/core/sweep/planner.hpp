@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "results/sha256.hpp"
+#include "scenario/way_documents.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/plan.hpp"
 #include "sweep/work_size.hpp"
@@ -102,7 +103,11 @@ class Planner : public std::enable_shared_from_this<Planner> {
                                     const Choice& own) const;
   void add_world(Plan& plan, const Choice& choice, Problems& problems);
   /// The scenario and the values of a combination, without cells.
-  [[nodiscard]] Result<World> read(const Choice& choice) const;
+  [[nodiscard]] Result<World> read(const Choice& choice) const { return read(choice, document_); }
+  [[nodiscard]] Result<World> read(const Choice& choice, scenario::Document document) const;
+  /// The same, but the cluster may lack groups that its way to watch does not concern.
+  [[nodiscard]] Result<World> read_for_planning(const Choice& choice) const;
+  void add_entry(const scenario::Scenario& world, std::size_t first_cell);
   /// Calls use(cell) for the cells of `world` from number `first` to before `last`, as far as
   /// `where` holds.
   void for_each_cell(const World& world, const Choice& world_choice, std::size_t first,
@@ -142,6 +147,8 @@ class Planner : public std::enable_shared_from_this<Planner> {
   // While the worlds are counted.
   bool names_files_ = false;  // the scenario or an axis does
   std::size_t cells_at_once_ = 0;
+  std::optional<scenario::WayDocuments> ways_;
+  std::set<std::string> watched_by_entries_;  // nodes, by name
   std::optional<std::size_t> last_way_;  // A list of ways is the outermost axis.
   std::vector<double> automatic_;  // by world: heartbeats that a second of automatic warm-up adds
   Duration to_elect_{};            // the longest of all worlds

@@ -12,6 +12,10 @@ namespace {
 constexpr std::array kSections{"watch",     "link",   "links", "faults", "detectors",
                                "reconnect", "clocks", "zones", "places", "nodes"};
 
+std::string text_of_world(const Result<World>& world) {
+  return world ? scenario::resolved_without_texts(world.value().scenario) : "";
+}
+
 }  // namespace
 
 void Planner::note_sample(const Choice& choice, const World& world) {
@@ -32,9 +36,10 @@ std::string Planner::samples_missed_by(const std::string& text) const {
   stored.place_axes(summary_.is_swept, problems);
   std::string out;
   for (const auto& [choice, resolved] : samples_) {
-    const Result<World> world = problems.empty() ? stored.read(choice) : problems;
-    if (!world || scenario::resolved_without_texts(world.value().scenario) != resolved)
-      out += resolved;
+    if (problems.empty() && text_of_world(stored.read_for_planning(choice)) == resolved) continue;
+    // The two may merely leave out other groups.
+    const std::string whole = ways_ ? text_of_world(read(choice)) : resolved;
+    if (!problems.empty() || text_of_world(stored.read(choice)) != whole) out += whole;
   }
   return out;
 }
