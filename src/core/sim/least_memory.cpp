@@ -14,7 +14,7 @@ double least_bytes_of(const scenario::Scenario& scenario) {
   if (scenario.team) {
     // A member that gossips keeps a counter and an instant for every member.
     const bool gossips = std::holds_alternative<protocol::GossipSettings>(scenario.watch);
-    return gossips ? senders * senders * 2 * sizeof(std::int64_t) : 0;
+    return gossips ? senders * senders * (sizeof(std::uint32_t) + sizeof(std::int64_t)) : 0;
   }
   // The pairs of a coupled world all run at once. Elsewhere only those of one sender have to.
   const auto monitors = static_cast<double>(scenario.push.most_monitors());

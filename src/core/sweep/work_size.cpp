@@ -31,7 +31,7 @@ struct UnitCosts {
 
 UnitCosts costs_of_team(const scenario::Scenario& scenario, double messages) {
   constexpr double kMemberNs = 2e4, kMemberBytes = 1e4;
-  constexpr double kCounterNs = 3, kConnectionNs = 3000, kConnectionBytes = 1500;
+  constexpr double kCounterNs = 1, kConnectionNs = 3000, kConnectionBytes = 1500;
   // The first election of Raft has many candidates, and each of them asks all members.
   constexpr double kElectionNs = 10, kElectionBytes = 4;
   const auto members = static_cast<double>(scenario.team->members.size());

@@ -43,12 +43,12 @@ class ReadAgain(ProgramTest):
     def test_every_command_refuses_what_cannot_fit_into_memory(self):
         self.write("huge.json", HUGE)
         for command in (["timeline"], ["tune"], ["explain", "causes"], ["compare", "huge.json"]):
-            self.refuse(1, [*command, "huge.json"], "out of memory", "16 TB")
+            self.refuse(1, [*command, "huge.json"], "out of memory", "12 TB")
 
     def test_a_shard_gets_the_memory_of_the_forecast(self):
-        """20,000 members keep 16 bytes about each other, which is 6.4 GB."""
+        """20,000 members keep 12 bytes about each other, which is 4.8 GB."""
         command = ("submit", self.write("huge.json", HUGE), "--set", "nodes=20000", "--to", "slurm", "--print")
-        self.assertIn(int(re.search(r"--mem=(\d+)G", self.succeed(*command).out)[1]), range(7, 13))
+        self.assertIn(int(re.search(r"--mem=(\d+)G", self.succeed(*command).out)[1]), range(5, 10))
         self.assertIn("too little", flowing(self.succeed(*command, "--memory", "2G").err))
 
     def test_each_variant_of_a_job_has_its_own_folder(self):
