@@ -1,6 +1,7 @@
 #include "flatline/protocol/session.hpp"
 
 #include <span>
+#include <utility>
 
 #include "protocol/member.hpp"
 #include "protocol/two_groups.hpp"
@@ -9,7 +10,7 @@ namespace flatline::protocol {
 namespace {
 
 constexpr TimerId kPing{0}, kTick{1}, kHandOver{2};
-constexpr std::int64_t kSessionBytes = 40;
+constexpr std::int64_t kSessionBytes = 40, kFurtherSessionBytes = 12;
 constexpr Dialogue kOnConnection = Dialogue::answers;
 
 struct SessionLetter {
@@ -17,7 +18,7 @@ struct SessionLetter {
     ping,     // client to server
     pong,     // and back
     collect,  // the leader asks a follower whom it has heard
-    heard,    // so it has heard this client
+    heard,    // so it has heard this client; one message has all of these letters
     ended     // the session is over, by the leader
   };
   Kind kind = Kind::ping;
@@ -105,13 +106,8 @@ class SessionFollower final : public NodeProgram {
 
   void on_message(Context& context, NodeId from, std::span<const std::byte> payload) override {
     const auto letter = read_as<SessionLetter>(payload);
-    const NodeId leader = team_->settings.servers.front();
     if (letter.kind == SessionLetter::Kind::collect) {
-      for (const std::uint32_t client : to_tell_) {
-        post(context, leader, {SessionLetter::Kind::heard, client, heard_[client]}, kOnConnection);
-        heard_[client] = 0;
-      }
-      to_tell_.clear();
+      report_clients(context);
     } else if (letter.kind == SessionLetter::Kind::ended) {
       post(context, team_->settings.watched[letter.client], letter, kOnConnection);
     } else {
@@ -120,6 +116,17 @@ class SessionFollower final : public NodeProgram {
   }
 
  private:
+  // One reply has all sessions, as in ZooKeeper's Learner.ping().
+  void report_clients(Context& context) {
+    if (to_tell_.empty()) return;
+    report_.clear();
+    for (const std::uint32_t client : to_tell_)
+      report_.push_back({SessionLetter::Kind::heard, client, std::exchange(heard_[client], 0)});
+    to_tell_.clear();
+    context.send(team_->settings.servers.front(), std::as_bytes(std::span(report_)),
+                 kSessionBytes + kFurtherSessionBytes * (std::ssize(report_) - 1), kOnConnection);
+  }
+
   void take_ping(Context& context, NodeId from, SessionLetter letter) {
     post(context, from, {SessionLetter::Kind::pong, letter.client, letter.session}, kOnConnection);
     if (known_[letter.client] != letter.session) {
@@ -136,6 +143,7 @@ class SessionFollower final : public NodeProgram {
   std::vector<std::uint64_t> heard_;  // sessions of clients since the leader has asked; or 0
   std::vector<std::uint64_t> known_;
   std::vector<std::uint32_t> to_tell_;
+  std::vector<SessionLetter> report_;  // keeps its memory
 };
 
 /// Counts the time of all sessions.
@@ -175,7 +183,12 @@ class SessionLeader final : public NodeProgram {
   }
 
   void on_message(Context& context, NodeId from, std::span<const std::byte> payload) override {
-    const auto letter = read_as<SessionLetter>(payload);
+    for (; !payload.empty(); payload = payload.subspan(sizeof(SessionLetter)))
+      take_letter(context, from, read_as<SessionLetter>(payload));
+  }
+
+ private:
+  void take_letter(Context& context, NodeId from, const SessionLetter& letter) {
     if (letter.kind == SessionLetter::Kind::ping)
       post(context, from, {SessionLetter::Kind::pong, letter.client, letter.session},
            kOnConnection);
@@ -190,7 +203,6 @@ class SessionLeader final : public NodeProgram {
     announce(context, letter.client, false);
   }
 
- private:
   struct Session {
     std::uint64_t number = 0;
     LocalInstant end{};

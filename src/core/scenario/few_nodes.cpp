@@ -153,10 +153,8 @@ Scenario with_few_watched(Scenario scenario) {
   // Enough that a few dead nodes are no large share, and that each server has several clients.
   constexpr std::size_t kNodes = 16, kOfServer = 8;
   if (const auto* sessions = std::get_if<protocol::SessionSettings>(&scenario.watch)) {
-    // A server reports all its clients on one connection, where one loss holds up the others.
-    if (sessions->servers.size() == 1 || !world::has_tcp(scenario.world))
-      keep_watched(scenario, *sessions, &protocol::SessionSettings::servers,
-                   kOfServer * sessions->servers.size());
+    keep_watched(scenario, *sessions, &protocol::SessionSettings::servers,
+                 kOfServer * sessions->servers.size());
   } else if (const auto* team = std::get_if<protocol::ControllerSettings>(&scenario.watch)) {
     if (!evicts_one_by_one(scenario, *team)) return scenario;
     protocol::ControllerSettings sample = *team;

@@ -8,6 +8,7 @@
 #include <cmath>
 #include <numeric>
 #include <utility>
+#include <variant>
 
 #include "base/plain_math.hpp"
 #include "base/text.hpp"
@@ -245,11 +246,15 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
   std::vector<Count> counts(out.rows_.size());
   std::vector<bool> can_be_tried(world.cells.size()), needs_episodes(world.cells.size());
   const WorldMeasurer measurer(world, tally);
+  // One run keeps the phases of pings and reports to the leader's ticks. Each trial has its own.
+  const bool keeps_ticks = std::holds_alternative<protocol::SessionSettings>(scenario.watch) &&
+                           world::loses_or_cuts(scenario.world) &&
+                           !rare::only_counts_loss(scenario);
   for (const auto& [setting, state, row] : rows) {
     const sim::JudgedSetting& judged = world.cells[setting].judged;
     const Count& count =
         counts[row] = {measurer.measure(row, 0, {}).measures, Exposure::in(tally, row, scenario),
-                       sim::counts_few_phases(scenario, judged, state)};
+                       keeps_ticks || sim::counts_few_phases(scenario, judged, state)};
     can_be_tried[setting] =
         !detect::is_program(*judged.info) && (left_out.empty() || !left_out[setting]);
     const qos::Estimate& monthly = monthly_of(count.measures);

@@ -24,11 +24,11 @@ class FewForAll(ProgramTest):
         rows = json.loads(self.succeed(command, "s.json", "--format", "json", "-q", *options).out)
         return {row["state"]: row for row in reversed(rows)}
 
-    def check_rate(self, row, truth, name=RATE):
+    def check_rate(self, row, truth):
         """The formulas are exact to a few per cent, so the interval gets 5 % more on each side."""
         self.assertEqual(row["estimated"], "down to 1/year")
-        self.assertLess(row[name + "_lo"] / 1.05, truth)
-        self.assertGreater(row[name + "_hi"] * 1.05, truth)
+        self.assertLess(row[RATE + "_lo"] / 1.05, truth)
+        self.assertGreater(row[RATE + "_hi"] * 1.05, truth)
 
     @slow
     def test_a_loss_counts_for_each_monitor(self):
@@ -84,6 +84,32 @@ class FewForAll(ProgramTest):
         scenario = {"nodes": {"n": 2, "s": 1}, "watch": {"lease": watch}, "link": {"delay": "2ms", "loss": 0.002},
                     "duration": "1m", "down_to": "1/year"}
         self.check_rate(self.rows("run", scenario)["acted"], MONTH_S * (1 - 0.998 ** 2) ** 3)
+
+    def check_against_count(self, scenario, state, duration):
+        """Many short runs meet all phases. The two 95 % intervals must overlap."""
+        estimate = self.rows("run", {**scenario, "duration": "10s"}, "--down-to", "1/year")[state]
+        count = self.rows("run", {**scenario, "duration": duration, "replications": 500}, "--down-to", "none")[state]
+        self.assertNotIn("counted", estimate["estimated"])
+        self.assertGreater(count["mistakes"], 30)
+        self.assertLess(estimate[RATE + "_lo"], count[RATE + "_hi"])
+        self.assertGreater(estimate[RATE + "_hi"], count[RATE + "_lo"])
+        return estimate
+
+    @slow
+    def test_a_late_report_of_a_follower_ends_many_sessions(self):
+        watch = {"clients": "c", "servers": "zk", "timeout": "3s", "tick": "1s"}
+        scenario = {"nodes": {"c": 120, "zk": 3}, "watch": {"session": watch},
+                    "link": {"round_trip": "2ms", "loss": 0.08, "transport": "tcp"}}
+        self.check_against_count(scenario, "acted", "1m")
+
+    @slow
+    def test_one_silent_connection_makes_a_sentinel_suspect(self):
+        scenario = {"nodes": {"m": 2, "s": 3}, "watch": {"quorum": {"monitors": "s", "of": "m", "timeout": "2s"}},
+                    "link": {"round_trip": "10ms", "loss": 0.1, "transport": "tcp"}}
+        self.check_against_count(scenario, "suspected", "5m")
+        scenario["link"]["loss"] = 0.005
+        vote = self.rows("run", {**scenario, "duration": "10s"}, "--down-to", "1/year")["acted"]
+        self.assertLess(vote[RATE + "_hi"], 0.1)
 
     @slow
     def test_a_large_team_loses_first_messages_too(self):

@@ -439,7 +439,7 @@ double expected_team_ns(const Scenario& scenario, std::size_t settings) {
   const auto members = static_cast<double>(members_in_trials(scenario));
   if (scenario.team) {
     // A count seldom gets precise, so it takes the whole budget.
-    const bool counts = family_of(scenario) == Family::other && only_counts_loss(scenario);
+    const bool counts = family_of(scenario) >= Family::session && only_counts_loss(scenario);
     const double share = !counts                                        ? kUsualShare
                          : scenario.world.faults.random_crashes.empty() ? 1
                                                                         : kForCrashes;

@@ -65,7 +65,11 @@ class RowSum {
       wants_count_ = count.hits < kTrusted && foreseen < 2 * variance * forced.work;
       if (!is_better && !is_more) {
         taken = TeamStrata::kForced;
-        hidden = heavier;
+        // A count without any false alarm bounds the rate too. Where suspicions are frequent, it
+        // does so for less work.
+        const bool bounds = count.hits == 0 && hidden > 0;
+        wants_count_ = wants_count_ || (bounds && hidden * counted.work < heavier * forced.work);
+        hidden = bounds ? std::min(hidden, heavier) : heavier;
       }
     } else if (forced.trials > 0 && forced.work < counted.work) {
       unseen_[TeamStrata::kForced] = std::exchange(hidden, 0);  // It may yet force a suspicion.

@@ -62,6 +62,10 @@ Family family_of(const scenario::Scenario& scenario) {
   if (const auto* lease = std::get_if<protocol::LeaseSettings>(&watch))
     return lease->grantors.size() > 1 && world::has_tcp(scenario.world) ? Family::other
                                                                         : Family::lease;
+  if (std::holds_alternative<protocol::SessionSettings>(watch)) return Family::session;
+  if (const auto* quorum = std::get_if<protocol::QuorumSettings>(&watch))
+    return quorum->product == protocol::QuorumSettings::Product::sentinel ? Family::sentinel
+                                                                          : Family::other;
   // Copies load the links, so that one false alarm can cause others.
   if (const auto* controller = std::get_if<protocol::ControllerSettings>(&watch))
     return controller->copy ? Family::other : Family::controller;

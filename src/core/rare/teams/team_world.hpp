@@ -22,6 +22,8 @@ enum class Family : std::uint8_t {
   vrrp,
   controller,
   lease,
+  session,
+  sentinel,
   other
 };
 Family family_of(const scenario::Scenario& scenario);

@@ -4,15 +4,18 @@
 #include "rare/teams/tilts.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
 #include <numeric>
 #include <optional>
+#include <ranges>
 #include <span>
 #include <tuple>
 #include <variant>
 
 #include "sim/short_run.hpp"
+#include "world/link_rules.hpp"
 
 namespace flatline::rare {
 
@@ -20,6 +23,7 @@ namespace flatline::rare {
 struct TiltEvent {
   SimInstant at{};
   std::size_t from = 0, to = 0, initiator = 0;
+  std::optional<std::size_t> target_of_sender, target_of_receiver;
   const TeamLinks::Link* link = nullptr;  // null for a choice
   double loss = 0;
   std::size_t failed = 0;  // the message has failed for each Tilt::late below this
@@ -30,16 +34,20 @@ namespace {
 
 // Each family lists the ways to its false alarms. A strong tilt succeeds for a whole patience in
 // about a third of its trials. A weak one serves where only some of the messages have to fail.
-std::vector<Tilt> tilts_of(Family family, double patience, bool has_classes) {
+std::vector<Tilt> tilts_of(Family family, double patience, bool has_classes, bool has_tcp) {
   const double rest = std::min(0.1, 1 / patience), strong = 1 - rest;
   // The fields are of_initiator, of_sender, of_receiver, failing, slots, crossing, has_companion.
   switch (family) {
-    case Family::probes:
+    case Family::probes: {
       // A probe fails if one message fails on each of its ways, which have two or four messages.
       // Where members differ, the losses may rather lie with the one that is probed.
-      return {{true, false, false, 1.0 / 3, 1.5},
-              {true, false, false, 0.25, 2},
-              {!has_classes, has_classes, has_classes, 0.5, 1.5}};
+      // The last tilt is for TCP, where a message fails only if its retries do too.
+      const std::array all{Tilt{true, false, false, 1.0 / 3, 1.5},
+                           Tilt{true, false, false, 0.25, 2},
+                           Tilt{!has_classes, has_classes, has_classes, 0.5, 1.5},
+                           Tilt{true, false, false, 0.85, 1.5}};
+      return {all.begin(), all.end() - (has_tcp ? 0 : 1)};
+    }
     case Family::raft:
       // A follower hears nothing; no follower does; or the leader misses its quorum.
       return {{false, false, true, strong, patience},
@@ -58,6 +66,13 @@ std::vector<Tilt> tilts_of(Family family, double patience, bool has_classes) {
               {true, false, false, 0.5, patience},
               {false, true, false, 0.7, patience},
               {false, true, true, 0.5, patience}};
+    case Family::session:
+    case Family::sentinel:
+      // An exchange fails on the way there or back, or one direction of a connection is silent.
+      return {{false, true, true, 0.55, patience},
+              {false, true, true, 0.8, patience},
+              {false, true, false, strong, patience},
+              {false, false, true, strong, patience}};
     case Family::push_gossip:
       return {{false, false, false, 0, patience, rest},
               {false, false, false, 0, patience, 0.35},
@@ -82,9 +97,21 @@ std::size_t fan_out_of(const scenario::Scenario& scenario) {
   return gossip == nullptr ? 0 : static_cast<std::size_t>(gossip->fan_out);
 }
 
-bool forces(const Tilt& tilt, std::size_t member, const TiltEvent& message) {
-  return (tilt.of_initiator && message.initiator == member) ||
-         (tilt.of_sender && message.from == member) || (tilt.of_receiver && message.to == member);
+// Only tilts whose targets are the members have an initiator, or steer gossip.
+bool forces(const Tilt& tilt, std::size_t target, const TiltEvent& message) {
+  return (tilt.of_initiator && message.initiator == target) ||
+         (tilt.of_sender && message.target_of_sender == target) ||
+         (tilt.of_receiver && message.target_of_receiver == target);
+}
+
+// The shortest silence that makes a false alarm, if that is known.
+Duration shortest_wait(const TeamWorld& team, Duration patience) {
+  const protocol::Protocol& watch = team.scenario.watch;
+  if (const auto* own = std::get_if<protocol::ControllerSettings>(&watch)) return own->grace;
+  if (const auto* own = std::get_if<protocol::SessionSettings>(&watch)) return own->timeout;
+  if (const auto* own = std::get_if<protocol::QuorumSettings>(&watch)) return own->patience();
+  // The states of a leader all wait about as long as the slowest one.
+  return team.has_leader() ? patience : Duration{};
 }
 
 // The usual probability that the message fails. Empty if the tilt leaves it alone.
@@ -122,13 +149,9 @@ struct Circle {
 bool can_tilt(const TeamWorld& team, const TeamLinks& links, Duration patience) {
   // Beside so long a wait, a delay is next to nothing of a silence.
   constexpr std::int64_t kOfDelay = 8;
-  // Only the states of a leader all wait about as long as the slowest one.
-  const auto* const controller = std::get_if<protocol::ControllerSettings>(&team.scenario.watch);
-  const Duration wait = controller != nullptr ? controller->grace
-                        : team.has_leader()   ? patience
-                                              : Duration{};
   // Two members that push have no choice. They miss rounds only when their draws find no partner.
-  return team.family != Family::other && links.lasting_delay() <= wait / kOfDelay &&
+  return team.family != Family::other &&
+         links.lasting_delay() <= shortest_wait(team, patience) / kOfDelay &&
          (team.family != Family::push_gossip || team.members.size() > 2);
 }
 
@@ -137,7 +160,7 @@ class Tilts::Script final : public TeamScript {
  public:
   struct Trial {
     std::int64_t first = 0, unforced = 0, end = 0;  // slots
-    std::size_t member = 0;
+    std::size_t target = 0;
     const Tilt* tilt = nullptr;
   };
 
@@ -168,12 +191,12 @@ class Tilts::Script final : public TeamScript {
     if (slot_of(at) < first_slot)
       return of_.team_.family == Family::probes ? world::Transmission{}
                                                 : TeamScript::transmit(from, to, at);
-    TiltEvent& message =
-        events.emplace_back(TiltEvent{at, place(from), place(to), place(initiator),
-                                      &links().of(from, to), loss_of(from, to, at)});
+    TiltEvent& message = events.emplace_back(TiltEvent{
+        at, place(from), place(to), place(initiator), of_.target_of(place(from), place(to)),
+        of_.target_of(place(to), place(from)), &links().of(from, to), loss_of(from, to, at)});
     const Trial* const trial = forcing(at);
     const std::optional<double> usual =
-        trial != nullptr && forces(*trial->tilt, trial->member, message)
+        trial != nullptr && forces(*trial->tilt, trial->target, message)
             ? unforced_failure(*trial->tilt, message)
             : std::nullopt;
     const world::Transmission fate = usual ? forced(*trial->tilt, message, *usual) : drawn(message);
@@ -194,14 +217,15 @@ class Tilts::Script final : public TeamScript {
     if (taken.size() >= std::min(of_.fan_out_, members - 1)) return to;  // It goes to a seed.
     std::size_t chosen = place(to);
     if (const Trial* const trial = forcing(at); trial != nullptr && trial->tilt->crossing < 1) {
-      const Circle circle(*trial->tilt, trial->member, members, place(from));
+      const Circle circle(*trial->tilt, trial->target, members, place(from));
       weights_.resize(members);
       for (std::size_t one = 0; one < members; ++one) weights_[one] = circle.weight(one);
       for (const std::size_t one : taken) weights_[one] = 0;
       weights_[place(from)] = 0;
       chosen = draws().pick(weights_, circle.left(taken));
     }
-    events.push_back({at, place(from), chosen, 0, nullptr, 0, 0, round_begins_, taken.size()});
+    events.push_back(
+        {at, place(from), chosen, 0, {}, {}, nullptr, 0, 0, round_begins_, taken.size()});
     choices.push_back(chosen);
     return of_.team_.members[chosen];
   }
@@ -280,8 +304,8 @@ class Tilts::Filter {
     return picked / static_cast<double>(of_.tilts_.size());
   }
   // A ratio that is capped only overstates a weight that is negligible anyway.
-  void scale(std::size_t tilt, std::size_t member, double ratio) {
-    double& own = forced_[tilt * of_.picked_.size() + member];
+  void scale(std::size_t tilt, std::size_t target, double ratio) {
+    double& own = forced_[tilt * of_.picked_.size() + target];
     own = std::min(own * ratio, 1e60);
   }
 
@@ -309,8 +333,9 @@ class Tilts::Filter {
       const double ratio =
           tilt.late < message.failed ? tilt.failing / *usual : (1 - tilt.failing) / (1 - *usual);
       if (tilt.of_initiator) scale(t, message.initiator, ratio);
-      if (tilt.of_sender) scale(t, message.from, ratio);
-      if (tilt.of_receiver) scale(t, message.to, ratio);
+      if (tilt.of_sender && message.target_of_sender) scale(t, *message.target_of_sender, ratio);
+      if (tilt.of_receiver && message.target_of_receiver)
+        scale(t, *message.target_of_receiver, ratio);
     }
   }
 
@@ -318,11 +343,28 @@ class Tilts::Filter {
     const std::span taken = std::span(script_.choices).subspan(choice.round_begins, choice.earlier);
     const std::size_t members = of_.picked_.size();
     const auto free = static_cast<double>(members - 1 - taken.size());
+    // All circles that hold none of the members of this round have the same ratio.
+    near_.assign({choice.from, choice.to});
+    near_.append_range(taken);
+    for (std::size_t i = near_.size(); i-- > 0;)
+      near_.push_back((near_[i] + members - 1) % members);
+    std::ranges::sort(near_);
+    near_.erase(std::ranges::unique(near_).begin(), near_.end());
+    std::size_t far = 0;
+    while (far < near_.size() && near_[far] == far) ++far;
     for (std::size_t t = 0; t < of_.tilts_.size(); ++t) {
-      for (std::size_t member = 0; of_.tilts_[t].crossing < 1 && member < members; ++member) {
+      if (of_.tilts_[t].crossing >= 1) continue;
+      const auto ratio_of = [&](std::size_t member) {
         const Circle circle(of_.tilts_[t], member, members, choice.from);
-        scale(t, member, circle.weight(choice.to) * free / circle.left(taken));
+        return circle.weight(choice.to) * free / circle.left(taken);
+      };
+      const double usual = far < members ? ratio_of(far) : 1;
+      std::size_t member = 0;
+      for (const std::size_t next : near_) {
+        for (; member < next; ++member) scale(t, member, usual);
+        scale(t, member++, ratio_of(next));
       }
+      for (; member < members; ++member) scale(t, member, usual);
     }
   }
 
@@ -330,8 +372,9 @@ class Tilts::Filter {
   const Script& script_;
   std::int64_t slot_;
   std::size_t next_ = 0;
-  std::vector<double> forced_;  // T, by tilt and member
-  double unforced_;             // A
+  std::vector<double> forced_;     // T, by tilt and target
+  double unforced_;                // A
+  std::vector<std::size_t> near_;  // keeps its memory
 };
 
 Tilts::Tilts(const TeamWorld& team, const TeamLinks& links, const OpenEndedWorld& calm,
@@ -349,18 +392,55 @@ Tilts::Tilts(const TeamWorld& team, const TeamLinks& links, const OpenEndedWorld
   // Half of the trials go evenly to the classes, so that one bad member gets its share.
   std::map<std::size_t, double> sizes;
   for (const NodeId node : team.members) sizes[team.class_of[node.value]] += 1;
+  std::vector<double> shares;
   for (const NodeId node : team.members) {
-    place_of_[node.value] = picked_.size();
-    picked_.push_back(0.5 / static_cast<double>(team.members.size()) +
-                      0.5 / static_cast<double>(sizes.size()) / sizes[team.class_of[node.value]]);
+    place_of_[node.value] = shares.size();
+    shares.push_back(0.5 / static_cast<double>(team.members.size()) +
+                     0.5 / static_cast<double>(sizes.size()) / sizes[team.class_of[node.value]]);
   }
-  for (Tilt tilt : tilts_of(team.family, patience_slots_, sizes.size() > 1)) {
+  add_targets(shares);
+  for (Tilt tilt : tilts_of(team.family, patience_slots_, sizes.size() > 1,
+                            world::has_tcp(team.scenario.world))) {
     if (tilt.has_companion && team.members.size() < 3) continue;
     if (links.is_harmless() && tilt.crossing == 1) continue;
     const std::size_t loss_only = links.late_after().size();
     for (tilt.late = tilt.failing > 0 ? 0 : loss_only; tilt.late <= loss_only; ++tilt.late)
       tilts_.push_back(tilt);
   }
+}
+
+void Tilts::add_targets(const std::vector<double>& shares_of_members) {
+  const auto* sessions = std::get_if<protocol::SessionSettings>(&team_.scenario.watch);
+  const auto* quorum = std::get_if<protocol::QuorumSettings>(&team_.scenario.watch);
+  const auto place = [&](NodeId node) { return place_of_[node.value]; };
+  if (sessions != nullptr) {
+    for (const NodeId client : sessions->watched) targets_.push_back({place(client)});
+    for (const NodeId follower : sessions->servers | std::views::drop(1))
+      targets_.push_back({place(follower), place(sessions->servers.front())});
+  } else if (quorum != nullptr) {
+    for (const NodeId monitor : quorum->monitors) {
+      for (const NodeId node : quorum->of) targets_.push_back({place(monitor), place(node)});
+    }
+  } else {
+    picked_ = shares_of_members;
+    return;
+  }
+  std::ranges::sort(targets_);
+  for (const auto& [member, peer] : targets_)
+    picked_.push_back(shares_of_members[member] *
+                      (quorum != nullptr ? shares_of_members[peer.value()] : 1));
+  const double sum = std::accumulate(picked_.begin(), picked_.end(), 0.0);
+  for (double& share : picked_) share /= sum;
+}
+
+std::optional<std::size_t> Tilts::target_of(std::size_t member, std::size_t other) const {
+  if (targets_.empty()) return member;
+  for (const Target& target : {Target{member}, Target{member, other}}) {
+    const auto found = std::ranges::lower_bound(targets_, target);
+    if (found != targets_.end() && *found == target)
+      return static_cast<std::size_t>(found - targets_.begin());
+  }
+  return std::nullopt;
 }
 
 TrialYields Tilts::run(std::uint32_t number, std::size_t count, const DownMembers* down) const {

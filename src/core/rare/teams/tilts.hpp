@@ -3,7 +3,8 @@
 //
 // Time is cut into slots of one pace. A trial picks a member and a tilt. For a random number of
 // slots, the tilt makes that member's messages fail more often, or makes gossip avoid the member.
-// The trial then goes on unforced for a random number of slots.
+// The trial then goes on unforced for a random number of slots. Where one silent connection is
+// enough for a false alarm, a trial picks a pair of members.
 //
 // Many trials could have led to the same false alarm: with any member, tilt and first slot. Let F
 // be the sum, over all of them, of the probability to be picked and to last until the alarm, times
@@ -16,6 +17,7 @@
 //   F = A + sum of T
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "rare/teams/down_members.hpp"
@@ -54,6 +56,18 @@ class Tilts {
   class Script;
   class Filter;
 
+  // A member, by its place. With a peer, a tilt forces only the messages between the two.
+  struct Target {
+    std::size_t member = 0;
+    std::optional<std::size_t> peer = {};
+
+    auto operator<=>(const Target&) const = default;
+  };
+
+  void add_targets(const std::vector<double>& shares_of_members);
+  // The target whose tilts force what `member` exchanges with `other`, if there is one.
+  [[nodiscard]] std::optional<std::size_t> target_of(std::size_t member, std::size_t other) const;
+
   const TeamWorld& team_;
   const TeamLinks& links_;
   const OpenEndedWorld& calm_;
@@ -61,7 +75,8 @@ class Tilts {
   double goes_on_;  // the probability that an unforced slot is followed by another
   std::size_t fan_out_ = 0;
   std::vector<Tilt> tilts_;
-  std::vector<double> picked_;         // by place among the members; it adds up to 1
+  std::vector<Target> targets_;        // in ascending order; empty if they are the members
+  std::vector<double> picked_;         // by target; it adds up to 1
   std::vector<std::size_t> place_of_;  // by NodeId
 };
 
