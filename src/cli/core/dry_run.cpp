@@ -9,6 +9,7 @@
 #include "base/units.hpp"
 #include "cli/core/estimate.hpp"
 #include "cli/core/large_job.hpp"
+#include "cli/core/searched.hpp"
 #include "cli/core/terminal.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/estimated_plan.hpp"
@@ -42,17 +43,18 @@ void print_plan(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
   }
   const double heartbeats = sweep::planned_heartbeats(plan);
   const sweep::WorkSize size = size_of(plan);
-  const double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/false, size});
+  const double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/false, size}) /
+                         (1 - share_of_search(plan));
   std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
             << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
             << readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
             << "\nengine: " << name_of(engine) << "\n";
-  if (!plan.chosen.empty())
+  if (share_of_search(plan) > 0)
     print_text(
-        "These settings only stand in for those that a search will choose. It takes about as long "
-        "again.");
+        "That time includes a search. These settings only stand in for those that it chooses.");
   if (plan.estimates_by_itself && has_estimate(plan))
-    print_text("That time includes an estimate down to " + *plan.base.down_to +
+    print_text(std::string(share_of_search(plan) > 0 ? "It also includes" : "That time includes") +
+               " an estimate down to " + *plan.base.down_to +
                ". With --down-to none, false alarms are only counted.");
   if (const scenario::NodeSample* sample = plan.base.node_sample.get()) {
     std::cout << "sample: " << readable_count(static_cast<double>(sample->simulated)) << " of "

@@ -276,6 +276,7 @@ int simulate_into(const results::ResultsFolder& folder, const RunRequest& reques
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
+  meter.skip(share_of_search(plan));
   if (!view.quiet && !request.shard && view.summary && view.has_margins)
     meter.enter(share_before_margins(plan, view), "");
   folders::Job job{.plan = plan,

@@ -1,16 +1,23 @@
 #include "cli/core/searched.hpp"
 
+#include <algorithm>
+
 #include "cli/core/command.hpp"
 #include "cli/core/output.hpp"
 #include "conclusion/search/search.hpp"
 
 namespace flatline::cli {
 
+double share_of_search(const sweep::Plan& plan) {
+  const auto is_axis = [](const std::string& place) { return place.starts_with("/sweep/"); };
+  return std::ranges::any_of(plan.chosen, is_axis) ? kShareOfSearch : 0;
+}
+
 loading::LoadedScenario with_chosen_axes(loading::LoadedScenario loaded, bool simulates,
-                                         unsigned jobs, bool quiet) {
+                                         unsigned jobs, bool quiet, double share) {
   if (loaded.chosen.empty()) return loaded;
   ProgressMeter meter(quiet || !simulates);
-  meter.enter(1, "searching");
+  meter.enter(share, "searching");
   const sweep::Control control{
       .jobs = jobs, .stop = &interrupted(), .on_progress = [&](const sweep::Progress& progress) {
         meter.advance(progress.done);

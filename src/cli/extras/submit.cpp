@@ -231,7 +231,7 @@ Work work_of(const std::string& scenario, const po::variables_map& values) {
   LoadedScenario loaded = loading::add_on::load(scenario, overrides, option_or(values, "out"));
   require_programs(loaded.scenario);
   print_remarks(loaded);
-  loaded = with_chosen_axes(std::move(loaded), true, all_cores(), false);
+  loaded = with_chosen_axes(std::move(loaded), true, all_cores(), false, 1);
   work.plan = plan_to_run(loaded, true, false);
   work.plan.with_detection = !values.contains(kNoDetection);
   what.memory = memory_of(values, size_of(work.plan).bytes * static_cast<double>(what.cpus));

@@ -266,9 +266,12 @@ Rate GroupEstimate::found_in(std::size_t row) const {
   return found;
 }
 
-// The fewer false alarms an interval rests on, the more it may have missed.
+double cautious_bound_of(double upper_end, double effective_count) {
+  return upper_end * kSafety / std::max(1.0, effective_count);
+}
+
 double GroupEstimate::cautious_bound(std::size_t row) const {
-  return found_in(row).monthly.hi.value_or(0) * kSafety / std::max(1.0, count_of(row));
+  return cautious_bound_of(found_in(row).monthly.hi.value_or(0), count_of(row));
 }
 
 // Whether the row meets a goal that asks for less than a tight interval.
@@ -283,8 +286,7 @@ bool GroupEstimate::meets_loose_goal(std::size_t row) const {
            rate.hi < (alarms < kFewestToBound ? kLowest : 1) * task_.down_to;
   if (goal.precision == Precision::rough)
     return alarms >= (is_costly ? kFewestToBound : kFewestToDecide);
-  if (alarms >= kFewestToDecide)
-    return goal.limit > 0 && (rate.hi < goal.limit || rate.lo > goal.limit);
+  if (alarms >= kFewestToDecide) return goal.limit > 0 && goal.knows_side(rate);
   if (is_far_below_limit(row)) return true;
   return (alarms >= kFewestToBound || share_tried() >= kExploring) &&
          cautious_bound(row) < goal.limit;

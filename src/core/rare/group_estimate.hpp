@@ -53,8 +53,14 @@ struct RowEstimate {
   std::uint32_t next_run = 0;  ///< No earlier group has used the draws of this one.
 };
 
+/// The fewer false alarms an interval rests on, the more it may have missed.
+double cautious_bound_of(double upper_end, double effective_count);
+
 class GroupEstimate {
  public:
+  /// An effective count of false alarms, below which an interval is not trusted.
+  static constexpr double kFewestToBound = 12;
+
   /// REQUIRES: `classes` and `group` outlive this, and the task has a goal for each row.
   GroupEstimate(const scenario::Scenario& steady, const std::vector<SenderClass>& classes,
                 const Group& group, std::vector<scenario::JudgedSetting> settings, Task task,
@@ -72,7 +78,7 @@ class GroupEstimate {
  private:
   // Effective counts of false alarms at which the ends of an interval differ by a factor of 1.25
   // and of 1.8. With fewer than kFewestToBound, no rate is shown to lie below the target rate.
-  static constexpr double kSmooth = 400, kPromised = 60, kFewestToBound = 12;
+  static constexpr double kSmooth = 400, kPromised = 60;
 
   // What is known of one class of senders.
   struct Progress {

@@ -27,8 +27,8 @@ namespace {
 using Marks = std::vector<std::int64_t>;
 
 // A node's marks are its zone and the numbers of the node lists (of faults, links and clocks) that
-// contain it. `only_shared` leaves out the entries that act on each pair separately, because
-// PairTraits compares the values of those entries.
+// contain it. `only_shared` leaves out the zone and the entries that act on each pair separately,
+// because PairTraits compares their values.
 std::vector<Marks> marks_of(const world::Model& model, bool only_shared = false) {
   std::vector<Marks> marks(model.cluster.size());
   std::int64_t list = 0;
@@ -61,7 +61,7 @@ std::vector<Marks> marks_of(const world::Model& model, bool only_shared = false)
   for (const world::ClockRule& rule : model.clocks) {
     if (!only_shared) add_each({&rule.nodes});
   }
-  for (std::size_t i = 0; model.zones && i < marks.size(); ++i)
+  for (std::size_t i = 0; model.zones && !only_shared && i < marks.size(); ++i)
     marks[i].push_back(-2 - model.zones->zone_of[i]);
   return marks;
 }
@@ -298,8 +298,7 @@ bool sample_monitors(scenario::Scenario& scenario, std::vector<SenderClass>& cla
   if (push.most_monitors() <= of_kind || push.asks || model.stand_ins ||
       !places_struck(model).empty() || world::any_link_rule(model, couples))
     return false;
-  std::vector<Marks> marks = marks_of(model, true);
-  for (std::size_t i = 0; model.zones && i < marks.size(); ++i) marks[i].pop_back();
+  const std::vector<Marks> marks = marks_of(model, true);
   const scenario::PairTraits traits(model);
   std::vector<SenderClass> sampled = classes;
   std::vector<std::vector<NodeId>> hearers(push.from.size());

@@ -47,6 +47,11 @@ struct RowGoal {
   Precision precision = Precision::tight;
   double limit = 0;     ///< A monthly rate; 0 if the precision needs none.
   bool is_read = true;  ///< Otherwise a row of pairs or nodes gets no rate, which saves work.
+
+  [[nodiscard]] bool needs_only_side() const { return precision >= Precision::side && limit > 0; }
+  [[nodiscard]] bool knows_side(const qos::Estimate& monthly) const {
+    return (monthly.hi && *monthly.hi < limit) || monthly.lo > limit;
+  }
 };
 
 /// Calls job(0) to job(count - 1), in any order and on any threads.

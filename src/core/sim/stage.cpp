@@ -104,8 +104,13 @@ Stage::Stage(const PreparedWorld& prepared, const std::vector<JudgedSetting>& se
             detect::Ties::late),
       judge_scratch(panel),
       addresses(prepared.scenario().world.cluster.size()) {
-  for (std::uint32_t i = 0; i < addresses.size(); ++i)
-    addresses[i].rank = prepared.scenario().world.cluster.rank({i});
+  const world::Cluster& cluster = prepared.scenario().world.cluster;
+  std::uint32_t first = 0;
+  for (const world::NodeGroup& group : cluster.groups()) {
+    const std::uint32_t rank = group.count > 0 ? cluster.rank({first}) : 0;
+    for (std::uint32_t i = 0; i < group.count; ++i) addresses[first + i].rank = rank + i;
+    first += group.count;
+  }
   const bool several = has_several_monitors(prepared.scenario().push);
   for (const JudgedRow& row : rows_of(settings, several)) {
     notices_.resize(std::max(notices_.size(), row.tallied + 1));

@@ -16,8 +16,9 @@
 
 namespace flatline::sweep {
 
-/// Which engine simulates; `reference` is the event engine that judges heartbeat by heartbeat. All
-/// give the same rows to the last bit.
+/// Which engine a plan needs. With `event`, a world that can do without it still gets the stream
+/// engine. `reference` is the event engine that judges heartbeat by heartbeat. All give the same
+/// rows to the last bit.
 enum class Engine : std::uint8_t { event, stream, reference };
 
 /// The engine that suits a plan: stream where the protocol is passive, as push heartbeats are, and

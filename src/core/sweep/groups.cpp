@@ -17,6 +17,8 @@
 #include "rare/node_kinds.hpp"
 #include "rare/one_offs.hpp"
 #include "rare/scripted.hpp"
+#include "rare/senders.hpp"
+#include "rare/teams/team_estimate.hpp"
 #include "scenario/node_sample.hpp"
 #include "sweep/evaluate.hpp"
 #include "sweep/work_size.hpp"
@@ -70,6 +72,10 @@ std::vector<Group> groups_by_size(const scenario::Scenario& scenario) {
 // shared the whole, so it may be shorter.
 World world_of_group(World world, const Group& group, double most_count_ns) {
   watch_only(world.scenario, group.nodes);
+  // The count only checks the estimate. In a mesh, most of it would be the warm-up of detectors.
+  if (world.scenario.down_to && !rare::is_coupled(world.scenario) &&
+      sim::has_several_monitors(world.scenario.push) && world.warm_up > world.scenario.duration)
+    rare::sample_senders(world.scenario, 0);
   const double part = std::min(1.0, most_count_ns / count_ns(world));
   Duration& duration = world.scenario.duration;
   if (part < 1) duration.ns = std::llround(part * static_cast<double>(duration.ns));
@@ -138,8 +144,7 @@ struct Search {
     if (!goal.is_wanted || most <= std::max(kNearBound * worst.monthly.hi.value_or(0), deepest))
       return false;
     const std::optional<double> least = std::max(known.lo, worst.monthly.lo);
-    if (goal.precision >= rare::Precision::side && goal.limit > 0)
-      return most >= goal.limit && !(least > goal.limit);
+    if (goal.needs_only_side()) return !goal.knows_side({{}, least, most});
     if (goal.precision == rare::Precision::of_curve)
       return !known.hi || most > kOfCurve * least.value_or(0);
     return !known.hi || !rare::is_tight({{}, least, most}, deepest);

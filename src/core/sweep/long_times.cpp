@@ -45,11 +45,12 @@ double width_of(const qos::Estimate& time, Duration interval) {
 struct Widths {
   double p99 = 0, mean = 0;
   bool is_main = false;  // The row that a target judges by default, or that of the majority.
+  double fine_until_ns = budget::kCheapLongRunNs;
 
   // The mean and the other states get only the cheap runs.
   [[nodiscard]] bool are_worth(double work_ns) const {
-    return work_ns <= budget::kCheapLongRunNs ? std::max(p99, mean) > kFine
-                                              : is_main && p99 > kRough;
+    if (work_ns <= budget::kCheapLongRunNs) return std::max(p99, mean) > kFine;
+    return is_main && p99 > (work_ns <= fine_until_ns ? kFine : kRough);
   }
 };
 
@@ -61,6 +62,14 @@ Widths widths_of(const std::vector<qos::Estimate>& measures, Duration interval) 
   if (at("already_suspected").mean > 0.5) return {};
   return {width_of(at("detection_time_p99_s"), interval),
           width_of(at("detection_time_mean_s"), interval)};
+}
+
+// What it adds to each of the first heartbeats of a run that the times of several monitors are
+// combined. The stream engine times only a sample of the later ones.
+double combining_ns(const scenario::Scenario& scenario) {
+  constexpr double kOfHeartbeat = 75;
+  const bool streams = !sim::needs_events(scenario) && !scenario.push.asks;
+  return streams && sim::has_several_monitors(scenario.push) ? kOfHeartbeat : 0;
 }
 
 // By row of a tally.
@@ -75,6 +84,7 @@ std::vector<Widths> widths_in(const World& world, const qos::Tally& count) {
       out[rows[end].tallied] = widths_of(measurer.measure(rows[end].tallied, 0, {}).measures,
                                          world.scenario.push.interval);
       out[rows[end].tallied].is_main = rows[end].state == State::majority;
+      if (combining_ns(world.scenario) > 0) out[rows[end].tallied].fine_until_ns *= kLonger;
     }
     out[rows[first + results::decisive_state(states, "").value_or(0)].tallied].is_main = true;
   }
@@ -122,12 +132,29 @@ double heartbeat_ns(const scenario::Scenario& scenario) {
                                                            : 15;
 }
 
+double heartbeats_for(const scenario::Scenario& scenario, double work_ns, double solving_ns) {
+  constexpr double kAllTimed = 4e6;
+  const double plain_ns = heartbeat_ns(scenario) + solving_ns, more_ns = combining_ns(scenario);
+  return std::max(work_ns / (plain_ns + more_ns), (work_ns - kAllTimed * more_ns) / plain_ns);
+}
+
+double pairs_in(const scenario::Scenario& scenario) {
+  return static_cast<double>(scenario.push.from.size() * scenario.push.most_monitors());
+}
+
+// Other settings of the sweep may need a far longer one.
+Duration warm_up_for(const World& world, const std::vector<Cell>& cells) {
+  std::int64_t samples = 0;
+  for (const Cell& cell : cells)
+    samples = std::max(samples, detect::samples_wanted(*cell.judged.info, cell.judged.setting));
+  return world.scenario.warm_up.value_or(
+      std::min(world.warm_up, sim::automatic_warm_up(samples, world.scenario.push.interval)));
+}
+
 // Sets the duration and the replications, or returns false if so little work is too short for a
-// fault at set times. They do not depend on the other settings, so a run of one gives the times
-// that a sweep gives it.
+// fault at set times.
 bool set_length(scenario::Scenario& scenario, std::uint32_t replications, double heartbeats) {
-  const auto pairs = static_cast<double>(scenario.push.from.size() * scenario.push.most_monitors());
-  const double all_s = heartbeats / pairs * scenario.push.interval.seconds();
+  const double all_s = heartbeats / pairs_in(scenario) * scenario.push.interval.seconds();
   Duration period = nanoseconds(1);
   for (const auto& fault : list_of(scenario.world.faults)) {
     if (fault.at) period = std::max(period, fault.repeat->every);
@@ -166,7 +193,14 @@ bool time_settings(const World& world, const std::vector<Widths>& counted, doubl
     const rare::Subset some(scenario, settings_in(world.cells), open);
     longer.cells.clear();
     for (const std::size_t setting : open) longer.cells.push_back(world.cells[setting]);
-    if (!set_length(longer.scenario, replications, work_ns / (heartbeat_ns(scenario) + solving_ns)))
+    longer.warm_up = warm_up_for(world, longer.cells);
+    // No run is shorter than its warm-up. One that is just long enough takes the place of the next.
+    constexpr double kJustEnough = 1.1;
+    const double heartbeats = heartbeats_for(scenario, work_ns, solving_ns);
+    const double fewest = kJustEnough * pairs_in(longer.scenario) * replications *
+                          longer.warm_up.seconds() / scenario.push.interval.seconds();
+    if (fewest >= kLonger * heartbeats ||
+        !set_length(longer.scenario, replications, std::max(heartbeats, fewest)))
       continue;
     const Duration duration = longer.scenario.duration;
     const double run_s = duration.seconds() * longer.scenario.replications;
@@ -187,6 +221,7 @@ bool time_settings(const World& world, const std::vector<Widths>& counted, doubl
       qos::MeasuredRow found = measurer.measure(own, kDetectionPoints, {});
       Widths widths = widths_of(found.measures, scenario.push.interval);
       widths.is_main = counted[row].is_main;
+      widths.fine_until_ns = counted[row].fine_until_ns;
       // A vague count may also have had far more or less than its share of a fault.
       const bool is_better = widths.p99 <= std::max(kFine, counted[row].p99) ||
                              counted[row].p99 > kRough || std::isinf(counted[row].mean);

@@ -64,6 +64,8 @@ std::expected<void, Skipped> add_times(const World& world, const Want& want, Mea
                  std::max(crash_budget_ns(own, messages, want.worlds),
                           sim::price::kFirstCrashesNs * static_cast<double>(own.push.to.size()))));
   }
+  if (!world.scenario.team && want.knows_times && want.knows_times(rows_of(world, measured)))
+    return {};
   const double share_ns =
       want.is_one_of_many ? 0 : budget::kLongRunsNs / static_cast<double>(want.worlds);
   auto times = long_times(

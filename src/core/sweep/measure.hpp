@@ -37,6 +37,8 @@ struct Want {
   bool times_last = false;  ///< The estimate comes before the times.
   /// Sees the rows after the first of those two, and tells whether the other can be left out.
   std::function<bool(const std::vector<std::vector<results::Row>>&)> is_settled = {};
+  /// Sees the rows of the count, and tells whether they need no longer run for their times.
+  std::function<bool(const std::vector<std::vector<results::Row>>&)> knows_times = {};
 };
 
 struct Measured {

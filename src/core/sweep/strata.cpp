@@ -15,9 +15,10 @@ namespace {
 qos::Tally run_with(Engine engine, const sim::PreparedWorld& world,
                     const std::vector<sim::JudgedSetting>& settings, const sim::Block& block,
                     const std::atomic<bool>* stop) {
-  if (engine == Engine::stream) return sim::run_stream(world, settings, block, stop);
-  return engine == Engine::event ? sim::run_events(world, settings, block, stop)
-                                 : sim::run_reference(world, settings, block, stop);
+  if (engine == Engine::reference) return sim::run_reference(world, settings, block, stop);
+  // A plan that compares pairs with a team needs events for the team alone.
+  return sim::needs_events(world.scenario()) ? sim::run_events(world, settings, block, stop)
+                                             : sim::run_stream(world, settings, block, stop);
 }
 
 // Calls change(list) for each list of the tally that has an entry per batch.

@@ -231,6 +231,12 @@ std::optional<Noise> Wait::noise() const {
   return least;
 }
 
+double Wait::rate_share() const {
+  double least = kAbsent;
+  for (const auto& [others, one] : probed) least = std::fmin(least, one.rate_share);
+  return least;
+}
+
 std::size_t SearchLine::at_most(double silence_s, Grade grade) const {
   std::size_t out = 0;
   for (std::size_t s = 0; s < steps.size() && steps[s].silence_s <= silence_s * (1 + 1e-6); ++s) {

@@ -24,7 +24,8 @@ struct Probed {
   std::optional<double> time_share = {};  ///< Of the time limit. 0 if it suspects all the time.
   bool is_in_time = true;
   std::optional<Noise> noise = {};
-  double bound = kAbsent;  ///< Of the rate over its limit, if that is all that is known.
+  double rate_share = kAbsent;  ///< The rate over its limit, if it has a figure.
+  double bound = kAbsent;       ///< Of the rate over its limit, if that is all that is known.
 };
 
 /// How readily people type a value: 9.6 s, 8 s, 10 s.
@@ -41,6 +42,7 @@ struct Wait {
   [[nodiscard]] std::optional<double> time_share() const;
   [[nodiscard]] bool is_in_time() const;
   [[nodiscard]] std::optional<Noise> noise() const;
+  [[nodiscard]] double rate_share() const;
 };
 
 struct SearchLine {

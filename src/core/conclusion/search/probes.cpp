@@ -152,7 +152,7 @@ std::vector<Probes::Trial> Probes::trials(const SearchLine& line,
 
 sweep::Evaluated Probes::measure(const sweep::World& whole, const Question& question,
                                  rare::Precision precision) {
-  constexpr double kShareOfRest = 0.06;
+  constexpr double kShareOfRest = 0.2;  // The rule takes about eight probes for one detector.
   const sweep::World world = with_few_nodes(whole, question);
   if (budget_.is_spent() || count_ns(world) > budget::kRerunCountNs)
     return std::unexpected(sweep::Skipped::too_costly);
@@ -168,11 +168,13 @@ sweep::Evaluated Probes::measure(const sweep::World& whole, const Question& ques
       .most_ns = budget::kRerunEstimateNs / 2,
       .give_up_ns = budget::kRerunEstimateNs};
   for (sweep::WantedRate& one : want.states) one.precision = precision;
+  if (precision >= rare::Precision::side)
+    want.knows_times = [&](const auto& settings) { return knows_times(settings, question); };
   const double before_ns = budget_.used_ns();
   sweep::Evaluated out = evaluate(world, std::move(want), budget_, control_.silent());
   dearest_ns_ = std::max(dearest_ns_, budget_.used_ns() - before_ns);
   if (control_.is_stopped()) fail(kInterrupted, "interrupted; nothing was saved");
-  control_.report(done_ += kShareOfRest * (1 - done_));
+  control_.report(done_ += kShareOfRest * (part_end_ - done_));
   return out;
 }
 
@@ -234,6 +236,7 @@ bool Probes::count(SearchLine& line, const std::vector<std::size_t>& steps,
   for (const auto& [place, judged] : *results) {
     Probed& probed = line.steps[place.first].probed[place.second];
     probed.noise = noise_of(judged);
+    probed.rate_share = judged.measured.mean.value_or(kAbsent) / limits.targets[judged.target].most;
     probed.bound = judged.measured.mean > 0
                        ? kAbsent
                        : judged.measured.hi.value_or(HUGE_VAL) / limits.targets[judged.target].most;

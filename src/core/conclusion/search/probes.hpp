@@ -31,6 +31,9 @@ class Probes {
   std::vector<sweep::SettingRows> rows(const SearchLine& line, std::size_t step,
                                        const Question& question);
 
+  /// The next probes take this share of the progress that is left.
+  void begin_part(double share) { part_end_ = done_ + share * (1 - done_); }
+
   /// The most work that one probe has taken.
   [[nodiscard]] double dearest_ns() const { return dearest_ns_; }
   [[nodiscard]] bool is_dear() const { return dearest_ns_ > budget::kDearProbeNs; }
@@ -60,7 +63,7 @@ class Probes {
   sweep::Budget budget_;
   const sweep::Control& control_;
   double dearest_ns_ = 0;
-  double done_ = 0;
+  double done_ = 0, part_end_ = 1;
 };
 
 /// The question with only its limits on false alarms, or with only those on times.

@@ -54,8 +54,11 @@ class Search {
     if (tunables_.empty() || (tunables_.size() == 1 && !has_chosen("/detectors") &&
                               listed_key_is_enough(loaded_, tunables_.front(), probes_, question_)))
       return loaded_;
+    auto left =
+        std::ranges::count_if(tunables_, [&](auto& one) { return !is_for_comparison(one); });
     for (const Tunable& one : tunables_) {
       if (is_for_comparison(one)) continue;
+      probes_.begin_part(1 / static_cast<double>(left--));
       FoundLines found = follow_rule(loaded_, one, scope_.may_change_interval, probes_, question_);
       lines_.push_back(std::move(found.own));
       lines_.append_range(std::move(found.others));

@@ -118,6 +118,25 @@ class RuleSteps {
     return {*std::move(nearest), false};
   }
 
+  // The shortest of these intervals that is worth a probe, and whether it meets the limits. `all`
+  // then ends with it. A wait that holds very many heartbeats is dear, and gains little from more.
+  std::pair<SearchLine, bool> shortest_line(const SearchLine& own, std::vector<double>& all) {
+    constexpr double kManyHeartbeats = 40, kClearlyFewer = 0.6, kNearLimit = 2;
+    if (!is_free_ || !own.longest || question_.headroom) return line_at(all.back());
+    const Wait& longest = own.steps[*own.longest];
+    const double enough_s = std::min(longest.silence_s / kManyHeartbeats, own_s_ / 2);
+    const auto enough = std::ranges::find_if(all, [&](double one) { return one <= enough_s; });
+    if (all.end() - enough < 2 || !(longest.rate_share() > 0)) return line_at(all.back());
+    auto [line, is_met] = line_at(*enough);
+    // A team also reacts sooner, which leaves time for a longer wait.
+    const double hopeless =
+        std::max(kClearlyFewer * longest.rate_share(), of_.shares_worlds() ? 0 : kNearLimit);
+    if (!is_met && !(line.longest && line.steps[*line.longest].rate_share() > hopeless))
+      return line_at(all.back());
+    all.erase(enough + 1, all.end());
+    return {std::move(line), is_met};
+  }
+
   // Faults that outlast the time limit trip every interval, so the shortest tells whether any
   // helps.
   void shorten_interval(FoundLines& found) {
@@ -125,7 +144,7 @@ class RuleSteps {
     while (!all.empty() && line_of(loaded_, of_, all.back(), seconds_.front()).steps.empty())
       all.pop_back();
     if (all.empty()) return;
-    auto [best, is_met] = line_at(all.back());
+    auto [best, is_met] = shortest_line(found.own, all);
     const bool needs_headroom = is_met && search_.has_headroom(best);
     if (!is_met || (found.meets_limits && !needs_headroom)) {
       // It may still be the only line in time, or that with the most headroom.

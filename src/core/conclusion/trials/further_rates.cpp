@@ -120,6 +120,7 @@ class RateProver {
       before->second = own.duration =
           own.duration * std::llround(std::ceil(length_s / own.duration.seconds()));
     }
+    if (!needs_count) world = with_few_nodes(std::move(world), question_);
     sweep::Want want{.trust = false,
                      .times = false,
                      .one_offs = false,

@@ -31,6 +31,9 @@ sweep::World with_few_nodes(sweep::World world, const Question& question);
 std::vector<sweep::WantedRate> wanted_for(const Question& question,
                                           const scenario::Scenario& scenario, double share = 1);
 
+/// Whether the times that the question limits are precise, or clearly on one side of their limits.
+bool knows_times(const std::vector<sweep::SettingRows>& settings, const Question& question);
+
 /// When a team gets crash experiments, if a target limits the time. A verdict needs only one miss.
 enum class WhenTimed : std::uint8_t { first, if_quiet, always };
 

@@ -44,7 +44,7 @@ std::size_t combinations(const scenario::Scenario& scenario) {
 void check_run(const sweep::Plan& plan) {
   std::string first;
   for (const auto engine :
-       {sweep::Engine::reference, sweep::Engine::event, sweep::suitable_engine(plan)}) {
+       {sweep::Engine::reference, sweep::suitable_engine(plan)}) {
     std::string rows;
     const auto use = [&](std::size_t, const sweep::World& world, const qos::Tally& tally) {
       rows += results::write_csv(sweep::cells_table(plan, world, tally));
