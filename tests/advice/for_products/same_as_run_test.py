@@ -62,21 +62,26 @@ class SameAsRun(ProductTest):
 
     @slow
     def test_a_bound_that_decides_is_shown_and_no_reason_to_wait_longer(self):
-        done = self.flatline("tune", "redis-sentinel", *sets("loss=0.01"), "--at-most", "1/month", "-q")
+        done = self.flatline("tune", "redis-cluster", *sets("loss=0.01"), "--at-most", "1/month", "-q")
         self.assertEqual(done.code, 10)
-        self.assertRegex(flowing(done.out), r"^Keep [^.]* at 30000.* proves only at most \d\d a month")
-        self.assertRegex(done.out, r"> 30000, default .* 0\.00\d to \d\d ")
+        self.assertRegex(flowing(done.out), r"^Keep [^.]* at 15000.* proves only at most \d\d a month")
+        self.assertRegex(done.out, r"> 15000, default .* 0\.0\d to \d\d ")
+
+    @slow
+    def test_the_losses_of_a_sentinel_need_no_long_count(self):
+        answer = self.tuned("redis-sentinel", *sets("loss=0.01"), "--at-most", "1/month")
+        self.assertEqual((answer["verdict"], answer["setting"]["down-after-milliseconds"]), ("met", "30000"))
 
     @slow
     def test_what_would_break_it_has_the_figures_of_the_answer_for_that_world(self):
         asked = ["--within", "30s", "--at-most", "1/month"]
         page = {}
-        for name in ("etcd", "redis-sentinel"):
+        for name in ("etcd", "redis-cluster"):
             self.succeed("tune", name, *asked, "--out", name, "-q")
             page[name] = flowing((self.folder / name / "report.html").read_text())
         self.assertRegex(page["etcd"], r"in a hundred is lost: [^<]* within 1\.8\d s [^<]* about 0\.5 a month")
         self.assertRegex(page["etcd"], r"last twice as long: [^<]* about (0\.[89]|1) a month")
-        self.assertRegex(page["redis-sentinel"], r"in a hundred is lost: [^<]* proves only at most")
+        self.assertRegex(page["redis-cluster"], r"in a hundred is lost: [^<]* proves only at most")
 
     @slow
     def test_a_large_team_has_enough_crashes_to_prove_a_time(self):
