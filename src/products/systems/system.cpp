@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
+#include <map>
 #include <mutex>
 
 #include "base/text.hpp"
@@ -45,7 +46,7 @@ Known known() {
 }
 
 // The number of the file that has this name for its product, or for a variant of it.
-std::optional<std::size_t> file_with(const std::string& name) {
+std::optional<std::size_t> search_file_with(const std::string& name) {
   const std::string in_quotes = '"' + name + '"';
   for (std::size_t i = 0; i < embedded_systems().size(); ++i) {
     // A product's own text names it.
@@ -56,6 +57,15 @@ std::optional<std::size_t> file_with(const std::string& name) {
       return i;
   }
   return std::nullopt;
+}
+
+// A check asks for every product again with each of its files.
+std::optional<std::size_t> file_with(const std::string& name) {
+  thread_local std::map<std::string, std::size_t> found;
+  if (const auto known = found.find(name); known != found.end()) return known->second;
+  const std::optional<std::size_t> number = search_file_with(name);
+  if (number) found.emplace(name, *number);
+  return number;
 }
 
 std::shared_ptr<const Product> known_as(const std::string& name) {

@@ -5,11 +5,26 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 
 #include "trace/alarms/alarm_pattern.hpp"
 #include "trace/text/text_finder.hpp"
 
 namespace flatline::trace {
+namespace {
+
+// A check tries thousands of files with the same patterns, and their automaton takes long to make.
+std::shared_ptr<const TextFinder> finder_of_anchors(const std::vector<std::string_view>& anchors) {
+  thread_local std::vector<std::string> last;
+  thread_local std::shared_ptr<const TextFinder> finder;
+  if (!finder || !std::ranges::equal(last, anchors)) {
+    finder = std::make_shared<const TextFinder>(anchors);
+    last.assign(anchors.begin(), anchors.end());
+  }
+  return finder;
+}
+
+}  // namespace
 
 std::string_view name_of(Sign sign) {
   static constexpr std::array<std::string_view, kSigns> kNames{
@@ -28,7 +43,7 @@ struct SignFinder::State {
     std::size_t product = 0, telling = 0;
   };
   std::vector<Known> patterns;
-  std::optional<TextFinder> texts;
+  std::shared_ptr<const TextFinder> texts;
   std::vector<std::size_t> near;
   std::vector<Found> found;
 };
@@ -42,7 +57,7 @@ SignFinder::SignFinder(const std::vector<LogWords>& products) : x_(std::make_uni
   }
   std::vector<std::string_view> anchors;
   for (const State::Known& known : x_->patterns) anchors.push_back(known.matcher.anchor());
-  x_->texts.emplace(anchors);
+  x_->texts = finder_of_anchors(anchors);
 }
 
 SignFinder::SignFinder(SignFinder&&) noexcept = default;
