@@ -62,6 +62,16 @@ double runs_wanted(std::size_t classes, const Group& group, double work_of_one) 
 
 }  // namespace
 
+// Only a cause that also trips two monitors can be overstated, and at most by what it adds itself.
+double RowEstimate::overstated() const {
+  if (!(all.mean() > 0 && unseen.mean() > 0 && repeated.mean() > 0)) return 0;
+  const Rate of_one = unseen.rate(), of_two = repeated.rate();
+  double sum = 0;
+  for (std::size_t c = 0; c < qos::kCauses; ++c)
+    sum += std::min(unseen.mean() * of_one.shares[c], repeated.mean() * of_two.shares[c]);
+  return sum / all.mean();
+}
+
 double usual_work(const scenario::Scenario& steady, std::size_t classes, const Group& group,
                   Precision precision) {
   // Rows on which several monitors agree take the most episodes.

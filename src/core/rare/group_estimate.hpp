@@ -36,9 +36,7 @@ struct RowEstimate {
       : all(classes), spared(classes), unseen(classes), repeated(classes) {}
 
   /// The share of its rate that a sample of monitors may have added wrongly.
-  [[nodiscard]] double overstated() const {
-    return all.mean() > 0 ? std::min(unseen.mean(), repeated.mean()) / all.mean() : 0;
-  }
+  [[nodiscard]] double overstated() const;
 
   [[nodiscard]] RowEstimate of_class(std::size_t number) const {
     RowEstimate out(0);

@@ -5,6 +5,7 @@
 
 #include "conclusion/choice/safe.hpp"
 #include "init/starter_parts.hpp"
+#include "rare/teams/team_world.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -55,7 +56,10 @@ class RuleSteps {
       const double longest_s =
           std::isnan(search_.time_limit_s()) ? kMostChange * own_s_ : search_.time_limit_s();
       // An interval beyond the time limit is no guide to what may do.
-      const double shortest_s = std::fmin(own_s_, search_.time_limit_s()) / kMostChange;
+      // A probe waits for a third of the period. If healthy answers miss that, suspicions abound.
+      const bool probes = rare::family_of(*of_.scenario) == rare::Family::probes;
+      const double shortest_s = std::max(std::fmin(own_s_, search_.time_limit_s()) / kMostChange,
+                                         probes ? 3 * healthy_answer_s(*of_.scenario) : 0);
       out = are_shorter ? round_times(shortest_s * (1 - 1e-9), own_s_ / kLeastChange, Grade::usual)
                         : round_times(own_s_ * kLeastChange, longest_s, Grade::round);
     }

@@ -174,7 +174,7 @@ std::vector<Tunable> tunables_in(const loading::LoadedScenario& loaded, bool is_
 double healthy_answer_s(const scenario::Scenario& scenario) {
   constexpr double kLateShare = 1e-3;
   // A check that opens its own connection takes two round trips.
-  const std::int64_t trips = scenario.push.asks->connects_anew() ? 4 : 2;
+  const std::int64_t trips = scenario.push.asks && scenario.push.asks->connects_anew() ? 4 : 2;
   Duration wait = milliseconds(1);
   rare::for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
     if (!rule.delay) return;

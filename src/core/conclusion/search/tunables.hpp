@@ -55,7 +55,7 @@ struct Tunable {
 /// In the order of the scenario, so the current setting belongs to the first.
 std::vector<Tunable> tunables_in(const loading::LoadedScenario& loaded, bool is_system);
 
-/// The wait that nearly every healthy answer keeps, in seconds. REQUIRES: monitors ask.
+/// The wait that nearly every healthy answer keeps, in seconds.
 double healthy_answer_s(const scenario::Scenario& scenario);
 
 }  // namespace flatline::conclusion
