@@ -117,10 +117,8 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
   const double wanted = runs_wanted(classes.size(), group, work_of_run_);
   runs_needed_ = std::min(wanted, budget::kMostEpisodesNs / 2 / work_of_round);
   is_too_large_ = runs_needed_ < kPartIfLarge * wanted;
-  // Without faults a curve can miss few ways to a false alarm, and short waits have many episodes.
-  const auto has_faults = [](const FaultSources& one) { return !one.faults.empty(); };
-  if (std::ranges::count(task_.goals, Precision::of_curve, &RowGoal::precision) > 0 &&
-      (group.few_losses_fail_a_ping || std::ranges::none_of(sources_, has_faults)))
+  // The points of a curve lie between listed settings, whose estimates have had all episodes.
+  if (std::ranges::contains(task_.goals, Precision::of_curve, &RowGoal::precision))
     runs_needed_ *= kPartIfFar;
   add_chance_rates();
   for (const RowEstimate& row : rows_) {

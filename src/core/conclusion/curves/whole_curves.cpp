@@ -326,6 +326,9 @@ MeasuredLines lines_of(const Conclusion& c, const sweep::Control& control) {
   const auto is_listed = [](const auto& one) { return one.listed().size() == one.points.size(); };
   if (!std::ranges::all_of(out, is_listed) || price_of(plan).estimate_ns >= most_ns) return out;
   // The points of a curve multiply the work on groups. Teams have a high price, but no such points.
+  constexpr std::size_t kMostGroups = 4;
+  if (c.is_searched() && !c.grid.is_of_cluster && unlike_groups(plan.base).size() > kMostGroups)
+    return out;
   const bool has_teams = std::ranges::any_of(plan.worlds, &sweep::WorldOutline::coupled);
   const bool is_dear =
       price_of(plan).estimate_ns > budget::kAllCurvesNs || (c.is_searched() && plan.has_groups);
