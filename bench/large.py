@@ -99,10 +99,10 @@ class Job(NamedTuple):
 
 JOBS = [
     Job("`sweep`: nodes", nodes, 100_000, f"sweep s.json --summary {LIMITS} -q -j1"),
-    Job("`sweep`: nodes with links of their own", links, 1000, f"sweep s.json --summary {LIMITS} -q -j1"),
+    Job("`sweep`: nodes with links of their own", links, 300, f"sweep s.json --summary {LIMITS} -q -j1"),
     Job("`sweep`: faults", faults, 300, f"sweep s.json --summary {LIMITS} -q -j1"),
     Job("`sweep`: members of a mesh", mesh, 300, f"sweep s.json --summary {LIMITS} -q -j1"),
-    Job("`sweep`: members of SWIM", swim, 1000, f"sweep s.json --summary {LIMITS} -q -j1"),
+    Job("`sweep`: members of SWIM", swim, 300, f"sweep s.json --summary {LIMITS} -q -j1"),
     Job("`sweep`: entries of `watch`", entries, 30, f"sweep s.json --summary {LIMITS} -q -j1"),
     Job("`validate`: entries of `watch`", entries, 1000, "validate s.json"),
     Job("`run`: nodes", nodes, 100_000, "run s.json -q -j1"),

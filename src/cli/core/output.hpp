@@ -74,7 +74,10 @@ class ProgressMeter {
   /// The next phase takes this share of the work that is left.
   void enter(double share, std::string what);
   /// This share of the work was done before the meter began.
-  void skip(double share) { shown_ = share; }
+  void skip(double share) {
+    shown_ = share;
+    enter(1, "");
+  }
   /// `done`: the share of the phase.
   void advance(double done);
   /// A step of a search, whose length nobody knows. Each simulation then takes a part of what is

@@ -234,6 +234,7 @@ int run_until_decided(const RunRequest& request, const LoadedScenario& loaded,
   View view = request.view;
   ProgressMeter meter(view.quiet);
   view.meter = &meter;
+  meter.skip(share_of_search(first));
   // Shares of the rest of the bar. Nobody knows whether a further round will follow.
   constexpr double kOfFirstRound = 0.5, kOfLaterRound = 0.8;
   conclusion::SimulatedPlan done = conclusion::simulate_until_decided(loaded, first, [&](const sweep::Plan& plan) {

@@ -117,7 +117,7 @@ GroupEstimate::GroupEstimate(const scenario::Scenario& steady,
   const double wanted = runs_wanted(classes.size(), group, work_of_run_);
   runs_needed_ = std::min(wanted, budget::kMostEpisodesNs / 2 / work_of_round);
   is_too_large_ = runs_needed_ < kPartIfLarge * wanted;
-  // The points of a curve lie between listed settings, whose estimates have had all episodes.
+  // A curve decides no verdict, and the listed settings on it have had all episodes.
   if (std::ranges::contains(task_.goals, Precision::of_curve, &RowGoal::precision))
     runs_needed_ *= kPartIfFar;
   add_chance_rates();

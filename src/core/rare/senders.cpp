@@ -323,7 +323,6 @@ void sample_senders(scenario::Scenario& scenario, double share) {
   std::vector<std::vector<std::size_t>> classes = partition_senders(scenario);
   std::ranges::sort(classes);
   scenario::NodeSample sample;
-  sample.stratum_of.assign(scenario.world.cluster.size(), classes.size());
   std::vector<NodeId> kept;
   for (const std::vector<std::size_t>& senders : classes) {
     std::vector<NodeId> nodes;
@@ -332,12 +331,10 @@ void sample_senders(scenario::Scenario& scenario, double share) {
     const auto stands_for = static_cast<std::size_t>(std::llround(count_in_fleet(scenario, nodes)));
     nodes.resize(static_cast<std::size_t>(
         std::max(1.0, std::ceil(share * static_cast<double>(nodes.size())))));
-    for (const NodeId node : nodes) sample.stratum_of[node.value] = sample.strata.size();
     kept.append_range(nodes);
-    sample.watched += stands_for;
-    sample.strata.push_back({std::move(nodes), stands_for});
+    sample.add({std::move(nodes), stands_for}, false);
   }
-  sample.simulated = kept.size();
+  sample.index_nodes(scenario.world.cluster.size());
   if (kept.empty()) return;
   watch_only(scenario, kept);
   scenario.node_sample = std::make_shared<scenario::NodeSample>(std::move(sample));

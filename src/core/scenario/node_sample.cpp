@@ -7,6 +7,27 @@
 
 namespace flatline::scenario {
 
+void NodeSample::add(Stratum more, bool is_even) {
+  if (more.nodes.empty()) return;
+  simulated += more.nodes.size();
+  watched += more.stands_for;
+  for (Stratum& known : strata) {
+    if (!is_even && known.stands_for * more.nodes.size() != more.stands_for * known.nodes.size())
+      continue;
+    known.nodes.insert(known.nodes.end(), more.nodes.begin(), more.nodes.end());
+    known.stands_for += more.stands_for;
+    return;
+  }
+  strata.push_back(std::move(more));
+}
+
+void NodeSample::index_nodes(std::size_t cluster_size) {
+  stratum_of.assign(cluster_size, strata.size());
+  for (std::size_t s = 0; s < strata.size(); ++s) {
+    for (const NodeId node : strata[s].nodes) stratum_of[node.value] = s;
+  }
+}
+
 std::size_t watched_in_all(const Scenario& scenario) {
   return scenario.node_sample ? scenario.node_sample->watched : watched_at_once(scenario);
 }

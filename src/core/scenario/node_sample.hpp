@@ -32,6 +32,12 @@ struct NodeSample {
   std::vector<Node> set_crashes;  ///< The crashes at set times, as the file has them.
   /// Reads the scenario again, with one stratum or without a sample. Empty if it has one stratum.
   std::function<Scenario()> read_in_proportion;
+
+  /// Adds nodes to the stratum of their weight, or with `is_even` to the only one. The work on a
+  /// tally grows with the square of its strata.
+  void add(Stratum more, bool is_even);
+  /// Fills `stratum_of`, once all nodes are added.
+  void index_nodes(std::size_t cluster_size);
 };
 
 /// watched_at_once() of the whole fleet.

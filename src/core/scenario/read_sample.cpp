@@ -81,21 +81,6 @@ std::string difference_in(Context& context, const Spot& root) {
   return {};
 }
 
-// Adds nodes to the stratum of their weight.
-void add_stratum(NodeSample& sample, NodeSample::Stratum more, bool is_even) {
-  if (more.nodes.empty()) return;
-  sample.simulated += more.nodes.size();
-  sample.watched += more.stands_for;
-  for (NodeSample::Stratum& known : sample.strata) {
-    if (!is_even && known.stands_for * more.nodes.size() != more.stands_for * known.nodes.size())
-      continue;
-    known.nodes.insert(known.nodes.end(), more.nodes.begin(), more.nodes.end());
-    known.stands_for += more.stands_for;
-    return;
-  }
-  sample.strata.push_back(std::move(more));
-}
-
 NodeSample sample_of(const Thinning& thinning, const world::Cluster& cluster) {
   NodeSample sample;
   sample.groups = cluster.groups();
@@ -110,16 +95,13 @@ NodeSample sample_of(const Thinning& thinning, const world::Cluster& cluster) {
         others.nodes.push_back(node);
       }
     }
-    add_stratum(sample, std::move(others), thinning.is_even);
-    add_stratum(sample, std::move(named), thinning.is_even);
+    sample.add(std::move(others), thinning.is_even);
+    sample.add(std::move(named), thinning.is_even);
     for (world::NodeGroup& whole : sample.groups) {
       if (whole.name == group.name) whole.count = static_cast<std::uint32_t>(group.written);
     }
   }
-  sample.stratum_of.assign(cluster.size(), sample.strata.size());
-  for (std::size_t s = 0; s < sample.strata.size(); ++s) {
-    for (const NodeId node : sample.strata[s].nodes) sample.stratum_of[node.value] = s;
-  }
+  sample.index_nodes(cluster.size());
   sample.is_anonymous = anonymous_nodes(thinning, cluster);
   return sample;
 }

@@ -254,11 +254,11 @@ std::optional<Estimated> Estimated::of(const World& world, const qos::Tally& tal
     const sim::JudgedSetting& judged = world.cells[setting].judged;
     const Count& count =
         counts[row] = {measurer.measure(row, 0, {}).measures, Exposure::in(tally, row, scenario),
-                       keeps_ticks || sim::counts_few_phases(scenario, judged, state)};
+                       sim::counts_few_phases(scenario, judged, state)};
     can_be_tried[setting] =
         !detect::is_program(*judged.info) && (left_out.empty() || !left_out[setting]);
     const qos::Estimate& monthly = monthly_of(count.measures);
-    if (is_well_counted(monthly, goals[row].limit) && !count.has_few_phases &&
+    if (is_well_counted(monthly, goals[row].limit) && !count.has_few_phases && !keeps_ticks &&
         !count.may_be_too_low(scenario)) {
       out.rows_[row] = {{{monthly}, ""}, true};
       take_shares(out.rows_[row].found, tally, row);

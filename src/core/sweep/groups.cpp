@@ -72,7 +72,7 @@ std::vector<Group> groups_by_size(const scenario::Scenario& scenario) {
 // shared the whole, so it may be shorter.
 World world_of_group(World world, const Group& group, double most_count_ns) {
   watch_only(world.scenario, group.nodes);
-  // The count only checks the estimate. In a mesh, most of it would be the warm-up of detectors.
+  // Most of the count of a mesh would be the warm-up of detectors, and the estimate tells more.
   if (world.scenario.down_to && !rare::is_coupled(world.scenario) &&
       sim::has_several_monitors(world.scenario.push) && world.warm_up > world.scenario.duration)
     rare::sample_senders(world.scenario, 0);

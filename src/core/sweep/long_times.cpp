@@ -47,10 +47,11 @@ struct Widths {
   bool is_main = false;  // The row that a target judges by default, or that of the majority.
   double fine_until_ns = budget::kCheapLongRunNs;
 
-  // The mean and the other states get only the cheap runs.
+  // The other states get only the cheap runs.
   [[nodiscard]] bool are_worth(double work_ns) const {
-    if (work_ns <= budget::kCheapLongRunNs) return std::max(p99, mean) > kFine;
-    return is_main && p99 > (work_ns <= fine_until_ns ? kFine : kRough);
+    return work_ns <= (is_main ? fine_until_ns : budget::kCheapLongRunNs)
+               ? std::max(p99, mean) > kFine
+               : is_main && p99 > kRough;
   }
 };
 
@@ -194,7 +195,7 @@ bool time_settings(const World& world, const std::vector<Widths>& counted, doubl
     longer.cells.clear();
     for (const std::size_t setting : open) longer.cells.push_back(world.cells[setting]);
     longer.warm_up = warm_up_for(world, longer.cells);
-    // No run is shorter than its warm-up. One that is just long enough takes the place of the next.
+    // No run is shorter than its warm-up. A step that is not far too short is stretched.
     constexpr double kJustEnough = 1.1;
     const double heartbeats = heartbeats_for(scenario, work_ns, solving_ns);
     const double fewest = kJustEnough * pairs_in(longer.scenario) * replications *

@@ -49,6 +49,15 @@ class LongList(ProgramTest):
         self.assertEqual(self.mistakes(scenario)[-1:], alone)
 
     @slow
+    def test_many_kinds_of_nodes_need_little_memory(self):
+        links = [{"from": f"n/{i}", "to": "m", "loss": 0.0001 * (i + 1)} for i in range(400)]
+        scenario = {"nodes": {"n": 400, "m": 1}, "watch": {"push": {"from": "n", "to": "m", "interval": "1s"}},
+                    "links": links, "duration": "1m", "down_to": "1/day",
+                    "detectors": [{"phi_normal": {"window": 100}}], "sweep": {"threshold": [4, 6, 8, 10, 12, 14]}}
+        self.succeed("sweep", self.write("s.json", scenario), "--format", "csv", "-q")
+        self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 250_000)  # In kB.
+
+    @slow
     def test_the_work_grows_in_step_with_the_list(self):
         def seconds(groups):
             before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime

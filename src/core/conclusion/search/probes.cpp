@@ -169,7 +169,7 @@ sweep::Evaluated Probes::measure(const sweep::World& whole, const Question& ques
       .give_up_ns = budget::kRerunEstimateNs};
   for (sweep::WantedRate& one : want.states) one.precision = precision;
   if (precision >= rare::Precision::side)
-    want.knows_times = [&](const auto& settings) { return knows_times(settings, question); };
+    want.knows_times = [&](const auto& settings) { return knows_times(settings, question, false); };
   const double before_ns = budget_.used_ns();
   sweep::Evaluated out = evaluate(world, std::move(want), budget_, control_.silent());
   dearest_ns_ = std::max(dearest_ns_, budget_.used_ns() - before_ns);

@@ -2,16 +2,27 @@
 
 #include <algorithm>
 #include <cmath>
+#include <variant>
 
 #include "conclusion/choice/safe.hpp"
 #include "init/starter_parts.hpp"
-#include "rare/teams/team_world.hpp"
 
 namespace flatline::conclusion {
 namespace {
 
 double usual_near(double seconds) {
   return init::round_near(duration_of(seconds)).seconds();
+}
+
+// SWIM waits for a third of its period. If the usual answer misses that, suspicions abound, and
+// take minutes to simulate.
+double shortest_period_s(const scenario::Scenario& scenario) {
+  constexpr double kOften = 0.1;
+  const auto* const swim = std::get_if<protocol::SwimSettings>(&scenario.watch);
+  if (swim == nullptr || swim->ping_timeout) return 0;
+  scenario::Scenario usual = scenario;
+  usual.world.links.clear();
+  return 3 * healthy_answer_s(usual, kOften);
 }
 
 class RuleSteps {
@@ -56,10 +67,8 @@ class RuleSteps {
       const double longest_s =
           std::isnan(search_.time_limit_s()) ? kMostChange * own_s_ : search_.time_limit_s();
       // An interval beyond the time limit is no guide to what may do.
-      // A probe waits for a third of the period. If healthy answers miss that, suspicions abound.
-      const bool probes = rare::family_of(*of_.scenario) == rare::Family::probes;
       const double shortest_s = std::max(std::fmin(own_s_, search_.time_limit_s()) / kMostChange,
-                                         probes ? 3 * healthy_answer_s(*of_.scenario) : 0);
+                                         shortest_period_s(*of_.scenario));
       out = are_shorter ? round_times(shortest_s * (1 - 1e-9), own_s_ / kLeastChange, Grade::usual)
                         : round_times(own_s_ * kLeastChange, longest_s, Grade::round);
     }

@@ -171,15 +171,14 @@ std::vector<Tunable> tunables_in(const loading::LoadedScenario& loaded, bool is_
   return out;
 }
 
-double healthy_answer_s(const scenario::Scenario& scenario) {
-  constexpr double kLateShare = 1e-3;
+double healthy_answer_s(const scenario::Scenario& scenario, double late_share) {
   // A check that opens its own connection takes two round trips.
   const std::int64_t trips = scenario.push.asks && scenario.push.asks->connects_anew() ? 4 : 2;
   Duration wait = milliseconds(1);
   rare::for_each_rule(scenario.world, [&](const world::LinkRule& rule) {
     if (!rule.delay) return;
     const rare::Tails tails(random::compile(*rule.delay).value());
-    while (wait < hours(1) && tails.above(wait / trips).share > kLateShare)
+    while (wait < hours(1) && tails.above(wait / trips).share > late_share)
       wait = init::round_above(wait + nanoseconds(1));
   });
   return wait.seconds();

@@ -55,7 +55,7 @@ struct Tunable {
 /// In the order of the scenario, so the current setting belongs to the first.
 std::vector<Tunable> tunables_in(const loading::LoadedScenario& loaded, bool is_system);
 
-/// The wait that nearly every healthy answer keeps, in seconds.
-double healthy_answer_s(const scenario::Scenario& scenario);
+/// The wait that healthy answers keep on every link, in seconds. This share of messages is later.
+double healthy_answer_s(const scenario::Scenario& scenario, double late_share = 1e-3);
 
 }  // namespace flatline::conclusion

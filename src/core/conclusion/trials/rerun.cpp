@@ -101,14 +101,16 @@ std::vector<sweep::WantedRate> wanted_for(const Question& question,
   return wanted;
 }
 
-bool knows_times(const std::vector<sweep::SettingRows>& settings, const Question& question) {
+bool knows_times(const std::vector<sweep::SettingRows>& settings, const Question& question,
+                 bool side_only) {
   constexpr double kPrecise = 0.97, kFar = 1.1;
   for (const sweep::SettingRows& rows : settings) {
     for (std::size_t t = 0; t < question.targets.size(); ++t) {
       if (question.targets[t].is_rate()) continue;
       const auto [mean, lo, hi] = judge(rows, question, t).measured;
       const double limit = question.targets[t].most;
-      if (!lo || !hi || (*lo < kPrecise * *hi && *hi >= limit && *lo <= kFar * limit)) return false;
+      if (!lo || !hi) return false;
+      if (*lo < kPrecise * *hi && *lo <= kFar * limit && !(side_only && *hi < limit)) return false;
     }
   }
   return true;
@@ -130,7 +132,7 @@ sweep::Evaluated rerun(const sweep::World& whole, const Question& question, cons
                    .is_one_of_many = true,
                    .give_up_ns = how.give_up_ns,
                    .times_last = how.times != WhenTimed::first};
-  want.knows_times = [&](const auto& settings) { return knows_times(settings, question); };
+  want.knows_times = [&](const auto& settings) { return knows_times(settings, question, true); };
   if (estimates && !how.decides_close_rates)
     want.most_ns = kPlansForClearRates * estimate_ns(world, rare::Precision::side);
   if (how.times != WhenTimed::always) {

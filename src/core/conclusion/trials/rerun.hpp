@@ -31,8 +31,10 @@ sweep::World with_few_nodes(sweep::World world, const Question& question);
 std::vector<sweep::WantedRate> wanted_for(const Question& question,
                                           const scenario::Scenario& scenario, double share = 1);
 
-/// Whether the times that the question limits are precise, or clearly on one side of their limits.
-bool knows_times(const std::vector<sweep::SettingRows>& settings, const Question& question);
+/// Whether the times that the question limits are precise, or clearly too long. With `side_only`, a
+/// time within its limit need not be precise either.
+bool knows_times(const std::vector<sweep::SettingRows>& settings, const Question& question,
+                 bool side_only);
 
 /// When a team gets crash experiments, if a target limits the time. A verdict needs only one miss.
 enum class WhenTimed : std::uint8_t { first, if_quiet, always };

@@ -78,6 +78,11 @@ class TeamEstimate {
                                             patience);
     if (down_ && down_->empty()) down_.reset();
     if (down_) strata_.calm_weight = std::max(1.0, down_->weight_if_whole());
+    // One late report ends all sessions of a follower.
+    const auto* const sessions = std::get_if<protocol::SessionSettings>(&team.scenario.watch);
+    if (sessions != nullptr && sessions->servers.size() > 1)
+      strata_.calm_weight *= std::ceil(static_cast<double>(team.watched.size()) /
+                                       static_cast<double>(sessions->servers.size()));
     strata_.is_quiet = links_.is_harmless() && !has_timing_noise(team.scenario) &&
                        team.family != Family::push_gossip && team.family != Family::exchange_gossip;
     strata_.all = {{1 / count_length_.seconds()}, {}};

@@ -68,7 +68,8 @@ class RowSum {
         // A count without any false alarm bounds the rate too. Where suspicions are frequent, it
         // does so for less work.
         const bool bounds = count.hits == 0 && hidden > 0;
-        wants_count_ = wants_count_ || (bounds && hidden * counted.work < heavier * forced.work);
+        wants_count_ = wants_count_ || (bounds && hidden * counted.work < heavier * forced.work &&
+                                        hidden * hidden > 8 * variance);
         hidden = bounds ? std::min(hidden, heavier) : heavier;
       }
     } else if (forced.trials > 0 && forced.work < counted.work) {
