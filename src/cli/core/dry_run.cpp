@@ -45,8 +45,7 @@ void print_plan(const loading::LoadedScenario& loaded, const sweep::Plan& plan,
   const double heartbeats = sweep::planned_heartbeats(plan);
   const sweep::WorkSize size = size_of(plan);
   double seconds = estimated_seconds(plan, engine, view, {/*is_brief=*/false, size});
-  seconds += std::min(budget::kSearchNs / budget::kSecond,
-                      seconds / (1 - share_of_search(plan)) - seconds);
+  seconds += std::min(budget::kSearchNs * 1e-9, seconds / (1 - share_of_search(plan)) - seconds);
   std::cout << plan.worlds.size() << (plan.worlds.size() == 1 ? " simulation, " : " simulations, ")
             << plan.cells << (plan.cells == 1 ? " combination, " : " combinations, ")
             << readable_count(heartbeats) << " heartbeats, " << time_on_one_core(seconds)
