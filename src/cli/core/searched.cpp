@@ -1,16 +1,14 @@
 #include "cli/core/searched.hpp"
 
-#include <algorithm>
-
 #include "cli/core/command.hpp"
 #include "cli/core/output.hpp"
 #include "conclusion/search/search.hpp"
+#include "sweep/axes.hpp"
 
 namespace flatline::cli {
 
 double share_of_search(const sweep::Plan& plan) {
-  const auto is_axis = [](const std::string& place) { return place.starts_with("/sweep/"); };
-  return std::ranges::any_of(plan.chosen, is_axis) ? kShareOfSearch : 0;
+  return sweep::has_searched_axis(plan.chosen) ? kShareOfSearch : 0;
 }
 
 loading::LoadedScenario with_chosen_axes(loading::LoadedScenario loaded, bool simulates,

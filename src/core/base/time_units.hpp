@@ -1,5 +1,18 @@
 #pragma once
-// The units of time in which rates are reported. A month has 30 days.
+// Seconds as a duration, and the units of time in which rates are reported. A month has 30 days.
+
+#include <cmath>
+
+#include "flatline/base/time.hpp"
+
+namespace flatline {
+
+/// Rounded to nanoseconds.
+inline Duration duration_of(double seconds) {
+  return {std::llround(seconds * 1e9)};
+}
+
+}  // namespace flatline
 
 namespace flatline::units {
 

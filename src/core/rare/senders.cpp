@@ -13,7 +13,6 @@
 #include <ranges>
 #include <set>
 
-#include "rare/model_queries.hpp"
 #include "rare/node_kinds.hpp"
 #include "scenario/node_sample.hpp"
 #include "scenario/pair_traits.hpp"
@@ -51,8 +50,7 @@ std::vector<Marks> marks_of(const world::Model& model, bool only_shared = false)
     add_each({&fault.target->nodes});
   }
   const auto shares = [](const world::LinkRule& rule) {
-    return (rule.queue && !rule.queue->shared.empty()) ||
-           (rule.loss && rule.loss->bursts && !rule.loss->bursts->shared.empty());
+    return (rule.queue && !rule.queue->shared.empty()) || world::shares_bursts(rule);
   };
   const bool has_links = !only_shared || world::any_link_rule(model, shares);
   for (const world::LinkRule& rule : model.links) {
@@ -293,7 +291,7 @@ bool sample_monitors(scenario::Scenario& scenario, std::vector<SenderClass>& cla
   // Two of a kind show a cause that strikes both. Faults need a third, which tells it from chance.
   const std::size_t of_kind = list_of(model.faults).empty() ? 2 : 3;
   const auto couples = [](const world::LinkRule& rule) {
-    return rule.queue || (has_bursts(rule) && !rule.loss->bursts->shared.empty());
+    return rule.queue || world::shares_bursts(rule);
   };
   if (push.most_monitors() <= of_kind || push.asks || model.stand_ins ||
       !places_struck(model).empty() || world::any_link_rule(model, couples))

@@ -9,10 +9,10 @@
 #include <variant>
 #include <vector>
 
-#include "flatline/random/distribution.hpp"
 #include "scenario/small_cluster.hpp"
 #include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
+#include "world/process.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -101,18 +101,15 @@ void keep_sample(Scenario& scenario) {
 // Whether an eviction seldom waits for another, and no fault takes many nodes at once.
 bool evicts_one_by_one(const Scenario& scenario, const protocol::ControllerSettings& team) {
   constexpr double kSeldom = 0.1, kOfWait = 0.05;
-  const auto shares_bursts = [](const world::LinkRule& rule) {
-    return rule.loss && rule.loss->bursts && !rule.loss->bursts->shared.empty();
-  };
-  if (!team.evict || team.evict->zone > 0 || world::any_link_rule(scenario.world, shares_bursts))
+  if (!team.evict || team.evict->zone > 0 ||
+      world::any_link_rule(scenario.world, world::shares_bursts))
     return false;
   double crashes = 0;  // in a second
   for (const world::RandomCrashes& fault : scenario.world.faults.random_crashes) {
     if (!fault.is_timing_only)
-      crashes += static_cast<double>(fault.target.nodes.size()) /
-                 (fault.variation.between
-                      ? random::compile(*fault.variation.between).value().mean_seconds()
-                      : fault.mean_time_between.seconds());
+      crashes +=
+          static_cast<double>(fault.target.nodes.size()) /
+          world::random_process(fault.mean_time_between, fault.variation, fault.down).mean_gap_s;
   }
   const auto spares_controller = [&](const auto& fault) {
     return fault.sides != nullptr ||

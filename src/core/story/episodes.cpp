@@ -5,6 +5,7 @@
 
 #include "base/budgets.hpp"
 #include "base/failure.hpp"
+#include "base/time_units.hpp"
 #include "conclusion/table/plan_facts.hpp"
 #include "detect/program.hpp"
 #include "flatline/random/distribution.hpp"
@@ -18,10 +19,6 @@ namespace {
 using report::Episode;
 
 constexpr std::size_t kMostEpisodeEvents = 20'000;
-
-Duration duration_of_seconds(double seconds) {
-  return Duration{std::llround(seconds * 1e9)};
-}
 
 // The length of the scenario's first partition, or the median of its random ones.
 std::optional<double> usual_partition(const world::Faults& faults) {
@@ -71,8 +68,8 @@ void simulate_episode(sweep::World world, Episode& episode) {
   scenario::Scenario& scenario = world.scenario;
   const std::size_t place = scenario.push.first_watched();
   const NodeId node = scenario.push.from[place];
-  const Duration at = duration_of_seconds(episode.at_s);
-  scenario.duration = duration_of_seconds(episode.end_s);
+  const Duration at = duration_of(episode.at_s);
+  scenario.duration = duration_of(episode.end_s);
   scenario.replications = 1;
   scenario.world.faults = {};
   if (episode.kind == Episode::Kind::crash) {
@@ -83,7 +80,7 @@ void simulate_episode(sweep::World world, Episode& episode) {
       if (other != node.value) sides.b.push_back(NodeId{other});
     }
     scenario.world.faults.scheduled_partitions.push_back(
-        {sides, at, duration_of_seconds(episode.length_s)});
+        {sides, at, duration_of(episode.length_s)});
   }
   const std::vector<sim::JudgedSetting> settings = settings_in(world.cells);
   for (const scenario::DetectorEntry& detector : scenario.detectors)

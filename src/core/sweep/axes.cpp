@@ -84,6 +84,10 @@ void PlanSummary::add(const scenario::Scenario& world, std::size_t first_cell) {
                   sample != nullptr ? sample->watched : world.push.from.size());
 }
 
+bool has_searched_axis(const std::vector<std::string>& chosen) {
+  return std::ranges::any_of(chosen, [](const auto& part) { return part.starts_with("/sweep/"); });
+}
+
 const std::vector<PlacedAxis>& axes_of(const Plan& plan) {
   static const std::vector<PlacedAxis> kNone;
   return plan.planner ? plan.planner->axes() : kNone;

@@ -121,4 +121,7 @@ struct ParameterColumn {
 };
 std::vector<ParameterColumn> parameters_of(const Plan& plan);
 
+/// Whether an axis is among the parts of a scenario that flatline has chosen.
+bool has_searched_axis(const std::vector<std::string>& chosen);
+
 }  // namespace flatline::sweep

@@ -327,22 +327,17 @@ void Estimated::replace_rates(std::vector<qos::Estimate>& measures, std::size_t 
   set("mistake_recurrence_mean_s", qos::reciprocal(qos::times(hourly, 1 / units::kSecondsPerHour)));
 }
 
-// The ends of the intervals are averaged too, which is a little too wide.
 qos::Estimate Estimated::of_nodes(std::size_t row, const std::vector<NodeId>& nodes) const {
   if (is_counted(row)) return {};
-  double all = 0, mean = 0, lo = 0, hi = 0;
-  bool is_seen = true;
+  qos::WeightedMean sum;
+  bool are_all_seen = true;
   for (const auto& [node, share, monthly] : rows_[row].found.classes) {
     if (!std::ranges::contains(nodes, node)) continue;
-    if (!monthly.hi) return {};
-    is_seen = is_seen && monthly.mean;
-    all += share;
-    mean += share * monthly.mean.value_or(0);
-    lo += share * monthly.lo.value_or(0);
-    hi += share * *monthly.hi;
+    are_all_seen = are_all_seen && monthly.mean;
+    sum.add(share, monthly);
   }
-  if (all == 0) return {};
-  return is_seen ? qos::Estimate{mean / all, lo / all, hi / all} : qos::Estimate{{}, {}, hi / all};
+  const qos::Estimate all = sum.result();
+  return are_all_seen && all.hi ? all : qos::Estimate{{}, {}, all.hi};
 }
 
 void Estimated::describe(std::size_t row, results::Row& out) const {

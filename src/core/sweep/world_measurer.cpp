@@ -89,27 +89,14 @@ qos::Knowledge for_copies(qos::Knowledge knowledge, double mean, double most) {
   return knowledge;
 }
 
-// The weighted mean of one measure of all strata. The ends of the intervals are averaged too. That
-// holds if one fault strikes all strata at once, and is a little too wide if none does.
+// The weighted mean of one measure of all strata.
 Estimate blend(const std::vector<std::vector<Estimate>>& strata, const std::vector<double>& weights,
                std::string_view measure) {
-  const double all = std::accumulate(weights.begin(), weights.end(), 0.0);
-  double mean = 0, lo = 0, hi = 0;
-  bool is_seen = false, is_bounded = all > 0;
+  qos::WeightedMean out;
   for (std::size_t s = 0; s < strata.size(); ++s) {
-    if (weights[s] <= 0) continue;
-    const Estimate& own = strata[s][qos::measure_index(measure)];
-    is_seen = is_seen || own.mean;
-    is_bounded = is_bounded && own.hi;
-    mean += weights[s] / all * own.mean.value_or(0);
-    lo += weights[s] / all * own.lo.value_or(0);
-    hi += weights[s] / all * own.hi.value_or(0);
+    if (weights[s] > 0) out.add(weights[s], strata[s][qos::measure_index(measure)]);
   }
-  Estimate out;
-  if (is_seen) out.mean = mean;
-  if (is_seen && is_bounded) out.lo = lo;
-  if (is_bounded) out.hi = hi;
-  return out;
+  return out.result();
 }
 
 // The measures of detection come first.

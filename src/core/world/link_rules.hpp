@@ -65,4 +65,9 @@ inline bool has_shared_queue(const Model& model) {
   });
 }
 
+/// Whether its bursts of loss strike several links at once.
+inline bool shares_bursts(const LinkRule& rule) {
+  return rule.loss && rule.loss->bursts && !rule.loss->bursts->shared.empty();
+}
+
 }  // namespace flatline::world

@@ -11,6 +11,21 @@
 #include "world/steering.hpp"
 
 namespace flatline::world {
+namespace {
+
+// What becomes of a message on a path that remembers nothing. `loss_bits` and `delay_bits` draw
+// what the steering has not decided.
+Passage pass(const auto& path, SimInstant t, const std::optional<Transmission>& decided,
+             const auto& loss_bits, const auto& delay_bits) {
+  if (decided ? decided->is_lost : path.may_lose && path.loses(loss_bits()))
+    return {Fate::lost, {}, {}};
+  const bool has_delay = decided && decided->delay;
+  return {Fate::delivered,
+          path.arrival(t, has_delay ? decided->delay->time.ns : path.delay(delay_bits())),
+          {}};
+}
+
+}  // namespace
 
 Network::Network(const Model& model, const LinkTable& links, const Truth& truth, OpenLink open)
     : links_(&links),
@@ -109,23 +124,20 @@ std::unique_ptr<Network::Path> Network::make_path(NodeId from, NodeId to) const 
 Passage Network::transmit_steered(SimInstant t, Path& path, const random::Stream& draws,
                                   std::uint64_t index, NodeId from, NodeId to) const {
   if (path.cuts.covers(t)) return {Fate::cut, {}, {}};
-  const std::optional<Transmission> decided = truth_->steering()->transmit(from, to, t);
-  if (decided ? decided->is_lost : path.loses(draws.bits(2 * index + 1)))
-    return {Fate::lost, {}, {}};
-  const bool has_delay = decided && decided->delay;
-  return {Fate::delivered,
-          path.arrival(t, has_delay ? decided->delay->time.ns : path.delay(draws.bits(2 * index))),
-          {}};
+  return pass(
+      path, t, truth_->steering()->transmit(from, to, t), [&] { return draws.bits(2 * index + 1); },
+      [&] { return draws.bits(2 * index); });
 }
 
 Passage Network::transmit_by_link(SimInstant t, Path& path, std::uint64_t index, NodeId from,
                                   NodeId to, std::int64_t bytes) {
   const bool has_draws = path.bursts || path.connects_late;
   PairLinks::Pair& pair = pairs_->of(from, to, has_draws, path.bursts ? &*path.bursts : nullptr);
+  const auto loss_bits = [&] { return pair.loss_draws.bits(index); };
+  const auto delay_bits = [&] { return pair.delay_draws.bits(index); };
   if (t < pair.calm_until) {
     if (path.cuts.covers(t)) return {Fate::cut, {}, {}};
-    if (path.may_lose && path.loses(pair.loss_draws.bits(index))) return {Fate::lost, {}, {}};
-    return {Fate::delivered, path.arrival(t, path.delay(pair.delay_draws.bits(index))), {}};
+    return pass(path, t, std::nullopt, loss_bits, delay_bits);
   }
   if (path.connects_late && !pair.link && pair.first_arrival == SimInstant::before_all() &&
       !path.cuts.covers(t)) {
@@ -133,11 +145,10 @@ Passage Network::transmit_by_link(SimInstant t, Path& path, std::uint64_t index,
     const std::optional<Transmission> decided =
         steering != nullptr && steering->steers_messages() ? steering->transmit(from, to, t)
                                                            : std::nullopt;
-    if (!(decided ? decided->is_lost : path.may_lose && path.loses(pair.loss_draws.bits(index)))) {
-      const bool has_delay = decided && decided->delay;
-      pair.first_arrival = path.arrival(
-          t, has_delay ? decided->delay->time.ns : path.delay(pair.delay_draws.bits(index)));
-      return {Fate::delivered, pair.first_arrival, {}};
+    const Passage first = pass(path, t, decided, loss_bits, delay_bits);
+    if (first.fate == Fate::delivered) {
+      pair.first_arrival = first.arrival;
+      return first;
     }
     if (decided) steering->repeats_loss = true;
   }

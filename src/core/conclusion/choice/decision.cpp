@@ -66,9 +66,7 @@ std::vector<sweep::World> worlds_of(const Decision& d, const MeasuredSetting& se
 }
 
 bool Decision::is_searched() const {
-  return input.manifest.chosen &&
-         std::ranges::any_of(*input.manifest.chosen,
-                             [](const std::string& part) { return part.starts_with("/sweep/"); });
+  return input.manifest.chosen && sweep::has_searched_axis(*input.manifest.chosen);
 }
 
 }  // namespace flatline::conclusion

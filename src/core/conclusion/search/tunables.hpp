@@ -7,16 +7,13 @@
 #include <string>
 #include <vector>
 
+#include "base/time_units.hpp"
 #include "base/units.hpp"
 #include "loading/loading.hpp"
 
 namespace flatline::conclusion {
 
 /// The search keeps times in seconds, so that they are numbers like any other wait.
-inline Duration duration_of(double seconds) {
-  return {std::llround(seconds * 1e9)};
-}
-
 struct TunedKey {
   std::string axis;   ///< The name of its axis.
   std::string place;  ///< Its JSON pointer, in a scenario with one protocol.

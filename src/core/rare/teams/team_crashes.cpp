@@ -38,7 +38,7 @@ scenario::Scenario without_harmless_crashes(const TeamWorld& team, Duration pati
   constexpr double kNegligible = 0.05, kStale = 0.02;
   scenario::Scenario scenario = without_bursts(team.scenario);
   std::vector<world::RandomCrashes>& crashes = scenario.world.faults.random_crashes;
-  if (team.family >= Family::raft || restarts_may_alarm(scenario, 2 * patience.seconds()))
+  if (!meets_at_random(team.family) || restarts_may_alarm(scenario, 2 * patience.seconds()))
     return scenario;
   double monthly = 0;  // of the member that crashes most often, at most
   for (const world::RandomCrashes& one : crashes) {

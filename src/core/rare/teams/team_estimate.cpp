@@ -403,7 +403,9 @@ bool only_counts_loss(const Scenario& scenario) {
   const std::vector<scenario::JudgedSetting> none;
   const TeamWorld team(scenario, none);
   const TeamLinks links(team);
-  if (links.is_harmless()) return team.family > Family::raft && has_timing_noise(scenario);
+  if (links.is_harmless())
+    return !meets_at_random(team.family) && team.family != Family::raft &&
+           has_timing_noise(scenario);
   if (!can_tilt(team, links, kLongestTime)) return true;
   if (links.lasting_delay().ns == 0 || !team.has_leader()) return false;
   return !can_tilt(team, links,
@@ -444,7 +446,9 @@ double expected_team_ns(const Scenario& scenario, std::size_t settings) {
   const auto members = static_cast<double>(members_in_trials(scenario));
   if (scenario.team) {
     // A count seldom gets precise, so it takes the whole budget.
-    const bool counts = family_of(scenario) >= Family::session && only_counts_loss(scenario);
+    const Family family = family_of(scenario);
+    const bool counts = !meets_at_random(family) && may_ask(family) && family != Family::lease &&
+                        only_counts_loss(scenario);
     const double share = !counts                                        ? kUsualShare
                          : scenario.world.faults.random_crashes.empty() ? 1
                                                                         : kForCrashes;

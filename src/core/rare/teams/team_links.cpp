@@ -41,15 +41,14 @@ void TeamLinks::add(const TeamWorld& team, const world::LinkLaw& given) {
   Link& link = links_.emplace_back(Link{given.bursts ? given.bursts->law.loss_good : given.loss,
                                         given.bursts, false, Tails(given.delay)});
   link.has_brief_contacts = given.bursts && given.bursts->law.shared.empty() &&
-                            team.family < Family::raft && team.members.size() > 3 &&
+                            meets_at_random(team.family) && team.members.size() > 3 &&
                             given.transport != world::Transport::tcp;
   has_brief_contacts_ = has_brief_contacts_ || link.has_brief_contacts;
   loses_ = loses_ || link.loss > 0 || link.has_brief_contacts || given.queue.buffer_bytes > 0;
   // Far apart, a slight delay is enough to miss the wait for an answer. Some protocols wait for
   // none.
-  const bool asks = team.family < Family::raft || team.family >= Family::lease;
-  loses_ = loses_ ||
-           (asks && given.shift >= team.pace / 4 && given.delay.min_ns() < given.delay.max_ns());
+  loses_ = loses_ || (may_ask(team.family) && given.shift >= team.pace / 4 &&
+                      given.delay.min_ns() < given.delay.max_ns());
   const bool keeps_order = !given.draws_each_delay() || given.order == world::Order::fifo;
   const auto occurs = [&](Duration late) { return link.delays.above(late).share > kNever; };
   if (given.correlation_time.ns > 0 && occurs(team.pace / 4)) lasting_delay_ = kLongestTime;

@@ -12,8 +12,7 @@
 
 namespace flatline::rare {
 
-/// The protocols whose false alarms from loss can be forced. `probes`: SWIM and memberlist. From
-/// `raft` on, members have roles and fixed partners.
+/// The protocols whose false alarms from loss can be forced. `probes`: SWIM and memberlist.
 enum class Family : std::uint8_t {
   probes,
   push_gossip,
@@ -27,6 +26,17 @@ enum class Family : std::uint8_t {
   other
 };
 Family family_of(const scenario::Scenario& scenario);
+
+/// Otherwise members have roles and fixed partners.
+inline bool meets_at_random(Family family) {
+  return family == Family::probes || family == Family::push_gossip ||
+         family == Family::exchange_gossip;
+}
+
+/// Whether a member may wait for the answer to its message.
+inline bool may_ask(Family family) {
+  return family != Family::raft && family != Family::vrrp && family != Family::controller;
+}
 
 /// No fault of a trial is felt for more paces. A run has room for a trial with many such faults.
 inline constexpr std::int64_t kLongestTrial = 200'000;
