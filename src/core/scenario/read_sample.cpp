@@ -64,7 +64,8 @@ std::string difference_in(Context& context, const Spot& root) {
   const Spot places = root.find("places"), zones = root.find("zones");
   for (std::size_t i = 0; places && i < places.node->members.size(); ++i) {
     const std::string& name = places.node->members[i].name;
-    if (reaches(places.find(name).find("of")))
+    const Spot place{&places.node->members[i].value, child(places.pointer, name)};
+    if (reaches(place.find("of")))
       return "they are spread over the places " + in_quotes(name) + ", so they are not alike";
   }
   if (zones && reaches(zones.find("of"))) return "each has a zone of its own";

@@ -29,6 +29,7 @@ void Planner::add_entry(const Scenario& world, std::size_t first_cell) {
   const std::vector<NodeId> nodes = watched_nodes(world);
   const scenario::Node written = scenario::nodes_node(world.world.cluster, nodes);
   std::vector<std::string> names;
+  names.reserve(written.members.size());
   for (const scenario::Member& one : written.members) names.push_back(one.value.text);
   if (names.size() > 3) names = {names[0], names[1], "others"};
   results::WatchEntry entry{static_cast<std::int64_t>(first_cell),

@@ -140,14 +140,15 @@ class RuleSteps {
     const double enough_s = std::min(longest.silence_s / kManyHeartbeats, own_s_ / 2);
     const auto enough = std::ranges::find_if(all, [&](double one) { return one <= enough_s; });
     if (all.end() - enough < 2 || !(longest.rate_share() > 0)) return line_at(all.back());
-    auto [line, is_met] = line_at(*enough);
+    std::pair<SearchLine, bool> found = line_at(*enough);
+    const SearchLine& line = found.first;
     // A team also reacts sooner, which leaves time for a longer wait.
     const double hopeless =
         std::max(kClearlyFewer * longest.rate_share(), of_.shares_worlds() ? 0 : kNearLimit);
-    if (!is_met && !(line.longest && line.steps[*line.longest].rate_share() > hopeless))
+    if (!found.second && !(line.longest && line.steps[*line.longest].rate_share() > hopeless))
       return line_at(all.back());
     all.erase(enough + 1, all.end());
-    return {std::move(line), is_met};
+    return found;
   }
 
   // Faults that outlast the time limit trip every interval, so the shortest tells whether any
