@@ -76,7 +76,7 @@ std::string difference_in(Context& context, const Spot& root) {
   }
   for (const Spot& entry : set_crashes_in(root)) {
     const Spot crash = entry.find("crash");
-    if (crash.find("stagger") && reaches(crash.find("nodes")))
+    if (crash && crash.find("stagger") && reaches(crash.find("nodes")))
       return "\"stagger\" gives each its own time to crash";
   }
   return {};

@@ -128,7 +128,7 @@ class RuleSteps {
       if (search_.meets_limits(line, needs_long_wait)) return {std::move(line), true};
       if (!nearest || (!nearest->longest && line.longest)) nearest = std::move(line);
     }
-    return {*std::move(nearest), false};
+    return {std::move(nearest).value(), false};
   }
 
   // The shortest of these intervals that is worth a probe, and whether it meets the limits. `all`
