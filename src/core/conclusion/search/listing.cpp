@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 #include "init/starter_parts.hpp"
 #include "scenario/axis_places.hpp"
@@ -123,17 +124,16 @@ class AxisWriter {
       return of.wait->axis + how + of.wait->text(value);
     };
     if (one.waits.empty()) return compared(" < ", *all->begin());
-    const double least = *one.waits.begin(), most = *one.waits.rbegin();
-    if (one.is_range ||
-        std::distance(all->find(least), all->upper_bound(most)) == std::ssize(one.waits)) {
-      parts.push_back(compared(" >= ", least));
-      if (most < *all->rbegin()) parts.push_back(compared(" <= ", most));
-    } else {
-      std::vector<std::string> each;
-      each.reserve(one.waits.size());
-      for (const double value : one.waits) each.push_back(compared(" == ", value));
-      parts.push_back("(" + joined_by(each, " or ") + ")");
+    const auto are_neighbours = [&](double a, double b) { return *all->upper_bound(a) == b; };
+    std::vector<std::string> ranges;
+    for (const auto range : one.waits | std::views::chunk_by(are_neighbours)) {
+      const double least = range.front(), most = range.back();
+      std::string text = compared(least == most ? " == " : " >= ", least);
+      if (least < most && most < *all->rbegin()) text += " and " + compared(" <= ", most);
+      ranges.push_back(std::move(text));
     }
+    parts.push_back(ranges.size() > 1 && !parts.empty() ? "(" + joined_by(ranges, " or ") + ")"
+                                                        : joined_by(ranges, " or "));
     return joined_by(parts, " and ");
   }
 

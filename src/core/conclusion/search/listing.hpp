@@ -15,7 +15,6 @@ struct Listing {
   double interval_s = 0;
   double second = kAbsent;  ///< As in SearchLine.
   std::set<double> waits = {};
-  bool is_range = false;  ///< It also takes the values of other lines that lie between its own.
 };
 
 /// The scenario with those axes, which LoadedScenario::chosen names. The user's own axes stay.

@@ -60,8 +60,9 @@ void shorten(sweep::World& world, double silence_s) {
   if (!own.down_to || rare::last_set_time(own).ns > 0) return;
   const bool is_dear = own.team || own.push.asks || own.push.gossips;
   const double heartbeats = sweep::planned_heartbeats(sweep::plan_of({{{}, own, {}, world.cells}}));
-  const double part =
-      (is_dear ? budget::kRerunTimingHeartbeats : budget::kProbeHeartbeats) / heartbeats;
+  const double part = (is_dear || is_memoryless_in(world) ? budget::kRerunTimingHeartbeats
+                                                          : budget::kProbeHeartbeats) /
+                      heartbeats;
   const double enough_s =
       std::max(part * own.duration.seconds(),
                kFewestSilences * std::max(silence_s, own.push.interval.seconds()));

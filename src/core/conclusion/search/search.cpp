@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 #include "base/budgets.hpp"
 #include "base/text.hpp"
@@ -24,6 +25,25 @@ namespace {
 
 // How many waits a line gets, from only those of the choice to all usual ones.
 enum class Density : std::uint8_t { least, sparse, dense };
+
+bool is_whole_curve(const Tunable& of, Density density) {
+  return density == Density::dense && of.shares_worlds();
+}
+
+// Curves are compared at the same round waits. A fine step matters only to the line that found it.
+void add_round_waits_of_others(const SearchLine& line, const std::vector<Listing>& all,
+                               Listing& own) {
+  if (own.waits.empty()) return;
+  const double least = *own.waits.begin(), most = *own.waits.rbegin();
+  for (const Wait& step : line.steps) {
+    const auto lists_it = [&](const Listing& other) {
+      return other.tunable == own.tunable && other.waits.contains(step.value);
+    };
+    if (step.grade >= Grade::round && step.value > least && step.value < most &&
+        std::ranges::any_of(all, lists_it))
+      own.waits.insert(step.value);
+  }
+}
 
 double table_ns(const sweep::Plan& plan) {
   constexpr double kOfPairNs = 3e4;  // to set it up
@@ -143,16 +163,16 @@ class Search {
     const Tunable& of = *line.tunable;
     Listing out{&of, line.interval_s, line.second};
     if (line.steps.empty() || !of.wait) return out;
-    out.is_range = density == Density::dense && of.shares_worlds();
+    const bool is_curve = is_whole_curve(of, density);
     std::set<std::size_t> steps = decisive_steps(line);
     const double most_s = reach_s(of);
     const std::size_t fewest =
-        density == Density::least || (is_for_comparison(of) && !out.is_range) ? 2 : 3;
+        density == Density::least || (is_for_comparison(of) && !is_curve) ? 2 : 3;
     const auto safe = search_.step_for(line, Preference::safe);
     if (density == Density::least && safe && !question_.headroom) steps = {*line.shortest, *safe};
     if (density == Density::least && safe && has_own_setting(of) && own_step(line) < line.shortest)
       steps = {*safe, own_step(line).value_or(*line.shortest)};
-    for (std::size_t s = 0; s < line.steps.size() && (out.is_range || scope_.lists_all); ++s) {
+    for (std::size_t s = 0; s < line.steps.size() && (is_curve || scope_.lists_all); ++s) {
       const Wait& step = line.steps[s];
       if (step.grade >= (scope_.lists_all ? Grade::round : Grade::usual) &&
           step.silence_s <= most_s * (1 + 1e-6) &&
@@ -161,7 +181,7 @@ class Search {
     }
     // The table may not prove the shortest wait, and waits that share its world cost little.
     for (const double times : {1.02, 1.04, 1.07, 1.11, 1.17}) {
-      if (out.is_range && line.shortest)
+      if (is_curve && line.shortest)
         steps.insert(line.at_most(times * line.steps[*line.shortest].silence_s));
     }
     const double top_s = steps.empty() ? most_s : line.steps[*steps.rbegin()].silence_s;
@@ -187,10 +207,7 @@ class Search {
     };
     const auto line = std::ranges::find_if(listings, is_at_own);
     if (line == listings.end()) return;
-    const bool is_apart =
-        !std::isnan(line->second) || (line->is_range && (of.wait->own < *line->waits.begin() ||
-                                                         of.wait->own > *line->waits.rbegin()));
-    if (is_apart) {
+    if (!std::isnan(line->second)) {
       listings.push_back({&of, interval_s, kAbsent, {of.wait->own}});
     } else {
       line->waits.insert(of.wait->own);
@@ -229,6 +246,10 @@ class Search {
     for (const SearchLine& line : lines_) {
       if (compares || !is_for_comparison(*line.tunable))
         listings.push_back(listing_of(line, density));
+    }
+    for (const auto& [line, listing] : std::views::zip(lines_, listings)) {
+      if (is_whole_curve(*line.tunable, density))
+        add_round_waits_of_others(line, listings, listing);
     }
     loading::LoadedScenario base = loaded_;
     if (!compares)
