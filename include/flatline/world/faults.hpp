@@ -97,6 +97,12 @@ struct RandomCrashes {
 /// all do, each with its number.
 enum class OnWake : std::uint8_t { send, skip, burst };
 
+/// The length of a stall or a partition at set times, if it is drawn anew each time.
+struct RandomLength {
+  random::Distribution of;
+  std::string stream;
+};
+
 /// A stall at a set time: the processes neither send nor receive.
 struct ScheduledStall {
   std::vector<NodeId> nodes;
@@ -106,6 +112,8 @@ struct ScheduledStall {
   Repeat repeat = {};
   bool whole_host = false;  ///< The nodes stall as one place: a stall of their host.
   Side leader = Side::none;
+  /// Replaces `length`. Each node draws its own, unless they stall as one place.
+  std::optional<RandomLength> random_length = {};
 };
 
 /// Stalls as a random process.
@@ -133,6 +141,7 @@ struct ScheduledPartition {
   Duration at{};
   Duration length{};
   Repeat repeat = {};
+  std::optional<RandomLength> random_length = {};  ///< Replaces `length`.
 };
 
 struct RandomPartitions {

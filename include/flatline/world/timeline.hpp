@@ -262,7 +262,9 @@ class Truth {
 
  private:
   friend struct LateFaults;
-  [[nodiscard]] IntervalSource source_of(const Process& process, const std::string& stream) const;
+  // `entry` tells the fault from others, if `process` is only a copy.
+  [[nodiscard]] IntervalSource source_of(const Process& process, const std::string& stream,
+                                         const void* entry = nullptr) const;
   // A stall or partition at set times; `entry` is its place in the model.
   [[nodiscard]] IntervalSource source_of(const void* entry, const std::string& stream,
                                          const Periodic& when, Duration length,

@@ -74,8 +74,12 @@ std::size_t count_periodic_faults(const scenario::Scenario& steady) {
                      is_constant(fault.length));
     if (!is_regular) continue;
     // Each node of a target has its own periodic schedule, so one fault can count twice.
-    const bool strikes_both = fault.target != nullptr && strikes_any(*fault.target, push.to) &&
-                              (push.to.size() > 1 || strikes_any(*fault.target, push.from));
+    const auto strikes_singly = [&](const std::vector<NodeId>& nodes) {
+      return fault.target != nullptr ? strikes_any(*fault.target, nodes)
+                                     : fault.has_own_lengths && fault.strikes_any(nodes);
+    };
+    const bool strikes_both =
+        strikes_singly(push.to) && (push.to.size() > 1 || strikes_singly(push.from));
     const bool cuts_monitors = cuts_each(steady.world.faults, fault.sides) && push.to.size() > 1 &&
                                strikes_any({fault.sides->a, {}}, push.to);
     const std::size_t own = strikes_both || cuts_monitors ? 2 : 1;

@@ -74,7 +74,7 @@ class FaultReader {
  private:
   using Words = std::initializer_list<std::string_view>;
   enum class Timing { scheduled, random, unclear };
-  /// What stands behind "length": nothing, a law, or a law that at a set time is a duration.
+  /// What stands behind "length": nothing, a law, or a law that at a set time is above 0s.
   enum class Length { none, law, plain };
   struct When : world::Strikes {
     Timing timing = Timing::unclear;
@@ -178,7 +178,11 @@ class FaultReader {
   }
 
   void read_length(Fields& fields, bool plain, When& out) {
-    const auto length = plain ? plain_law(fields, "length") : fields.value<Distribution>("length");
+    auto length = fields.value<Distribution>("length");
+    if (!length) return;
+    if (plain && length->family == random::Family::constant && length->plus.ns == 0 &&
+        length->value.ns == 0)
+      length = plain_law(fields, "length");
     if (!length) return;
     out.length = *length;
     if (length->family == random::Family::constant)
@@ -265,6 +269,17 @@ class FaultReader {
                                       fields.value<bool>("timing_only").value_or(false)});
   }
 
+  /// Gives a stall or a partition at set times its length.
+  template <typename Fault>
+  Fault lasting(Fault fault, const std::string& kind, const When& when) {
+    if (when.length.family == random::Family::constant) {
+      fault.length = when.length.value + when.length.plus;
+    } else {
+      fault.random_length = {when.length, stream(kind + " at " + std::to_string(fault.at.ns))};
+    }
+    return fault;
+  }
+
   void read_stall(Fields& fields) {
     const world::FaultTarget target = this->target(fields);
     const auto on_wake = fields.value<world::OnWake>("on_wake").value_or(world::OnWake::send);
@@ -274,13 +289,13 @@ class FaultReader {
           {numbered(target), when.mean_time_between, when.length, on_wake, when.variation});
     }
     if (when.timing != Timing::scheduled || !when.at) return;
-    world::ScheduledStall stall{target.nodes, *when.at, when.length.value, on_wake, when.repeat};
+    world::ScheduledStall stall{target.nodes, *when.at, {}, on_wake, when.repeat};
     stall.leader = target.leader;
-    if (target.places.empty()) faults_.scheduled_stalls.push_back(stall);
+    if (target.places.empty()) faults_.scheduled_stalls.push_back(lasting(stall, "stall", when));
     stall.whole_host = true;
     for (const auto& place : target.places) {
       stall.nodes = place.nodes;
-      faults_.scheduled_stalls.push_back(stall);
+      faults_.scheduled_stalls.push_back(lasting(stall, "stall", when));
     }
   }
 
@@ -298,7 +313,8 @@ class FaultReader {
           "\"mean_time_between\" or \"time_between\" in place of \"at\", or no \"each\"");
     }
     if (when.timing == Timing::scheduled && when.at) {
-      faults_.scheduled_partitions.push_back({sides, *when.at, when.length.value, when.repeat});
+      faults_.scheduled_partitions.push_back(
+          lasting(world::ScheduledPartition{sides, *when.at, {}, when.repeat}, "partition", when));
     }
     if (when.timing != Timing::random || !a || !b) return;
     const std::string name = "partition/" + Nodes::written(a) + "|" + Nodes::written(b);

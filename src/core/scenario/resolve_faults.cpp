@@ -2,6 +2,7 @@
 
 #include "scenario/resolve.hpp"
 #include "scenario/shapes_faults.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::scenario {
 namespace {
@@ -86,7 +87,7 @@ class FaultWriter {
     for (const auto& stall : faults.scheduled_stalls) {
       Node node = stall.whole_host ? one("places", text_node(place_of(stall.nodes)))
                                    : one("nodes", victims(stall.nodes, stall.leader == Side::a));
-      add_strikes(node, {stall.at, stall.repeat, {}, {}, Distribution::constant(stall.length)});
+      add_strikes(node, {stall.at, stall.repeat, {}, {}, world::lengths_of(stall)});
       put("stall", add(node, "on_wake", node_of({}, kOnWake, stall.on_wake)));
     }
     for (const auto& stalls : faults.random_stalls) {
@@ -104,7 +105,7 @@ class FaultWriter {
       };
       Node node = one("a", side(Side::a, cut.sides.a));
       add(node, "b", side(Side::b, cut.sides.b));
-      add_strikes(node, {cut.at, cut.repeat, {}, {}, Distribution::constant(cut.length)});
+      add_strikes(node, {cut.at, cut.repeat, {}, {}, world::lengths_of(cut)});
       put("partition", add(node, "direction", node_of({}, kDirection, cut.sides.direction)));
     }
     for (const auto& cuts : faults.random_partitions) {

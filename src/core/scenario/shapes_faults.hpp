@@ -73,9 +73,6 @@ inline constexpr std::tuple kWayRows{
         key::if_absent("false"))};
 
 inline constexpr KeyInfo kLength = row("length", Takes::law, "How long it lasts.", key::required);
-inline constexpr KeyInfo kPlainLength =
-    row("length", Takes::law, "How long it lasts; a duration if it comes at a set time.",
-        key::required);
 
 inline constexpr KeyInfo kOnWake =
     row("on_wake", Takes::word,
@@ -124,9 +121,9 @@ inline constexpr auto kStall = shape<ByHand>(
     {"stall", "A stall: `stall`",
      "Nodes pause: they neither send nor receive, then continue. Messages that arrive in the "
      "meantime wait; `on_monitor_wake` of the protocol decides whether they are read before the timers "
-     "run. With `places` a whole host stalls, with all its processes at once.",
+     "run. With `places` a whole host stalls, with all its processes at once and for equally long.",
      R"("stall": {"nodes": "worker", "mean_time_between": "1h", "length": "200ms"})"},
-    kStruckRows, kTimingRows, kPlainLength, kOnWake);
+    kStruckRows, kTimingRows, kLength, kOnWake);
 
 inline constexpr auto kPartition = shape<ByHand>(
     {"partition", "A partition: `partition`",
@@ -143,7 +140,7 @@ inline constexpr auto kPartition = shape<ByHand>(
         "Whether every node of a is cut off from b by itself, at random times of its own; not with "
         "at. \"others\" as b are then all but that node.",
         key::if_absent("false")),
-    kTimingRows, kPlainLength, kDirection);
+    kTimingRows, kLength, kDirection);
 
 inline constexpr auto kHoldUp = shape<world::HoldUp>(
     {"hold_up", "A hold-up: `hold_up`",

@@ -12,6 +12,7 @@
 #include "story/listed_alarm.hpp"
 #include "sweep/axes.hpp"
 #include "sweep/rows.hpp"
+#include "world/fault_list.hpp"
 
 namespace flatline::story {
 namespace {
@@ -22,10 +23,10 @@ constexpr std::size_t kMostEpisodeEvents = 20'000;
 
 // The length of the scenario's first partition, or the median of its random ones.
 std::optional<double> usual_partition(const world::Faults& faults) {
-  if (!faults.scheduled_partitions.empty())
-    return faults.scheduled_partitions.front().length.seconds();
-  if (faults.random_partitions.empty()) return std::nullopt;
-  const random::Distribution& law = faults.random_partitions.front().length;
+  if (faults.scheduled_partitions.empty() && faults.random_partitions.empty()) return std::nullopt;
+  const random::Distribution law = faults.scheduled_partitions.empty()
+                                       ? faults.random_partitions.front().length
+                                       : world::lengths_of(faults.scheduled_partitions.front());
   const auto sampler = random::compile(law);
   if (!sampler.ok() || law.family == random::Family::mixture) return std::nullopt;
   return Duration{sampler.value()(std::uint64_t{1} << 63U)}.seconds();

@@ -92,8 +92,8 @@ void FaultHistory::add_links(const Faults& faults, const Cluster& cluster,
   };
   for (const ScheduledPartition& one : faults.scheduled_partitions)
     add_fault(FaultKind::partition, one.sides,
-              scheduled_process(one.at, one.repeat, random::Distribution::constant(one.length)),
-              "");
+              scheduled_process(one.at, one.repeat, lengths_of(one)),
+              one.random_length ? stream_of_lengths(one) : "");
   for (const RandomPartitions& one : faults.random_partitions)
     add_fault(FaultKind::partition, one.sides,
               random_process(one.mean_time_between, one.variation, one.length), one.stream,

@@ -35,7 +35,12 @@ void bind_times(FaultIn<Of>& out, Timing& timing) {
   }
   if constexpr (requires { timing.is_timing_only; }) out.is_timing_only = timing.is_timing_only;
   if constexpr (requires { timing.length.ns; }) {
-    out.set_length = &timing.length;
+    if (timing.random_length) {
+      out.length = &timing.random_length->of;
+      if constexpr (requires { timing.whole_host; }) out.has_own_lengths = !timing.whole_host;
+    } else {
+      out.set_length = &timing.length;
+    }
   } else if constexpr (requires { timing.length; }) {
     if (out.kind != FaultKind::clock_step) out.length = &timing.length;
   }

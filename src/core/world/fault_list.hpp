@@ -50,6 +50,7 @@ struct FaultIn {
   // How long it lasts: one of these two. Crashes and steps of clocks have neither.
   Part<random::Distribution> length = nullptr;
   Part<Duration> set_length = nullptr;
+  bool has_own_lengths = false;  ///< The nodes `together` begin at once, but each draws its length.
 
   /// Removes the fault; empty for const Faults. That invalidates the later entries of the same
   /// kind.
@@ -94,6 +95,12 @@ struct FaultIn {
     return false;
   }
 };
+
+/// Of a stall or a partition at set times.
+random::Distribution lengths_of(const auto& fault) {
+  return fault.random_length ? fault.random_length->of
+                             : random::Distribution::constant(fault.length);
+}
 
 /// All faults, in the order of FaultKind.
 std::vector<FaultIn<Faults>> list_of(Faults& faults);

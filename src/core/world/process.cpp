@@ -52,10 +52,14 @@ Process random_process(Duration mean_time_between, const Variation& variation,
 }
 
 Process scheduled_process(Duration at, const Repeat& repeat, const random::Distribution& length) {
+  return scheduled_process(at, repeat, compiled(length));
+}
+
+Process scheduled_process(Duration at, const Repeat& repeat, const random::Sampler& length) {
   Process process;
   process.at = at;
   process.repeat = repeat;
-  process.length = compiled(length);
+  process.length = length;
   return process;
 }
 

@@ -33,7 +33,14 @@ Process random_process(Duration mean_time_between, const Variation& variation,
                        const random::Distribution& length);
 /// At a set time.
 Process scheduled_process(Duration at, const Repeat& repeat, const random::Distribution& length);
+Process scheduled_process(Duration at, const Repeat& repeat, const random::Sampler& length);
 Process process_of(const Strikes& strikes, const random::Distribution& length);
+
+/// Of a stall or a partition at set times. A fault of the leader is split into its repetitions, so
+/// the name has the time. REQUIRES: it has a random length.
+std::string stream_of_lengths(const auto& fault) {
+  return fault.random_length->stream + "/" + std::to_string(fault.at.ns);
+}
 
 /// The rate at `t`, divided by the rate at the peak.
 double share_of_peak(const Diurnal& law, SimInstant t);

@@ -28,6 +28,16 @@ IntervalSource scheduled(Duration at, std::optional<Duration> length, const Repe
   return {Periodic{start, repeat}, compiled(Distribution::constant(*length)), {}, on_wake};
 }
 
+// By fault. Those with one length have no sampler.
+template <typename Fault>
+std::vector<std::optional<random::Sampler>> random_lengths_of(const std::vector<Fault>& faults) {
+  std::vector<std::optional<random::Sampler>> out(faults.size());
+  for (std::size_t i = 0; i < faults.size(); ++i) {
+    if (faults[i].random_length) out[i] = compiled(faults[i].random_length->of);
+  }
+  return out;
+}
+
 void append(std::vector<IntervalSource>& sources, std::vector<IntervalSource> more) {
   for (IntervalSource& source : more) sources.push_back(std::move(source));
 }
@@ -74,6 +84,7 @@ struct FaultLaws {
   };
   std::vector<Process> crashes, stalls, overloads, gray_failures, clock_steps;
   std::vector<Cut> scheduled_partitions;
+  std::vector<std::optional<random::Sampler>> stall_lengths, partition_lengths;  // at set times
   std::vector<BetweenSides> partitions, hold_ups;
   std::vector<RouteChanges> route_changes;
   std::vector<ClockLaw> clocks;
@@ -115,6 +126,8 @@ struct FaultLaws {
       clock_steps.push_back(process_of(each.strikes, Distribution::constant(nanoseconds(1))));
     }
     if (model.reconnect) reconnect = compiled(model.reconnect->takes);
+    stall_lengths = random_lengths_of(faults.scheduled_stalls);
+    partition_lengths = random_lengths_of(faults.scheduled_partitions);
     call_the_roll(faults);
   }
 
@@ -153,14 +166,16 @@ Truth::Truth(const Model& model, const random::StreamFactory& streams, Duration 
       end_(end),
       laws_(laws ? std::move(laws) : compile_faults(model)) {}
 
-IntervalSource Truth::source_of(const Process& process, const std::string& stream) const {
+IntervalSource Truth::source_of(const Process& process, const std::string& stream,
+                                const void* entry) const {
   const std::optional<double> cycle_s = steering_ != nullptr ? process.cycle_s() : std::nullopt;
   if (!cycle_s) return world::source_of(process, {streams_, begin_}, stream);
   const auto source = [process, stream](const random::StreamFactory& streams, SimInstant begin) {
     return world::source_of(process, {streams, begin}, stream);
   };
-  return IntervalSource(steering_->intervals(
-      stream, {&process, process.length, *cycle_s, source, std::make_shared<Process>(process)}));
+  return IntervalSource(
+      steering_->intervals(stream, {entry != nullptr ? entry : &process, process.length, *cycle_s,
+                                    source, std::make_shared<Process>(process)}));
 }
 
 IntervalSource Truth::source_of(const void* entry, const std::string& stream, const Periodic& when,
@@ -222,6 +237,13 @@ std::vector<IntervalSource> Truth::stall_sources(NodeId node, bool shared_only) 
   for (const Roster::Line& line : laws_->scheduled_stalled.of(node)) {
     const ScheduledStall& stall = model_->faults.scheduled_stalls[line.fault];
     if (shared_only && !stall.whole_host) continue;
+    if (const std::optional<random::Sampler>& lengths = laws_->stall_lengths[line.fault]) {
+      Process process = scheduled_process(stall.at, stall.repeat, *lengths);
+      process.on_wake = stall.on_wake;
+      const std::string own = stall.whole_host ? "" : "/" + model_->cluster.name(node);
+      sources.push_back(source_of(process, stream_of_lengths(stall) + own, &stall));
+      continue;
+    }
     sources.push_back(source_of(&stall, "scheduled stall/" + std::to_string(line.fault),
                                 {{stall.at.ns}, stall.repeat}, stall.length, stall.on_wake));
   }
@@ -269,6 +291,11 @@ Timeline Truth::partitions(NodeId from, NodeId to) const {
     };
     if (std::ranges::none_of(ways, is_cut)) continue;
     const ScheduledPartition& partition = model_->faults.scheduled_partitions[i];
+    if (const std::optional<random::Sampler>& lengths = laws_->partition_lengths[i]) {
+      sources.push_back(source_of(scheduled_process(partition.at, partition.repeat, *lengths),
+                                  stream_of_lengths(partition), &partition));
+      continue;
+    }
     sources.push_back(source_of(&partition, "scheduled partition/" + std::to_string(i),
                                 {{partition.at.ns}, partition.repeat}, partition.length,
                                 OnWake::send));

@@ -159,6 +159,8 @@ std::optional<CompressedFault> compress_gaps(sweep::World& world, double detecti
   CompressedFault out{worsenings_of(scenario).front()};
   if (!out.kind.silence) return std::nullopt;
   const auto fault = list_of(scenario.world.faults).front();
+  // Leaving out its short occurrences would let all nodes stall for long together.
+  if (fault.has_own_lengths) return std::nullopt;
   const double whole_s = sim::DurationStatistics(*out.kind.silence).mean_s();
   out.cycle_s = 1 / (out.kind.monthly * kOnceAMonth) + (fault.at ? 0 : whole_s);
   const sim::JudgedSetting& judged = world.cells.front().judged;

@@ -278,8 +278,13 @@ class FaultCollector {
     for (const world::ScheduledCrash& crash : scenario_.world.faults.scheduled_crashes)
       add({crash.node}, crash.at, crash.recover_after.value_or(Duration{}) + crash.slow_start,
           crash.repeat.every);
+    const auto longest_of = [](const world::ScheduledStall& stall) {
+      const Duration longest{random::compile(stall.random_length->of).value().max_ns()};
+      return std::min(longest, stall.repeat.every - nanoseconds(1));
+    };
     for (const world::ScheduledStall& stall : scenario_.world.faults.scheduled_stalls)
-      add(stall.nodes, stall.at, stall.length, stall.repeat.every);
+      add(stall.nodes, stall.at, stall.random_length ? longest_of(stall) : stall.length,
+          stall.repeat.every);
     double all = 0;
     for (auto& [every, own] : changes) {
       std::ranges::sort(own);
