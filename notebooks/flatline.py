@@ -395,7 +395,8 @@ def read_answer(folder):
 
 def _view_of(said: str, folder: Path) -> tuple[str, bytes]:
     """The conclusion in what flatline has printed, and the main chart of the folder if it has one."""
-    charts = [Path(folder, name + ".svg") for name in ("latency_mistakes", "trade_off", "detection_time", "chain")]
+    names = ("lost_time", "latency_mistakes", "trade_off", "detection_time", "chain")
+    charts = [Path(folder, name + ".svg") for name in names]
     return said.partition("\nReport:")[0].rstrip(), next((one.read_bytes() for one in charts if one.is_file()), b"")
 
 

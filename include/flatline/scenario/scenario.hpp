@@ -77,6 +77,16 @@ struct Evidence {
 /// What a record of this length has not seen happens less often, with 97.5 % certainty.
 double rarest_per_hour(double record_s);
 
+/// What false alarms and undetected crashes cost. The setting that loses the least time is chosen.
+struct Costs {
+  Duration false_alarm{};  ///< The time that one wastes.
+  /// Each false alarm and each undetected crash stops all nodes, and not only its own.
+  bool is_of_cluster = false;
+  std::optional<double> crashes_per_month = {};  ///< Of one node. Empty: those of the faults.
+
+  bool operator==(const Costs&) const = default;
+};
+
 struct NodeSample;
 
 struct Scenario {
@@ -114,6 +124,8 @@ struct Scenario {
   std::optional<Preference> prefer = {};
   /// Whether the first detector is what the user runs today. Empty: it is. Decides no row.
   std::optional<bool> has_current = {};
+  /// They choose in place of `prefer`. Decides no row, but how deep flatline estimates.
+  std::optional<Costs> costs = {};
 };
 
 /// How many nodes it is a mistake to suspect, at any moment.

@@ -65,7 +65,9 @@ CurrentSetting current_setting(const ConfigFile& file, const CheckRequest& reque
   if (node_at(loaded.document.root(), "/detectors/0/program") != nullptr)
     fail(kUsage, file.name + ": check starts no program; expected flatline run with --program");
   own.targets = is_earlier ? request.targets : conclusion::with_given(own.targets, request.targets);
-  own.headroom.reset();  // It chooses among settings, and changes no verdict.
+  // They choose among settings, and change no verdict.
+  own.headroom.reset();
+  own.costs.reset();
   const bool is_system = conclusion::is_one_system(loaded);
   for (const std::string& set : request.set) require_effect(loaded, set, is_system);
   CurrentSetting out;

@@ -12,10 +12,12 @@
 #include <vector>
 
 #include "conclusion/choice/robustness.hpp"
+#include "conclusion/costs/lost_time.hpp"
 #include "flatline/qos/tally.hpp"
 #include "product_study/survival.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/record.hpp"
+#include "report/html/page_of_charts.hpp"
 #include "systems/layers.hpp"
 #include "tune/tune.hpp"
 
@@ -96,7 +98,7 @@ struct Candidate {
   std::vector<JudgedFigure> targets;  ///< As Advice::targets, then as Advice::survives.
   Verdict standing = Verdict::met;
   Defect defect = Defect::none;
-  /// Seconds per node and month that false alarms and undetected crashes cost, if losses are given.
+  /// Seconds per node and month that false alarms and undetected crashes cost, if costs are given.
   std::optional<double> time_lost_s;
   std::optional<LostHeartbeats> lost;  ///< Only for a fixed timeout on heartbeats that are pushed.
   std::optional<double> survives_outage_s;  ///< Only for a lease: an outage of its store.
@@ -155,7 +157,6 @@ struct Advice {
   std::vector<scenario::Target> targets;
   std::vector<systems::Silence> survives;
   Preference prefer = Preference::fast;
-  bool weighs_losses = false;
   bool is_today_told = false;  ///< The user has said what runs today.
 
   std::vector<Candidate> candidates;  ///< From quick to patient, or as --axis has them. Not empty.
@@ -192,10 +193,12 @@ struct Advice {
 
   /// What the chosen setting would do to usual neighbours that have their defaults.
   std::vector<systems::Conflict> conflicts;
-  std::optional<Traffic> traffic;     ///< Of the chosen setting, if its product says what it sends.
-  std::vector<std::string> reasons;   ///< What is wrong with a setting, and what held the search.
-  bool calls_base_broken = false;     ///< One of the reasons says that `base` is broken.
-  std::optional<Losses> losses = {};  ///< As in TuneRequest.
+  std::optional<Traffic> traffic;    ///< Of the chosen setting, if its product says what it sends.
+  std::vector<std::string> reasons;  ///< What is wrong with a setting, and what held the search.
+  bool calls_base_broken = false;    ///< One of the reasons says that `base` is broken.
+  std::optional<conclusion::Weighing> costs = {};  ///< If the user has given any.
+  std::vector<std::string> on_costs = {};          ///< As in Selection.
+  std::optional<report::LineChart> cost_chart = {};
   // Of a scenario's choice.
   std::optional<conclusion::Headroom> headroom = {};  ///< Empty if none was asked for.
   bool is_fragile = false;                            ///< Only without `headroom`.

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <ranges>
 
+#include "base/failure.hpp"
 #include "conclusion/verdict/question.hpp"
+#include "loading/costs.hpp"
 #include "product_study/store_outage.hpp"
 #include "random/kept_laws.hpp"
 #include "report/text/robustness_words.hpp"
@@ -401,8 +403,11 @@ class Adviser {
     }
     advice_.state = options_.state;
     advice_.prefer = question_.prefer;
-    advice_.weighs_losses = request_.losses.has_value();
-    advice_.losses = request_.losses;
+    if (const std::optional<scenario::Costs>& costs = request_.costs)
+      advice_.costs = {costs->false_alarm.seconds(), costs->is_of_cluster,
+                       loading::costly_crashes(request_.base(), *costs)};
+    advice_.on_costs = searched_.on_costs;
+    advice_.cost_chart = searched_.cost_chart;
     advice_.is_today_told = !now_of(request_).empty();
     advice_.record = request_.record;
     advice_.seen = request_.seen;
@@ -467,6 +472,11 @@ class Adviser {
 }  // namespace
 
 Advice advise(const TuneRequest& request) {
+  if (request.costs && request.costs->is_of_cluster && !can_be_swept(request))
+    fail(
+        kUsage,
+        "costs per cluster need a scenario, which tells the faults that nodes share, and no --seen "
+        "or --survives; expected costs per node. For a product, flatline sweep takes them too");
   const random::KeptLaws kept;
   return Adviser(request, conclusion::Bar::proof).advise();
 }

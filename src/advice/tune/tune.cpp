@@ -45,7 +45,7 @@ const Candidate* Advice::now() const {
 }
 
 bool Advice::judges_alarms() const {
-  return weighs_losses || std::ranges::any_of(targets, &scenario::Target::is_rate);
+  return costs || std::ranges::any_of(targets, &scenario::Target::is_rate);
 }
 
 const systems::System* Advice::system() const {

@@ -22,13 +22,6 @@ namespace flatline::study {
 
 using conclusion::Verdict;
 
-
-/// What is lost by false alarms and by crashes that are noticed late: the least sum is wanted.
-struct Losses {
-  Duration false_alarm{};      ///< Time that one costs.
-  Duration between_crashes{};  ///< Of one node, on average.
-};
-
 /// How long false alarms last: from, to.
 struct Lengths {
   Duration from{}, to{};
@@ -78,7 +71,7 @@ struct TuneRequest {
   std::vector<scenario::Target> targets;
   bool search_interval = false, search_detector = false, search_window = false;
   std::optional<Preference> prefer;  ///< Nothing: quiet, or fast if only false alarms have a limit.
-  std::optional<Losses> losses;      ///< Instead of a preference.
+  std::optional<scenario::Costs> costs;  ///< Instead of a preference.
   std::optional<Seen> seen;
   Origin origin;
   std::string command;     ///< That asked, for who wants to ask again; may be empty.
@@ -105,7 +98,7 @@ struct TuneRequest {
   [[nodiscard]] std::optional<scenario::Evidence> evidence() const;
   [[nodiscard]] std::size_t nodes() const;  ///< That are watched.
   /// Whether anything says which setting is wanted.
-  [[nodiscard]] bool has_wish() const { return !targets.empty() || !survives.empty() || losses; }
+  [[nodiscard]] bool has_wish() const { return !targets.empty() || !survives.empty() || costs; }
 };
 
 /// Takes the one axis out of `overrides` if it is over a setting of the product that `input` names,

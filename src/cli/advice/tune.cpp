@@ -9,6 +9,7 @@
 #include "cli/advice/advice_options.hpp"
 #include "cli/advice/rules_file.hpp"
 #include "cli/core/command.hpp"
+#include "cli/core/cost_options.hpp"
 #include "cli/core/deliver.hpp"
 #include "cli/core/folder.hpp"
 #include "cli/core/large_job.hpp"
@@ -46,15 +47,11 @@ void add_options(po::options_description& options) {
   add_headroom_option(options);
   add_advice_options(options);
   add_prefer_option(options);
+  add_cost_options(options);
   options.add_options()(
       "search", takes_many(kSearches),
       "what may change besides timeouts, thresholds and margins; between: also values that an "
       "axis does not list; separate several with commas")(
-      "false-alarm-costs", takes("TIME"),
-      "time lost by one false alarm: its price, divided by the price of an undetected crash per "
-      "unit of time; with --crashes")(
-      "crashes", takes("RATE"),
-      "how often one node crashes (1/90d): recommends the setting that loses the least time")(
       "seen", takes("RATE"),
       "false alarms that you count today, written as for --at-most, and how long they last if you "
       "know it: \"20/week: 30s to 2m\"; with --now")(
@@ -88,31 +85,6 @@ void read_search(const po::variables_map& values, study::TuneRequest& request) {
                                         : request.search_between;
     wanted = true;
   }
-}
-
-// "1/90d": the time between two.
-std::optional<study::Losses> losses_of(const po::variables_map& values) {
-  const std::string cost = option_or(values, "false-alarm-costs");
-  const std::string crashes = option_or(values, "crashes");
-  if (cost.empty() && crashes.empty()) return std::nullopt;
-  if (cost.empty() || crashes.empty())
-    fail(kUsage,
-         "--false-alarm-costs and --crashes belong together: the cost of a false alarm is weighed "
-         "against the time that crashes go undetected. The rate is not taken from a scenario: for "
-         "crashes with a mean_time_between of 30d, give --crashes 1/30d");
-  const auto time = parse_duration(cost);
-  if (!time.ok())
-    fail(kUsage, "--false-alarm-costs " + cost + ": " + text_of(time.problems()) +
-                     "with prices, divide that of a false alarm by that of a minute of an "
-                     "undetected crash: $50 and $5 give 10m");
-  const auto rate = scenario::parse_at_most(crashes);
-  if (!rate.ok() || rate.value().most <= 0)
-    fail(kUsage, "--crashes " + crashes + " is no rate; expected one such as 1/90d");
-  if (rate.value().of_cluster())
-    fail(kUsage, "--crashes counts those of one node; expected a rate such as 1/90d");
-  constexpr double kMonthNs = 30 * 86400e9;
-  return study::Losses{time.value(),
-                       Duration{static_cast<std::int64_t>(kMonthNs / rate.value().most)}};
 }
 
 std::optional<study::Seen> seen_of(const po::variables_map& values) {
@@ -337,7 +309,6 @@ study::TuneRequest request_of(const po::variables_map& values, const Command& co
     return request_on_alarms(values, input, simulation);
   study::TuneRequest request;
   request.prefer = preference_of(values);
-  request.losses = losses_of(values);
   request.seen = seen_of(values);
   request.now = texts_of(values, "now");
   request.survives = silences_of(values);
@@ -350,6 +321,12 @@ study::TuneRequest request_of(const po::variables_map& values, const Command& co
     take_scenario(input.scenario, simulation.overrides, targets_of(values), request);
     if (!request.prefer) request.prefer = request.base().prefer;
   }
+  request.costs = cost_options_of(values).applied_to(request.base().costs, request.nodes());
+  if (request.costs && !request.costs->crashes_per_month && (request.system || input.observed))
+    fail(kUsage,
+         "a false alarm is weighed against the time that crashes go undetected; expected how often "
+         "one node crashes: --crashes 1/90d");
+  for (sweep::Plan& plan : request.plans) plan.base.costs = request.costs;
   return request;
 }
 
@@ -386,8 +363,9 @@ int tune_command(const Command& command, const Arguments& arguments) {
     study::require_own_settings(*request.system, "--axis", texts_of(values, "axis"));
   }
   std::optional<double>& headroom = request.plans.front().base.headroom;
-  take_headroom(option_or(values, "headroom"), headroom);
-  if (headroom && (request.system || request.record))
+  const bool has_own_faults = !request.system && !request.record;
+  take_headroom(option_or(values, "headroom"), request.costs && has_own_faults, headroom);
+  if (headroom && !has_own_faults)
     fail(kUsage,
          "--headroom makes the faults of a scenario worse; expected a scenario, not a product or a "
          "recording. For these, ask for a longer pause with --survives");

@@ -39,7 +39,7 @@ int show_answer(conclusion::Origin origin, conclusion::Question question,
     if (!on_estimates.empty() && !view.summary) print_remark(on_estimates);
     if (view.prints_rows()) print_cells(table, question, view.format, view.quiet || view.summary);
   });
-  if (!view.summary && question.targets.empty()) {
+  if (!view.summary && question.targets.empty() && (!question.costs || view.quiet)) {
     measured_table(std::move(origin), question, screen.control(), onlooker);
     return kOk;
   }

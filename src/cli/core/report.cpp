@@ -6,6 +6,7 @@
 #include "base/shell.hpp"
 #include "base/shell_path.hpp"
 #include "cli/core/command.hpp"
+#include "cli/core/cost_options.hpp"
 #include "cli/core/file_options.hpp"
 #include "cli/core/folder.hpp"
 #include "cli/core/live_screen.hpp"
@@ -20,6 +21,7 @@
 #include "loading/input_file.hpp"
 #include "results/begun.hpp"
 #include "results/folder_notes.hpp"
+#include "scenario/node_sample.hpp"
 
 namespace flatline::cli {
 
@@ -78,7 +80,7 @@ std::string question_asked(const std::string& folder, const po::variables_map& v
     for (const std::string& text : texts_of(values, name.c_str()))
       options += " --" + name + " " + for_shell(text);
   }
-  for (const std::string name : {"prefer", "headroom"}) {
+  for (const std::string name : {"prefer", "false-alarm-costs", "crashes", "headroom"}) {
     if (values.contains(name))
       options += " --" + name + " " + for_shell(option_or(values, name.c_str()));
   }
@@ -89,6 +91,7 @@ int report_command(const Command& command, const Arguments& arguments) {
   po::options_description options("Options");
   add_targets(options);
   add_prefer_option(options);
+  add_cost_options(options);
   add_headroom_option(options);
   add_why_option(options);
   add_margins_option(options);
@@ -111,7 +114,13 @@ int report_command(const Command& command, const Arguments& arguments) {
             !values.contains("no-margins")};
   view.tells_why = values.contains("why");
   conclusion::Question question = conclusion::question_in(folder, targets);
-  take_headroom(option_or(values, "headroom"), question.headroom);
+  question.costs = cost_options_of(values).applied_to(
+      question.costs, question.scenario ? watched_in_all(*question.scenario) : 1);
+  if (question.costs && !question.scenario)
+    fail(kUsage, folder +
+                     ": costs need a scenario that can be simulated; expected the folder of a "
+                     "sweep. For a recording, use flatline tune");
+  take_headroom(option_or(values, "headroom"), question.costs.has_value(), question.headroom);
   if (view.prefer) question.prefer = view.prefer;
   question.depth = conclusion::Depth::page;
   question.has_margins = view.has_margins;

@@ -8,6 +8,7 @@
 #include "build_info.hpp"
 #include "cli/core/add_ons.hpp"
 #include "cli/core/command.hpp"
+#include "cli/core/cost_options.hpp"
 #include "cli/core/down_to.hpp"
 #include "cli/core/dry_run.hpp"
 #include "cli/core/estimate.hpp"
@@ -28,6 +29,7 @@
 #include "report/html/page_of_charts.hpp"
 #include "results/begun.hpp"
 #include "results/folder_notes.hpp"
+#include "scenario/node_sample.hpp"
 #include "sim/uncertainty/knowledge.hpp"
 #include "story/story.hpp"
 #include "sweep/axes.hpp"
@@ -48,6 +50,7 @@ struct RunRequest {
   Simulation simulation;
   std::vector<scenario::Target> targets;
   std::string headroom;
+  CostOptions costs;
   std::string out;
   View view;
   std::string record;
@@ -91,6 +94,7 @@ void add_options(po::options_description& options, bool sweep) {
   }
   add_down_to_option(options);
   add_targets(options);
+  if (sweep) add_cost_options(options);
   add_headroom_option(options);
   add_view_options(options);
   add_margins_option(options);
@@ -110,6 +114,7 @@ RunRequest request_of(const Command& command, const Arguments& arguments,
   request.simulation.overrides.down_to = down_to_of(values);
   request.simulation.overrides.may_lack_waits = request.axes;
   request.headroom = option_or(values, "headroom");
+  request.costs = cost_options_of(values);
   request.out = option_or(values, "out");
   request.record = option_or(values, "record");
   request.levels = option_or(values, "levels");
@@ -300,7 +305,9 @@ int simulate(RunRequest request, LoadedScenario loaded) {
     request.product = loading::add_on::is_product_name(request.scenario) ? loaded.product->name()
                                                                        : request.scenario;
   if (request.view.prefer) loaded.scenario.prefer = request.view.prefer;
-  take_headroom(request.headroom, loaded.scenario.headroom);
+  loaded.scenario.costs =
+      request.costs.applied_to(loaded.scenario.costs, watched_in_all(loaded.scenario));
+  take_headroom(request.headroom, loaded.scenario.costs.has_value(), loaded.scenario.headroom);
   require_programs(loaded.scenario);
   if (request.until_decided) conclusion::lengthen_runs(loaded);
   if (!request.view.quiet) {
@@ -405,6 +412,7 @@ const Command commands::sweep{
     "sweep", "simulate every combination of a scenario's axes, and draw the curves",
     "sweep SCENARIO|SYSTEM [options]",
     "  flatline sweep scenario.json --within 10s --at-most 1/month\n"
+    "  flatline sweep scenario.json --false-alarm-costs \"15m per cluster\" --crashes 1/50d\n"
     "  flatline sweep timeout-multiples-lan --down-to none\n"
     "  flatline sweep scenario.json --axis timeout=1s:10s:500ms --axis interval=500ms,1s,2s\n"
     "  flatline sweep scenario.json --program 'mine=python3 mine.py' --axis mine.setting=1,2,4\n"

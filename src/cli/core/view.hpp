@@ -54,7 +54,7 @@ void add_margins_option(boost::program_options::options_description& options);
 
 void add_headroom_option(boost::program_options::options_description& options);
 /// Lets the value of --headroom replace the scenario's, unless it is empty. Throws Failure(kUsage).
-void take_headroom(const std::string& given, std::optional<double>& headroom);
+void take_headroom(const std::string& given, bool has_costs, std::optional<double>& headroom);
 
 /// Prints the conclusion and `last_lines`: on stdout, or on stderr if stdout has the rows.
 void print_conclusion(const conclusion::Conclusion& conclusion, const std::string& last_lines,

@@ -125,6 +125,9 @@ inline constexpr double kWorseLineNs = 2 * kSecond;
 /// All incidents of the choice.
 inline constexpr double kIncidentHeartbeats = 6e6;
 inline constexpr double kIncidentPings = 1e6;
+/// The restarts that the shared faults of one length cause.
+inline constexpr double kRestartHeartbeats = 1e6;
+inline constexpr double kRestartPings = 5e4;
 
 // Pictures, and the story of a run.
 

@@ -48,6 +48,7 @@ Conclusion& summed_up(Conclusion& c, const Question& question) {
 
 void add_unlisted_values(Conclusion& c, const Question& question, Findings& findings,
                          const sweep::Control& control) {
+  if (c.choice.is_by_costs) return;
   const UnlistedValues& values = find_once(
       findings.unlisted, [&] { return unlisted_values(c, with_usual_limit(question), control); });
   if (values.between) c.curves.between = setting_at(c, *values.between);
@@ -77,7 +78,7 @@ Conclusion answer(Origin origin, Question question, const sweep::Control& contro
     return std::move(summed_up(c, question));
 
   // What the screen and the page add. None of it changes a verdict or the choice.
-  if (!c.keeps_unlisted) c.curves.safer = longest_wait(c);
+  if (!c.keeps_unlisted && !c.choice.is_by_costs) c.curves.safer = longest_wait(c);
   onlooker.on_choice(summed_up(c, question));
 
   steps.begin(Step::curves);
@@ -90,7 +91,7 @@ Conclusion answer(Origin origin, Question question, const sweep::Control& contro
   steps.begin(Step::margins);
   // If headroom has chosen, the screen shows that, and need not wait for the margins.
   if (c.robustness.chosen) onlooker.on_screen(c);
-  c.margins = margins_of(c, question, findings, control);
+  if (!c.choice.is_by_costs) c.margins = margins_of(c, question, findings, control);
   onlooker.on_screen(c);
   if (!control.is_stopped()) findings.keep(c.input, question);
   return c;
@@ -122,16 +123,17 @@ MeasuredTable measured_table(Origin origin, const Question& question, const swee
 Conclusion with_unlisted_values(Conclusion c, const sweep::Control& control) {
   const Question& question = *c.asked.question;
   Findings findings;
-  if (!c.keeps_unlisted) c.curves.safer = longest_wait(c);
+  if (!c.keeps_unlisted && !c.choice.is_by_costs) c.curves.safer = longest_wait(c);
   add_unlisted_values(c, question, findings, control);
   return std::move(summed_up(c, question));
 }
 
 Shown shown_in(const std::string& folder) {
   Shown shown{.question = question_in(folder), .cell = stored_choice(folder)};
-  if (shown.cell || !shown.question.headroom) return shown;
+  if (shown.cell || (!shown.question.headroom && !shown.question.costs)) return shown;
   shown.question.depth = Depth::shown_choice;
-  shown.cell = answer(table_of_folder(folder), shown.question, {}).robustness.chosen;
+  const Conclusion c = answer(table_of_folder(folder), shown.question, {});
+  shown.cell = c.choice.is_by_costs ? c.choice.best->cell : c.robustness.chosen;
   return shown;
 }
 

@@ -68,7 +68,7 @@ class Edits {
       const Json old = before.value(key, Json()), now = after.value(key, Json());
       if (old == now || key == "name" || key == "why" || key == "expect" || key == "prefer")
         continue;
-      if (key == "targets" || key == "evidence") {
+      if (key == "targets" || key == "evidence" || key == "costs") {
         changed_.push_back("the " + key);
       } else if (key == "nodes" && old.is_object() && now.is_object()) {
         compare_groups(old, now);

@@ -192,6 +192,7 @@ void read_again(LoadedScenario& loaded) {
   read.targets = loaded.scenario.targets;
   read.headroom = loaded.scenario.headroom;
   read.prefer = loaded.scenario.prefer;
+  read.costs = loaded.scenario.costs;
   loaded.scenario = std::move(read);
 }
 

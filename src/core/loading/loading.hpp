@@ -85,8 +85,8 @@ sweep::Plan plan_of(const LoadedScenario& loaded, bool axes);
 /// Targets that name no state get this one.
 void set_default_state(std::vector<scenario::Target>& targets, const std::string& state);
 
-/// Reads the scenario from its changed document. It keeps its targets, headroom and preference,
-/// which options may have set. Throws Failure(kInvalid).
+/// Reads the scenario from its changed document. It keeps its targets, headroom, preference and
+/// costs, which options may have set. Throws Failure(kInvalid).
 void read_again(LoadedScenario& loaded);
 
 /// The scenario of a plan. REQUIRES: make_plan() made the plan, and it outlives the result.

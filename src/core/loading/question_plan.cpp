@@ -8,6 +8,7 @@
 #include "base/months.hpp"
 #include "base/rates.hpp"
 #include "base/text.hpp"
+#include "loading/costs.hpp"
 #include "scenario/node_sample.hpp"
 #include "scenario/target_words.hpp"
 #include "sim/external/programs.hpp"
@@ -30,11 +31,14 @@ std::string depth_for(const sweep::Plan& plan, const std::vector<scenario::Targe
   for (const scenario::Target& target : targets) {
     if (target.is_rate()) monthly = std::min(monthly, target.most * monthly_per(target, nodes));
   }
+  if (plan.base.costs && summary_of(plan).is_swept)
+    monthly = std::min(monthly, negligible_alarms(plan.world(0).scenario, *plan.base.costs));
   return format_depth(monthly * kOnceAMonth);
 }
 
 sweep::Plan with_needed_estimate(sweep::Plan plan) {
   const scenario::Scenario& given = plan.base;
+  if (given.costs && summary_of(plan).is_swept) require_costs_fit(plan, *given.costs);
   if (given.down_to) return aimed(std::move(plan));
   if (declines_estimate(plan) || sim::has_program(given) || given.evidence) return plan;
   const bool is_needed = summary_of(plan).is_swept ||

@@ -226,6 +226,7 @@ std::string resolved_without_texts(Scenario scenario) {
   scenario.targets.clear();
   scenario.headroom.reset();
   scenario.prefer.reset();
+  scenario.costs.reset();
   scenario.has_current.reset();
   if (scenario.evidence) scenario.evidence->recording.clear();
   if (scenario.evidence) scenario.evidence->longest_silence.reset();

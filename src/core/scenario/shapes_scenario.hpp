@@ -45,6 +45,21 @@ inline constexpr auto kShape<scenario::Evidence> = shape<scenario::Evidence>(
           key::optional));
 
 template <>
+inline constexpr auto kShape<scenario::Costs> = shape<scenario::Costs>(
+    {"costs", "Costs: `costs`",
+     "With costs, a sweep chooses the setting that loses the least time to false alarms and "
+     "undetected crashes. `--false-alarm-costs` and `--crashes` replace these keys.",
+     R"("costs": {"false_alarm": "15m", "per": "cluster"})"},
+    field("false_alarm", &scenario::Costs::false_alarm, "The time that one false alarm wastes.",
+          key::required),
+    field("per", &scenario::Costs::is_of_cluster,
+          "node: a false alarm or an undetected crash stops only its node; cluster: it stops all.",
+          key::words({{"node", false}, {"cluster", true}})),
+    field("crashes_per_month", &scenario::Costs::crashes_per_month,
+          "How often one node crashes; absent: as the recurring crashes among the faults.",
+          key::above(0)));
+
+template <>
 inline constexpr auto kShape<scenario::ZoneSource> = shape<scenario::ZoneSource>(
     {"zones", "Zones: `zones`",
      "A message between two nodes in zones takes half of the round trip between these zones, plus "
@@ -235,6 +250,8 @@ inline constexpr auto kScenario = shape<Scenario>(
                       {"fast", Preference::fast},
                       {"quiet", Preference::quiet},
                       {"cheap", Preference::cheap}})),
+    field("costs", &Scenario::costs,
+          "What false alarms and crashes cost. They choose in place of `prefer`."),
     field("current", &Scenario::has_current,
           "first, or absent: the first detector, without the axes, is the setting that you run "
           "today; none: you run none of them.",

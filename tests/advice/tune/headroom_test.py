@@ -45,6 +45,17 @@ class Tune(Deciding):
         self.assertIn("partition_every from 1w to 1y", (self.folder / "t" / "settings.csv").read_text())
 
     @slow
+    def test_tune_and_sweep_weigh_costs_alike(self):
+        costs = ("--false-alarm-costs", "10m per cluster", "--crashes", "1/month")
+        jobs = {**JOBS, "link": {"delay": "20ms"}, "sweep": {}}
+        del jobs["duration"]
+        swept = self.decide(jobs, *costs, targets=()).choice
+        tuned = self.tune(jobs, *costs)
+        self.assertEqual(["timeout=" + tuned["setting"]["timeout"]], swept["set"])
+        self.assertAlmostEqual(tuned["time_lost_share"] / swept["time_lost"]["share"], 1, delta=0.001)
+        self.refuse(2, ["tune", "etcd", *costs], "costs per cluster need a scenario")
+
+    @slow
     def test_headroom_needs_a_target(self):
         said = self.succeed("tune", self.write("t.json", world()), "--headroom", "1.5", **WIDE).out
         self.assertIn("Headroom is not known: it needs --within or --at-most", said)

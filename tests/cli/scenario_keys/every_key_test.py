@@ -16,7 +16,8 @@ from tiers import slow
 
 # Keys that say what a scenario is, not what happens in it.
 SILENT = {"$schema", "name", "why", "expect", "targets", "headroom", "prefer", "current", "evidence.heartbeats",
-          "evidence.recording", "evidence.longest_silence", "evidence.doubt"}
+          "evidence.recording", "evidence.longest_silence", "evidence.doubt", "costs", "costs.false_alarm", "costs.per",
+          "costs.crashes_per_month"}
 
 BASE = {
     "name": "knobs",

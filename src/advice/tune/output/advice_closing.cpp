@@ -184,7 +184,7 @@ void AdviceWriter::close_on_question() {
         "To try other settings, add --axis KEY=A,B. The keys:  flatline explain protocol " +
             advice_.candidates.front().detector,
         Need::some);
-  if (target_count() > 0 || advice_.weighs_losses || advice_.unexplained ||
+  if (target_count() > 0 || advice_.costs || advice_.unexplained ||
       (system_ != nullptr && !system_->fixed().empty()))
     return;
   // The user's own code pauses in ways that no kind of machines has.

@@ -165,8 +165,7 @@ Cells row_of(const Advice& advice, const Candidate& one) {
   if (std::ranges::any_of(advice.candidates,
                           [](const auto& any) { return any.estimate.has_value(); }))
     out.emplace_back("false_alarms_per_node_month_estimate", cell_of(one.estimate));
-  if (advice.weighs_losses)
-    out.emplace_back("time_lost_s_per_node_month", cell_of(one.time_lost_s));
+  if (advice.costs) out.emplace_back("time_lost_s_per_node_month", cell_of(one.time_lost_s));
   out.emplace_back("broken", is_rate_unknown(advice, one) && !one.is_broken()
                                  ? Cell()
                                  : std::int64_t{one.is_broken()});
@@ -182,7 +181,11 @@ void add_rates(const Advice& advice, const Candidate& one, Json& out) {
   if (one.estimate) out["false_alarms_per_node_month"]["estimate"] = portable_number(one.estimate);
   out["broken"] =
       is_rate_unknown(advice, one) && !one.is_broken() ? Json(nullptr) : Json(one.is_broken());
-  if (advice.weighs_losses) out["time_lost_s_per_node_month"] = portable_number(one.time_lost_s);
+  if (advice.costs) {
+    out["time_lost_s_per_node_month"] = portable_number(one.time_lost_s);
+    out["time_lost_share"] =
+        portable_number(one.time_lost_s.transform([](double lost_s) { return lost_s / kMonth; }));
+  }
   if (one.on_machines) out["on_machines"] = on_machines_json(one, portable_number);
   if (has_alarm_log(advice))
     out.update(json_of_cells({{"false_alarms", alarms_left_by(advice, one)}}));

@@ -12,6 +12,7 @@
 #include "base/units.hpp"
 #include "build_info.hpp"
 #include "product_study/chain.hpp"
+#include "report/text/cost_words.hpp"
 #include "report/text/text.hpp"
 #include "report/text/verdict_words.hpp"
 #include "results/consequence.hpp"
@@ -208,11 +209,8 @@ void add_decision_record(const Advice& advice, report::ChartPage& page) {
     change.push_back(
         describe(advice.standing == Verdict::missed ? "The nearest" : "The proposal", *other, now));
   std::vector<std::string> targets(page.facts.begin() + 1, page.facts.end());
-  if (advice.losses)
-    targets.push_back(
-        fmt::format("the least lost time, if a false alarm costs {} and a node crashes every {}",
-                    exact_time(advice.losses->false_alarm.seconds()),
-                    span_said(advice.losses->between_crashes.seconds())));
+  if (advice.costs)
+    targets.push_back("the least lost time, if " + report::costs_said(*advice.costs));
   const std::string asked =
       fmt::format("{}, with {}. {}", advice.title, page.facts.front(),
                   targets.empty() ? "No target was given."
@@ -327,6 +325,7 @@ report::Answer answer_of(const Advice& advice) {
   fit_screen(page, sentences.spare, advice.origin.remarks);
 
   page.slider = slider_of(advice);
+  if (advice.cost_chart) page.charts.push_back(*advice.cost_chart);
   if (auto chart = advice.chosen ? causes_chart(advice) : std::nullopt)
     page.bars.push_back(std::move(*chart));
   page.beats = advice.first_mistake;
@@ -363,8 +362,7 @@ report::Answer answer_of(const Advice& advice) {
     answer.files.push_back(
         {"settings.csv", results::write_csv(rows_of(advice, Candidate::kOnPageOnly))});
   answer.remarks = advice.origin.remarks;
-  const bool has_limit =
-      !advice.targets.empty() || !advice.survives.empty() || advice.weighs_losses;
+  const bool has_limit = !advice.targets.empty() || !advice.survives.empty() || advice.costs;
   const bool cannot_work = advice.chosen && advice.choice().defect == Defect::no_trust;
   answer.targets_met = !(has_limit || cannot_work) || advice.standing == Verdict::met;
   return answer;

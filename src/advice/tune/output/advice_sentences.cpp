@@ -84,13 +84,15 @@ void AdviceWriter::lead_with_range() {
 void AdviceWriter::lead_with_choice(const Candidate& one) {
   say(out_.lead, advice_.lost_majority);
   say(out_.lead, headline(one));
+  for (const std::string& sentence : advice_.on_costs) say(out_.lead, sentence);
   for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
   // If the sentences so far have also spoken of another setting, "it" could be either.
   const bool follows_base = base_ != nullptr && base_ != &one &&
                             (advice_.calls_base_broken ||
                              (advice_.standing == Verdict::met && is_unshipped(advice_, *base_)));
   const bool is_swept = !advice_.sweep_headline.empty();
-  const bool follows_other = follows_base || (!one.tripped_by.empty() && is_swept);
+  const bool follows_other =
+      follows_base || !advice_.on_costs.empty() || (!one.tripped_by.empty() && is_swept);
   std::string facts =
       fmt::format("{} {}.", follows_other ? "With " + name_of(one, base_) + ", it" : "It",
                   facts_of(advice_, one));
@@ -122,7 +124,7 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
       needed.empty() && std::ranges::all_of(advice_.targets, &scenario::Target::is_rate);
   say(out_.lead, margin_sentence(one), is_by_estimate ? Need::much : Need::some);
   say(out_.lead, needed);
-  if (one.time_lost_s)
+  if (one.time_lost_s && advice_.on_costs.empty())
     say(out_.lead,
         fmt::format("False alarms and undetected crashes then cost each node {} {} a month.",
                     advice_.basis == Basis::recording ? "at most" : "about",
@@ -183,7 +185,7 @@ std::string AdviceWriter::headline_for_broken(const Candidate& one, const std::s
     return fmt::format("As it is, {} {} {}.{}", name,
                        advice_.standing == Verdict::met ? "meets" : "may meet", your_targets(),
                        caveat(one));
-  if (advice_.weighs_losses) return fmt::format("As it is, {} loses the least time.", name);
+  if (advice_.costs) return fmt::format("As it is, {} loses the least time.", name);
   if (one.count && !is_missed) return fmt::format("As it is, {} is broken.{}", name, caveat(one));
   return fmt::format("As it is, {} is broken, and no longer wait that was tried fixes it.", name);
 }
@@ -248,7 +250,7 @@ std::string AdviceWriter::headline(const Candidate& one) const {
   if (!beyond.empty() && !advice_.keeps())
     return fmt::format(
         "{} would need {}{}. Measure before you go there.",
-        target_count() > 0 || advice_.weighs_losses ? report::capital(your_targets()) : "You", name,
+        target_count() > 0 || advice_.costs ? report::capital(your_targets()) : "You", name,
         beyond);
   if (advice_.basis == Basis::recording && advice_.standing != Verdict::met &&
       is_above_limit(one.estimate))
@@ -271,7 +273,7 @@ std::string AdviceWriter::range_warning(const Candidate& one) const {
 
 // Says why the choice is not proved, or why the setting should stay as it is.
 std::string AdviceWriter::caveat(const Candidate& one) const {
-  if (target_count() == 0 && !advice_.weighs_losses && advice_.keeps() && one.count &&
+  if (target_count() == 0 && !advice_.costs && advice_.keeps() && one.count &&
       one.count->expected >= 1) {
     const bool is_few =
         !one.is_broken() && are_few(one.count->expected, *advice_.node_months, advice_.nodes);

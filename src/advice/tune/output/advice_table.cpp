@@ -9,6 +9,7 @@
 #include "base/units.hpp"
 #include "base/words.hpp"
 #include "recordings/regular_alarms.hpp"
+#include "report/text/cost_words.hpp"
 #include "report/text/grid_words.hpp"
 #include "report/text/verdict_words.hpp"
 #include "results/consequence.hpp"
@@ -168,6 +169,18 @@ void add_rate_columns(const Advice& advice, const Candidates& rows, report::Page
   });
 }
 
+void add_lost_time_column(const Advice& advice, const Candidates& rows, report::PageTable& table) {
+  const bool is_share = advice.costs->is_of_cluster;
+  const char* const heading = is_share           ? "time lost"
+                              : advice.nodes > 1 ? "time lost a month per node"
+                                                 : "time lost a month";
+  add_column(rows, heading, table, [&](const Candidate& one) {
+    return !one.time_lost_s ? "not known"
+           : is_share       ? report::share_said(*one.time_lost_s / kMonth)
+                            : round_time(*one.time_lost_s);
+  });
+}
+
 }  // namespace
 
 report::PageTable table_of(const Advice& advice, int rank) {
@@ -194,10 +207,7 @@ report::PageTable table_of(const Advice& advice, int rank) {
     return one.survives_s ? survives_text(one.survives_s) : "-";
   });
   if (std::ranges::any_of(rows, [](const Candidate* one) { return one->time_lost_s.has_value(); }))
-    add_column(rows, advice.nodes > 1 ? "time lost a month per node" : "time lost a month", table,
-               [](const Candidate& one) {
-                 return one.time_lost_s ? round_time(*one.time_lost_s) : "not known";
-               });
+    add_lost_time_column(advice, rows, table);
   add_rate_columns(advice, rows, table);
   return table;
 }

@@ -36,8 +36,8 @@ Verdict standing_of_answer(const TuneRequest& request, const Advice& advice, boo
       has_regular_alarms(advice.record.get()) && misses_only_rates(advice))
     return Verdict::undecided;
   // Without a limit, the choice rests on the count alone.
-  const bool rests_on_count = request.losses || (has_alarm_log(advice) && request.targets.empty() &&
-                                                 request.survives.empty());
+  const bool rests_on_count = request.costs || (has_alarm_log(advice) && request.targets.empty() &&
+                                                request.survives.empty());
   const bool is_doubted = (rests_on_count && may_be_more(request.origin.doubts)) ||
                           (request.has_wish() && one.system && fails_check(*one.system));
   return is_doubted ? std::max(one.standing, Verdict::undecided) : one.standing;

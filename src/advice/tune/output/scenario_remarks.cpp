@@ -61,7 +61,7 @@ void add_condition_remarks(const TuneRequest& request, const Selection& searched
   const std::string& conditions = *advice.conditions;
   if (conditions.empty()) return;
   advice.reasons.push_back("All figures are the worst case for " + conditions + ".");
-  if (!request.losses || searched.all.empty()) return;
+  if (!request.costs || searched.all.empty()) return;
   const Question question = question_of(request);
   std::vector<std::map<std::string, Figures>> under_each;
   under_each.reserve(searched.all.size());

@@ -62,7 +62,7 @@ class Picker {
     const std::size_t from = stays() ? std::max(least, past_broken(ladder_.start)) : least;
     std::size_t wanted = past_broken(first_long_enough(from));
     if (!is_quick(wanted)) return last_quick(wanted);
-    if (request_.losses) wanted = least_loss(wanted);
+    if (request_.costs) wanted = least_loss(wanted);
     if (wants_margin(wanted)) wanted = with_margin(wanted);
     const bool is_held_up = wanted == least && least > 0 &&
                             evaluator_.basis() == Basis::recording && !ladder_.is_given &&
@@ -125,7 +125,7 @@ class Picker {
   // Whether a current setting that meets the targets is kept. Assumed faults and a short record are
   // no reason to shorten it.
   [[nodiscard]] bool stays() const {
-    if (request_.prefer || request_.losses) return false;
+    if (request_.prefer || request_.costs) return false;
     const bool is_known = evaluator_.setting(id(ladder_.start)).candidate.is_now;
     if (ladder_.is_given) return is_known;
     return is_known || (request_.system && (evaluator_.basis() != Basis::recording || !asks(true) ||
@@ -347,7 +347,7 @@ class Picker {
   // Whether to go on from a step that waits long enough, and use the time that the user allows.
   // That is the best margin against faults that no limit and no record covers.
   [[nodiscard]] bool wants_margin(std::size_t enough) const {
-    if (request_.losses) return false;
+    if (request_.costs) return false;
     const bool has_end =
         ladder_.is_given || (evaluator_.basis() == Basis::assumed && request_.system->shipped());
     if (request_.prefer == Preference::quiet) return asks(false) || has_end;

@@ -92,7 +92,7 @@ class SpareSearch {
     if (evaluator_.lost_heartbeats(id)->survived == 0 || !evaluator_.is_quick(id))
       return std::nullopt;
     // Without a time limit that has pressed the timeout, the user wants it as short as it is.
-    const bool has_room = !request_.prefer && !request_.losses &&
+    const bool has_room = !request_.prefer && !request_.costs &&
                           !std::ranges::all_of(request_.targets, &scenario::Target::is_rate);
     const auto p99 = [&](SettingEvaluator::Id one) {
       return evaluator_.figures(one).detection_p99.mean.value_or(HUGE_VAL);

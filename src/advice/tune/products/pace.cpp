@@ -127,7 +127,7 @@ std::optional<LadderStart> with_chosen_interval(const TuneRequest& request,
     const SettingEvaluator::Id id = ladder.steps[place];
     // Only --within has pressed the dial this far down, so a shorter interval serves better.
     const bool is_pressed =
-        &start == &usual && place != ladder.start && !request.prefer && !request.losses &&
+        &start == &usual && place != ladder.start && !request.prefer && !request.costs &&
         sweep::size_of(*evaluator.setting(id).candidate.dial) < least_dial(usual_s);
     if (is_pressed || !evaluator.is_quick(id)) return Reach::nothing;
     if (fails_check(*evaluator.setting(id).candidate.system)) return Reach::doubted;

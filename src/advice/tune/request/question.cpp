@@ -6,7 +6,9 @@
 #include <limits>
 
 #include "base/months.hpp"
+#include "base/rates.hpp"
 #include "conclusion/choice/choosing.hpp"
+#include "loading/costs.hpp"
 #include "qos/intervals.hpp"
 #include "scenario/target_words.hpp"
 #include "tune/settings/space.hpp"
@@ -48,12 +50,15 @@ Question question_of(const TuneRequest& request) {
     monthly = std::min(monthly.value_or(asked.target.most * unit), asked.target.most * unit);
     is_beyond = is_beyond || !asked.decides;
   }
-  // With losses, the rate of interest is the one that costs as much as detecting each crash ten
+  // With costs, the rate of interest is the one that costs as much as detecting each crash ten
   // intervals later.
-  if (request.losses && !monthly) {
-    const double late = 10 * request.base().push.interval.seconds() * kMonth /
-                        request.losses->between_crashes.seconds();
-    monthly = std::clamp(late / std::max(1e-3, request.losses->false_alarm.seconds()), 0.1, 1e4);
+  if (request.costs) {
+    scenario::Costs of_node = *request.costs;
+    of_node.is_of_cluster = false;
+    question.crashes = loading::costly_crashes(request.base(), of_node) / kOnceAMonth;
+    constexpr double kHalfIntervals = 20;
+    monthly = monthly.value_or(
+        std::max(0.1, kHalfIntervals * loading::negligible_alarms(request.base(), of_node)));
   }
   // No simulation can prove a rate of zero, so the lowest limit is one in a thousand years.
   question.monthly = std::max(monthly.value_or(1), 1.0 / 12'000);
@@ -72,7 +77,7 @@ Question question_of(const TuneRequest& request) {
     const std::string depth = request.base().down_to.value_or("1/year");
     question.negligible = std::min(question.monthly, scenario::parse_down_to(depth).value());
   }
-  if (!is_beyond) question.losses = request.losses;
+  if (!is_beyond) question.costs = request.costs;
   return question;
 }
 
@@ -133,13 +138,15 @@ bool Question::is_within(const Figures& figures, std::optional<bool> of_rates) c
 double Question::rank(const Figures& figures) const {
   constexpr double kNever = std::numeric_limits<double>::infinity();
   const double p99 = figures.detection_p99.mean.value_or(kNever);
-  if (losses) {
+  if (costs) {
+    if (!std::isnan(figures.lost.all())) return figures.lost.all() * kMonth;
+    // Only a sweep counts the restarts of a cluster.
+    if (costs->is_of_cluster) return kNever;
     // Without an observed false alarm, use the upper bound.
     const double alarms =
         figures.monthly.mean ? *figures.monthly.mean : figures.monthly.hi.value_or(kNever);
-    return figures.detection_mean.mean.value_or(kNever) * kMonth /
-               losses->between_crashes.seconds() +
-           alarms * losses->false_alarm.seconds();
+    return figures.detection_mean.mean.value_or(kNever) * crashes +
+           alarms * costs->false_alarm.seconds();
   }
   const double seen = figures.monthly.mean.value_or(0);
   switch (prefer) {
@@ -157,7 +164,7 @@ double Question::rank(const Figures& figures) const {
 }
 
 std::size_t Question::best_of(const std::vector<Rival>& rivals) const {
-  if (losses) {
+  if (costs) {
     const auto cost = [&](const Rival& one) { return rank(*one.figures); };
     return static_cast<std::size_t>(std::ranges::min_element(rivals, {}, cost) - rivals.begin());
   }

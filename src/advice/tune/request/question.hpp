@@ -28,7 +28,8 @@ inline constexpr double kRecords = 6;
 struct Question {
   std::vector<Asked> asked;
   Preference prefer = Preference::fast;
-  std::optional<Losses> losses;
+  std::optional<scenario::Costs> costs;
+  double crashes = 0;  ///< With costs: those of a node in a month.
   double monthly = 1;  ///< The rate per node that the trials must resolve.
   /// For `quiet`, rates up to this one count as equal, so the time decides among them. Without it,
   /// the longest wait in time is the quietest.

@@ -46,10 +46,10 @@ std::string conditions_of(const sweep::Plan& plan) {
 }  // namespace
 
 std::string why_no_headroom(const TuneRequest& request, Verdict standing) {
-  if (request.targets.empty()) return "it needs --within or --at-most";
+  if (request.targets.empty() && !request.costs) return "it needs --within or --at-most";
   if (standing != Verdict::met) return "it needs a setting that surely meets the targets";
   if (request.seen || !request.survives.empty()) return "--seen and --survives choose without it";
-  return request.losses ? "costs choose without it" : "a fitted model has no faults to make worse";
+  return "a fitted model has no faults to make worse";
 }
 
 void add_robustness(const TuneRequest& request, const TrialOptions& options, const Shown& chosen,
@@ -57,7 +57,7 @@ void add_robustness(const TuneRequest& request, const TrialOptions& options, con
   const Verdict standing = out.standing;
   std::tie(out.headroom, out.groups, out.incident) =
       std::tie(searched.headroom, searched.groups, searched.incident);
-  if (request.base().headroom && !out.headroom)
+  if (request.base().headroom && !out.headroom && searched.on_costs.empty())
     out.headroom = {*request.base().headroom, why_no_headroom(request, standing)};
   out.conditions = conditions_of(request.plans.front());
   // The user's count has changed the faults, and the hosts of a recording are no conditions.

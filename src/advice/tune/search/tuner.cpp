@@ -22,8 +22,10 @@
 #include "loading/question_plan.hpp"
 #include "rare/estimate.hpp"
 #include "rare/scripted.hpp"
+#include "report/charts/lost_time_chart.hpp"
 #include "report/text/conclusion_notes.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/cost_words.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/verdict_words.hpp"
 #include "scenario/axis.hpp"
@@ -77,28 +79,23 @@ sweep::Plan searched_plan(const TuneRequest& request, const sweep::Plan& given,
   loading::LoadedScenario loaded = loading::scenario_of(given);
   loaded.scenario.targets = request.targets;
   loaded.scenario.prefer = request.prefer;
+  loaded.scenario.costs = question.costs;
   loaded = opened(std::move(loaded), request);
   // A fitted model is searched by the limits that its record can prove.
   loaded.scenario.targets.clear();
   for (const Asked& asked : question.asked) {
     if (asked.decides) loaded.scenario.targets.push_back(asked.target);
   }
-  // Costs compare all waits, up to one whose false alarms cost next to nothing.
-  if (request.losses && std::ranges::none_of(request.targets, &scenario::Target::is_rate))
-    loaded.scenario.targets.append_range(
-        conclusion::given_targets({}, {format_number(question.monthly, 2) + "/month"}));
-  const bool frees_interval = request.search_interval || (!given.chosen.empty() && !request.losses);
+  const bool frees_interval = request.search_interval || !given.chosen.empty();
   // Where false alarms can only be counted, a free value gets as long a run as it needs.
   if (given.chosen.empty() && !is_fully_listed(loaded) && !declines_estimate(given) &&
       !rare::obstacle_in(given.base).empty() &&
       std::ranges::all_of(question.asked, &Asked::decides))
     loading::choose_duration(loaded);
   if (request.on_look) request.on_look("searching");
-  loaded = conclusion::with_searched_axes(loaded,
-                                          {.may_change_interval = frees_interval,
-                                           .has_curves = frees_interval,
-                                           .lists_all = request.losses.has_value()},
-                                          request.execute.silent());
+  loaded = conclusion::with_searched_axes(
+      loaded, {.may_change_interval = frees_interval, .has_curves = frees_interval},
+      request.execute.silent());
   loaded.scenario.targets = request.targets;
   return loading::plan_for(loaded, true);
 }
@@ -106,8 +103,9 @@ sweep::Plan searched_plan(const TuneRequest& request, const sweep::Plan& given,
 // Turns the settings of a measured table into those of `tune`.
 class TableSettings {
  public:
+  // `points` have the lost times, if there are any.
   TableSettings(const TuneRequest& request, const conclusion::MeasuredTable& table,
-                const TrialOptions& options)
+                const auto& points, const TrialOptions& options)
       : request_(request), plan_(*table.plan), options_(options) {
     request_.plans = {plan_};
     for (ClusterSetup& one : sites_of(request_))
@@ -117,6 +115,8 @@ class TableSettings {
       const auto cell = static_cast<std::size_t>(row.cell);
       if (!figures_.contains(cell)) figures_.emplace(cell, all[figures_.size()]);
     }
+    for (auto&& [figures, point] : std::views::zip(figures_ | std::views::values, points))
+      figures.lost = point.lost;
   }
 
   [[nodiscard]] std::vector<std::size_t> cells() const {
@@ -144,6 +144,8 @@ class TableSettings {
     }
     out.figures = under_all_conditions(**setup, each, options_);
     out.figures.is_swept = true;
+    out.figures.lost = each.front().lost;
+    for (const Figures& one : each) out.figures.lost = worse_of(out.figures.lost, one.lost);
     return out;
   }
 
@@ -158,30 +160,13 @@ class TableSettings {
 // The settings on the line of one, or else those of its detector, from the fastest on.
 std::vector<MeasuredSetting> settings_beside(const conclusion::Grid& grid,
                                              const MeasuredSetting& own) {
-  std::vector<MeasuredSetting> line, of_detector;
-  for (const MeasuredSetting& one : settings_of(grid)) {
-    if (one.detector != own.detector) continue;
-    of_detector.push_back(one);
-    MeasuredSetting under_own = one;
-    under_own.condition = own.condition;
-    if (share_line(grid, under_own, own)) line.push_back(one);
-  }
-  std::vector<MeasuredSetting>& out = line.size() > 1 ? line : of_detector;
-  if (line.size() == 1) std::ranges::stable_sort(out, conclusion::is_sooner);
-  if (const auto dial = grid.detectors[own.detector].dial; dial && line.size() > 1)
-    std::ranges::stable_sort(
-        out, {}, [&](const MeasuredSetting& one) { return grid.value_of(one, *dial).number; });
+  std::vector<MeasuredSetting> out = settings_on_line(grid, own);
+  if (out.size() > 1) return out;
+  out.clear();
+  std::ranges::copy_if(settings_of(grid), std::back_inserter(out),
+                       [&](const MeasuredSetting& one) { return one.detector == own.detector; });
+  std::ranges::stable_sort(out, conclusion::is_sooner);
   return out;
-}
-
-// Of the settings that meet the limits, or else of all, the one that loses the least time.
-MeasuredSetting least_costly(const conclusion::Grid& grid, const TableSettings& table,
-                             const Question& question) {
-  const std::deque<MeasuredSetting> all = settings_of(grid);
-  return *std::ranges::min_element(all, {}, [&](const MeasuredSetting& one) {
-    const Figures figures = table.shown(cells_of_setting(grid, one)).figures;
-    return std::tuple(!is_usable(one), question.standing(figures), question.rank(figures));
-  });
 }
 
 // The slider of a page has evenly spaced values, from what is too fast to what nobody would take.
@@ -221,7 +206,8 @@ void add_own_values(const MeasuredSetting& current, Shown& out) {
   }
 }
 
-void take_conclusion(const conclusion::Conclusion& c, Selection& out) {
+// With `has_now`, the current setting is another than the scenario's.
+void take_conclusion(const conclusion::Conclusion& c, bool has_now, Selection& out) {
   out.is_swept = true;
   if (!c.chosen()) {
     out.cautions = report::verdict_sentences(c);
@@ -235,21 +221,26 @@ void take_conclusion(const conclusion::Conclusion& c, Selection& out) {
   out.standing = own == Verdict::met && !is_proved(c) ? Verdict::missed : own;
   // Where a record proves nothing, tune's own headline says so.
   if (own != Verdict::beyond_evidence) out.headline = report::opening_sentences(c);
+  if (c.choice.is_by_costs) {
+    report::ConclusionWords words;
+    report::add_lost_time(c, !has_now, words);
+    out.on_costs = {words.answer.text(), words.room.text(), words.cautions.text()};
+    std::erase(out.on_costs, "");
+    out.cost_chart = report::lost_time_chart(c);
+  }
   out.step = step_of(c);
   std::tie(out.headroom, out.groups, out.incident) =
       std::tie(c.robustness.headroom, c.caveats.groups, c.caveats.incident);
 }
 
-conclusion::Conclusion concluded(const TuneRequest& request, const TrialOptions& options,
-                                 bool weighs_costs) {
+conclusion::Conclusion concluded(const TuneRequest& request, const TrialOptions& options) {
   const sweep::Plan& plan = request.plans.front();
   if (request.on_look) request.on_look("simulating the settings");
   const sweep::Control control = request.execute.silent();
-  conclusion::Question question = conclusion::question_for(plan.base, true);
-  if (weighs_costs) question.depth = conclusion::Depth::rows;
-  conclusion::Conclusion c = conclusion::answer(
-      conclusion::table_of_rows(plan, rows_of_plan(plan, options)), question, control);
-  if (!weighs_costs) c = with_unlisted_values(std::move(c), control);
+  conclusion::Conclusion c = with_unlisted_values(
+      conclusion::answer(conclusion::table_of_rows(plan, rows_of_plan(plan, options)),
+                         conclusion::question_for(plan.base, true), control),
+      control);
   if (control.is_stopped()) fail(kInterrupted, "interrupted; nothing was saved");
   return c;
 }
@@ -285,15 +276,14 @@ bool can_be_swept(const TuneRequest& request) {
 Selection swept_setting(TuneRequest& request, const sweep::Plan& given, const Question& question,
                         const TrialOptions& options) {
   request.plans.front() = searched_plan(request, given, question);
-  const conclusion::Conclusion c = concluded(request, options, question.losses.has_value());
+  const conclusion::Conclusion c = concluded(request, options);
   const std::deque<MeasuredSetting> settings = settings_of(c.grid);
   if (settings.empty()) fail_without_common_setting(request.plans.front());
-  const TableSettings table(request, c.input, options);
+  const TableSettings table(request, c.input, c.grid.points, options);
   if (!c.chosen() && !rare::has_one_offs(request.base()) && !settings.back().never_trusts)
     fail_as_useless(request);
 
-  const MeasuredSetting listed = question.losses ? least_costly(c.grid, table, question)
-                                                 : c.choice.best.value_or(settings.back());
+  const MeasuredSetting listed = c.choice.best.value_or(settings.back());
   Selection out;
   const auto dial = c.grid.detectors[listed.detector].dial;
   const sweep::PlacedAxis* const axis = dial ? parameters_of(*c.input.plan)[*dial].axis : nullptr;
@@ -304,7 +294,7 @@ Selection swept_setting(TuneRequest& request, const sweep::Plan& given, const Qu
     out.all.push_back(table.shown(cells_of_setting(c.grid, one)));
   }
   if (c.keeps_unlisted) {
-    const TableSettings own(request, *c.current->table, options);
+    const TableSettings own(request, *c.current->table, c.current->points, options);
     const auto slower = std::ranges::find_if(out.all, [&](const Shown& one) {
       return one.figures.detection_p99.mean > c.chosen()->p99_s;
     });
@@ -313,7 +303,7 @@ Selection swept_setting(TuneRequest& request, const sweep::Plan& given, const Qu
   }
   if (request.in_detail && !out.is_listed && given.base.sweep.where.empty())
     add_slider_values(request, options, out);
-  if (!question.losses) take_conclusion(c, out);
+  take_conclusion(c, !request.now.empty(), out);
   return out;
 }
 

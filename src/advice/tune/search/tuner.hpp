@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "conclusion/choice/robustness.hpp"
+#include "report/html/page_of_charts.hpp"
 #include "tune/request/question.hpp"
 #include "tune/settings/trial_setting.hpp"
 #include "tune/trials/trial.hpp"
@@ -26,7 +27,7 @@ struct Selection {
   std::vector<Shown> all;  ///< They go from short to long waits.
   std::size_t chosen = 0;  ///< An index into `all`.
   bool is_listed = false;  ///< `all` are the values that the user's axis lists.
-  bool is_swept = false;   ///< Its rule has chosen, and not the costs. Only then is the rest set.
+  bool is_swept = false;   ///< Only then is the rest set.
   Verdict standing = Verdict::missed;
   std::string cautions =
       {};  ///< On one-off faults and useless settings. May be empty, like the rest.
@@ -35,6 +36,8 @@ struct Selection {
   std::optional<conclusion::Headroom> headroom = {};
   std::vector<conclusion::GroupRate> groups = {};
   std::optional<conclusion::Incident> incident = {};
+  std::vector<std::string> on_costs = {};  ///< Sentences, if costs have chosen.
+  std::optional<report::LineChart> cost_chart = {};
 };
 
 /// The longest detection time that can matter.

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "conclusion/costs/lost_time.hpp"
 #include "conclusion/verdict/verdict.hpp"
 #include "flatline/base/time.hpp"
 #include "flatline/qos/cause.hpp"
@@ -52,13 +53,14 @@ struct Figures : MainFigures {
   std::string time_state, rate_state;   ///< Of the times and of `monthly`.
 
   Method method = Method::short_count;
-  bool is_swept = false;        ///< These are the figures that a sweep of the scenario has.
-  bool is_repeatable = false;   ///< Another trial gives an independent rate.
-  int estimates = 1;            ///< How many independent ones are pooled.
-  std::string counted_because;  ///< For the user: why a count has replaced the estimate.
-  std::string tripped_by;       ///< Faults without a rate that make a false alarm.
-  std::string worst_group;      ///< The nodes that have `monthly`, if others have fewer.
-  double average = 0;           ///< The mean of `monthly` for an average node.
+  bool is_swept = false;           ///< These are the figures that a sweep of the scenario has.
+  bool is_repeatable = false;      ///< Another trial gives an independent rate.
+  int estimates = 1;               ///< How many independent ones are pooled.
+  std::string counted_because;     ///< For the user: why a count has replaced the estimate.
+  std::string tripped_by;          ///< Faults without a rate that make a false alarm.
+  std::string worst_group;         ///< The nodes that have `monthly`, if others have fewer.
+  double average = 0;              ///< The mean of `monthly` for an average node.
+  conclusion::LostTime lost = {};  ///< If a sweep has weighed it.
 };
 
 /// Calls `use` with each rate of `figures`, and the same rate of `other`.

@@ -293,7 +293,7 @@ TrialOptions options_for(const TuneRequest& request, const Question& question) {
   const auto limit = std::ranges::find_if(request.targets, &scenario::Target::is_rate);
   options.shows_average =
       request.seen ||
-      (limit == request.targets.end() ? request.losses.has_value() : limit->of_cluster());
+      (limit == request.targets.end() ? request.costs.has_value() : limit->of_cluster());
   return options;
 }
 

@@ -25,11 +25,13 @@ bool has_no_time(const Figures& figures) {
 }  // namespace
 
 bool SettingEvaluator::judges_alarms() const {
-  return request_.losses || std::ranges::any_of(request_.targets, &scenario::Target::is_rate);
+  return request_.costs || std::ranges::any_of(request_.targets, &scenario::Target::is_rate);
 }
 
 Defect SettingEvaluator::defect(Id id) {
   if (never_trusts(id)) return Defect::no_trust;
+  // Its false alarms come together, and the lost time tells what they cost.
+  if (request_.costs && request_.costs->is_of_cluster) return Defect::none;
   const qos::Estimate rate = monthly(id);
   const double hourly = kHoursOfMonth / static_cast<double>(request_.nodes());
   if (node_months_) {
@@ -242,7 +244,7 @@ Candidate SettingEvaluator::candidate(Id id, int rank) {
     if (!node_months_) out.monthly = {};
   }
   out.defect = found.never_trusts ? Defect::no_trust : defect(id);
-  if (question_.losses && std::isfinite(time_lost(id))) out.time_lost_s = time_lost(id);
+  if (question_.costs && std::isfinite(time_lost(id))) out.time_lost_s = time_lost(id);
   return out;
 }
 

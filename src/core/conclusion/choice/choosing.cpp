@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "base/rates.hpp"
+#include "conclusion/choice/current.hpp"
 #include "conclusion/choice/safe.hpp"
 
 namespace flatline::conclusion {
@@ -229,6 +230,20 @@ const MeasuredSetting* beyond_record(const Grid& grid, const Asked& asked, const
               near_least(patient, 1, [&](const MeasuredSetting& p) { return wait_of(grid, p); }));
 }
 
+// With the headroom, where that was tried.
+double loss_of(const MeasuredSetting& point) {
+  return std::fmax(point.lost.with_headroom, point.lost.all());
+}
+
+// The current setting stays if it loses about as little as any. REQUIRES: there is a candidate.
+const MeasuredSetting* least_costly(const Grid& grid, const Candidates& all) {
+  const MeasuredSetting* const best = fastest_of(grid, near_least(all, 1, loss_of));
+  const auto kept = std::ranges::find_if(all, [&](const MeasuredSetting* one) {
+    return is_current(grid, *one) && loses_about_as_little(*one, *best);
+  });
+  return kept == all.end() ? best : *kept;
+}
+
 double lowest_limit(const Grid& grid, const Asked& asked, bool is_rate) {
   double most = kAbsent;
   for (const Limit& limit : asked.limits) {
@@ -322,6 +337,11 @@ bool is_cheaper(const MeasuredSetting& a, const MeasuredSetting& b) {
   return kSameMessages * a.messages < b.messages;
 }
 
+bool loses_about_as_little(const MeasuredSetting& own, const MeasuredSetting& best) {
+  constexpr double kSameLoss = 1.03;
+  return loss_of(own) <= kSameLoss * loss_of(best);
+}
+
 bool surely_keeps(const MeasuredSetting& point, double most) {
   return point.rate.hi <= most * kRoundingOfLimit;
 }
@@ -359,6 +379,7 @@ bool is_beyond_record(const Grid& grid, const Asked& asked, const Choice& choice
                                 std::ranges::none_of(asked.limits, &Limit::is_rate) &&
                                 preference_of(asked) == Preference::quiet;
   return grid.facts.rarest > 0 && choice.settings > 1 && !grid.facts.is_run &&
+         !choice.is_by_costs &&
          (choice.ground == Ground::unproven || limits_only_time ||
           (choice.ground == Ground::nearest && time_limit(grid, asked) > 0) ||
           (asked.limits.empty() && !is_proved(choice)));
@@ -382,17 +403,26 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all,
   if (usable.empty() || limit_without_state(grid, asked) != nullptr) return out;
   const auto is_blind = [](const MeasuredSetting* point) { return std::isinf(point->time.mean); };
   if (out.meeting == 0 && !std::ranges::all_of(usable, is_blind)) std::erase_if(usable, is_blind);
-  if (out.meeting == 0) usable = without_refuted(grid, asked, usable);
-  Eligible eligible = eligible_of(grid, asked, usable);
+  const Candidates weighed = filtered(usable, [&](const MeasuredSetting& p) {
+    return std::isfinite(p.lost.all()) && (asked.limits.empty() || is_met(p));
+  });
+  out.is_by_costs = !weighed.empty();
+  if (out.meeting == 0 && !out.is_by_costs) usable = without_refuted(grid, asked, usable);
+  Eligible eligible =
+      out.is_by_costs ? Eligible{asked.limits.empty() ? Ground::least_loss : Ground::met, weighed}
+                      : eligible_of(grid, asked, usable);
   out.ground = eligible.ground;
-  if (out.ground == Ground::met && preference_of(asked) == Preference::quiet && !preferred)
+  if (out.ground == Ground::met && preference_of(asked) == Preference::quiet && !preferred &&
+      !out.is_by_costs)
     eligible.settings = with_most_room(asked, eligible.settings);
   const Candidates finalists = finalists_of(grid, asked, preference_of(asked), eligible.settings);
   const MeasuredSetting* const fastest = fastest_of(grid, finalists);
   MeasuredSetting best = *fastest;
   const bool holds = is_proved(out) || out.ground == Ground::tripped;
-  if (preference_of(asked) == Preference::safe &&
-      (holds || (out.ground == Ground::seems_quiet && grid.is_estimated))) {
+  if (out.is_by_costs) {
+    best = *least_costly(grid, weighed);
+  } else if (preference_of(asked) == Preference::safe &&
+             (holds || (out.ground == Ground::seems_quiet && grid.is_estimated))) {
     const SafeChoice safe =
         safe_choice(grid, asked, eligible.settings, whole != nullptr ? *whole : all);
     best = *safe.best;
@@ -415,7 +445,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all,
     if (point->cell == preferred) best = *point;
   }
   out.best = best;
-  if (!out.safe) out.faster = faster_than(best, finalists);
+  if (!out.safe && !out.is_by_costs) out.faster = faster_than(best, finalists);
   out.trade_offs = trade_offs_around(grid, best, usable);
   const Candidates survivors =
       filtered(usable, [](const MeasuredSetting& p) { return p.outlasts; });

@@ -35,9 +35,11 @@ inline bool is_met(const MeasuredSetting& point) {
   return is_usable(point) && point.judged.verdict == Verdict::met;
 }
 
-/// Whether the choice surely meets the targets, or the limit that holds without any.
+/// Whether the choice surely meets the targets, or the limit that holds without any. With costs, no
+/// such limit holds.
 inline bool is_proved(const Choice& choice) {
-  return choice.ground == Ground::met || choice.ground == Ground::surely_quiet;
+  return choice.ground == Ground::met || choice.ground == Ground::surely_quiet ||
+         choice.ground == Ground::least_loss;
 }
 
 /// The first limit whose state no setting has, or null.
@@ -64,6 +66,9 @@ double negligible_rate(const Grid& grid, const Asked& asked);
 /// Chooses among settings that meet all targets. REQUIRES: there is a candidate.
 const MeasuredSetting* pick(const Grid& grid, const Asked& asked, Preference prefer,
                             const Candidates& candidates);
+
+/// Whether changing from `own` to `best` would gain too little time to be worth it.
+bool loses_about_as_little(const MeasuredSetting& own, const MeasuredSetting& best);
 
 /// Orders settings by detection time. Unknown times come last.
 bool is_sooner(const MeasuredSetting& a, const MeasuredSetting& b);

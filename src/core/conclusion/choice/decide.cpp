@@ -8,6 +8,7 @@
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/choice/safe.hpp"
 #include "conclusion/choice/set_arguments.hpp"
+#include "conclusion/costs/weigh.hpp"
 #include "conclusion/trials/current_plan.hpp"
 #include "conclusion/trials/headroom.hpp"
 #include "loading/question_plan.hpp"
@@ -116,18 +117,10 @@ void confirm_older(Decision& d, const sweep::Plan& plan, Question question, Find
   d.robustness.without_headroom.reset();
 }
 
-// Why no worse world can be simulated, as a clause. Empty if one can.
-std::string obstacle_to_trials(const Decision& d) {
-  const results::Source& source = d.input.source;
-  return source.replayed     ? "a recording has no faults to make worse"
-         : source.earlier    ? "an earlier flatline made these results"
-         : !source.complete  ? "these results are incomplete"
-         : d.plan == nullptr ? "the folder's scenario cannot be run again"
-                             : "";
-}
-
 void move_to_headroom(Decision& d, const Question& question, Findings& findings,
                       const sweep::Control& control) {
+  // Without limits, the lost times have all the headroom.
+  if (d.weighing && d.asked.limits.empty()) return;
   const random::KeptLaws kept;
   std::string obstacle = obstacle_to_trials(d);
   if (obstacle.empty() && !is_proved(d.choice))
@@ -141,20 +134,26 @@ void move_to_headroom(Decision& d, const Question& question, Findings& findings,
   }
 }
 
+bool wins_over_listed(const Decision& d, const MeasuredSetting& current) {
+  const MeasuredSetting& best = *d.choice.best;
+  if (d.choice.is_by_costs) return loses_about_as_little(current, best);
+  const Preference prefer = preference_of(d.asked);
+  if (prefer == Preference::safe)
+    return keeps_aim(d.asked, current) && (current.outlasts || !best.outlasts);
+  return pick(d.grid, d.asked, prefer, {&best, &current}) == &current;
+}
+
 // A current setting that no axis lists competes with the choice among the listed ones.
 void weigh_current(Decision& d, const Question& question, const sweep::Control& control) {
-  if (!d.current || !d.current->worst || proved_among(d.asked, {&*d.current->worst}).empty())
-    return;
+  if (!d.current || !d.current->worst) return;
+  if (d.weighing) weigh_unlisted(d, question, control);
   const MeasuredSetting& current = *d.current->worst;
-  const Preference prefer = preference_of(d.asked);
+  const bool has_only_costs = d.choice.ground == Ground::least_loss;
+  if (has_only_costs ? !is_usable(current) : proved_among(d.asked, {&current}).empty()) return;
   const bool has_rival = is_proved(d.choice);
-  if (has_rival &&
-      (prefer == Preference::safe
-           ? !keeps_aim(d.asked, current) || (!current.outlasts && d.choice.best->outlasts)
-           : pick(d.grid, d.asked, prefer, {&*d.choice.best, &current}) != &current))
-    return;
+  if (has_rival && !wins_over_listed(d, current)) return;
   Robustness own;
-  if (question.headroom && question.depth >= Depth::choice) {
+  if (question.headroom && question.depth >= Depth::choice && !has_only_costs) {
     const Contest alone{.settings = {Contest::Setting{}},
                         .worlds_of = [&](const auto&) { return worlds_of(d, current); },
                         .best_of = std::identity()};
@@ -212,6 +211,10 @@ Decision decide(MeasuredTable table, Grid grid, const Question& question, Findin
                 const sweep::Control& control) {
   Decision d = decide_by_rows(std::move(table), asked_by(question), std::move(grid));
   d.plan = plan_of_grid(d);
+  if (question.costs && question.scenario && !d.grid.facts.is_run) {
+    weigh_settings(d, question, findings, control);
+    choose_by_rows(d);
+  }
   // If an older table understates its rates, even the verdicts need today's simulation.
   const bool needs_trials =
       question.depth >= (d.input.source.understates ? Depth::verdicts : Depth::choice);
@@ -219,7 +222,7 @@ Decision decide(MeasuredTable table, Grid grid, const Question& question, Findin
   if (d.choice.best) d.choice.set = set_arguments_of(d, *d.choice.best);
   if (d.plan == nullptr) return d;
   // An exit code needs the current setting only if no listed one meets the limits.
-  if (question.depth >= (d.meets_limits() ? Depth::choice : Depth::verdicts))
+  if (d.weighing || question.depth >= (d.meets_limits() ? Depth::choice : Depth::verdicts))
     d.current = current_of(d, question, findings, control);
   weigh_current(d, question, control);
   const auto cell = static_cast<std::size_t>(d.choice.best ? d.choice.best->cell : 0);

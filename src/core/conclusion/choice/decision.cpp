@@ -29,16 +29,30 @@ Decision decide_by_rows(MeasuredTable table, Asked asked, Grid grid,
              .asked = std::move(asked),
              .grid = std::move(grid),
              .robustness = {.chosen = preferred}};
+  choose_by_rows(d, preferred);
+  return d;
+}
+
+void choose_by_rows(Decision& d, std::optional<std::int64_t> preferred) {
   const auto choose_among = [&](const std::deque<MeasuredSetting>& settings) {
     return choose(d.grid, d.asked, candidates_in(settings), preferred);
   };
   const std::size_t conditions = d.grid.conditions.size();
   d.choice = conditions == 1 ? choose_among(d.grid.points) : choose_among(settings_of(d.grid));
   if (d.choice.best) d.choice.set = set_in_columns(d.grid, *d.choice.best);
-  if (conditions == 1) return d;
+  d.by_condition.clear();
+  if (conditions == 1) return;
   for (const std::size_t condition : evenly(conditions, kMostConditionChoices))
     d.by_condition.push_back({condition, choice_under(d.grid, d.asked, condition)});
-  return d;
+}
+
+std::string obstacle_to_trials(const Decision& d) {
+  const results::Source& source = d.input.source;
+  return source.replayed     ? "a recording has no faults to make worse"
+         : source.earlier    ? "an earlier flatline made these results"
+         : !source.complete  ? "these results are incomplete"
+         : d.plan == nullptr ? "the folder's scenario cannot be run again"
+                             : "";
 }
 
 std::vector<std::size_t> cells_of_setting(const Grid& grid, const MeasuredSetting& setting) {

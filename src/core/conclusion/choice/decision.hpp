@@ -21,6 +21,7 @@ enum class Ground : std::uint8_t {
   tripped,   ///< All settings miss them, and this one only because a one-off fault trips it.
   nearest,   ///< All settings miss them, and this one comes nearest.
   // Without targets:
+  least_loss,    ///< It loses the least time.
   surely_quiet,  ///< It surely makes at most one false alarm a node and month.
   /// The fastest that made at most that many. The run is too short to prove the rate.
   seems_quiet,
@@ -69,6 +70,7 @@ struct Choice {
   /// The KEY=VALUE that give the best setting with `flatline run --set`. Empty if they are unknown.
   std::optional<std::vector<std::string>> set = {};
   std::optional<SafeReason> safe = {};  ///< If that rule has chosen.
+  bool is_by_costs = false;
 };
 
 struct ConditionChoice {
@@ -112,6 +114,7 @@ struct Decision {
   const sweep::Plan* plan = nullptr;    ///< That of `input`, if it has the cells of the grid.
   std::optional<Current> current = {};  ///< Only where no axis lists it.
   bool keeps_unlisted = false;  ///< That setting wins over the choice among the listed ones.
+  std::optional<Weighing> weighing = {};  ///< If the settings have their lost time.
 
   /// The setting that the answer is about.
   [[nodiscard]] const std::optional<MeasuredSetting>& chosen() const {
@@ -132,6 +135,12 @@ struct Decision {
 /// Chooses by the rows alone. The cell `preferred` wins if it meets the targets.
 Decision decide_by_rows(MeasuredTable table, Asked asked, Grid grid,
                         std::optional<std::int64_t> preferred = {});
+
+/// Chooses again, after the grid has changed.
+void choose_by_rows(Decision& decision, std::optional<std::int64_t> preferred = {});
+
+/// Why no worse world can be simulated, as a clause. Empty if one can.
+std::string obstacle_to_trials(const Decision& decision);
 
 /// The cell of a setting under each condition.
 std::vector<std::size_t> cells_of_setting(const Grid& grid, const MeasuredSetting& setting);

@@ -39,6 +39,7 @@ MeasuredSetting worse_of(const MeasuredSetting& a, const MeasuredSetting& b) {
   out.is_estimated = a.is_estimated && b.is_estimated;
   out.counted_because = std::max(a.counted_because, b.counted_because);
   out.messages = std::fmax(a.messages, b.messages);
+  out.lost = worse_of(a.lost, b.lost);
   out.judged = worse_of(a.judged, b.judged);
   out.tripped =
       std::max(std::pair(!a.outlasts, a.tripped), std::pair(!b.outlasts, b.tripped)).second;

@@ -182,6 +182,19 @@ bool share_line(const Grid& grid, const MeasuredSetting& a, const MeasuredSettin
          std::ranges::all_of(detector.panels, is_same);
 }
 
+std::vector<MeasuredSetting> settings_on_line(const Grid& grid, const MeasuredSetting& own) {
+  std::vector<MeasuredSetting> out;
+  for (const MeasuredSetting& one : settings_of(grid)) {
+    MeasuredSetting under_own = one;
+    under_own.condition = own.condition;
+    if (share_line(grid, under_own, own)) out.push_back(one);
+  }
+  if (const auto dial = grid.detectors[own.detector].dial)
+    std::ranges::stable_sort(
+        out, {}, [&](const MeasuredSetting& one) { return grid.value_of(one, *dial).number; });
+  return out;
+}
+
 std::string exact_value(const Grid& grid, std::size_t parameter, const GridValue& value) {
   if (std::isnan(value.number)) return value.said;
   if (const auto unit = grid.units.find(parameter); unit != grid.units.end())

@@ -21,6 +21,9 @@ std::string knob_name(const Grid& grid, std::size_t parameter, const GridValue& 
 /// Whether two settings lie on one line. A parameter that "where" ties to the dial varies along it.
 bool share_line(const Grid& grid, const MeasuredSetting& a, const MeasuredSetting& b);
 
+/// The settings on the line of one, each with its worst figures, by their rising dial.
+std::vector<MeasuredSetting> settings_on_line(const Grid& grid, const MeasuredSetting& own);
+
 /// The part that the protocols give to the key of a column. A detector's key has none.
 Tunes part_of(const Grid& grid, std::size_t parameter);
 

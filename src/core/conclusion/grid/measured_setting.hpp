@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/units.hpp"
+#include "conclusion/costs/lost_time.hpp"
 #include "conclusion/verdict/verdict.hpp"
 #include "flatline/qos/cause.hpp"
 
@@ -90,6 +91,8 @@ struct MeasuredSetting {
   /// What each of Asked::limits judges, in seconds or per second. Empty if `time` and `rate` tell
   /// all.
   std::vector<Figure> by_limit = {};
+
+  LostTime lost = {};
 
   // What a curve shows, in the state of `rate`.
   double value = kAbsent;  ///< Of the parameter that varies along its line. A time is in seconds.

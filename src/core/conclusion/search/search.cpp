@@ -2,21 +2,27 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <ranges>
 
 #include "base/budgets.hpp"
+#include "base/rates.hpp"
 #include "base/text.hpp"
+#include "conclusion/costs/lost_time.hpp"
 #include "conclusion/search/listing.hpp"
 #include "conclusion/search/steps_of_rule.hpp"
 #include "conclusion/trials/current_plan.hpp"
 #include "conclusion/trials/rerun.hpp"
 #include "init/starter_parts.hpp"
 #include "loading/completion.hpp"
+#include "loading/costs.hpp"
 #include "loading/question_plan.hpp"
 #include "random/kept_laws.hpp"
 #include "scenario/axis_places.hpp"
 #include "scenario/node.hpp"
+#include "scenario/node_sample.hpp"
 #include "scenario/places.hpp"
+#include "scenario/target_words.hpp"
 #include "sweep/estimated_plan.hpp"
 #include "sweep/work_size.hpp"
 
@@ -59,16 +65,42 @@ double table_ns(const sweep::Plan& plan) {
   return out;
 }
 
+// With costs, the search looks for the wait whose false alarms cost next to nothing. It leaves the
+// interval alone, unless a pair of limits may need another.
+Question question_of_search(const scenario::Scenario& scenario) {
+  Question out = question_for(scenario, true);
+  if (!out.costs) return out;
+  out.prefer = Preference::safe;
+  if (out.limits_time() && out.limits_rate()) return out;
+  double monthly = loading::negligible_alarms(scenario, *out.costs);
+  if (out.rarest_per_hour) monthly = std::max(monthly, 2 * *out.rarest_per_hour * kHoursOfMonth);
+  for (const scenario::Target& one : out.targets) {
+    if (one.is_rate())
+      monthly = std::min(monthly, one.most * monthly_per(one, watched_in_all(scenario)));
+  }
+  scenario::Target aim = given_targets({}, {format_number(monthly, 2) + "/month"}).front();
+  if (!out.targets.empty()) aim.state = out.targets.back().state;
+  out = with_limits_on(std::move(out), false);
+  out.targets.push_back(std::move(aim));
+  out.headroom.reset();
+  return out;
+}
+
 class Search {
  public:
   Search(const loading::LoadedScenario& loaded, const SearchScope& scope,
          const sweep::Control& control)
       : loaded_(loaded),
         scope_(scope),
-        question_(question_for(loaded.scenario, true)),
+        question_(question_of_search(loaded.scenario)),
         tunables_(tunables_in(loaded, is_one_system(loaded))),
         probes_(loaded, scope.simulates ? budget::kSearchNs : 0, control),
-        search_(probes_, question_) {}
+        search_(probes_, question_) {
+    if (!question_.costs) return;
+    const Question own = question_for(loaded.scenario, true);
+    scope_.may_change_interval &= own.limits_time() && own.limits_rate();
+    scope_.has_curves = false;
+  }
 
   loading::LoadedScenario run() {
     if (tunables_.empty() || (tunables_.size() == 1 && !has_chosen("/detectors") &&
@@ -145,8 +177,56 @@ class Search {
     return out;
   }
 
+  // No longer wait can lose less time: its late detections alone cost more than all that a probed
+  // one loses. Absent if none was probed.
+  [[nodiscard]] double reach_of_costs_s(const Tunable& of) const {
+    constexpr double kForNoise = 1.5;
+    const scenario::Target& limit =
+        *std::ranges::find_if(question_.targets, &scenario::Target::is_rate);
+    const double halves = limit.most * monthly_per(limit, watched_in_all(*of.scenario)) /
+                          loading::negligible_alarms(*of.scenario, *question_.costs);
+    const double limit_s = halves * of.scenario->push.interval.seconds() / 2;
+    double least_s = kAbsent, needed_s = 0;
+    for (const SearchLine& line : lines_) {
+      if (line.tunable->way != of.way) continue;
+      if (line.shortest) needed_s = std::max(needed_s, line.steps[*line.shortest].silence_s);
+      for (const Wait& step : line.steps) {
+        if (!step.noise()) continue;
+        const double share =
+            step.noise() <= Noise::open ? std::fmin(1, step.rate_share()) : step.rate_share();
+        least_s = std::fmin(least_s, step.silence_s + share * limit_s);
+      }
+    }
+    // The user's own limit on false alarms may need a longer wait than the costs do.
+    if (std::ranges::any_of(loaded_.scenario.targets, &scenario::Target::is_rate))
+      least_s = std::fmax(least_s, needed_s);
+    return std::fmin(kForNoise * loaded_.scenario.headroom.value_or(kHeadroomOfCosts) * least_s,
+                     1.5 * search_.time_limit_s());
+  }
+
+  // The choice by costs may lie anywhere on a line. Waits that share their world cost little, so
+  // those are about a tenth apart.
+  void add_steps_for_costs(const SearchLine& line, double most_s,
+                           std::set<std::size_t>& steps) const {
+    constexpr double kWideGap = 1.15;
+    const bool shares = line.tunable->shares_worlds();
+    const double least_s = most_s / (shares ? 100 : 10);
+    double last_s = HUGE_VAL;
+    for (std::size_t s = 0; s < line.steps.size(); ++s) {
+      const Wait& step = line.steps[s];
+      if (step.grade < (shares ? Grade::round : Grade::usual) || step.silence_s < least_s) continue;
+      if (step.silence_s > most_s) break;
+      steps.insert(s);
+      if (shares && step.silence_s > kWideGap * last_s)
+        steps.insert(line.at_most(std::midpoint(last_s, step.silence_s) * (1 + 1e-6)));
+      last_s = step.silence_s;
+    }
+  }
+
   // The longest silence that the searched lines of a protocol need.
   [[nodiscard]] double reach_s(const Tunable& of) const {
+    if (const double for_costs = question_.costs ? reach_of_costs_s(of) : kAbsent; for_costs > 0)
+      return for_costs;
     double out = 0;
     for (const SearchLine& line : lines_) {
       if (line.tunable->way != of.way) continue;
@@ -172,16 +252,20 @@ class Search {
     if (density == Density::least && safe && !question_.headroom) steps = {*line.shortest, *safe};
     if (density == Density::least && safe && has_own_setting(of) && own_step(line) < line.shortest)
       steps = {*safe, own_step(line).value_or(*line.shortest)};
-    for (std::size_t s = 0; s < line.steps.size() && (is_curve || scope_.lists_all); ++s) {
+    if (question_.costs) {
+      // Only the user's own limits make a fine step matter.
+      if (loaded_.scenario.targets.empty()) steps.clear();
+      add_steps_for_costs(line, most_s, steps);
+    }
+    for (std::size_t s = 0; s < line.steps.size() && is_curve; ++s) {
       const Wait& step = line.steps[s];
-      if (step.grade >= (scope_.lists_all ? Grade::round : Grade::usual) &&
-          step.silence_s <= most_s * (1 + 1e-6) &&
-          (scope_.lists_all || step.silence_s * kSpan >= most_s))
+      if (step.grade == Grade::usual && step.silence_s <= most_s * (1 + 1e-6) &&
+          step.silence_s * kSpan >= most_s)
         steps.insert(s);
     }
     // The table may not prove the shortest wait, and waits that share its world cost little.
     for (const double times : {1.02, 1.04, 1.07, 1.11, 1.17}) {
-      if (is_curve && line.shortest)
+      if (is_curve && line.shortest && !question_.costs)
         steps.insert(line.at_most(times * line.steps[*line.shortest].silence_s));
     }
     const double top_s = steps.empty() ? most_s : line.steps[*steps.rbegin()].silence_s;
@@ -233,15 +317,15 @@ class Search {
   [[nodiscard]] loading::LoadedScenario listed(Density density) const {
     std::vector<Listing> listings;
     listings.reserve(lines_.size());
-    // The comparison with phi is the first thing that a dear table goes without.
+    // The comparison with phi is the first thing that a dear table goes without. Costs need none.
     const auto names_detector = [&](const scenario::Axis& axis) {
       return scenario::axis_places(loaded_.document, axis.name)
           .value()
           .places.back()
           .starts_with("/detectors/1");
     };
-    const bool compares = density != Density::least || !has_chosen("/detectors") ||
-                          !loaded_.scenario.sweep.where.empty() ||
+    const bool compares = (density != Density::least && !question_.costs) ||
+                          !has_chosen("/detectors") || !loaded_.scenario.sweep.where.empty() ||
                           std::ranges::any_of(loaded_.scenario.sweep.axes, names_detector);
     for (const SearchLine& line : lines_) {
       if (compares || !is_for_comparison(*line.tunable))

@@ -13,8 +13,6 @@ struct SearchScope {
   bool has_curves = true;
   /// Otherwise it only guesses the axes, which is enough to forecast their cost.
   bool simulates = true;
-  /// The table gets every round wait, for a rule that compares all of them.
-  bool lists_all = false;
 };
 
 /// The question is that of `loaded.scenario`. The duration changes only if flatline has chosen it.

@@ -191,7 +191,8 @@ std::vector<std::string> axis_options(const MeasuredSetting& unlisted) {
 }
 
 std::optional<NextStep> next_step(const Conclusion& c, const Question& question) {
-  if (c.keeps_unlisted || (c.plan != nullptr && question.depth < Depth::choice))
+  if (c.keeps_unlisted || c.choice.is_by_costs ||
+      (c.plan != nullptr && question.depth < Depth::choice))
     return std::nullopt;
   std::optional<NextStep> step = step_after(c, c.plan, question);
   // Other limits change the plan only if flatline chooses the axes for them.

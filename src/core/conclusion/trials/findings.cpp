@@ -20,7 +20,7 @@ namespace {
 
 constexpr const char* kFindingsFile = ".flatline-findings";
 // Raise it when the fields change, so that no build reads what another has written.
-constexpr int kFindingsFormat = 3;
+constexpr int kFindingsFormat = 4;
 
 // Structured bindings name the fields, so that a new field cannot be forgotten.
 auto fields_of(Estimate& all) {
@@ -63,9 +63,21 @@ auto fields_of(UnlistedValues& all) {
   auto& [between, safer] = all;
   return std::tie(between, safer);
 }
+auto fields_of(scenario::Costs& all) {
+  auto& [false_alarm, is_of_cluster, crashes] = all;
+  return std::tie(false_alarm.ns, is_of_cluster, crashes);
+}
+auto fields_of(LostTime& all) {
+  auto& [to_crashes, to_alarms, unseen, with_headroom] = all;
+  return std::tie(to_crashes, to_alarms, unseen, with_headroom);
+}
+auto fields_of(Weighing& all) {
+  auto& [false_alarm_s, is_of_cluster, crashes, headroom, counted_singly] = all;
+  return std::tie(false_alarm_s, is_of_cluster, crashes, headroom, counted_singly);
+}
 auto fields_of(Findings& all) {
-  auto& [headroom, worse_rates, groups, incident, margins, unlisted, current_rows] = all;
-  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted, current_rows);
+  auto& [headroom, worse_rates, groups, incident, margins, unlisted, current_rows, costs] = all;
+  return std::tie(headroom, worse_rates, groups, incident, margins, unlisted, current_rows, costs);
 }
 template <typename First, typename Second>
 auto fields_of(std::pair<First, Second>& all) {
@@ -125,6 +137,7 @@ std::string input_digest(const MeasuredTable& table, Question question) {
   Archive archive(text, false);
   archive.pass(question.headroom);
   archive.pass(question.prefer);
+  archive.pass(question.costs);
   for (scenario::Target& target : question.targets) {
     archive.pass(target.measure);
     archive.pass(target.most);
@@ -147,7 +160,7 @@ KeptFindings::KeptFindings(const MeasuredTable& table, const Question& question)
 
 void KeptFindings::keep(const MeasuredTable& table, const Question& question) {
   const bool has_values = unlisted && (unlisted->between || unlisted->safer);
-  if (table.folder.empty() || !(headroom || margins || has_values || current_rows)) return;
+  if (table.folder.empty() || !(headroom || margins || has_values || current_rows || costs)) return;
   if (input_digest_.empty()) input_digest_ = input_digest(table, question);
   std::stringstream text;
   text << input_digest_;

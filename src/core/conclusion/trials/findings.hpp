@@ -24,6 +24,7 @@ struct Findings {
   std::optional<std::vector<Margin>> margins;
   std::optional<UnlistedValues> unlisted;
   std::optional<std::string> current_rows;  ///< As CSV, if the sweep does not list the setting.
+  std::optional<std::pair<Weighing, std::vector<LostTime>>> costs;  ///< By point of the grid.
 };
 
 /// Calls `find` only if this part of the findings is not known yet.

@@ -109,8 +109,8 @@ MeasuredTable with_further_work(MeasuredTable table, const Question& question,
   const bool may_lengthen =
       std::ranges::contains(table.plan->chosen, std::string("/duration")) && !all.has_one_offs &&
       !declines_estimate(*table.plan) && !sim::has_program(table.plan->base) &&
-      (question.limits_rate() ||
-       (all.is_swept && (question.limits_time() || question.depth == Depth::page)));
+      (question.limits_rate() || (all.is_swept && !question.costs &&
+                                  (question.limits_time() || question.depth == Depth::page)));
   const bool may_time = question.limits_time() && all.has_roles;
   if ((!may_lengthen && !may_time) ||
       (!table.folder.empty() &&

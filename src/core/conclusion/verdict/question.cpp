@@ -57,6 +57,7 @@ Question question_for(const scenario::Scenario& scenario, bool simulated) {
   if (simulated) out.simulated = scenario.duration;
   if (simulated) out.scenario = std::make_shared<const scenario::Scenario>(scenario);
   if (simulated) out.headroom = scenario.headroom;
+  if (simulated) out.costs = scenario.costs;
   out.prefer = scenario.prefer;
   out.replications = scenario.replications;
   out.can_estimate =

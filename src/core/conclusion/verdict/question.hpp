@@ -32,6 +32,7 @@ struct Question {
   std::vector<scenario::Target> targets = {};
   std::optional<double> headroom = {};  ///< As Scenario::headroom.
   std::optional<Preference> prefer = {};
+  std::optional<scenario::Costs> costs = {};  ///< They choose in place of `prefer`.
   Depth depth = Depth::choice;
   bool has_margins = true;  ///< Otherwise a page goes without them.
 

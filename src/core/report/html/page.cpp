@@ -11,6 +11,7 @@
 #include "report/charts/fronts.hpp"
 #include "report/charts/grid_panels.hpp"
 #include "report/charts/grid_tables.hpp"
+#include "report/charts/lost_time_chart.hpp"
 #include "report/drawing/line_chart.hpp"
 #include "report/html/page_parts.hpp"
 #include "report/story/story_page.hpp"
@@ -428,7 +429,12 @@ ReportPage page_of(const Report& report) {
     return figures_html(charts);
   };
   const Facts& facts = grid.facts;
-  const CurveSections sections = curve_sections(conclusion, curves, page.charts);
+  CurveSections sections = curve_sections(conclusion, curves, page.charts);
+  if (const std::optional<LineChart> lost = lost_time_chart(conclusion)) {
+    const std::string first = shown(in_palette(Palette::others, {draw_line_chart(*lost)}));
+    sections.others.insert(0, std::exchange(sections.main, first));
+    sections.main_file = lost->file;
+  }
   std::vector<Chart> told;
   std::string story = story_html(report.story, told);
   const bool leads_with_story = report.story.is_of_run && report.story.run;

@@ -97,7 +97,7 @@ std::string knob_phrase(const Grid& grid, std::size_t parameter, const GridValue
 
 std::string change_words(const Conclusion& c) {
   const MeasuredSetting& best = *c.choice.best;
-  if (!c.choice.safe || pulling_of(c.grid, best) != nullptr) return "";
+  if ((!c.choice.safe && !c.choice.is_by_costs) || pulling_of(c.grid, best) != nullptr) return "";
   std::vector<std::string> changes;
   const std::vector<std::size_t> columns = changed_columns(c);
   changes.reserve(columns.size());

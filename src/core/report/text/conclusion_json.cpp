@@ -16,6 +16,27 @@ namespace {
 
 using OrderedJson = nlohmann::ordered_json;
 
+// The library writes NaN as null.
+double json_figure(double value) {
+  return std::isfinite(value) ? in_digits(value, 4) : kAbsent;
+}
+
+OrderedJson lost_json(const conclusion::LostTime& lost) {
+  return {{"share", json_figure(lost.all())},
+          {"to_crashes", json_figure(lost.to_crashes)},
+          {"to_false_alarms", json_figure(lost.to_alarms)},
+          {"is_upper_bound", lost.is_bound()},
+          {"with_headroom", json_figure(lost.with_headroom)}};
+}
+
+OrderedJson costs_json(const conclusion::Weighing& weighing) {
+  return {{"false_alarm_s", weighing.false_alarm_s},
+          {"per", weighing.is_of_cluster ? "cluster" : "node"},
+          {"crashes_per_month", json_figure(weighing.crashes / kOnceAMonth)},
+          {"headroom", weighing.has_headroom() ? weighing.headroom.asked : kAbsent},
+          {"counted_singly", weighing.counted_singly}};
+}
+
 OrderedJson margin_json(const Margin& margin) {
   constexpr std::array kAspects{"rate", "length", "level"};
   constexpr std::array kEnds{"found", "beyond", "unknown"};
@@ -38,14 +59,17 @@ OrderedJson gap_json(const Conclusion& c) {
 
 OrderedJson setting_json(const Conclusion& c, const MeasuredSetting& best,
                          const std::optional<std::vector<std::string>>& set) {
-  return {{"cell", best.named ? OrderedJson() : OrderedJson(best.cell)},
-          {"setting", best.named ? best.named->name : setting_name(c.grid, best)},
-          {"targets",
-           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.judged.verdict))},
-          {"label", c.grid.detectors[best.detector].label},
-          {"set", set ? OrderedJson(*set) : OrderedJson()},
-          {"targets_recurring",
-           c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.judged.recurring))}};
+  OrderedJson out{
+      {"cell", best.named ? OrderedJson() : OrderedJson(best.cell)},
+      {"setting", best.named ? best.named->name : setting_name(c.grid, best)},
+      {"targets",
+       c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.judged.verdict))},
+      {"label", c.grid.detectors[best.detector].label},
+      {"set", set ? OrderedJson(*set) : OrderedJson()},
+      {"targets_recurring",
+       c.asked.limits.empty() ? OrderedJson() : OrderedJson(name_of(best.judged.recurring))}};
+  if (c.weighing) out["time_lost"] = lost_json(best.lost);
+  return out;
 }
 
 OrderedJson row_json(const Conclusion& c, const ShortRow& row) {
@@ -58,17 +82,13 @@ OrderedJson row_json(const Conclusion& c, const ShortRow& row) {
                         ? c.robustness.headroom->promised().value_or(kAbsent)
                         : kAbsent;
   if (at.named && row.has(Role::unlisted)) out["headroom"] = at.named->headroom.value_or(kAbsent);
-  // The library writes NaN as null.
-  const auto rounded = [](double value) {
-    return std::isfinite(value) ? in_digits(value, 4) : kAbsent;
-  };
   const double monthly = kOnceAMonth * (c.grid.is_of_cluster ? at.watched : 1);
-  out.update({{"detection_time_s", rounded(at.time.mean)},
+  out.update({{"detection_time_s", json_figure(at.time.mean)},
               {"false_alarms_per_node_month",
-               at.rate.is_range() ? kAbsent : rounded(at.rate.mean / monthly)},
-              {"false_alarms_per_node_month_lo", rounded(at.rate.lo / monthly)},
-              {"false_alarms_per_node_month_hi", rounded(at.rate.hi / monthly)},
-              {"messages_per_s", rounded(at.messages)},
+               at.rate.is_range() ? kAbsent : json_figure(at.rate.mean / monthly)},
+              {"false_alarms_per_node_month_lo", json_figure(at.rate.lo / monthly)},
+              {"false_alarms_per_node_month_hi", json_figure(at.rate.hi / monthly)},
+              {"messages_per_s", json_figure(at.messages)},
               {"roles", OrderedJson::array()}});
   for (const Role role : row.roles) out["roles"].push_back(name_of(role));
   return out;
@@ -105,7 +125,8 @@ std::string conclusion_json(const Conclusion& c) {
     all["between"] = {{"setting", between->named->name},
                       {"label", between->named->label},
                       {"set", between->named->set.value()}};
-  all["prefer"] = flatline::name_of(rule_of(c));
+  all["prefer"] = c.choice.is_by_costs ? "costs" : flatline::name_of(rule_of(c));
+  if (c.weighing) all["costs"] = costs_json(*c.weighing);
   all["shortlist"] = OrderedJson::array();
   for (const ShortRow& row : c.alternatives.shortlist) all["shortlist"].push_back(row_json(c, row));
   all["next"] = nullptr;

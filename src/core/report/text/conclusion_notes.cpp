@@ -11,6 +11,7 @@
 #include "conclusion/choice/contenders.hpp"
 #include "conclusion/choice/shortlist.hpp"
 #include "report/text/alarm_words.hpp"
+#include "report/text/cost_words.hpp"
 #include "report/text/fleet_words.hpp"
 #include "report/text/one_off_words.hpp"
 #include "report/text/robustness_words.hpp"
@@ -197,6 +198,8 @@ void add_worst_group(const Conclusion& c, const MeasuredSetting& best, Conclusio
 void add_nodes(const Conclusion& c, const MeasuredSetting& best, ConclusionWords& out) {
   constexpr double kSeveral = 1.5, kMany = 30;
   const Grid& grid = c.grid;
+  // The cluster's restarts then take the place of the nodes' rates.
+  if (counts_restarts(c)) return;
   add_worst_group(c, best, out);
   if (best.is_fast_enough) out.cautions.add(slow_group_sentence(c.caveats.groups));
   if (c.input.source.understates)

@@ -14,6 +14,7 @@
 #include "report/text/alarm_words.hpp"
 #include "report/text/column_units.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/cost_words.hpp"
 #include "report/text/rough_rates.hpp"
 #include "report/text/table_fitting.hpp"
 
@@ -159,6 +160,8 @@ std::string tags_of(const Conclusion& c, const ShortRow& row, bool is_answer) {
 // The time and the rate, or else one column for each limit.
 std::vector<FigureColumn> figure_columns(const Conclusion& c) {
   const MeasuredSetting& setting = c.choice.best ? *c.choice.best : c.grid.points.front();
+  if (counts_restarts(c) && !c.asked.has_further_limits())
+    return {FigureColumn::of_time(c, setting)};
   if (!c.asked.has_further_limits() || !shows_all_limits(c))
     return {FigureColumn::of_time(c, setting), FigureColumn::of_rate(c, setting)};
   std::vector<FigureColumn> out;
@@ -199,7 +202,10 @@ class TableWriter {
       limits.push_back(column.limit());
     }
     if (c.input.survives) table_.columns.emplace_back("survives\npauses of");
-    if (!c.input.source.replayed) table_.columns.emplace_back(kMessagesHeading);
+    if (counts_restarts(c)) table_.columns.emplace_back("needless\nrestarts\na month");
+    if (c.weighing) table_.columns.emplace_back("time\nlost");
+    if (shows_headroom()) table_.columns.emplace_back("with\nheadroom");
+    if (shows_messages()) table_.columns.emplace_back(kMessagesHeading);
     if (compares_protocols(c.grid)) table_.columns.emplace_back(kBytesHeading);
     table_.columns.emplace_back();
     if (!c.asked.limits.empty()) add_cells(std::move(limits), "");
@@ -217,9 +223,12 @@ class TableWriter {
     std::vector<std::string> cells{name};
     for (const FigureColumn& column : figures_)
       cells.push_back(column.cell(point) + column.open_end(point));
-    if (is_rough(point)) table_.note = rough_rate_note(c_.grid);
+    if (is_rough(point) && !counts_restarts(c_)) table_.note = rough_rate_note(c_.grid);
     if (c_.input.survives) cells.push_back(c_.input.survives(point.cell));
-    if (!c_.input.source.replayed) cells.push_back(messages_cell(point));
+    if (counts_restarts(c_)) cells.push_back(restarts_cell(c_, point));
+    if (c_.weighing) cells.push_back(share_said(point.lost.all(), point.lost.is_bound()));
+    if (shows_headroom()) cells.push_back(share_said(point.lost.with_headroom));
+    if (shows_messages()) cells.push_back(messages_cell(point));
     if (compares_protocols(c_.grid))
       cells.push_back(std::isfinite(point.bytes) ? plain_number(in_digits(point.bytes / 1000, 2))
                                                  : "unknown");
@@ -258,6 +267,13 @@ class TableWriter {
   }
 
  private:
+  [[nodiscard]] bool shows_headroom() const {
+    return c_.choice.is_by_costs && c_.weighing->has_headroom();
+  }
+  [[nodiscard]] bool shows_messages() const {
+    return !c_.input.source.replayed && (!c_.weighing || compares_protocols(c_.grid));
+  }
+
   const Conclusion& c_;
   std::vector<FigureColumn> figures_;
   PageTable table_;
@@ -267,6 +283,10 @@ class TableWriter {
 
 std::string name_in_table(const Conclusion& c, const MeasuredSetting& point) {
   return shortened_name(c, point, setting_name(c.grid, point));
+}
+
+std::string name_in_table(const Conclusion& c, const MeasuredSetting& point, const Grid& in_units) {
+  return shortened_name(c, point, name_in_units(in_units, c.grid, point));
 }
 
 std::string verdict_word(const Conclusion& c, const MeasuredSetting& point) {
@@ -341,8 +361,7 @@ PageTable short_table(const Conclusion& c, std::size_t few, const std::optional<
                            : names_unlisted(c)
                                ? row.has(Role::unlisted)
                                : row.is_listed() && row.at.index == c.choice.best->index;
-    table.add(shortened_name(c, row.at, name_in_units(in_units, c.grid, row.at)), row,
-              !is_run && is_answer);
+    table.add(name_in_table(c, row.at, in_units), row, !is_run && is_answer);
   }
   if (c.current && !c.current->worst) table.add_cells({c.current->name, "unknown"}, "current");
   if (!c.by_condition.empty()) table.add_conditions(is_one_setting, in_units);

@@ -15,6 +15,7 @@
 #include "report/text/change_words.hpp"
 #include "report/text/comparison_words.hpp"
 #include "report/text/conclusion_notes.hpp"
+#include "report/text/cost_words.hpp"
 #include "report/text/doubt_words.hpp"
 #include "report/text/fleet_words.hpp"
 #include "report/text/one_off_words.hpp"
@@ -36,8 +37,12 @@ class ConclusionWriter {
     if (c_.chosen() && !never_fails_over()) {
       add_headline(*c_.chosen());
       add_answer(*c_.chosen(), has_rows);
-      out_.cautions.add(has_rows ? "" : comparison_sentence(c_));
-      add_room(c_, rows_, out_);
+      if (choice_.is_by_costs) {
+        add_lost_time(c_, true, out_);
+      } else {
+        out_.cautions.add(has_rows ? "" : comparison_sentence(c_));
+        add_room(c_, rows_, out_);
+      }
       out_.step = step_sentence(c_);
     } else {
       explain_lack_of_choice();
@@ -77,10 +82,7 @@ class ConclusionWriter {
     out_.headline = headline(best);
     const std::string too_short = " " + basis() + " is too short to choose";
     if (keeps_current(c_) && !is_beyond_record(grid_, c_.asked, choice_)) {
-      out_.headline =
-          "Keep your current setting: " + name(best) +
-          (c_.asked.limits.empty() ? " makes at most " + one_a_month() : " meets your limits") +
-          under(grid_, "every");
+      out_.headline = "Keep your current setting: " + name(best) + why_kept();
     } else if (is_beyond_record(grid_, c_.asked, choice_)) {
       out_.headline = headline_beyond_record(best);
     } else if (const auto& value = c_.unlisted(); value && !is_proved(choice_)) {
@@ -100,6 +102,14 @@ class ConclusionWriter {
       out_.headline = "No setting detects gray failures. For crashes: " + out_.headline;
     if (!lost_majority().empty())
       out_.headline = "No failover happens after some crashes. " + out_.headline;
+  }
+
+  [[nodiscard]] std::string why_kept() const {
+    if (choice_.is_by_costs)
+      return std::string(" loses about as little time as any") +
+             (c_.is_searched() ? "" : " listed");
+    return (c_.asked.limits.empty() ? " makes at most " + one_a_month() : " meets your limits") +
+           under(grid_, "every");
   }
 
   // Only a limit on the time can be met, so nothing else may read as approval.
@@ -166,6 +176,8 @@ class ConclusionWriter {
     switch (choice_.ground) {
       case Ground::met:
         return is_single() ? "The setting meets your limits" + always : recommendation(best);
+      case Ground::least_loss:
+        return is_single() ? "The setting " + format_time(best) : recommendation(best);
       case Ground::open:
         return (is_single() ? "The setting is not proved" : "No setting is proved") +
                std::string(" to meet your limits") + always;
@@ -294,6 +306,7 @@ class ConclusionWriter {
     figures.add(traffic_sentence(c_, best));
     (c_.caveats.lost_in_a_row == 0 && has_table(c_) && !lists_settings() ? out_.cautions : figures)
         .add(lost_heartbeats_sentence(c_.caveats.lost_in_a_row));
+    if (choice_.is_by_costs) return;
     if (!is_single() && !lists_settings() && best.time.has_mean()) {
       const bool is_safe = (choice_.safe && is_proved(choice_)) || c_.keeps_unlisted;
       is_safe ? add_reason(c_, answer) : answer.add(rule(best));

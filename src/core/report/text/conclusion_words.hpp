@@ -45,7 +45,7 @@ ConclusionWords words_of(const Conclusion& conclusion);
 /// The headline, and the chosen setting if the headline does not name it. REQUIRES: choice.best.
 std::string opening_sentences(const Conclusion& conclusion);
 
-/// The few sentences below a table of all rows. REQUIRES: there are targets.
+/// The few sentences below a table of all rows. REQUIRES: there are targets or costs.
 std::string verdict_sentences(const Conclusion& conclusion);
 
 /// The last sweep of a scenario that has changed since. No file of a folder may depend on it.
@@ -69,6 +69,9 @@ bool shows_all_limits(const Conclusion& conclusion);
 PageTable short_table(const Conclusion& conclusion, std::size_t few,
                       const std::optional<Earlier>& earlier = {});
 std::string name_in_table(const Conclusion& conclusion, const MeasuredSetting& point);
+/// The same in the units of with_one_unit_each().
+std::string name_in_table(const Conclusion& conclusion, const MeasuredSetting& point,
+                          const Grid& in_units);
 /// "met", "missed", "no headroom"
 std::string verdict_word(const Conclusion& conclusion, const MeasuredSetting& point);
 

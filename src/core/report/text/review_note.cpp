@@ -8,6 +8,7 @@
 #include "conclusion/choice/current.hpp"
 #include "conclusion/choice/shortlist.hpp"
 #include "report/charts/curves.hpp"
+#include "report/charts/lost_time_chart.hpp"
 #include "report/text/alarm_words.hpp"
 #include "report/text/conclusion_words.hpp"
 #include "report/text/markdown_text.hpp"
@@ -66,7 +67,10 @@ std::string review_note(const Conclusion& c, const std::vector<std::string>& sim
   if (!names_unlisted(c)) answer.add(words.figures.text());
   out += note_paragraph(answer.text()) + note_paragraph(current_sentence(c)) + note_table(c) +
          note_paragraph(words.cautions.text()) + note_paragraph(words.step);
-  if (!chart.empty()) out += "\n![" + curves_heading(c.grid) + "](" + chart + ")\n";
+  const std::optional<LineChart> lost = lost_time_chart(c);
+  if (!chart.empty())
+    out += "\n![" + (lost ? markdown_words(lost->heading) : curves_heading(c.grid)) + "](" + chart +
+           ")\n";
   out += "\n## Assumptions\n";
   for (const std::string& line : simulated) out += note_paragraph(line);
   const char* const basis =

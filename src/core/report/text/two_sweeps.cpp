@@ -133,6 +133,7 @@ ChartPage two_sweeps_page(const conclusion::TwoSweeps& sweeps) {
   std::vector<std::string> rules, limits;
   if (own.input.source.targets != b.input.source.targets) rules.emplace_back("targets");
   if (own.asked.question->headroom != b.asked.question->headroom) rules.emplace_back("headroom");
+  if (own.asked.question->costs != b.asked.question->costs) rules.emplace_back("costs");
   if (rule_of(own) != rule_of(b)) rules.emplace_back("preference");
   for (const conclusion::Limit& limit : b.asked.limits)
     limits.push_back(limit_words(b.grid, limit));
