@@ -143,7 +143,9 @@ std::vector<std::string> products_telling_of(const std::string& word) {
     text += on_a_line({"explain", "system", product}) + "   (" + word + " is a setting of it)";
   for (const std::string& detector : detect::detectors_like(word))
     text += on_a_line({"explain", "detector", detector});
-  if (study::is_scenario_key(word)) text += on_a_line({"explain", "scenario", word});
+  for (const std::string& key : {word, word + "s"}) {
+    if (study::is_scenario_key(key)) text += on_a_line({"explain", "scenario", key});
+  }
   if (!systems::System::names_like(word).empty()) {
     text += systems::System::ways_on(word, "explain system");
   } else if (const std::string nearest = nearest_name(word, systems::System::names());

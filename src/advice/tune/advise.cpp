@@ -473,10 +473,12 @@ class Adviser {
 
 Advice advise(const TuneRequest& request) {
   if (request.costs && request.costs->is_of_cluster && !can_be_swept(request))
-    fail(
-        kUsage,
-        "costs per cluster need a scenario, which tells the faults that nodes share, and no --seen "
-        "or --survives; expected costs per node. For a product, flatline sweep takes them too");
+    fail(kUsage, std::string("costs per cluster need a scenario, with the faults that nodes share; "
+                             "expected costs per node, or ") +
+                     (request.record || !request.origin.files.empty()
+                          ? "the scenario that flatline fit makes of the recording"
+                      : request.system ? "flatline sweep for the product"
+                                       : "no --seen and no --survives"));
   const random::KeptLaws kept;
   return Adviser(request, conclusion::Bar::proof).advise();
 }

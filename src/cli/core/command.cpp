@@ -76,6 +76,10 @@ bool parse(const Command& command, const Arguments& arguments, po::options_descr
     fail(kUsage, unknown_option(error.get_option_name(), arguments, visible) + hint);
   } catch (const po::too_many_positional_options_error&) {
     require_no_bare_setting(command, arguments, visible);
+    if (const auto per = std::ranges::find(arguments, "per");
+        per != arguments.begin() && arguments.end() - per > 1)
+      fail(kUsage, "too many arguments; expected quotes around a value of several words: \"" +
+                       per[-1] + " per " + per[1] + "\"");
     fail(kUsage, "too many arguments; usage: flatline " + std::string(command.usage) + hint);
   } catch (const po::error& error) {
     fail(kUsage, error.what() + hint);

@@ -11,7 +11,7 @@ namespace {
 void take_false_alarm(const std::string& given, scenario::Costs& costs) {
   const std::size_t per = given.find(" per ");
   const std::string whose = per == std::string::npos ? " per node" : given.substr(per);
-  if (whose != " per node" && whose != " per cluster")
+  if ((whose != " per node" && whose != " per cluster") || given.contains('/'))
     fail(kUsage, "--false-alarm-costs " + given +
                      ": expected a time, and perhaps \"per cluster\": \"15m per cluster\"");
   const auto time = parse_duration(given.substr(0, per));

@@ -312,6 +312,8 @@ int simulate(RunRequest request, LoadedScenario loaded) {
   if (request.until_decided) conclusion::lengthen_runs(loaded);
   if (!request.view.quiet) {
     print_remarks(loaded);
+    if (loaded.scenario.costs && request.costs.has_preference)
+      print_remark("The costs choose in place of --prefer.");
     if (request.axes) remark_on_swept(loaded, request.simulation.overrides.set);
     if (request.axes) remark_on_large_grid(loaded.scenario);
     if (request.axes && request.scenario.ends_with("/scenario.json"))

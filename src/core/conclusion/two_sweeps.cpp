@@ -89,7 +89,7 @@ Conclusion with_shown_choice(const std::string& folder, bool needs_figures,
                              const sweep::Control& control) {
   const std::optional<std::size_t> shown = stored_choice(folder);
   Question question = question_in(folder);
-  question.depth = shown && !needs_figures ? Depth::rows : Depth::shown_choice;
+  question.depth = shown && !needs_figures && !question.costs ? Depth::rows : Depth::shown_choice;
   Conclusion c = answer(table_of_folder(folder), question, control);
   const auto is_shown = [&](const MeasuredSetting& one) {
     return shown == static_cast<std::size_t>(one.cell);

@@ -269,6 +269,21 @@ const world::ScheduledCrash& crash_of(const world::Faults& faults,
   });
 }
 
+// A stall of several places at set times has an entry for each.
+bool is_same_stall(const world::ScheduledStall& a, const world::ScheduledStall& b) {
+  return a.whole_host && b.whole_host &&
+         std::tie(a.at, a.repeat.every, a.repeat.times) ==
+             std::tie(b.at, b.repeat.every, b.repeat.times) &&
+         format_length(world::lengths_of(a)) == format_length(world::lengths_of(b));
+}
+
+// REQUIRES: the fault is a stall at a set time.
+const world::ScheduledStall& stall_of(const world::Faults& faults,
+                                      const world::FaultIn<const world::Faults>& fault) {
+  return *std::ranges::find(faults.scheduled_stalls, fault.together,
+                            [](const world::ScheduledStall& one) { return &one.nodes; });
+}
+
 std::string format_targets(const scenario::Scenario& scenario,
                            const world::FaultIn<const world::Faults>& fault) {
   const auto by_role = [&](std::vector<NodeId> nodes, world::Side side = world::Side::a) {
@@ -284,7 +299,14 @@ std::string format_targets(const scenario::Scenario& scenario,
     }
     return " of " + format_nodes(scenario, nodes);
   }
-  if (fault.together != nullptr) return " of " + format_nodes(scenario, by_role(*fault.together));
+  if (fault.together != nullptr) {
+    const auto places =
+        std::ranges::count_if(scenario.world.faults.scheduled_stalls, [&](const auto& one) {
+          return is_same_stall(one, stall_of(scenario.world.faults, fault));
+        });
+    return (places > 1 ? " of each of " + std::to_string(places) + " places such as " : " of ") +
+           format_nodes(scenario, by_role(*fault.together));
+  }
   if (fault.sides != nullptr) {
     const bool is_each = world::cuts_each(scenario.world.faults, fault.sides);
     return " " +
@@ -351,6 +373,11 @@ Pieces fault_pieces(const scenario::Scenario& scenario) {
       faults[kept++] = faults[f];
   }
   faults.resize(kept);
+  const auto repeats = std::ranges::unique(faults, [&](const auto& a, const auto& b) {
+    return a.together != nullptr && b.together != nullptr &&
+           is_same_stall(stall_of(scenario.world.faults, a), stall_of(scenario.world.faults, b));
+  });
+  faults.erase(repeats.begin(), repeats.end());
   std::stable_sort(faults.begin(), faults.end(), [](const auto& a, const auto& b) {
     return a.at.value_or(kLongestTime) < b.at.value_or(kLongestTime);
   });
@@ -374,7 +401,9 @@ Pieces fault_pieces(const scenario::Scenario& scenario) {
                                : fault.length != nullptr
                                    ? format_length(*fault.length)
                                    : format_down_time(scenario.world.faults, fault);
-    if (!length.empty()) append(out, {", for ", length});
+    const bool has_own = fault.has_own_lengths && fault.together->size() > 1;
+    if (!length.empty())
+      append(out, {has_own ? ", each for its own length of " : ", for ", length});
     if (fault.length != nullptr && fault.length->family == random::Family::lognormal)
       append(out, {" (1 in 100 is over ", format_tail(*fault.length), ")"});
     append(out, size_pieces(scenario.world.faults, fault));

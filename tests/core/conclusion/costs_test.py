@@ -48,11 +48,12 @@ class Costs(Deciding):
         return {**answer, "said": flowing(said.out), "code": said.code, "folder": self.folder / out}
 
     def assert_losses(self, answer, restarts, crashes=NODES * CRASHES):
-        """Each row of the shortlist. Rates are estimated within 25 %, and times within 1 %."""
+        """Each row of the shortlist. Rates are estimated within 25 %. A crash during a pause is detected sooner,
+        which takes up to 2 % off the mean."""
         for row in answer["shortlist"]:
             lost, wait = row["time_lost"], seconds(row)
             with self.subTest(wait=wait):
-                self.assertAlmostEqual(lost["to_crashes"] / (crashes * (wait - 0.5)), 1, delta=0.01)
+                self.assertAlmostEqual(lost["to_crashes"] / (crashes * (wait - 0.5)), 1, delta=0.02)
                 self.assertAlmostEqual(lost["to_false_alarms"], RESTART * restarts(wait),
                                        delta=0.25 * RESTART * restarts(wait) + 0.02 * lost["share"])
 
@@ -94,6 +95,37 @@ class Costs(Deciding):
         self.assert_losses(each, lambda wait: (1 - (1 - of_one_node(wait)) ** NODES) / GAP)
 
     @slow
+    def test_places_of_unequal_size_stall_in_one_event(self):
+        racks = job({"stall": {"places": "rack", "at": "1m", "every": f"{GAP}s", "length": "70s"}},
+                    places={"rack": {"of": "db", "size": 64}}, sweep={"timeout": ["60s", "100s"]},
+                    detectors=[timeout("60s")])
+        answer = self.weigh(racks, *OF_CLUSTER)
+        self.assert_losses(answer, lambda wait: (wait < 70) / GAP)
+        self.assertIn("a pause of each of 4 places such as", (answer["folder"] / "summary.md").read_text())
+
+    @slow
+    def test_a_pause_in_a_mesh_is_one_restart(self):
+        mesh = job(HANGS, nodes={"db": 6}, places=None, watch={"all_to_all": {"members": "db", "interval": "1s"}},
+                   sweep={"timeout": ["30s", "60s", "90s"]}, detectors=[timeout("30s")])
+        answer = self.weigh(mesh, *OF_CLUSTER)
+        self.assert_losses(answer, lambda wait: 6 * of_any_node(wait) / (GAP + MEAN), 6 * CRASHES)
+
+    def test_upper_bounds_choose_nothing(self):
+        short = job(HANGS, sweep={"timeout": ["200s", "300s"]}, duration="1h", down_to="none")
+        answer = self.weigh(short, *OF_CLUSTER)
+        self.assertIn("Your costs did not choose: the run is too short", answer["said"])
+        self.assertNotIn("Recommended", answer["said"])
+        self.assertTrue(answer["choice"]["time_lost"]["is_upper_bound"])
+
+    @slow
+    def test_two_sweeps_compare_their_losses(self):
+        waits = {"timeout": ["60s", "130s", "300s"]}
+        first, second = (self.weigh(job(HANGS, sweep=waits), "--false-alarm-costs", cost, "--crashes", "1/50d")
+                         for cost in ("1s", "1h"))
+        self.assertRegex(flowing(self.succeed("compare", first["folder"], second["folder"]).out),
+                         r"A's choice, timeout \w+ \w+, loses [\d.]+ % of the time in A, and [\d.]+ % in B")
+
+    @slow
     def test_restarts_agree_with_the_alarms_of_a_run(self):
         """With loss, racks and a monitor that pauses. A run sees over 500 restarts, so 15 % is over three sigma."""
         pause = {"mean_time_between": "6h", "length": LENGTH}
@@ -122,10 +154,11 @@ class Costs(Deciding):
 
     @slow
     def test_limits_come_first(self):
-        answer = self.weigh(job(HANGS), *OF_CLUSTER, "--within", "50s")
-        self.assertIn(seconds(answer["shortlist"][0]), range(47, 51))
+        answer = self.weigh(job(HANGS), *OF_CLUSTER, "--within", "80s")
+        self.assertIn(seconds(answer["shortlist"][0]), range(77, 81))
+        self.assertEqual(answer["choice"]["targets"], "met")
         quiet = self.weigh(job(HANGS), "--false-alarm-costs", "1s", "--crashes", "1/day", "--at-most", "1/month")
-        self.assertEqual(quiet["choice"]["targets"], "met")
+        self.assertIn("Your limits cost time", quiet["said"])
         self.assertIn(seconds(quiet["shortlist"][0]), range(65, 76))  # 66 s make one a month
         missed = self.weigh(job(HANGS), *OF_CLUSTER, "--within", "10s", "--at-most", "1/month")
         self.assertEqual(missed["code"], 10)

@@ -244,6 +244,11 @@ const MeasuredSetting* least_costly(const Grid& grid, const Candidates& all) {
   return kept == all.end() ? best : *kept;
 }
 
+// Losses that are mostly upper bounds rank nothing, and nor do those of all time.
+bool tells_much(const LostTime& least) {
+  return least.all() < 1 && 2 * least.unseen < least.all();
+}
+
 double lowest_limit(const Grid& grid, const Asked& asked, bool is_rate) {
   double most = kAbsent;
   for (const Limit& limit : asked.limits) {
@@ -406,7 +411,7 @@ Choice choose(const Grid& grid, const Asked& asked, const Candidates& all,
   const Candidates weighed = filtered(usable, [&](const MeasuredSetting& p) {
     return std::isfinite(p.lost.all()) && (asked.limits.empty() || is_met(p));
   });
-  out.is_by_costs = !weighed.empty();
+  out.is_by_costs = !weighed.empty() && tells_much(least_costly(grid, weighed)->lost);
   if (out.meeting == 0 && !out.is_by_costs) usable = without_refuted(grid, asked, usable);
   Eligible eligible =
       out.is_by_costs ? Eligible{asked.limits.empty() ? Ground::least_loss : Ground::met, weighed}

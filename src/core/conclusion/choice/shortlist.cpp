@@ -2,14 +2,13 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 
 #include "base/rates.hpp"
 #include "conclusion/choice/choosing.hpp"
 #include "conclusion/choice/contenders.hpp"
 #include "conclusion/choice/current.hpp"
 #include "conclusion/conclusion.hpp"
-#include "conclusion/grid/grid_roles.hpp"
+#include "conclusion/costs/rivals.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -78,6 +77,7 @@ Shortlist shortlist_of(const Conclusion& c) {
   };
   add(instead_of_current(c), kMostInShortlist);
   add(least_loss_as_given(c), kMostInShortlist);
+  add(least_loss_beyond_limits(c), kMostInShortlist);
   if (!c.choice.best) return rows;
   for (const auto& one : {c.choice.in_time, c.choice.quiet_enough}) add(one, kWithRivals);
   for (const Contender& one : contenders_of(c)) {
@@ -139,36 +139,6 @@ std::optional<MeasuredSetting> instead_of_current(const Decision& c) {
           : c.choice.safe->is_thin;
   return is_thin || own.time.mean > kFarSlower * other.time.mean ? std::optional(other)
                                                                  : std::nullopt;
-}
-
-std::optional<MeasuredSetting> least_loss_as_given(const Decision& c) {
-  constexpr double kNotablyLess = 0.98;
-  if (!c.choice.is_by_costs) return std::nullopt;
-  const LostTime& own = c.chosen()->lost;
-  std::optional<MeasuredSetting> out;
-  for (const MeasuredSetting& one : settings_of(c.grid)) {
-    if (one.lost.with_headroom > own.with_headroom &&
-        one.lost.all() < (out ? out->lost.all() : kNotablyLess * own.all()))
-      out = one;
-  }
-  return out;
-}
-
-bool may_lose_less_unlisted(const Decision& c) {
-  constexpr double kWorthSaving = 0.3;
-  if (!c.choice.is_by_costs || c.is_searched() || (c.choice.settings == 1 && !c.current))
-    return false;
-  const MeasuredSetting& own = *c.chosen();
-  double sooner = 0, later = HUGE_VAL;  // what crashes cost its neighbours
-  for (const MeasuredSetting& one : settings_on_line(c.grid, *c.choice.best)) {
-    const double lost = one.lost.to_crashes;
-    if (lost < own.lost.to_crashes) sooner = std::max(sooner, lost);
-    if (lost > own.lost.to_crashes) later = std::min(later, lost);
-  }
-  // A shorter wait can only save on crashes, and a longer one on false alarms.
-  const double to_alarms = std::fmax(own.lost.with_headroom, own.lost.all()) - own.lost.to_crashes;
-  return std::max(own.lost.to_crashes - sooner, std::min(to_alarms, later - own.lost.to_crashes)) >
-         kWorthSaving * own.lost.all();
 }
 
 bool recommends(const Decision& c) {

@@ -54,14 +54,6 @@ bool keeps_current(const Decision& decision);
 /// or is over three times as slow.
 std::optional<MeasuredSetting> instead_of_current(const Decision& decision);
 
-/// If costs have chosen: the setting that loses notably less in the scenario itself, but more with
-/// the headroom.
-std::optional<MeasuredSetting> least_loss_as_given(const Decision& decision);
-
-/// Whether costs have chosen among the user's own waits, and one between or beyond them may lose
-/// notably less.
-bool may_lose_less_unlisted(const Decision& decision);
-
 /// Whether the answer recommends a setting. Otherwise it only names the nearest.
 bool recommends(const Decision& decision);
 

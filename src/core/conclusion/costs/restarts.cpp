@@ -5,12 +5,13 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
+#include <map>
 #include <ranges>
 #include <set>
 #include <tuple>
 
 #include "base/budgets.hpp"
+#include "base/portable.hpp"
 #include "base/rates.hpp"
 #include "base/time_units.hpp"
 #include "conclusion/trials/rerun.hpp"
@@ -21,6 +22,7 @@
 #include "sim/uncertainty/knowledge.hpp"
 #include "world/fault_list.hpp"
 #include "world/link_rules.hpp"
+#include "world/own_cuts.hpp"
 
 namespace flatline::conclusion {
 namespace {
@@ -31,24 +33,27 @@ using Cells = std::vector<std::size_t>;
 // Tells which parts of a fault concern several watched nodes.
 class Sharing {
  public:
-  explicit Sharing(const scenario::Scenario& scenario) : faults_(scenario.world.faults) {
-    if (scenario.team) return;
-    monitors_.insert(scenario.push.to.begin(), scenario.push.to.end());
-    for (const NodeId node : scenario.push.from) monitors_.erase(node);
-  }
+  explicit Sharing(const scenario::Scenario& scenario)
+      : faults_(scenario.world.faults),
+        monitors_(scenario.push.to.begin(), scenario.push.to.end()),
+        watched_(scenario.push.from.begin(), scenario.push.from.end()) {}
 
   [[nodiscard]] bool is_shared(const Fault& fault) const {
     if (fault.kind == world::FaultKind::gray_failure || fault.is_timing_only) return false;
-    if (fault.node != nullptr) return monitors_.contains(*fault.node);
+    if (fault.node != nullptr) return only_watches(*fault.node);
     if (fault.together != nullptr) return is_shared(*fault.together);
-    if (fault.sides != nullptr) return !cuts_each(fault) || has_monitor(fault.sides->a);
-    const world::FaultTarget& target = *fault.target;
-    // Nodes that crash together make no false alarm.
-    const bool silences = fault.kind != world::FaultKind::crash;
-    return has_monitor(target.nodes) || (silences && strikes_nodes_at_once(fault)) ||
-           std::ranges::any_of(target.places, [&](const world::Place& place) {
-             return silences ? is_shared(place.nodes) : has_monitor(place.nodes);
-           });
+    if (fault.sides != nullptr)
+      return !world::cuts_each(faults_, fault.sides) || has_monitor(fault.sides->a);
+    // The crash of a watched node stops the cluster anyway.
+    const bool is_crash = fault.kind == world::FaultKind::crash;
+    const auto concerns_several = [&](const std::vector<NodeId>& place) {
+      return is_crash ? std::ranges::any_of(place, [&](NodeId one) { return only_watches(one); })
+                      : is_shared(place);
+    };
+    return (!is_crash && strikes_nodes_at_once(fault)) ||
+           std::ranges::any_of(fault.target->nodes,
+                               [&](NodeId node) { return concerns_several({node}); }) ||
+           std::ranges::any_of(fault.target->places, concerns_several, &world::Place::nodes);
   }
 
   [[nodiscard]] static bool strikes_nodes_at_once(const Fault& fault) {
@@ -62,7 +67,7 @@ class Sharing {
       std::erase_if(fault.target->nodes, is_monitor);
       std::erase_if(fault.target->places, [&](const auto& one) { return is_shared(one.nodes); });
       if (!fault.target->nodes.empty() || !fault.target->places.empty()) return;
-    } else if (cuts_each(fault)) {
+    } else if (fault.sides != nullptr && world::cuts_each(faults_, fault.sides)) {
       std::erase_if(fault.sides->a, is_monitor);
       if (!fault.sides->a.empty()) return;
     }
@@ -76,14 +81,12 @@ class Sharing {
   [[nodiscard]] bool is_shared(const std::vector<NodeId>& place) const {
     return place.size() > 1 || has_monitor(place);
   }
-  [[nodiscard]] bool cuts_each(const Fault& fault) const {
-    return std::ranges::any_of(faults_.random_partitions, [&](const auto& one) {
-      return &one.sides == fault.sides && one.each;
-    });
+  [[nodiscard]] bool only_watches(NodeId node) const {
+    return monitors_.contains(node) && !watched_.contains(node);
   }
 
   const world::Faults& faults_;
-  std::set<NodeId> monitors_;  // that nobody watches
+  std::set<NodeId> monitors_, watched_;
 };
 
 Fault only_fault_of(SharedFault& shared) {
@@ -97,26 +100,42 @@ random::Sampler lengths_of(const Fault& fault) {
       .value();
 }
 
-// A fault at set times has an entry for each of its places.
+// The struck nodes in sets whose members fare alike. A monitor that is watched too may be accused
+// by all, while it accuses nobody whom the others hear.
+std::vector<std::vector<NodeId>> parts_of(SharedFault& shared) {
+  const Fault fault = only_fault_of(shared);
+  const auto is_in_place = [&](NodeId node) {
+    return fault.sides != nullptr ? std::ranges::contains(fault.sides->a, node)
+                                  : fault.strikes_any({node});
+  };
+  std::vector<std::vector<NodeId>> out(2);
+  for (const NodeId node : shared.struck) out[is_in_place(node) ? 0 : 1].push_back(node);
+  std::erase(out, std::vector<NodeId>());
+  return out;
+}
+
+// A fault at set times has an entry for each of its places, and the members of a mesh are each a
+// place. Of those that are alike, one stands for all.
 void add_place(SharedFault place, std::vector<SharedFault>& all) {
   const auto key_of = [](SharedFault& one) {
+    constexpr double kTail = 0.01;
     const Fault fault = only_fault_of(one);
+    const random::Sampler lengths = lengths_of(fault);
+    const bool is_of_node = fault.target != nullptr && fault.target->places.empty();
     return std::tuple(fault.kind, fault.at, fault.at ? fault.repeat->every : Duration{},
-                      one.struck.size(), lengths_of(fault).mean_seconds());
+                      is_of_node ? fault.target->stream : "", one.struck.size(),
+                      lengths.mean_seconds(), rare::Tails(lengths).with_share(kTail).above);
   };
-  const auto alike =
-      only_fault_of(place).at ? std::ranges::find(all, key_of(place), key_of) : all.end();
+  const auto key = key_of(place);
+  const bool may_be_alike = std::get<1>(key) || !std::get<3>(key).empty();
+  const auto alike = may_be_alike ? std::ranges::find(all, key, key_of) : all.end();
   if (alike == all.end()) return all.push_back(std::move(place));
   alike->places += place.places;
 }
 
 // The chance that at least one of so many tries succeeds.
 double chance_of_any(double chance, double tries) {
-  double none = 1;
-  for (double power = 1 - chance; tries >= 1; tries = std::floor(tries / 2), power *= power) {
-    if (std::fmod(std::floor(tries), 2) == 1) none *= power;
-  }
-  return 1 - none;
+  return chance >= 1 ? 1 : -portable::expm1(tries * portable::log1p(-chance));
 }
 
 // Only stalls, partitions, hold-ups and overloads silence nodes.
@@ -132,19 +151,19 @@ void add_silence(const world::Faults& from, world::Faults& to) {
 // One shared fault in one place. The faults of single nodes go on, because they can prolong it.
 class RestartTrials {
  public:
-  RestartTrials(SharedFault shared, sweep::World rest, const std::vector<WithoutShared>& cells,
-                const std::string& state, double heartbeats, const sweep::Control& control)
+  RestartTrials(SharedFault& shared, const std::vector<NodeId>& nodes, sweep::World rest,
+                const std::vector<WithoutShared>& cells, const std::string& state,
+                double heartbeats, const sweep::Control& control)
       : world_(std::move(rest)),
         all_(world_.cells),
         known_(cells),
         state_(state),
         control_(control),
         most_heartbeats_(heartbeats),
-        places_(shared.places),
-        nodes_(std::round(count_in_fleet(world_.scenario, shared.struck))) {
+        nodes_(std::round(count_in_fleet(world_.scenario, nodes))) {
     scenario::Scenario& scenario = world_.scenario;
     add_silence(shared.world.scenario.world.faults, scenario.world.faults);
-    watch_only(scenario, shared.struck);
+    watch_only(scenario, nodes);
     rare::sample_senders(scenario, 0);
     scenario.down_to.reset();
     scenario.replications = 1;
@@ -164,8 +183,11 @@ class RestartTrials {
   RestartTrials(const RestartTrials&) = delete;
   RestartTrials& operator=(const RestartTrials&) = delete;
 
-  // Goes from long to short occurrences. A cell leaves at the first length that it survives.
-  bool add_to(std::vector<double>& restarts) {
+  [[nodiscard]] double cycle_s() const { return gap_s_ + lengths_.mean_seconds(); }
+
+  // By cell: the chance that an occurrence makes any false alarm. It goes from long to short ones,
+  // and a cell leaves at the first length that it survives.
+  std::optional<std::vector<double>> chances() {
     constexpr double kStep = 1.03, kTooRare = 1e-10;
     // An overload makes a silence that is far shorter than itself.
     const double beyond = fault_.kind == world::FaultKind::overload ? 50 : 2;
@@ -179,22 +201,18 @@ class RestartTrials {
       const double with_these = tails.above(duration_of(top_s / kStep)).share;
       if (with_these - longer < kTooRare) continue;
       const double middle_s = tails.with_share((longer + with_these) / 2).above.seconds();
-      const auto chances = chances_at(std::clamp(middle_s, top_s / kStep, top_s), open);
-      if (!chances) return false;
+      const auto found = chances_at(std::clamp(middle_s, top_s / kStep, top_s), open);
+      if (!found) return std::nullopt;
       for (const std::size_t cell : open) {
-        of_node[cell] += (with_these - longer) * (*chances)[cell];
-        of_any[cell] += (with_these - longer) * chance_of_any((*chances)[cell], nodes_);
+        of_node[cell] += (with_these - longer) * (*found)[cell];
+        of_any[cell] += (with_these - longer) * chance_of_any((*found)[cell], nodes_);
       }
-      std::erase_if(open, [&](std::size_t cell) { return (*chances)[cell] == 0; });
+      std::erase_if(open, [&](std::size_t cell) { return (*found)[cell] == 0; });
       longer = with_these;
     }
-    for (std::size_t cell = 0; cell < all_.size(); ++cell) {
-      const double chance =
-          fault_.has_own_lengths ? chance_of_any(of_node[cell], nodes_) : of_any[cell];
-      restarts[cell] += (fault_.at ? chance_of_any(chance, std::ceil(places_)) : chance * places_) /
-                        (gap_s_ + lengths_.mean_seconds());
-    }
-    return true;
+    if (!fault_.has_own_lengths) return of_any;
+    for (double& chance : of_node) chance = chance_of_any(chance, nodes_);
+    return of_node;
   }
 
  private:
@@ -278,7 +296,7 @@ class RestartTrials {
   const std::vector<WithoutShared>& known_;
   const std::string& state_;
   const sweep::Control& control_;
-  double most_heartbeats_, places_, nodes_;
+  double most_heartbeats_, nodes_;
   Fault fault_;  // in world_
   random::Sampler lengths_;
   double gap_s_ = 0;  // from the end of an occurrence to the next
@@ -327,9 +345,32 @@ std::optional<std::vector<double>> restarts_from(const std::vector<SharedFault>&
       (rest.scenario.push.asks ? budget::kRestartPings : budget::kRestartHeartbeats) /
       static_cast<double>(std::max(1UZ, faults.size()));
   std::vector<double> out(cells.size());
-  for (const SharedFault& one : faults) {
-    if (!RestartTrials(one, rest, cells, state, heartbeats, control).add_to(out))
-      return std::nullopt;
+  // Faults that come at the same set times make one restart. By cell: the chance of none.
+  std::map<std::pair<Duration, Duration>, std::vector<double>> quiet_at;
+  for (SharedFault one : faults) {
+    std::vector<double> chances(cells.size());
+    double cycle_s = 0;
+    // The part that errs at the shortest length decides.
+    for (const std::vector<NodeId>& part : parts_of(one)) {
+      RestartTrials trials(one, part, rest, cells, state, heartbeats, control);
+      const std::optional<std::vector<double>> own = trials.chances();
+      if (!own) return std::nullopt;
+      std::ranges::transform(chances, *own, chances.begin(), std::ranges::max);
+      cycle_s = trials.cycle_s();
+    }
+    if (const Fault fault = only_fault_of(one); fault.at) {
+      const Duration every = fault.repeat->every, phase{fault.at->ns % every.ns};
+      auto& quiet = quiet_at.try_emplace({phase, every}, cells.size(), 1.0).first->second;
+      for (auto&& [none, chance] : std::views::zip(quiet, chances))
+        none *= 1 - chance_of_any(chance, one.places);
+    } else {
+      for (auto&& [rate, chance] : std::views::zip(out, chances))
+        rate += one.places * chance / cycle_s;
+    }
+  }
+  for (const auto& [times, quiet] : quiet_at) {
+    for (auto&& [rate, none] : std::views::zip(out, quiet))
+      rate += (1 - none) / times.second.seconds();
   }
   return out;
 }

@@ -391,11 +391,11 @@ class Search {
     // limit.
     const double limit = wanted_for(search_.question(), plan.base).front().limit;
     const double depth = scenario::parse_down_to(*plan.base.down_to).value();
-    out.document =
-        out.document
-            .with("/down_to",
-                  format_number(std::max(depth, std::min(1.0, limit) / 2), 2) + "/month", "")
-            .value();
+    const double needed = std::min(1.0, limit) / 2;
+    const std::string down_to = question_.costs && needed < 2 * depth
+                                    ? *plan.base.down_to
+                                    : format_number(std::max(depth, needed), 2) + "/month";
+    out.document = out.document.with("/down_to", down_to, "").value();
     out.chosen.emplace_back("/down_to");
     loading::read_again(out);
     return out;

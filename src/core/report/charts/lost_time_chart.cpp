@@ -86,7 +86,12 @@ std::optional<LineChart> lost_time_chart(const Conclusion& c) {
                             .y = {100 * at.lost.all()}});
   };
   add_mark("recommended", *c.chosen());
-  if (shows_now) add_mark("current", now->at);
+  if (shows_now) {
+    add_mark("current", now->at);
+  } else if (now != nullptr && !keeps_current(c) && std::isfinite(now->at.lost.all())) {
+    chart.caption +=
+        " The current setting, " + name_beside_choice(c, now->at) + ", is off the chart.";
+  }
   return chart;
 }
 

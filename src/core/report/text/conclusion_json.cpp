@@ -126,7 +126,11 @@ std::string conclusion_json(const Conclusion& c) {
                       {"label", between->named->label},
                       {"set", between->named->set.value()}};
   all["prefer"] = c.choice.is_by_costs ? "costs" : flatline::name_of(rule_of(c));
-  if (c.weighing) all["costs"] = costs_json(*c.weighing);
+  if (c.weighing) {
+    all["costs"] = costs_json(*c.weighing);
+    for (const MeasuredSetting& point : c.grid.points)
+      all["costs"]["cells"].push_back({{"cell", point.cell}, {"time_lost", lost_json(point.lost)}});
+  }
   all["shortlist"] = OrderedJson::array();
   for (const ShortRow& row : c.alternatives.shortlist) all["shortlist"].push_back(row_json(c, row));
   all["next"] = nullptr;

@@ -227,7 +227,8 @@ class TableWriter {
     if (c_.input.survives) cells.push_back(c_.input.survives(point.cell));
     if (counts_restarts(c_)) cells.push_back(restarts_cell(c_, point));
     if (c_.weighing) cells.push_back(share_said(point.lost.all(), point.lost.is_bound()));
-    if (shows_headroom()) cells.push_back(share_said(point.lost.with_headroom));
+    if (shows_headroom())
+      cells.push_back(share_said(point.lost.with_headroom, point.lost.is_bound()));
     if (shows_messages()) cells.push_back(messages_cell(point));
     if (compares_protocols(c_.grid))
       cells.push_back(std::isfinite(point.bytes) ? plain_number(in_digits(point.bytes / 1000, 2))

@@ -40,6 +40,7 @@ class ConclusionWriter {
       if (choice_.is_by_costs) {
         add_lost_time(c_, true, out_);
       } else {
+        out_.answer.add(why_costs_cannot_choose(c_));
         out_.cautions.add(has_rows ? "" : comparison_sentence(c_));
         add_room(c_, rows_, out_);
       }

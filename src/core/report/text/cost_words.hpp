@@ -25,6 +25,9 @@ std::string restarts_cell(const Conclusion& conclusion, const MeasuredSetting& p
 /// "a false alarm stops the cluster for 15 min, and a crash stops it 40 times a day"
 std::string costs_said(const conclusion::Weighing& weighing);
 
+/// Empty without costs, if they have chosen, or if no setting meets the limits.
+std::string why_costs_cannot_choose(const Conclusion& conclusion);
+
 /// Fills the places `answer` and `room`, and adds cautions. REQUIRES: costs have chosen.
 void add_lost_time(const Conclusion& conclusion, bool names_current, ConclusionWords& out);
 

@@ -10,6 +10,7 @@
 #include "loading/edits.hpp"
 #include "report/text/column_units.hpp"
 #include "report/text/conclusion_words.hpp"
+#include "report/text/cost_words.hpp"
 #include "results/one_off_columns.hpp"
 
 namespace flatline::report {
@@ -34,6 +35,20 @@ std::string choice_sentence(const std::string& side, const Conclusion& own,
   if (side == "A" && in_a == Verdict::met && in_b == Verdict::missed)
     return choice + "no longer holds in B.";
   return choice + holding(*in_a) + " in A, and " + holding(*in_b) + " in B.";
+}
+
+// Each sweep has its own costs.
+std::string loss_sentence(const std::string& side, const Conclusion& own,
+                          const std::optional<MeasuredSetting>& in_a,
+                          const std::optional<MeasuredSetting>& in_b) {
+  std::vector<std::string> parts;
+  for (const auto& [point, where] : {std::pair(&in_a, " in A"), std::pair(&in_b, " in B")}) {
+    const std::string share =
+        *point ? share_said((*point)->lost.all(), (*point)->lost.is_bound()) : "";
+    if (!share.empty()) parts.push_back(share + (parts.empty() ? " of the time" : "") + where);
+  }
+  return side + "'s choice, " + name_in_sentence(own.grid, *own.choice.best) + ", " +
+         (parts.empty() ? "is not in B's grid" : "loses " + joined(parts, ", and ")) + ".";
 }
 
 // `a` is judged by the targets of `b`.
@@ -111,6 +126,11 @@ std::string earlier_sentences(const Conclusion& c, const Earlier& earlier) {
     return out.text();
   }
   const MeasuredSetting& here = *earlier.here;
+  if (c.choice.ground == Ground::least_loss) {
+    if (const std::string share = share_said(here.lost.all(), here.lost.is_bound()); !share.empty())
+      out.add(choice + "now loses " + share + " of the time.");
+    return out.text();
+  }
   const bool holds = verdict_in(c, here) == Verdict::met;
   const bool fails = verdict_in(c, here) == Verdict::missed;
   if (!earlier.was_proved) {
@@ -138,15 +158,23 @@ ChartPage two_sweeps_page(const conclusion::TwoSweeps& sweeps) {
   for (const conclusion::Limit& limit : b.asked.limits)
     limits.push_back(limit_words(b.grid, limit));
   ChartPage page;
-  page.summary = {
-      edits.empty() ? "" : "From A to B, you " + edits + ".",
-      choice_sentence("A", own, standing(a, a.choice.best), standing(b, choice_in_other(a, b))),
-      choice_sentence("B", b, standing(a, choice_in_other(b, a)), standing(b, b.choice.best)),
-      rules.empty() ? ""
-                    : "A and B differ in their " + joined(rules, " and ") +
-                          ", so they chose by different rules.",
-      limits.empty() ? "B has no targets, so a setting holds with at most one false alarm a month."
-                     : "Both are judged by B's targets: " + joined(limits, ", and ") + "."};
+  const bool has_only_costs = b.choice.ground == Ground::least_loss;
+  const auto on_choice = [&](const std::string& side, const Conclusion& of,
+                             const std::optional<MeasuredSetting>& in_a,
+                             const std::optional<MeasuredSetting>& in_b) {
+    return has_only_costs ? loss_sentence(side, of, in_a, in_b)
+                          : choice_sentence(side, of, standing(a, in_a), standing(b, in_b));
+  };
+  page.summary = {edits.empty() ? "" : "From A to B, you " + edits + ".",
+                  on_choice("A", own, a.choice.best, choice_in_other(a, b)),
+                  on_choice("B", b, choice_in_other(b, a), b.choice.best),
+                  rules.empty() ? ""
+                                : "A and B differ in their " + joined(rules, " and ") +
+                                      ", so they chose by different rules.",
+                  has_only_costs ? ""
+                  : limits.empty()
+                      ? "B has no targets, so a setting holds with at most one false alarm a month."
+                      : "Both are judged by B's targets: " + joined(limits, ", and ") + "."};
   std::erase(page.summary, "");
   page.tables = {settings_table(a, b)};
   return page;
