@@ -95,8 +95,10 @@ CheckJson product_data(const JudgedProduct& one, results::Table& rows) {
                      {"targets", targets_json(*weakest.before)}};
     out["before"].update(facts_json(*weakest.before));
   }
-  if (record != nullptr && weakest.now.advice)
+  if (record != nullptr && weakest.now.advice) {
     out["evidence"] = evidence_json(*record, *weakest.now.figures().count);
+    out["evidence"].update(CheckJson::parse(outages_json(*weakest.now.advice)));
+  }
   out["doubts"] = record != nullptr ? texts_of(record->doubts()) : std::vector<std::string>{};
   if (record != nullptr && record->kind() == trace::Kind::alarms) {
     // A block with an unknown value has no advice.

@@ -92,6 +92,12 @@ class Screen {
     if (!finding_.now.advice) return;
     const Advice& advice = *finding_.now.advice;
     const Candidate& one = advice.choice();
+    if (const std::string crashes = advice.origin.crashes.sentence(); !crashes.empty())
+      say(crashes, Need::always, true);
+    // The question is worth the first lines only if the outages make much of the count.
+    if (const auto& offer = advice.outage_offer)
+      say(offer->outages.sentence() + " " + outage_step(advice),
+          one.count->expected > 2 * offer->false_alarms ? Need::always : Need::some, true);
     if (one.defect == Defect::no_trust && !one.targets.empty())
       return;  // The headline has said all.
     // The simulation has a check that works, so its figures say nothing about this one.

@@ -137,6 +137,13 @@ struct UnexplainedCount {
   [[nodiscard]] bool is_cycle() const { return 4 * silence_s >= every_s; }
 };
 
+/// Silences of a record that may have been real outages, and what --crash-after would give.
+struct OutageOffer {
+  PossibleOutages outages;
+  std::optional<std::size_t> candidate = {};  ///< Nothing if no row shows it.
+  double false_alarms = 0;                    ///< Of that candidate, with the option.
+};
+
 /// Where a value lies relative to the range that makers ship.
 enum class Shipping : std::uint8_t { unknown, within, below, above };
 
@@ -177,6 +184,7 @@ struct Advice {
   std::optional<double> node_months;           ///< Covered by the record or the user's count.
   std::optional<scenario::Evidence> evidence;  ///< The record behind a fitted model.
   std::optional<AlarmCauses> causes;
+  std::optional<OutageOffer> outage_offer;
   Origin origin;
   std::string assumed;                ///< Sentences on what the simulation takes for granted.
   std::vector<std::string> cautions;  ///< What the reader has to know before relying on it.
@@ -233,6 +241,9 @@ Advice advise(const TuneRequest& request);
 /// choices follow as candidates. The choice with `whose` "now" runs today. Throws Failure.
 /// REQUIRES: the request has a product.
 Advice appraise(const TuneRequest& request, conclusion::Bar bar);
+
+/// The fields of the JSON's `evidence` on crashes and possible outages, as an object.
+std::string outages_json(const Advice& advice);
 
 /// The answer of `tune` in all its forms.
 report::Answer answer_of(const Advice& advice);

@@ -18,6 +18,7 @@
 #include "tune/output/scenario_remarks.hpp"
 #include "tune/products/ladders.hpp"
 #include "tune/products/lost_heartbeats.hpp"
+#include "tune/products/outage_offer.hpp"
 #include "tune/products/pace.hpp"
 #include "tune/request/prepared.hpp"
 #include "tune/search/chen.hpp"
@@ -49,7 +50,7 @@ class Adviser {
       advise_on_scenario(has_wish);
     }
     if (is_off()) advice_.reasons.push_back(request_.system->dial().off);
-    std::vector<const TrialSetting*> settings = finish();
+    std::vector<const TrialSetting*> settings = finish(true);
     if (advice_.chosen && advice_.choice().system) {
       const systems::System& system = *advice_.choice().system;
       advice_.traffic = traffic_of(system, advice_.nodes);
@@ -69,7 +70,7 @@ class Adviser {
     rows_ = {{*chosen_, 0}};
     for (const Choice& choice : request_.choices)
       rows_.emplace_back(add_choice(choice, turned, *request_.system), 0);
-    finish();
+    finish(false);
     return std::move(advice_);
   }
 
@@ -357,7 +358,7 @@ class Adviser {
   }
 
   // Turns the rows into candidates, and gives their settings.
-  std::vector<const TrialSetting*> finish() {
+  std::vector<const TrialSetting*> finish(bool is_search) {
     std::vector<SettingEvaluator::Id> ids;
     ids.reserve(rows_.size() + 1);
     for (const auto& [id, rank] : rows_) ids.push_back(id);
@@ -372,12 +373,14 @@ class Adviser {
       rows_.insert(std::ranges::find_if(rows_, is_slower), {*base_, 0});
     }
     std::vector<const TrialSetting*> settings;
+    std::vector<SettingEvaluator::Id> listed;
     for (const auto& [id, rank] : rows_) {
       if (std::ranges::contains(settings, &evaluator_.setting(id))) continue;
       if (id == chosen_) advice_.chosen = settings.size();
       if (id == base_) advice_.base = settings.size();
       if (id == other_end_) advice_.other_end = settings.size();
       settings.push_back(&evaluator_.setting(id));
+      listed.push_back(id);
       advice_.candidates.push_back(evaluator_.candidate(id, id == base_ ? 0 : rank));
     }
     for (const SettingEvaluator::Id id : asked_)
@@ -385,6 +388,8 @@ class Adviser {
           std::ranges::find(settings, &evaluator_.setting(id)) - settings.begin()));
     describe();
     if (chosen_) describe_choice();
+    advice_.outage_offer = offer_outages(advice_, evaluator_, listed, is_search);
+    if (advice_.causes && !leads_with_causes(advice_)) advice_.causes->leading = 0;
     add_assumptions(request_, options_, advice_);
     return settings;
   }
@@ -423,7 +428,9 @@ class Adviser {
     advice_.dial = request_.system ? request_.system->dial().name
                    : one.dial      ? one.values.back().name
                                    : "";
-    if (request_.record) advice_.causes = request_.record->causes();
+    if (!request_.record) return;
+    advice_.causes = request_.record->causes();
+    advice_.origin.crashes = request_.record->crashes();
   }
 
   void describe_choice() {

@@ -13,6 +13,7 @@
 #include "flatline/scenario/scenario.hpp"
 #include "flatline/scenario/target.hpp"
 #include "product_study/load.hpp"
+#include "recordings/crashes.hpp"
 #include "report/answer.hpp"
 #include "sweep/execute.hpp"
 #include "systems/system.hpp"
@@ -51,6 +52,7 @@ struct Origin {
   std::vector<std::vector<report::SideFile>> files;  ///< That each host's scenario draws from.
   std::vector<trace::Doubt> doubts = {};     ///< On what was read.
   std::vector<std::string> left_aside = {};  ///< Sentences on what else the files hold.
+  RecordedCrashes crashes = {};
 };
 
 /// A value of a product's setting that the user wants to see beside others.

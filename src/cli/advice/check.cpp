@@ -86,7 +86,7 @@ std::string evidence_arguments(const po::variables_map& values,
   for (const std::string& name : names.size() > kMostNamed ? std::vector<std::string>{} : names)
     out += (out.empty() ? "" : " ") + study::for_shell(name);
   if (out.empty()) out = "LOG...";
-  std::vector<const char*> options{"in", "on", "kind"};
+  std::vector<const char*> options{"in", "on", "kind", study::kCrashAfter};
   for (const study::ColumnOption& column : study::kColumnOptions) options.push_back(column.name);
   for (const char* option : options) {
     if (values.contains(option))
@@ -119,8 +119,9 @@ study::EvidenceInput evidence_of(const po::variables_map& values,
   out.nodes = extent.nodes;
   if (out.files.empty() && (out.time || out.nodes))
     fail(kUsage, "--in and --on tell of a log; expected --evidence FILE with them");
-  if (out.files.empty() && out.alarms.kind)
-    fail(kUsage, "--kind tells of a log; expected --evidence FILE with it");
+  if (const auto option = first_given(values, {"kind", study::kCrashAfter});
+      option && out.files.empty())
+    fail(kUsage, *option + " tells of a log; expected --evidence FILE with it");
   return out;
 }
 

@@ -315,7 +315,7 @@ study::TuneRequest request_of(const po::variables_map& values, const Command& co
   read_search(values, request);
   if (input.observed) {
     take_traces(values, input.observed, simulation.overrides, request);
-  } else if (const auto option = first_given(values, {"in", "on", "kind"})) {
+  } else if (const auto option = first_given(values, {"in", "on", "kind", "crash-after"})) {
     fail(kUsage, *option + " tells of a log; expected flatline tune LOG... with it");
   } else {
     take_scenario(input.scenario, simulation.overrides, targets_of(values), request);

@@ -20,8 +20,9 @@ void add_alarm_options(po::options_description& options) {
       "kind", takes(kKindsOfRecord),
       "what to use if the files hold several kinds (default: the first of these that they hold)")(
       "down", takes_many("PATTERN"),
-      "text of the lines of a log that say that a node is given up, with {node} for its name; "
-      "repeatable")("up", takes_many("PATTERN"), "the same of lines that say that it is back");
+      "text of the lines of a log that say that a node is given up, with {node} for its name "
+      "if it has one; repeatable")("up", takes_many("PATTERN"),
+                                   "the same of lines that say that it is back");
 }
 
 void add_extent_options(po::options_description& options) {

@@ -12,6 +12,7 @@
 #include "cli/logs/trace_input.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/observed.hpp"
+#include "recordings/outage_sentences.hpp"
 #include "results/store.hpp"
 
 namespace flatline::cli {
@@ -145,11 +146,12 @@ int fit_command(const Command& command, const Arguments& arguments) {
   const trace::Kind kind = fitted_kind(observed);
   take_traces(observed.traces(kind), request);
   study::Fitted fitted = study::fit_file(request);
-  for (const auto& more :
-       {study::sentences_on(observed.found().doubts_on(kind)),
-        study::sentences_on_reading(observed, kind), observed.left_aside(kind)}) {
-    for (std::vector<std::string>* summary : {&fitted.answer.page.summary, &fitted.screen.summary})
-      summary->insert(summary->end(), more.begin(), more.end());
+  const study::OutageSentences outages = study::outage_sentences(observed, kind);
+  for (std::vector<std::string>* summary : {&fitted.answer.page.summary, &fitted.screen.summary}) {
+    summary->insert_range(summary->begin(), outages.lead);
+    summary->append_range(study::sentences_on(outages.doubts));
+    summary->append_range(study::sentences_on_reading(observed, kind));
+    summary->append_range(observed.left_aside(kind));
   }
   if (delivery.out.empty()) delivery.out = default_folder(delivery, fitted);
   if (!takes_fit(delivery, fitted)) {

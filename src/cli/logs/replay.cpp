@@ -33,6 +33,7 @@ void require_query_alone(const po::variables_map& values) {
   if (texts_of(values, "trace").size() > 1) refuse("one trace");
   if (values.contains("deadlines")) refuse("no --deadlines");
   if (values.contains("program")) refuse("no --program");
+  if (values.contains("crash-after")) refuse("no --crash-after");
   if (values.contains("summary")) refuse("no --summary");
   if (values.contains("axis")) refuse("--set in place of --axis");
   if (values.contains("out")) refuse("no --out: the answers go to stdout");

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/shell_path.hpp"
+#include "base/text.hpp"
 #include "base/words.hpp"
 #include "check/check.hpp"
 #include "cli/core/command.hpp"
@@ -61,7 +62,24 @@ trace::ArrivalOptions columns_of(const po::variables_map& values) {
   return columns;
 }
 
+void add_crash_option(po::options_description& options) {
+  options.add_options()(study::kCrashAfter, takes("TIME"),
+                        "take every longer silence or alarm of a recording for a real crash "
+                        "(default: an hour, and at least ten intervals)");
+}
+
+std::optional<Duration> crash_after_of(const po::variables_map& values) {
+  if (!values.contains(study::kCrashAfter)) return std::nullopt;
+  const std::string text = option_or(values, study::kCrashAfter);
+  const auto time = parse_duration(text);
+  if (!time.ok()) fail(kUsage, "--crash-after " + text + ": " + time.problems().front().text());
+  if (time.value().ns == 0)
+    fail(kUsage, "--crash-after " + text + " is no time above 0; expected one such as 60s");
+  return time.value();
+}
+
 void add_trace_options(po::options_description& options) {
+  add_crash_option(options);
   add_column_options(options);
   options.add_options()(
       "clocks", takes(kClocks)->default_value("auto"),
@@ -69,7 +87,10 @@ void add_trace_options(po::options_description& options) {
 }
 
 study::TraceInput trace_at(const po::variables_map& values, const std::string& path) {
-  return {path, columns_of(values), word_of(values, "clocks", kClocks)};
+  return {.path = path,
+          .columns = columns_of(values),
+          .clocks = word_of(values, "clocks", kClocks),
+          .crash_after = crash_after_of(values)};
 }
 
 study::TraceInput trace_input_of(const po::variables_map& values, const std::string& path) {

@@ -36,6 +36,7 @@ void add_watch_options(po::options_description& options) {
       "if there are several senders and all are silent for longer, the log was off, and that time "
       "is left out (default: "
       "10s, and at least 5 intervals)");
+  add_crash_option(options);
   add_plugin_option(options);
   add_column_options(options);
   options.add_options()("format", takes(kWatchFormats)->default_value("table"),
@@ -66,6 +67,7 @@ int watch_command(const Command& command, const Arguments& arguments) {
   for (const std::string& name : request.candidates.detectors) detector_named(name);
   request.targets = targets_of(values);
   request.off_after = off_after_of(values);
+  request.crash_after = crash_after_of(values);
   request.metrics = option_or(values, "metrics");
   if (word_of(values, "format", kWatchFormats) != "table") {
     request.output = study::WatchOutput::json;

@@ -18,8 +18,11 @@ trace::Sign sign_named(const std::string& key) {
   return static_cast<trace::Sign>(place);
 }
 
-trace::SignPattern checked(trace::Sign sign, const std::string& text, const std::string& whose) {
-  trace::SignPattern pattern{sign, text};
+// `mark` is put before the text, and stays out of an error.
+trace::SignPattern checked(trace::SignPattern pattern, const std::string& whose,
+                           std::string_view mark = "") {
+  const std::string text = pattern.text;
+  pattern.text.insert(0, mark);
   if (auto problem = trace::problem_of_pattern(pattern))
     fail(kInvalid, whose + " \"" + text + "\": " + problem->text());
   return pattern;
@@ -41,7 +44,7 @@ trace::LogWords words_of(const systems::System& system) {
       } else if (line.says == "with_symptom") {
         limits.with_symptom = line.pattern;
       } else if (line.says != "dial_per_node") {
-        telling.push_back(checked(sign_named(line.says), line.pattern, whose));
+        telling.push_back(checked({sign_named(line.says), line.pattern}, whose));
       }
     }
   }
@@ -56,12 +59,15 @@ trace::AlarmWords alarm_words(const AlarmInput& input) {
   if (!input.down.empty() || !input.up.empty()) {
     if (input.down.empty())
       fail(kUsage, "--up needs --down: a pattern for the line that says when a node is given up");
+    // Without any name, the lines are about the one thing that their writer watches.
+    const bool has_names = std::ranges::any_of(input.down, trace::names_a_node) ||
+                           std::ranges::any_of(input.up, trace::names_a_node);
+    const std::string_view mark = has_names ? "" : trace::kSelfMark;
     trace::Telling telling;
     for (const std::string& text : input.down)
-      telling.push_back(checked(trace::Sign::down, text, "--down"));
+      telling.push_back(checked({trace::Sign::down, text, trace::Author::user}, "--down", mark));
     for (const std::string& text : input.up)
-      telling.push_back(checked(trace::Sign::up, text, "--up"));
-    for (trace::SignPattern& pattern : telling) pattern.allows_blanks = true;
+      telling.push_back(checked({trace::Sign::up, text, trace::Author::user}, "--up", mark));
     out.products = {{input.system ? input.system->name() : "", {std::move(telling)}}};
     out.are_given = true;
     return out;
@@ -107,12 +113,14 @@ std::vector<std::string> remarks_on(const trace::AlarmLog& log) {
   const auto by_absence = std::ranges::count_if(log.alarms, &trace::Alarm::by_absence);
   const auto gone = std::ranges::count_if(
       log.alarms, [](const trace::Alarm& alarm) { return alarm.by_absence && !alarm.is_back; });
+  const std::string limit = log.crash_after ? exact_time(log.crash_after->seconds()) : "an hour";
   if (by_absence > 0)
     out.push_back(std::to_string(by_absence) +
                   (by_absence == 1 ? " alarm counts as a crash" : " alarms count as crashes") +
                   " without a sign of a restart: " +
-                  (gone == by_absence ? "away until the record ends"
-                                      : "away for more than an hour, or until the record ends") +
+                  (gone == by_absence
+                       ? "away until the record ends"
+                       : "away for more than " + limit + ", or until the record ends") +
                   ".");
   if (log.without_act > 0)
     out.push_back(so_many(log.without_act, "time") + " a node was marked and came back, but " +

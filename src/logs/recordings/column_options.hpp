@@ -3,7 +3,10 @@
 
 #include <array>
 #include <string>
+#include <utility>
+#include <vector>
 
+#include "base/text.hpp"
 #include "recordings/trace_scan.hpp"
 
 namespace flatline::study {
@@ -21,5 +24,17 @@ inline constexpr std::array<ColumnOption, 6> kColumnOptions{
      {"sent-column", &trace::ArrivalOptions::send_column},
      {"target", &trace::ArrivalOptions::target},
      {"rtt", &trace::ArrivalOptions::round_trips}}};
+
+inline constexpr const char* kCrashAfter = "crash-after";
+
+/// The options that another command needs to read the trace in the same way, with their values.
+inline std::vector<std::pair<std::string, std::string>> given_options(const TraceInput& input) {
+  std::vector<std::pair<std::string, std::string>> out;
+  for (const auto& [name, value] : kColumnOptions) {
+    if (!(input.columns.*value).empty()) out.emplace_back(name, input.columns.*value);
+  }
+  if (input.crash_after) out.emplace_back(kCrashAfter, format_duration(*input.crash_after));
+  return out;
+}
 
 }  // namespace flatline::study

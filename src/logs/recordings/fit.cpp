@@ -6,6 +6,7 @@
 #include "base/text.hpp"
 #include "base/units.hpp"
 #include "build_info.hpp"
+#include "recordings/crashes.hpp"
 #include "recordings/fit_page.hpp"
 #include "recordings/fit_parts.hpp"
 #include "recordings/fit_record.hpp"
@@ -24,7 +25,7 @@ std::vector<Scanned> scanned_senders(const FitRequest& request) {
   std::int64_t beats = 0;
   for (const TraceInput& sender : senders_of(request.input)) {
     out.push_back({sender, scan(sender)});
-    if (out.back().scan.longest_silence > longest_absence(usual_gap_of(sender))) {
+    if (has_crash(sender, out.back().scan)) {
       const TraceInput alive = without_crashes(sender);
       out.back() = {alive, scan(alive)};
     }

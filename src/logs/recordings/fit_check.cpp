@@ -19,7 +19,7 @@
 #include "product_study/load.hpp"
 #include "qos/measures.hpp"
 #include "random/order.hpp"
-#include "recordings/left_out.hpp"
+#include "recordings/crashes.hpp"
 #include "recordings/replay.hpp"
 #include "results/rows.hpp"
 
@@ -223,7 +223,7 @@ FitCheck replayed_curves(const FitRequest& request, const fit::TraceFit& fit) {
   for (const TraceInput& sender : senders) {
     std::int64_t beats = 0;
     LocalInstant last{};
-    for_each_arrival(sender, [&](const trace::Arrival& arrival, std::int64_t) {
+    for_each_arrival(without_crashes(sender), [&](const trace::Arrival& arrival, std::int64_t) {
       if (beats++ > 0) gaps.push_back((arrival.at - last).ns);
       last = arrival.at;
     });
@@ -235,7 +235,6 @@ FitCheck replayed_curves(const FitRequest& request, const fit::TraceFit& fit) {
   // In whole seconds, the usual gap of 20.7 s is 21 s long.
   const Duration usual = usual_gap_of(senders.front());
   const Duration least = std::clamp(usual, fit.interval, fit.interval + fit.rounding);
-  out.has_crashes = out.longest_silence > longest_absence(usual);
   if (fit.rounding.ns > 0 && fit.shown != fit::Shown::delay)
     out.rounded_up_to = least + fit.rounding;
   out.timeouts.points = timeouts_of(fit.interval.seconds(), least.seconds(), gaps);

@@ -54,7 +54,6 @@ std::vector<ComparedPoint> widely_differing(const ComparedCurve& curve);
 struct FitCheck {
   ComparedCurve timeouts{"fixed_timeout", "timeout"}, phi{"phi_normal", "threshold"};
   Duration longest_silence{};
-  bool has_crashes = false;  ///< The replay counts silences that the fit leaves out.
   Duration rounded_up_to{};  ///< Gaps up to this may come from stamps in whole seconds.
   std::string why_not = {};  ///< Why nothing was compared; empty if it was.
 

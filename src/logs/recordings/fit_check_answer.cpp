@@ -98,12 +98,10 @@ std::string detection_text(const ComparedCurve& curve, const ComparedDetection& 
 
 std::string replay_command(const FitRequest& request, const ComparedCurve& curve) {
   const TraceInput& input = request.input;
-  const trace::ArrivalOptions& columns = input.columns;
   std::string out = "flatline replay " + path_for_shell(input.path);
   for (const std::string& path : request.rotated) out += " " + path_for_shell(path);
-  for (const auto& [name, value] : kColumnOptions) {
-    if (!(columns.*value).empty()) out += fmt::format(" --{} {}", name, for_shell(columns.*value));
-  }
+  for (const auto& [name, value] : given_options(input))
+    out += fmt::format(" --{} {}", name, for_shell(value));
   if (input.clocks != "auto") out += " --clocks " + input.clocks;
   out += " --detector " + curve.detector;
   for (const std::string& setting : curve.settings) out += " --set " + setting;
@@ -175,9 +173,6 @@ void add_comparison(const FitCheck& comparison, const FitRequest& request, repor
         sentences.push_back(
             "The times are whole seconds, so rounding alone can make false alarms below " +
             rough_duration(comparison.rounded_up_to) + ".");
-      if (comparison.has_crashes)
-        sentences.emplace_back(
-            "The replay also counts the silences that the fit takes for crashes.");
     }
   }
   screen.summary.insert(screen.summary.begin(), sentences.begin(), sentences.end());

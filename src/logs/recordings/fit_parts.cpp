@@ -28,6 +28,8 @@ std::string identity_of(const FitRequest& request) {
        {&columns.column, &columns.unit, &columns.seq_column, &columns.send_column, &columns.target})
     all += "," + *option;
   all += columns.round_trips;  // No comma, so that a fit without them keeps its identity.
+  if (request.input.crash_after)
+    all += ",crash after " + format_duration(*request.input.crash_after);
   return results::sha256_hex(all + "," + format_duration(request.resolution));
 }
 

@@ -6,7 +6,7 @@
 #include <cstdlib>
 
 #include "random/order.hpp"
-#include "recordings/left_out.hpp"
+#include "recordings/crashes.hpp"
 
 namespace flatline::study {
 namespace {

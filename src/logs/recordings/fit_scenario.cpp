@@ -115,11 +115,8 @@ std::string range_text(std::int64_t from, std::int64_t to) {
 
 // Whether another command needs nothing but the path to read the same recording.
 bool is_read_by_its_name(const FitRequest& request) {
-  const auto is_given = [&](const ColumnOption& option) {
-    return !(request.input.columns.*option.value).empty();
-  };
   std::error_code unknown;
-  return request.rotated.empty() && std::ranges::none_of(kColumnOptions, is_given) &&
+  return request.rotated.empty() && given_options(request.input).empty() &&
          printable(request.input.path) == request.input.path &&
          std::filesystem::is_regular_file(request.input.path, unknown);
 }

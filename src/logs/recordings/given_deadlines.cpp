@@ -49,7 +49,8 @@ class GivenDeadlines final : public GivenDetector {
       : path_(std::move(path)), file_(std::move(file)) {}
 
   // The next rows of the file must have the arrivals of that sender.
-  void add_sender(const std::string& sender, const sim::Arrivals& next) override;
+  void add_sender(const std::string& sender, const sim::Arrivals& recorded,
+                  const sim::Arrivals& next) override;
   void finish() override;
   void turn_to(std::size_t sender) override { current_ = sender; }
 
@@ -90,14 +91,15 @@ std::shared_ptr<GivenDetector> add_deadlines(const LabelledFile& file, ReplayReq
   return given;
 }
 
-void GivenDeadlines::add_sender(const std::string& sender, const sim::Arrivals& next) {
+void GivenDeadlines::add_sender(const std::string& sender, const sim::Arrivals& recorded,
+                                const sim::Arrivals& next) {
   // A double holds a time since 1970 to a quarter of a microsecond, and people print six decimals.
   constexpr double kRoundingNs = 2000;
   current_ = senders_.size();
   std::vector<Beat>& beats = senders_.emplace_back();
   const std::size_t first_row = matched_;
   LocalInstant first{};
-  while (const auto arrival = value_or_fail(next(), kInvalid)) {
+  while (const auto arrival = value_or_fail(recorded(), kInvalid)) {
     if (beats.empty()) first = arrival->at;
     const Duration since_first = arrival->at - first;
     const auto which = [&] {
@@ -109,7 +111,8 @@ void GivenDeadlines::add_sender(const std::string& sender, const sim::Arrivals& 
     if (std::fabs(own - static_cast<double>(since_first.ns)) > kRoundingNs)
       refuse(matched_, "this arrival is " + format_number(own * 1e-9) + " s after the first, but " +
                            which() + " is " + format_number(since_first.seconds()) + " s after it");
-    beats.push_back({arrival->seq, since_first, matched_++});
+    const sim::Arrival judged = value_or_fail(next(), kInvalid).value_or(*arrival);
+    beats.push_back({judged.seq, judged.at - first, matched_++});
   }
   std::ranges::stable_sort(beats, {}, &Beat::seq);
 }

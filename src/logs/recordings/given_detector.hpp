@@ -14,8 +14,10 @@ class GivenDetector {
  public:
   virtual ~GivenDetector() = default;
 
-  /// Takes the arrivals of the next sender, and makes that sender the current one. Throws Failure.
-  virtual void add_sender(const std::string& sender, const sim::Arrivals& next) = 0;
+  /// Takes the arrivals of the next sender, and makes that sender the current one. `next` gives
+  /// them without the crashes, as they are judged. Throws Failure.
+  virtual void add_sender(const std::string& sender, const sim::Arrivals& recorded,
+                          const sim::Arrivals& next) = 0;
   /// All senders are added. Throws Failure.
   virtual void finish() = 0;
   /// Makes a sender the current one. Senders are numbered from 0, in the order of add_sender().

@@ -18,7 +18,8 @@ class GivenProgram final : public GivenDetector {
 
   // The replay goes on to find where the warm-up ends, which depends on no answer. So until
   // finish(), families only have a place to note heartbeats that nobody reads.
-  void add_sender(const std::string& /*sender*/, const sim::Arrivals& next) override {
+  void add_sender(const std::string& /*sender*/, const sim::Arrivals& /*recorded*/,
+                  const sim::Arrivals& next) override {
     const auto notes = transcript_.note(senders_++);
     std::vector<Duration> waits(transcript_.settings().size());
     bool is_first = true;

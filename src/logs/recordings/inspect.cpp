@@ -8,6 +8,7 @@
 #include "base/failure.hpp"
 #include "recordings/inspect_parts.hpp"
 #include "recordings/left_out.hpp"
+#include "recordings/outage_sentences.hpp"
 #include "recordings/silences.hpp"
 #include "trace/time/instants.hpp"
 
@@ -99,14 +100,17 @@ report::Answer inspect(const Observed& observed, bool lists_lines) {
   answer.page.kind = "flatline inspect";
   answer.page.title = std::filesystem::path(observed.files().front().path).filename().string();
   answer.page.summary = std::move(found.sentences);
-  for (std::string& doubt : sentences_on(observed.found().doubts_on(observed.kind())))
-    answer.page.summary.push_back(std::move(doubt));
+  const OutageSentences outages = outage_sentences(observed, observed.kind());
+  answer.page.summary.insert_range(answer.page.summary.begin() + 1, outages.lead);
+  answer.page.summary.append_range(sentences_on(outages.doubts));
+  json["doubts"] = texts_of(outages.doubts);
   answer.page.tables = std::move(found.tables);
   answer.rows = std::move(found.rows);
   answer.remarks = std::move(found.remarks);
   json["also"] = add_other_kinds(observed, answer);
-  const std::vector<std::string> reading = sentences_on_reading(observed, observed.kind());
+  std::vector<std::string> reading = sentences_on_reading(observed, observed.kind());
   answer.page.summary.insert(answer.page.summary.end(), reading.begin(), reading.end());
+  reading.append_range(outages.lead);
   json["reading"] = reading;
   if (found.left_out > 0 && observed.kind() != trace::Kind::heartbeats)
     answer.page.summary.push_back(std::to_string(found.left_out) +

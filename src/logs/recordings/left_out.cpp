@@ -1,4 +1,4 @@
-// Finds and words what an answer from a recording does not count: crashes, lines and whole files.
+// Finds and words what an answer from a recording does not count: times, lines and whole files.
 
 #include "recordings/left_out.hpp"
 
@@ -8,89 +8,64 @@
 #include <algorithm>
 #include <set>
 
-#include "base/failure.hpp"
 #include "base/units.hpp"
 #include "loading/input_file.hpp"
 
 namespace flatline::study {
 namespace {
 
-// So many heartbeats in a row are hardly missed by chance.
-constexpr std::int64_t kMissedInCrash = 10;
-
-// Silences of one kind, and the longest of them.
-struct UncountedSilences {
+// The senders that stop long before the end of their file, and the earliest of them.
+struct EndlessSilences {
   std::int64_t count = 0, line = 0;
-  Duration longest{}, limit{};
+  Duration longest{};
   std::string sender{};
 
-  void add(const TraceInput& of, Duration length, std::int64_t at_line, Duration beyond) {
-    if (++count == 1 || length > longest) *this = {count, at_line, length, beyond, name_of(of)};
-  }
-};
-
-struct UncountedTime {
-  UncountedSilences crashes, endless;
-
   void add_file(const std::vector<TraceInput>& senders) {
+    // So many heartbeats in a row are hardly missed by chance.
+    constexpr std::int64_t kMissed = 10;
+    if (senders.size() < 2) return;
+    // Each target of a ping has its own time, without the breaks between its runs.
+    if (const auto& facts = senders.front().heard->facts; facts.round_trip && !facts.of_probes)
+      return;
     struct End {
       LocalInstant at = LocalInstant::before_all();
       std::int64_t line = 0;
-      Duration interval{};
     };
     std::vector<End> ends;
     LocalInstant last = LocalInstant::before_all();
-    for (const TraceInput& sender : senders) {
+    for (const TraceInput& one : senders) {
       End& end = ends.emplace_back();
-      end.interval = usual_gap_of(sender);
-      const Duration limit = longest_absence(end.interval);
-      for_each_arrival(sender, [&](const trace::Arrival& arrival, std::int64_t line) {
-        if (end.at != LocalInstant::before_all() && arrival.at - end.at > limit)
-          crashes.add(sender, arrival.at - end.at, line, limit);
-        end.at = std::max(end.at, arrival.at);
-        end.line = line;
+      for_each_arrival(one, [&](const trace::Arrival& arrival, std::int64_t at_line) {
+        end = {std::max(end.at, arrival.at), at_line};
       });
       last = std::max(last, end.at);
     }
-    // Each target of a ping has its own time, without the breaks between its runs.
-    if (senders.size() < 2) return;
-    if (const auto& facts = senders.front().heard->facts; facts.round_trip && !facts.of_probes)
-      return;
     for (std::size_t i = 0; i < senders.size(); ++i) {
-      if (ends[i].interval.ns > 0 && (last - ends[i].at) / kMissedInCrash > ends[i].interval)
-        endless.add(senders[i], last - ends[i].at, ends[i].line, {});
+      const Duration interval = usual_gap_of(senders[i]), length = last - ends[i].at;
+      if (interval.ns == 0 || length / kMissed <= interval) continue;
+      if (++count == 1 || length > longest)
+        *this = {count, ends[i].line, length, name_of(senders[i])};
     }
   }
 
   void describe(std::vector<std::string>& out) const {
-    if (crashes.count == 1) {
-      out.push_back(fmt::format(
-          "One silence of {} is taken for a crash, and is no false alarm ({}, line {}).",
-          exact_time(crashes.longest.seconds(), 3), crashes.sender, crashes.line));
-    } else if (crashes.count > 1) {
-      out.push_back(fmt::format(
-          "{} silences of more than {} are taken for crashes, and are no false alarms. The longest "
-          "took {} ({}, line {}).",
-          crashes.count, exact_time(crashes.limit.seconds(), 3),
-          exact_time(crashes.longest.seconds(), 3), crashes.sender, crashes.line));
-    }
-    if (endless.count == 0) return;
+    if (count == 0) return;
     out.push_back(fmt::format(
         "{} is not heard in the last {} of its file (after line {}){}. A silence without an end is "
         "taken for a crash.",
-        endless.sender, exact_time(endless.longest.seconds(), 3), endless.line,
-        endless.count > 1 ? fmt::format(", and {} more stop early", endless.count - 1) : ""));
+        sender, exact_time(longest.seconds(), 3), line,
+        count > 1 ? fmt::format(", and {} more stop early", count - 1) : ""));
   }
 };
 
 void describe_heartbeats(const Observed& observed, std::vector<std::string>& out) {
   constexpr std::size_t kMostGuesses = 3;
-  UncountedTime uncounted;
+  EndlessSilences endless;
   std::set<std::string> guessed;
   std::int64_t lines = 0;
   for (const TraceInput& file : observed.traces(trace::Kind::heartbeats)) {
     const std::vector<TraceInput> senders = senders_of(file);
-    uncounted.add_file(senders);
+    endless.add_file(senders);
     // A file that does not fit into memory tells its facts only at its end.
     const bool is_kept = senders.front().heard != nullptr;
     const trace::TraceFacts facts =
@@ -108,7 +83,7 @@ void describe_heartbeats(const Observed& observed, std::vector<std::string>& out
   }
   if (guessed.size() > kMostGuesses)
     out.emplace_back("Other files have other lines; see inspect --lines.");
-  uncounted.describe(out);
+  endless.describe(out);
   if (lines > 0)
     out.push_back(fmt::format("{} {} left out.", lines, lines == 1 ? "line was" : "lines were"));
 }
@@ -122,6 +97,8 @@ void describe_pauses(const Observed& observed, std::vector<std::string>& out) {
   if (sum.ns > 0)
     out.push_back("The time between the runs or parts of a log (" + exact_time(sum.seconds(), 3) +
                   ") does not count as watched.");
+  if (observed.files().front().crash_after)
+    out.emplace_back("--crash-after is not used: a program that logs its pause has not crashed.");
 }
 
 void describe_files(const Observed& observed, trace::Kind used, std::vector<std::string>& out) {
@@ -149,20 +126,6 @@ void describe_files(const Observed& observed, trace::Kind used, std::vector<std:
 
 }  // namespace
 
-Duration usual_gap_of(const TraceInput& sender) {
-  constexpr std::size_t kGaps = 1001;
-  std::vector<Duration> gaps;
-  ArrivalStream arrivals(sender);
-  for (std::optional<LocalInstant> last; gaps.size() < kGaps;) {
-    const auto next = value_or_fail(arrivals.next(), kInvalid);
-    if (!next) break;
-    if (last && next->arrival.at > *last) gaps.push_back(next->arrival.at - *last);
-    last = std::max(last.value_or(next->arrival.at), next->arrival.at);
-  }
-  std::sort(gaps.begin(), gaps.end());
-  return gaps.empty() ? Duration{} : gaps[(gaps.size() - 1) / 2];
-}
-
 Duration numbered_interval_of(const TraceInput& sender, const TraceScan& scan) {
   constexpr std::int64_t kBreak = 4;  // intervals that no number accounts for
   const Duration usual = usual_gap_of(sender), mean = scan.mean_interval();
@@ -181,44 +144,6 @@ Duration numbered_interval_of(const TraceInput& sender, const TraceScan& scan) {
   const Duration without_breaks = places > 0 ? time / places : mean;
   return std::abs((without_breaks - usual).ns) * 2 < std::abs((mean - usual).ns) ? without_breaks
                                                                                  : mean;
-}
-
-Duration longest_absence(Duration interval) {
-  return std::max(trace::kLongestAbsence,
-                  std::min(interval, kLongestTime / kMissedInCrash) * kMissedInCrash);
-}
-
-TraceInput without_crashes(const TraceInput& sender) {
-  if (!sender.heard) return sender;
-  const Duration usual = usual_gap_of(sender);
-  const Duration interval = sender.heard->facts.interval.value_or(usual);
-  const Duration limit = longest_absence(usual);
-  const auto closed = std::make_shared<trace::SenderTrace>();
-  std::optional<trace::Arrival> last;
-  std::int64_t highest = 0, numbers = 0, skipped = 0;  // The last two are what the crashes took.
-  Duration shift{};
-  closed->name = sender.heard->name;
-  closed->facts = for_each_arrival(sender, [&](trace::Arrival now, std::int64_t line) {
-    if (last && now.at - last->at > limit) {
-      // Send times keep the sender on its grid, whatever the delays were.
-      Duration gap = now.at - last->at;
-      if (now.sent && last->sent) gap = std::min(gap, *now.sent - *last->sent);
-      shift += std::max(gap - interval, Duration{});
-      numbers += std::max<std::int64_t>(0, now.seq.value_or(0) - highest - 1);
-      skipped += std::max<std::int64_t>(0, now.skipped - last->skipped);
-    }
-    last = now;
-    highest = std::max(highest, now.seq.value_or(0));
-    now.at = now.at - shift;
-    if (now.sent) now.sent = *now.sent - shift;
-    if (now.seq) now.seq = std::max<std::int64_t>(0, *now.seq - numbers);
-    now.skipped = std::max<std::int64_t>(0, now.skipped - skipped);
-    closed->arrivals.add({now, line});
-  });
-  if (closed->facts.sent_total) *closed->facts.sent_total -= numbers - skipped;
-  TraceInput out = sender;
-  if (shift.ns > 0) out.heard = closed;
-  return out;
 }
 
 std::vector<std::string> sentences_on_reading(const Observed& observed, trace::Kind used) {

@@ -40,9 +40,10 @@ Observed::Observed(std::vector<TraceInput> files, const AlarmInput& input, bool 
     found_.kinds = {trace::Kind::alarms};
     return;
   }
-  found_ = value_or_fail(
-      trace::observe(paths, {alarm_words(input), files_.front().columns, input.kind, lists_lines}),
-      kInvalid);
+  found_ =
+      value_or_fail(trace::observe(paths, {alarm_words(input), files_.front().columns, input.kind,
+                                           lists_lines, files_.front().crash_after}),
+                    kInvalid);
 }
 
 const trace::AlarmLog& Observed::alarms() const {
@@ -53,7 +54,11 @@ const trace::AlarmLog& Observed::alarms() const {
 std::vector<TraceInput> Observed::traces(trace::Kind of) const {
   std::vector<TraceInput> out;
   const auto add = [&](const std::string& path) -> TraceInput& {
-    return out.emplace_back(TraceInput{path, files_.front().columns, files_.front().clocks});
+    const TraceInput& first = files_.front();
+    return out.emplace_back(TraceInput{.path = path,
+                                       .columns = first.columns,
+                                       .clocks = first.clocks,
+                                       .crash_after = first.crash_after});
   };
   if (of == trace::Kind::heartbeats) {
     for (const trace::HeardFile& file : found_.heartbeats)
@@ -64,6 +69,12 @@ std::vector<TraceInput> Observed::traces(trace::Kind of) const {
   } else if (of == trace::Kind::round_trips) {
     for (const std::string& path : found_.matrices) add(path);
   }
+  return out;
+}
+
+std::vector<TraceInput> Observed::senders() const {
+  std::vector<TraceInput> out;
+  for (const TraceInput& file : traces(trace::Kind::heartbeats)) out.append_range(senders_of(file));
   return out;
 }
 

@@ -25,6 +25,8 @@ class Observed {
   /// Returns one input for each file of heartbeats, each host with pauses, or each matrix of round
   /// trips. An input carries the data that was already read.
   [[nodiscard]] std::vector<TraceInput> traces(trace::Kind of) const;
+  /// One input for each sender in the files of heartbeats. Throws Failure.
+  [[nodiscard]] std::vector<TraceInput> senders() const;
   /// Throws Failure(kInvalid) if kind() does not show what happened over time.
   void require_times() const;
   /// A sentence for each kind that the files hold besides `used`.

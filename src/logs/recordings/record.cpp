@@ -267,10 +267,12 @@ struct Record::Parts {
   std::int64_t cluster = 1;  // the nodes that are watched at once
   std::vector<trace::Doubt> doubts;
   std::vector<std::string> notes;
+  RecordedCrashes crashes;
   mutable std::mutex mutex;
   mutable std::map<std::string, std::optional<Silences::Alarming>> replays;  // by scenario
   mutable std::map<std::string, std::optional<double>> waits;                // by scenario
   mutable std::map<double, std::optional<TailPosterior>> posteriors;         // by `ran_s`
+  mutable std::map<Duration, Silences> by_crash_after;
 };
 
 Record::Record(std::shared_ptr<const Observed> observed,
@@ -292,6 +294,8 @@ Record::Record(std::shared_ptr<const Observed> observed,
     fail(kUsage, parts->observed->files().front().path +
                      ": a log of alarms does not say who raised them; expected --system NAME");
   }
+  parts->crashes = crashes_in(*parts->observed, of);
+  if (auto doubt = parts->crashes.doubt()) parts->doubts.push_back(*std::move(doubt));
   parts_ = parts;
 }
 
@@ -352,34 +356,30 @@ conclusion::Verdict Record::standing(const conclusion::Count& count, const scena
 
 std::vector<std::string> Record::cautions(const Tried& setting, const Tried& ran,
                                           const std::vector<scenario::Target>& targets) const {
-  ByNode left, longest;
+  ByNode left;
   conclusion::AlarmTally tally;
   if (parts_->silences) {
     const Silences& read = *parts_->silences;
     const std::vector<Silence> alarming = parts_->alarming(read, setting).silences;
-    for (const Silence& one : alarming) left[read.nodes()[one.node].name] += one.chance;
-    for (const Silence& one : read.longest()) ++longest[read.nodes()[one.node].name];
+    for (const Silence& one : alarming) {
+      if (!read.is_shared(one)) left[read.nodes()[one.node].name] += one.chance;
+    }
     tally = tally_of(alarming);
   } else {
     const trace::AlarmLog& log = observed().alarms();
     const auto alarms = alarms_beyond(log, parts_->longer_wait(setting, ran).spared);
     tally = tally_of(log, alarms);
     for (const trace::Alarm* alarm : alarms) ++left[node_text(log, alarm->node)];
-    Duration threshold{};
-    for (const trace::Alarm* alarm : longest_alarms(log, threshold))
-      ++longest[node_text(log, alarm->node)];
   }
   std::vector<std::string> out;
-  const auto by_count = blamed_in(left, extent().nodes);
-  if (const auto node = by_count ? by_count : blamed_in(longest, extent().nodes)) {
+  if (const auto node = blamed_in(left, extent().nodes)) {
     // The mean of all nodes may keep a limit that this node breaks.
-    const double own =
-        node->alarms / node->all * tally.alarms() * static_cast<double>(extent().nodes);
+    const double own = node->alarms * static_cast<double>(extent().nodes);
     const bool breaks = std::any_of(targets.begin(), targets.end(), [&](const auto& target) {
       return target.is_rate() && !target.of_cluster() && own > allowed(target);
     });
-    out.push_back(fmt::format("{} has {:.0f} of the {:.0f} {}. {}", node->name, node->alarms,
-                              node->all, by_count ? "false alarms" : "longest silences",
+    out.push_back(fmt::format("{} has {:.0f} of the {:.0f} false alarms. {}", node->name,
+                              node->alarms, tally.alarms(),
                               breaks ? "That node breaks the limit, whatever the mean does."
                                      : "Its own rate is far above the mean of all nodes."));
   }
@@ -398,11 +398,38 @@ AlarmCauses Record::causes() const {
 }
 
 double Record::shared_alarms(const Tried& setting) const {
-  if (!parts_->silences) return 0;
+  if (!parts_->silences || !parts_->silences->is_longest_shared()) return 0;
   const Silences& read = *parts_->silences;
   std::vector<Silence> alarming = parts_->alarming(read, setting).silences;
   std::erase_if(alarming, [&](const Silence& one) { return !read.is_shared(one); });
   return tally_of(alarming).alarms();
+}
+
+const RecordedCrashes& Record::crashes() const {
+  return parts_->crashes;
+}
+
+std::optional<PossibleOutages> Record::possible_outages(std::optional<Duration> time_limit) const {
+  if (parts_->silences) return parts_->silences->possible_outages(time_limit);
+  const trace::AlarmLog& log = observed().alarms();
+  return log.crash_after ? std::nullopt : study::possible_outages(log, time_limit);
+}
+
+double Record::alarms_apart_from(Duration crash_after, const Tried& setting,
+                                 const Tried& ran) const {
+  if (!parts_->silences) {
+    const LongerWait wait = parts_->longer_wait(setting, ran);
+    trace::AlarmLog log = observed().alarms();
+    const bool regular_ones_stay = points_to_timer(log, wait.ran_s);
+    std::erase_if(log.alarms, [&](const trace::Alarm& alarm) {
+      return alarm.has_length && alarm.length_ns > crash_after.ns;
+    });
+    return count_beyond(log, wait.spared, regular_ones_stay).expected;
+  }
+  const Silences& read = parts_->cached(parts_->by_crash_after, crash_after,
+                                        [&] { return Silences(observed(), crash_after); });
+  const std::optional<Silences::Alarming> exact = read.replayed(setting.scenario);
+  return tally_of((exact ? *exact : read.as_stops(setting.tolerance)).silences).alarms();
 }
 
 std::optional<Duration> Record::longest_silence() const {

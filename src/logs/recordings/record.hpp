@@ -12,7 +12,9 @@
 #include "product_study/tolerance.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/alarm_count.hpp"
+#include "recordings/crashes.hpp"
 #include "recordings/observed.hpp"
+#include "recordings/possible_outages.hpp"
 
 namespace flatline::study {
 
@@ -60,8 +62,17 @@ class Record {
 
   /// What the files tell of the causes of their alarms or silences.
   [[nodiscard]] AlarmCauses causes() const;
-  /// The part of count() that comes from silences of nearly all senders, if causes() tells of them.
+  /// The part of count() that comes from silences of nearly all senders, if causes() leads with
+  /// them.
   [[nodiscard]] double shared_alarms(const Tried& setting) const;
+
+  [[nodiscard]] const RecordedCrashes& crashes() const;
+  /// Nothing if the user has said what a crash is.
+  [[nodiscard]] std::optional<PossibleOutages> possible_outages(
+      std::optional<Duration> time_limit) const;
+  /// The false alarms that count() would expect with this --crash-after.
+  [[nodiscard]] double alarms_apart_from(Duration crash_after, const Tried& setting,
+                                         const Tried& ran) const;
 
   /// The longest time for which a node was not running or not heard; nothing for a log of alarms.
   [[nodiscard]] std::optional<Duration> longest_silence() const;

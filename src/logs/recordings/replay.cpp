@@ -117,6 +117,11 @@ Replay::Replay(Judged judged, std::vector<TraceInput> inputs)
   std::size_t senders = 0;
   for (std::size_t trace = 0; trace < inputs_.size(); ++trace) add_parts(trace, senders);
   for (const auto& given : judged_.given) given->finish();
+  if (std::ranges::any_of(parts_, [](const Part& part) { return part.input.cutter.has_value(); })) {
+    std::vector<TraceInput> all;
+    for (const Part& part : parts_) all.push_back(part.input);
+    crashes_ = crashes_in(all);
+  }
   for (const TraceInput& input : inputs_) digests_[input.path] = input.sha256();
   for (const LabelledFile& file : judged_.request.deadlines)
     digests_[file.path] = loading::file_sha256(file.path);
@@ -157,10 +162,15 @@ void Replay::add_parts(std::size_t trace, std::size_t& senders) {
     };
     Part part{sender, {}};
     if (!tried([&] { part.scan = scan(sender); })) continue;
+    const Part recorded = part;
+    if (has_crash(sender, part.scan)) {
+      part.input = without_crashes(sender);
+      if (!tried([&] { part.scan = scan(part.input); })) continue;
+    }
     part.trace = trace;
     part.sender = senders++;
     for (const auto& given : judged_.given)
-      given->add_sender(sender_name(inputs_, trace, sender), part.arrivals());
+      given->add_sender(sender_name(inputs_, trace, sender), recorded.arrivals(), part.arrivals());
     if (tried([&] { find_span(part); })) parts_.push_back(std::move(part));
   }
   if (parts_.empty() || parts_.back().trace != trace) throw Failure(*first);
@@ -189,6 +199,7 @@ std::string Replay::identity(const std::string& version) const {
   std::string text = judged_.plan.sha256(version);
   for (const TraceInput& input : inputs_) text += digests_.at(input.path) + input.clocks;
   for (const LabelledFile& file : judged_.request.deadlines) text += digests_.at(file.path);
+  if (!crashes_.events.empty()) text += "crashes " + std::to_string(crashes_.events.size());
   return results::sha256_hex(text);
 }
 
@@ -211,6 +222,8 @@ std::vector<std::string> Replay::remarks() const {
             " on, when all detectors are warm";
   }
   std::vector<std::string> out{read};
+  if (!crashes_.events.empty()) out.push_back(crashes_.sentence());
+  if (const auto doubt = crashes_.doubt()) out.append_range(sentences_on({*doubt}));
   const auto [shortest, slowest] = std::minmax_element(
       parts_.begin(), parts_.end(),
       [](const Part& a, const Part& b) { return a.scan.mean_interval() < b.scan.mean_interval(); });
@@ -235,6 +248,7 @@ std::vector<std::string> Replay::remarks() const {
 
 std::vector<std::string> Replay::doubts() const {
   std::vector<std::string> out;
+  if (const auto doubt = crashes_.doubt()) out = sentences_on({*doubt});
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     if (i > 0 && parts_[i].trace == parts_[i - 1].trace) continue;
     for (const std::string& doubt : sentences_on(parts_[i].scan.facts.doubts))
@@ -247,7 +261,7 @@ std::string Replay::doubt_on_rates() const {
   for (const auto& part : parts_) {
     if (std::string doubt = part.scan.facts.doubt_on_rates(); !doubt.empty()) return doubt;
   }
-  return "";
+  return crashes_.doubt().value_or(trace::Doubt{}).text;
 }
 
 void Replay::run(bool times_detection) {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "recordings/crashes.hpp"
 #include "recordings/many_traces.hpp"
 #include "recordings/trace_scan.hpp"
 #include "sim/replay/replay.hpp"
@@ -63,7 +64,7 @@ void write_arrivals(const std::vector<TraceInput>& inputs,
                     const std::function<void(const std::string&)>& write);
 
 /// Those settings on one or more traces. Each sender is judged by itself; sums and rates are over
-/// all of them.
+/// all of them. Crashes are taken out first.
 class Replay {
  public:
   /// Looks through the trace for what it tells, and for where all detectors are warm. Throws
@@ -122,6 +123,7 @@ class Replay {
   std::vector<sim::JudgedSetting> settings_;
   std::vector<Part> parts_;
   std::vector<std::string> left_out_;  ///< Why other senders are not judged.
+  RecordedCrashes crashes_;
   qos::Tally tally_;
   std::vector<sim::TimelineEntry> timeline_;
 };

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "base/failure.hpp"
-#include "recordings/left_out.hpp"
+#include "recordings/crashes.hpp"
 
 namespace flatline::study {
 
@@ -13,16 +13,14 @@ ReplayedCrashes::ReplayedCrashes(const Observed& observed) {
   constexpr std::int64_t kMostArrivals = 100'000, kOfStretch = 10'000;
   std::vector<std::pair<TraceInput, TraceScan>> senders;
   std::int64_t all = 0, number = -1;
-  for (const TraceInput& file : observed.traces(trace::Kind::heartbeats)) {
-    for (const TraceInput& sender : senders_of(file)) {
-      if (sender.heard && sender.heard->arrivals.size() < 2) continue;
-      all += senders.emplace_back(sender, scan(sender)).second.arrivals;
-    }
+  for (const TraceInput& sender : observed.senders()) {
+    if (sender.heard && sender.heard->arrivals.size() < 2) continue;
+    all += senders.emplace_back(sender, scan(sender)).second.arrivals;
   }
   const std::int64_t every = all / kMostArrivals + 1;
   for (const auto& sender : senders) {
     const TraceScan& scanned = sender.second;
-    const Duration absence = longest_absence(usual_gap_of(sender.first));
+    const Duration absence = longest_absence(sender.first, usual_gap_of(sender.first));
     std::int64_t rows = 0;
     LocalInstant last{};
     for_each_arrival(sender.first, [&](const trace::Arrival& read, std::int64_t) {

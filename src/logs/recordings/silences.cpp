@@ -11,6 +11,7 @@
 #include "base/failure.hpp"
 #include "base/units.hpp"
 #include "recordings/alarm_log.hpp"
+#include "recordings/crashes.hpp"
 #include "recordings/left_out.hpp"
 #include "recordings/likely_causes.hpp"
 #include "sim/replay/shadow.hpp"
@@ -21,6 +22,11 @@ namespace {
 // A gap between heartbeats up to this length is ordinary.
 Duration ordinary_gap(Duration interval) {
   return interval + interval / 10;
+}
+
+// One lost heartbeat explains a gap up to this length.
+Duration gap_of_one_loss(Duration interval) {
+  return interval * 5 / 2;
 }
 
 void sort_by_end(std::vector<Silence>& silences) {
@@ -47,12 +53,11 @@ conclusion::AlarmTally tally_of(const std::vector<Silence>& silences) {
   return out;
 }
 
-Silences::Silences(const Observed& observed) {
+Silences::Silences(const Observed& observed, std::optional<Duration> crash_after) {
   if (observed.kind() == trace::Kind::pauses) {
     take_pauses(observed);
   } else {
-    take_heartbeats(observed);
-    if (nodes_.size() > 1) find_shared();
+    take_heartbeats(observed, crash_after);
   }
   sort_by_end(all_);
   longest_.resize(std::min(all_.size(), kSilencesOfTail + 1));
@@ -95,29 +100,30 @@ void Silences::take_pauses(const Observed& observed) {
   }
 }
 
-void Silences::take_heartbeats(const Observed& observed) {
+void Silences::take_heartbeats(const Observed& observed, std::optional<Duration> crash_after) {
   std::vector<Failure> hardly_heard;
-  for (const TraceInput& file : observed.traces(trace::Kind::heartbeats)) {
-    for (const TraceInput& sender : senders_of(file)) {
-      try {
-        senders_.emplace_back(sender, scan(sender));
-      } catch (const Failure& failure) {
-        if (!sender.heard || sender.heard->arrivals.size() > 1) throw;
-        hardly_heard.push_back(failure);
-        continue;
-      }
-      expect_silences(sender.path, senders_.back().second.facts);
-      zero_ = std::min(zero_, senders_.back().second.first);
+  for (TraceInput& sender : observed.senders()) {
+    if (crash_after) sender.crash_after = crash_after;
+    try {
+      senders_.emplace_back(sender, scan(sender));
+    } catch (const Failure& failure) {
+      if (!sender.heard || sender.heard->arrivals.size() > 1) throw;
+      hardly_heard.push_back(failure);
+      continue;
     }
+    expect_silences(sender.path, senders_.back().second.facts);
+    zero_ = std::min(zero_, senders_.back().second.first);
   }
   if (senders_.empty() && !hardly_heard.empty()) throw Failure(hardly_heard.front());
   heard_once_ = std::ssize(hardly_heard);
+  std::vector<Silence> crashes;
   for (const auto& [sender, scanned] : senders_) {
     // Without sequence numbers, silences stretch the mean gap.
     const Duration usual = usual_gap_of(sender);
     Node node{name_of(sender), scanned.last - scanned.first,
               scanned.has_seq ? numbered_interval_of(sender, scanned) : usual,
-              longest_absence(usual)};
+              longest_absence(sender, usual)};
+    cutters_.push_back(cutter_of(sender, usual));
     days_.add(scanned.first - zero_, scanned.last - zero_);
     Duration last = scanned.first - zero_;
     for_each_arrival(sender, [&](const trace::Arrival& arrival, std::int64_t) {
@@ -126,6 +132,7 @@ void Silences::take_heartbeats(const Observed& observed) {
         // The node had crashed, or nobody was recording.
         node.watched -= now - last;
         days_.add(last, now, -1);
+        crashes.push_back({last, now, nodes_.size()});
       } else if (now - last > ordinary_gap(node.interval)) {
         all_.push_back({last, now, nodes_.size()});
       }
@@ -135,49 +142,60 @@ void Silences::take_heartbeats(const Observed& observed) {
     coarsest_ = std::max(coarsest_, node.interval);
     nodes_.push_back(std::move(node));
   }
+  find_events(std::move(crashes));
 }
 
-// Silences belong together if they begin within two intervals, and have much the same length.
-void Silences::find_shared() {
-  const auto length = [](const Silence& one) { return one.to - one.from; };
-  std::vector<Silence> all = all_;
-  std::erase_if(
-      all, [&](const Silence& one) { return length(one) * 2 < nodes_[one.node].interval * 5; });
-  std::ranges::stable_sort(all, {}, &Silence::from);
-  Duration longest_own{};
-  for (auto first = all.begin(), end = first; first != all.end(); first = end) {
-    end = std::find_if(first, all.end(),
-                       [&](const Silence& one) { return one.from > first->from + coarsest_ * 2; });
-    Duration longest{};
-    for (auto one = first; one != end; ++one) longest = std::max(longest, length(*one));
-    const auto silent =
-        std::count_if(first, end, [&](const Silence& one) { return length(one) * 2 >= longest; });
-    const auto is_watched = [&](const auto& sender) {
-      return sender.second.first - zero_ < first->to && sender.second.last - zero_ >= first->to;
-    };
-    if (silent < 2 || 5 * silent < 4 * std::ranges::count_if(senders_, is_watched)) {
-      longest_own = std::max(longest_own, longest);
-      continue;
-    }
-    shared_lengths_.push_back(longest);
-    for (auto one = first; one != end; ++one) shared_.emplace(one->node, one->to);
+// The crashes take part, because a sender that is down shares every silence of the others.
+void Silences::find_events(std::vector<Silence> crashes) {
+  std::vector<HeardSender> heard;
+  heard.reserve(nodes_.size());
+  for (std::size_t i = 0; i < nodes_.size(); ++i) {
+    const TraceScan& scanned = senders_[i].second;
+    heard.push_back(
+        {nodes_[i].name, scanned.first - zero_, scanned.last - zero_, nodes_[i].interval});
   }
-  std::sort(shared_lengths_.begin(), shared_lengths_.end());
-  if (shared_lengths_.empty() || shared_lengths_.back() < longest_own) shared_.clear();
+  std::vector<Silence> all = std::move(crashes);
+  std::ranges::copy_if(all_, std::back_inserter(all), [&](const Silence& one) {
+    return one.length() >= gap_of_one_loss(nodes_[one.node].interval);
+  });
+  events_ = events_of(std::move(all), heard);
+  for (SilenceEvent& event : events_) {
+    std::erase_if(event.parts,
+                  [&](const Silence& one) { return one.length() > nodes_[one.node].absence; });
+    if (!event.is_shared()) continue;
+    for (const Silence& one : event.parts) shared_.emplace(one.node, one.to);
+  }
+  std::erase_if(events_, [](const SilenceEvent& event) { return event.parts.empty(); });
+  std::ranges::stable_sort(events_, std::greater<>(), &SilenceEvent::length);
 }
 
 AlarmCauses Silences::causes() const {
-  if (shared_.empty()) return {{}, R"({"at_once":null})"};
-  const double longest_s = shared_lengths_.back().seconds();
-  return {
-      {fmt::format("The senders fell silent together {}, for up to {}. {} A longer timeout only "
-                   "hides that.",
-                   so_many(std::ssize(shared_lengths_), "time"), exact_time(longest_s, 3),
-                   likely_causes(AlarmSymptom::many_at_once))},
-      fmt::format(R"({{"at_once":{{"times":{},"longest_s":{}}}}})", shared_lengths_.size(),
-                  longest_s),
-      false,
-      1};
+  // Further down, two senders may just have lost their heartbeats at the same time.
+  constexpr std::ptrdiff_t kAmongLongest = 10;
+  const auto longest = std::ranges::find_if(events_, &SilenceEvent::is_shared);
+  if (longest == events_.end() || longest - events_.begin() >= kAmongLongest)
+    return {{}, R"({"at_once":null})"};
+  const double longest_s = longest->length().seconds();
+  const std::int64_t times = std::ranges::count_if(events_, &SilenceEvent::is_shared);
+  std::string sentence =
+      times == 1
+          ? fmt::format("The senders fell silent together once, for {}.", exact_time(longest_s, 3))
+          : fmt::format("The senders fell silent together {} times, for up to {}.", times,
+                        exact_time(longest_s, 3));
+  if (is_longest_shared())
+    sentence += fmt::format(" {} A longer timeout only hides that.",
+                            likely_causes(AlarmSymptom::many_at_once));
+  return {{std::move(sentence)},
+          fmt::format(R"({{"at_once":{{"times":{},"longest_s":{}}}}})", times, longest_s),
+          false,
+          is_longest_shared() ? 1U : 0U};
+}
+
+std::optional<PossibleOutages> Silences::possible_outages(
+    std::optional<Duration> time_limit) const {
+  if (senders_.empty() || senders_.front().first.crash_after) return std::nullopt;
+  return study::possible_outages(events_, gap_of_one_loss(coarsest_), std::ssize(nodes_),
+                                 time_limit);
 }
 
 double Silences::loss() const {
@@ -255,11 +273,14 @@ std::optional<Silences::Alarming> Silences::shadowed(const scenario::JudgedSetti
     if (judged.info->needs_sent_at && !scanned.has_sent) return std::nullopt;
     std::int64_t row = 0;
     Duration last = scanned.first - zero_, warm{};
+    CrashCutter cutter = cutters_[node];
     for_each_arrival(senders_[node].first, [&](const trace::Arrival& arrival, std::int64_t) {
       const Duration now = std::max(last, arrival.at - zero_);
       const bool counts = row > 0 && shadow.is_warm(node) && now - last <= nodes_[node].absence;
-      const sim::Arrival beat{zero_ + now, arrival.seq.value_or(row),
-                              arrival.sent.value_or(arrival.at)};
+      // As in a replay, a detector does not learn from the gap of a crash.
+      const trace::Arrival cut = cutter.pass(arrival);
+      const sim::Arrival beat{zero_ + now - (arrival.at - cut.at), cut.seq.value_or(row),
+                              cut.sent.value_or(cut.at)};
       for (const std::size_t suspects : shadow.arrive(node, beat)) {
         if (counts && suspects == acted_on) out.silences.push_back({last, now, node});
       }

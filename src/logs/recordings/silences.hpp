@@ -12,16 +12,11 @@
 #include "product_study/tolerance.hpp"
 #include "recordings/alarm_causes.hpp"
 #include "recordings/observed.hpp"
+#include "recordings/possible_outages.hpp"
+#include "recordings/silence_events.hpp"
 #include "recordings/tail.hpp"
 
 namespace flatline::study {
-
-/// Times count from the record's beginning.
-struct Silence {
-  Duration from{}, to{};
-  std::size_t node = 0;
-  double chance = 1;  ///< The probability that it makes a false alarm.
-};
 
 /// REQUIRES: they are in the order of their ends.
 conclusion::AlarmTally tally_of(const std::vector<Silence>& silences);
@@ -40,8 +35,9 @@ class Silences {
     double judged = 1;  ///< The share of the record that a warm detector has judged.
   };
 
-  /// Throws Failure. REQUIRES: the files hold pauses or heartbeats.
-  explicit Silences(const Observed& observed);
+  /// `crash_after` stands in for the option. Throws Failure. REQUIRES: the files hold pauses or
+  /// heartbeats.
+  explicit Silences(const Observed& observed, std::optional<Duration> crash_after = {});
 
   /// Replays the recorded heartbeats through the scenario's first detector. Nothing if the scenario
   /// has another interval or protocol, or if the detector needs more heartbeats.
@@ -53,12 +49,18 @@ class Silences {
   /// The longest silences as lengths of stops. Nothing if there are too few.
   [[nodiscard]] std::optional<Tail> tail() const;
 
-  /// Says so if the longest silence is one of nearly all senders. Otherwise it has no sentence.
+  /// Tells of the silences that nearly all senders share, if one of them is among the longest. The
+  /// sentence leads if it is the longest of all.
   [[nodiscard]] AlarmCauses causes() const;
-  /// Whether the silence is one of those that causes() tells of.
   [[nodiscard]] bool is_shared(const Silence& silence) const {
     return shared_.contains({silence.node, silence.to});
   }
+  [[nodiscard]] bool is_longest_shared() const {
+    return !events_.empty() && events_.front().is_shared();
+  }
+  /// Nothing if the user has said what a crash is.
+  [[nodiscard]] std::optional<PossibleOutages> possible_outages(
+      std::optional<Duration> time_limit) const;
 
   [[nodiscard]] const std::vector<Node>& nodes() const { return nodes_; }
   [[nodiscard]] const conclusion::WatchedDays& days() const { return days_; }
@@ -72,8 +74,8 @@ class Silences {
 
  private:
   void take_pauses(const Observed& observed);
-  void take_heartbeats(const Observed& observed);
-  void find_shared();
+  void take_heartbeats(const Observed& observed, std::optional<Duration> crash_after);
+  void find_events(std::vector<Silence> crashes);
   [[nodiscard]] double stop_s(const Silence& silence) const;
   [[nodiscard]] std::optional<Alarming> shadowed(const scenario::JudgedSetting& judged,
                                                  Duration interval,
@@ -87,7 +89,8 @@ class Silences {
   std::vector<Silence> all_, longest_;  // `all_` lacks the ordinary gaps between heartbeats
   double threshold_s_ = 0;              // the longest stop that is not among `longest_`
   std::set<std::pair<std::size_t, Duration>> shared_;  // the node and the end of each
-  std::vector<Duration> shared_lengths_;               // one for each time that all were silent
+  std::vector<SilenceEvent> events_;  // of more than one lost heartbeat, the longest first
+  std::vector<CrashCutter> cutters_;  // by node
   conclusion::WatchedDays days_;
   std::string form_;
   Duration coarsest_{};

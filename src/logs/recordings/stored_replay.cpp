@@ -27,16 +27,14 @@ std::vector<std::string> replay_options(const ReplayRequest& request, const Trac
   add("--set", request.settings);
   add("--axis", request.axes);
   if (!request.interval.empty()) add("--interval", {request.interval});
-  for (const auto& [name, value] : kColumnOptions) {
-    if (!(input.columns.*value).empty()) add(std::string("--") + name, {input.columns.*value});
-  }
+  for (const auto& [name, value] : given_options(input)) add("--" + name, {value});
   if (!input.clocks.empty()) add("--clocks", {input.clocks});
   return out;
 }
 
 // A stored replay may come from anybody, so it must not load a plug-in or name a file to write.
 bool is_stored_option(const std::string& option) {
-  constexpr std::array kOthers{"detector", "set", "axis", "interval", "clocks"};
+  constexpr std::array kOthers{"detector", "set", "axis", "interval", "clocks", kCrashAfter};
   const auto matches = [&](const char* name) { return option == std::string("--") + name; };
   return std::ranges::any_of(kOthers, matches) ||
          std::ranges::any_of(kColumnOptions, matches, &ColumnOption::name);

@@ -269,7 +269,7 @@ std::string name_of(const TraceInput& input) {
   return std::filesystem::path(input.path).filename().string();
 }
 
-ArrivalStream::ArrivalStream(const TraceInput& input) : heard_(input.heard) {
+ArrivalStream::ArrivalStream(const TraceInput& input) : heard_(input.heard), cutter_(input.cutter) {
   if (heard_) {
     cursor_.emplace(heard_->arrivals);
   } else {
@@ -278,20 +278,27 @@ ArrivalStream::ArrivalStream(const TraceInput& input) : heard_(input.heard) {
 }
 
 Result<std::optional<trace::ArrivalAt>> ArrivalStream::next() {
-  if (cursor_) return cursor_->next();
-  const auto read = reader_->next();
-  if (!read.ok()) return read.problems();
-  if (!read.value()) return std::optional<trace::ArrivalAt>();
-  return std::optional<trace::ArrivalAt>({*read.value(), reader_->line()});
+  std::optional<trace::ArrivalAt> out;
+  if (cursor_) {
+    out = cursor_->next();
+  } else if (const auto read = reader_->next(); !read.ok()) {
+    return read.problems();
+  } else if (read.value()) {
+    out = {*read.value(), reader_->line()};
+  }
+  if (out && cutter_) out->arrival = cutter_->pass(out->arrival);
+  return out;
 }
 
-const trace::TraceFacts& ArrivalStream::facts() const {
-  return heard_ ? heard_->facts : reader_->facts();
+trace::TraceFacts ArrivalStream::facts() const {
+  trace::TraceFacts out = heard_ ? heard_->facts : reader_->facts();
+  if (cutter_) cutter_->correct(out);
+  return out;
 }
 
 trace::TraceFacts for_each_arrival(
     const TraceInput& input, const std::function<void(const trace::Arrival&, std::int64_t)>& take) {
-  if (input.heard) {
+  if (input.heard && !input.cutter) {
     trace::PackedArrivals::Cursor cursor(input.heard->arrivals);
     while (const auto one = cursor.next()) take(one->arrival, one->line);
     return input.heard->facts;

@@ -4,12 +4,14 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "fit/clock.hpp"
 #include "flatline/base/time.hpp"
+#include "recordings/crash_cutter.hpp"
 #include "trace/heartbeats/arrivals.hpp"
 #include "trace/heartbeats/senders.hpp"
 #include "trace/observe.hpp"
@@ -29,6 +31,8 @@ struct TraceInput {
   /// What the file holds, if it is read already (observed.hpp). At most one of the two is set.
   std::shared_ptr<const trace::HeardFile> heartbeats = nullptr;
   std::shared_ptr<const trace::HostPauses> pauses = nullptr;
+  std::optional<Duration> crash_after = {};  ///< As the user gave it; see crashes.hpp.
+  std::optional<CrashCutter> cutter = {};    ///< Every reading passes through a copy of it.
 
   /// Looks into the file only if it is not read yet. Throws Failure.
   [[nodiscard]] trace::Format format() const;
@@ -54,12 +58,13 @@ class ArrivalStream {
   explicit ArrivalStream(const TraceInput& input);
   Result<std::optional<trace::ArrivalAt>> next();
   /// Complete once next() has given nothing.
-  [[nodiscard]] const trace::TraceFacts& facts() const;
+  [[nodiscard]] trace::TraceFacts facts() const;
 
  private:
   std::shared_ptr<const trace::SenderTrace> heard_;
   std::optional<trace::PackedArrivals::Cursor> cursor_;
   std::optional<trace::ArrivalReader> reader_;
+  std::optional<CrashCutter> cutter_;
 };
 
 /// Calls take(arrival, line) for every arrival; gives what the file says of itself. Throws

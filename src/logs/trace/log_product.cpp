@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/words.hpp"
 #include "trace/reading.hpp"
 
 namespace flatline::trace {
@@ -92,6 +93,17 @@ std::optional<Doubt> doubt_on_unread(const std::vector<ScannedLog>& logs, std::i
                true, false};
 }
 
+std::optional<Doubt> doubt_on_near_lines(const std::vector<ScannedLog>& logs) {
+  const auto first = std::ranges::find_if(logs, &ScannedLog::near_lines);
+  if (first == logs.end()) return std::nullopt;
+  std::int64_t lines = 0;
+  for (const ScannedLog& log : logs) lines += log.near_lines;
+  return Doubt{"Lines that nearly fit an alarm are left out (" + std::to_string(lines) +
+                   ", first " + first->path + ":" + first->first_near_line +
+                   "). If they are alarms, name each wording with a --down of its own.",
+               true, false};
+}
+
 struct Guest {
   std::string name;
   std::int64_t lines = 0;  // that report its alarms
@@ -150,11 +162,19 @@ void describe(const FilesRead& read, const std::vector<ProductMatch>& matches,
   log.product = product.name;
   log.form = options.words.are_given ? "a log, by your patterns" : "a log of " + product.name;
   if (is_guessed(read, match)) {
-    const Telling& telling = product.tellings.front();
+    const auto quoted = [&](Sign sign) {
+      std::vector<std::string> texts;
+      for (const SignPattern& pattern : product.tellings.front()) {
+        const std::size_t from = pattern.text.starts_with(kSelfMark) ? kSelfMark.size() : 0;
+        if (pattern.sign == sign) texts.push_back('"' + pattern.text.substr(from) + '"');
+      }
+      return joined(texts, " or ");
+    };
+    const std::string up = quoted(Sign::up);
     log.form = "a log of an unknown program";
-    log.repairs.push_back({"taken for alarms: lines with \"" + telling.front().text +
-                               "\" until \"" + telling.back().text + "\"",
-                           0, 0});
+    log.repairs.push_back(
+        {"taken for alarms: lines with " + quoted(Sign::down) + (up.empty() ? "" : " until " + up),
+         0, 0});
   }
   if (std::ranges::all_of(read.files, &FileRead::is_empty)) log.form = "an empty log";
   for (const ProductMatch& other : matches) {
@@ -188,6 +208,8 @@ Result<std::optional<SignsRead>> signs_of_logs(FilesRead& read, const ObserveOpt
   for (const Guest& guest : guests) of_guests += guest.lines;
   read.unread = doubt_on_unread(read.logs, match ? match->verdicts : 0, of_guests);
   if (!match) return std::optional<SignsRead>();
+  if (!read.unread && (is_guessed(read, *match) || options.words.are_given))
+    read.unread = doubt_on_near_lines(read.logs);
   const LogWords& product = read.products[match->product];
   const Telling none;
   std::vector<Doubt> first;

@@ -7,6 +7,7 @@
 
 #include "flatline/base/check.hpp"
 #include "trace/alarms/alarms.hpp"
+#include "trace/alarms/near_lines.hpp"
 #include "trace/heartbeats/source.hpp"
 #include "trace/reading.hpp"
 #include "trace/text/rotated.hpp"
@@ -35,8 +36,11 @@ std::optional<Problem> take_alarms(FilesRead& read, const ObserveOptions& option
   }
   if (!signs) return std::nullopt;
   if (options.lists_lines) list_lines(signs->signs.signs(), out.lines);
+  const bool is_nameless = signs->signs.capabilities().is_nameless;
+  signs->log.crash_after = options.crash_after;
   signs->signs.write_to(signs->log);
-  if (read.has_guess && !read.of_form && signs->log.product.empty() && signs->log.nodes == 1)
+  if (read.has_guess && !read.of_form && signs->log.product.empty() && signs->log.nodes == 1 &&
+      !is_nameless)
     signs->log.doubts.push_back(
         {"The sentences of this log were guessed, and they name only one thing. It may be no node. "
          "Check them with --lines.",
@@ -140,9 +144,6 @@ std::optional<Problem> judge_the_rest(const std::vector<FileRead>& files, Observ
 }
 
 Problem no_alarms_in(const std::string& path, const AlarmWords& words) {
-  if (words.are_given)
-    return file_problem(path, "no line tells of a node that was given up",
-                        "a pattern that fits a line: --down \"{node} is DOWN\"");
   if (names_product(words))
     return file_problem(path,
                         "no line tells of a node that " + words.products.front().name + " gave up",
@@ -171,8 +172,13 @@ Problem refusal_of(const std::vector<FileRead>& files, const ObserveOptions& opt
         !options.words.are_given && (!file.is_empty || full == files.end()))
       return *problem;
   }
-  if (seen.kinds.empty() && (!options.kind || options.kind == Kind::alarms))
-    return no_alarms_in(first.path, options.words);
+  if (seen.kinds.empty() && (!options.kind || options.kind == Kind::alarms)) {
+    if (!options.words.are_given) return no_alarms_in(first.path, options.words);
+    std::vector<std::string> paths;
+    paths.reserve(files.size());
+    for (const FileRead& file : files) paths.push_back(file.path);
+    return no_line_fits(paths, options.words);
+  }
   const std::string held(seen.kinds.empty() ? "" : name_of(seen.kind()));
   return file_problem(first.path,
                       "the files hold no " + std::string(name_of(*options.kind)) +

@@ -26,6 +26,7 @@ struct ObserveOptions {
   ArrivalOptions columns;    ///< Also the unit and the tag (`target`) of a log of histograms.
   std::optional<Kind> kind;  ///< The kind that the user asks for.
   bool lists_lines = false;  ///< Fills Observations::lines, which takes a second reading.
+  std::optional<Duration> crash_after{};  ///< As in AlarmLog.
 };
 
 /// The heartbeats of one file.

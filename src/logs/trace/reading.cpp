@@ -8,6 +8,8 @@
 
 #include "base/words.hpp"
 #include "trace/alarms/alarm_guess.hpp"
+#include "trace/alarms/alarm_rows.hpp"
+#include "trace/alarms/nameless_guess.hpp"
 #include "trace/heartbeats/phrase.hpp"
 #include "trace/heartbeats/source.hpp"
 #include "trace/table/json_lines.hpp"
@@ -45,6 +47,14 @@ bool is_stamped_text(std::span<const std::string_view> lines) {
 bool is_only_heartbeats(Format format) {
   return format == Format::recording || format == Format::leases || format == Format::pcap ||
          format == Format::pcapng;
+}
+
+// Whether the lines look like a table of states, but its returns are sentences: "UP after 20 s".
+bool has_returns_in_words(std::span<const std::string_view> lines) {
+  const auto says_up = [](const std::string& cell) { return sign_of_state(cell) == Sign::up; };
+  return std::ranges::none_of(shape_of(lines).sample,
+                              [&](const auto& row) { return std::ranges::any_of(row, says_up); }) &&
+         nameless_words(lines);
 }
 
 class ReadingPass {
@@ -100,6 +110,9 @@ Format ReadingPass::format_for(Opened& opened, bool is_known) const {
     if (format == Format::alarm_table || format == Format::pause_table) return Format::table;
     return format == Format::pause_lines ? Format::log : format;
   }
+  if (format == Format::alarm_table && options_.words.may_guess &&
+      has_returns_in_words(opened.lines.ahead()))
+    return Format::log;
   // The states of probes are alarms only if the user asks for these.
   const bool wants_alarms = options_.kind == Kind::alarms;
   if (wants_alarms && format == Format::table && is_alarm_table(opened.lines.ahead()))

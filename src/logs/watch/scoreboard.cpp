@@ -7,7 +7,7 @@
 #include <cmath>
 
 #include "base/failure.hpp"
-#include "recordings/left_out.hpp"
+#include "recordings/crashes.hpp"
 #include "trace/alarms/alarms.hpp"
 
 namespace flatline::study {
@@ -25,10 +25,11 @@ constexpr std::int64_t kSampleEvery = 17;
 
 Scoreboard::Scoreboard(const WatchedCandidates& candidates, Duration interval,
                        const std::vector<scenario::Target>& targets,
-                       std::optional<Duration> off_after)
+                       std::optional<Duration> off_after, std::optional<Duration> crash_after)
     : candidates_(&candidates),
       targets_(&targets),
       off_after_(off_after),
+      crash_after_(crash_after),
       shadow_(candidates.settings, interval),
       totals_(candidates.rows.size()) {
   for (Total& total : totals_) total.too_long.resize(targets.size());
@@ -94,10 +95,13 @@ void Scoreboard::count(std::size_t place, const sim::Arrival& beat, LocalInstant
   Sender& sender = senders_[place];
   const Duration from = sender.last - first_, to = at - first_;
   const bool is_judged = sender.arrived > 0 && shadow_.is_warm(place);
-  const bool is_crash = is_judged && to - from > longest_absence(sender.usual_gap());
+  const Duration usual =
+      sender.arrived > 1 ? (sender.watched - silence) / (sender.arrived - 1) : silence;
+  const bool is_crash = is_judged && to - from > longest_absence(usual, crash_after_);
   const bool is_guessed =
       is_judged && !is_crash && silence < to - from && sender.last <= guessed_from_;
   if (is_crash) {
+    ++crashes_;
     crashed_s_ += silence.seconds();
     absent_.add(from, to, -1);
   }
@@ -109,9 +113,10 @@ void Scoreboard::count(std::size_t place, const sim::Arrival& beat, LocalInstant
     }
   }
   for (const std::size_t row : shadow_.arrive(place, beat)) {
+    if (is_crash) continue;
     ++sender.alarms[row];
-    if (!is_crash) totals_[row].alarms.add(from, to);
-    if (!is_crash && !is_guessed) totals_[row].with_common.add(from, to);
+    totals_[row].alarms.add(from, to);
+    if (!is_guessed) totals_[row].with_common.add(from, to);
   }
 }
 

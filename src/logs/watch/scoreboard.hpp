@@ -46,7 +46,8 @@ class Scoreboard {
 
   /// REQUIRES: `candidates` and `targets` outlive this.
   Scoreboard(const WatchedCandidates& candidates, Duration interval,
-             const std::vector<scenario::Target>& targets, std::optional<Duration> off_after);
+             const std::vector<scenario::Target>& targets, std::optional<Duration> off_after,
+             std::optional<Duration> crash_after);
 
   /// `begins_file`: the log was rotated since the arrival before.
   void take(const trace::Arrival& arrival, const std::string& name, bool begins_file);
@@ -73,6 +74,7 @@ class Scoreboard {
   [[nodiscard]] bool counts_common() const { return times_guessed_ > 1; }
   /// The time that was left out on such a guess, summed over senders.
   [[nodiscard]] double guessed_s() const { return guessed_s_; }
+  [[nodiscard]] std::uint64_t crashes() const { return crashes_; }
   /// The judged time of senders in silences that count as crashes.
   [[nodiscard]] double crashed_s() const { return crashed_s_; }
   [[nodiscard]] conclusion::WatchedDays days() const;
@@ -90,7 +92,7 @@ class Scoreboard {
 
   const WatchedCandidates* candidates_;
   const std::vector<scenario::Target>* targets_;
-  std::optional<Duration> off_after_;
+  std::optional<Duration> off_after_, crash_after_;
   sim::Shadow shadow_;
   std::vector<std::size_t> places_;  // by the reader's number of a sender
   std::vector<Sender> senders_;
@@ -105,6 +107,7 @@ class Scoreboard {
   std::size_t times_guessed_ = 0;
   LocalInstant guessed_from_ = LocalInstant::before_all();  // the start of the last guess
   double guessed_s_ = 0, crashed_s_ = 0;
+  std::uint64_t crashes_ = 0;
   conclusion::WatchedDays absent_;  // the times of crashes, with a negative weight
 };
 

@@ -137,7 +137,7 @@ class Watcher {
     expect_silences(name_, reader.facts());
     board_.emplace(candidates_,
                    interval_for(candidates_.settings, candidates_.interval, reader.facts()),
-                   request_.targets, request_.off_after);
+                   request_.targets, request_.off_after, request_.crash_after);
     unreadable_ = 0;
     minute_ends_ = LocalInstant::before_all();
     std::size_t files = 0;

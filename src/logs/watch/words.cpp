@@ -111,6 +111,9 @@ std::string watch_table(const Scoreboard& board, const WatchContext& context, st
                       rough_duration(board.now() - board.first() - board.time_off()) +
                       (began.starts_with('+') ? "." : ", since " + began + "."));
   sentences.push_back("The " + silence_text(summary) + ".");
+  if (board.crashes() > 0)
+    sentences.push_back("Taken for crashes, and no false alarms: " +
+                        report::plural(board.crashes(), "silence") + " (see --crash-after).");
   if (board.times_off() > 0) sentences.push_back(off_text(board));
   if (!summary.silent_now.empty()) sentences.push_back(silent_text(board, summary));
   if (summary.cold > 0)

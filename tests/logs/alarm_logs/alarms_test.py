@@ -287,7 +287,7 @@ class Alarms(ProgramTest):
                          (2, 0, [42, 60]))
         self.refuse(2, ["inspect", "own.log", "--up", "peer {node} answers"], "--up needs --down")
         self.refuse(3, ["inspect", "own.log", "--down", "{nod} went silent"], "nothing is called {nod}", "{node}")
-        self.refuse(3, ["inspect", "own.log", "--down", "{node} fell over"], "no line tells of a node")
+        self.refuse(3, ["inspect", "own.log", "--down", "{node} fell over"], "no line fits --down", "own.log:1")
 
     def test_a_log_of_unreachable_peers_is_no_ping(self):
         text = "".join(f"{iso(900 * n)} WARN peer web-{n} is unreachable\n"

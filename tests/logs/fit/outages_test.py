@@ -61,7 +61,7 @@ class Outages(ProgramTest):
             limits = "--within", within, "--at-most", "1/month"
             for command in ("tune", "ping.log"), ("sweep", "f/scenario.json", "--summary"):
                 self.assertRegex(flowing(self.flatline(*command, *limits, "--out", command[0] + within).out),
-                                 rf"^No setting .*?The nearest is {wait}")
+                                 rf"(^|Without that option: )No setting .*?The nearest is {wait}")
 
     def test_outages_on_a_clean_link_leave_no_loss(self):
         said, numbers = self.fit(ping_log(2, 0, [(500, 2), (2500, 6)]))

@@ -139,13 +139,10 @@ class Query(ProgramTest):
     def test_the_examples_of_the_docs_are_true(self):
         text = (SOURCE / "docs/reference/TRACES.md").read_text()
         shown = re.findall(r'^\[\n(?:  {"time_ms".*\n)+\]\n', text, re.MULTILINE)
-        self.assertEqual(len(shown), 2)
-        for found, (arrivals, times) in zip(shown, (([0, 1000], [4000, 6500]), ([0, 1000, 2000], [6000]))):
-            self.files(arrivals, times)
-            done = self.succeed("replay", "arrivals.csv", "--detector", "akka", "--set", "threshold=8", "--set",
-                                "acceptable_heartbeat_pause=3s", "--query", "times.csv", "--unit", "ms", "--format",
-                                "json")
-            self.assertEqual(found, done.out)
+        self.files([0, 1000], [4000, 6500])
+        done = self.succeed("replay", "arrivals.csv", "--detector", "akka", "--set", "threshold=8", "--set",
+                            "acceptable_heartbeat_pause=3s", "--query", "times.csv", "--unit", "ms", "--format", "json")
+        self.assertEqual(shown, [done.out])
 
     def test_an_arrival_at_the_instant_of_the_question_counts_before_it(self):
         self.files([0, 3000, 6001], [2999, 3000, 5999, 6000, 6001])

@@ -66,7 +66,7 @@ class Crashes(Reading):
         self.assertLess(fitted["sender_stalls"]["length_s"]["max"], 70)
         whole, gap = (self.said("tune", name) for name in ("whole.csv", "gap.csv"))
         self.assertNotIn("crash, and", whole)
-        self.assertEqual(gap.split(".")[0], whole.split(".")[0])
+        self.assertEqual(gap.split(". ")[1].split(".")[0], whole.split(".")[0])
 
     def test_the_numbers_of_a_crash_are_no_losses(self):
         self.write("x.csv", "seq,timestamp\n" + lines(f"{n},{EPOCH + 10 * n}" for n in range(2000)

@@ -19,7 +19,7 @@ SHARED_OPTIONS = (
     ("Simulation", "sweep", "--set --seed --jobs --engine --down-to --shard"),
     ("Targets", "tune", "--within --at-most --survives --headroom --prefer"),
     ("Your own detectors", "sweep", "--plugin --program --program-timeout"),
-    ("Reading traces", "inspect", "--column --unit --seq-column --sent-column --rtt --target --clocks"),
+    ("Reading traces", "inspect", "--crash-after --column --unit --seq-column --sent-column --rtt --target --clocks"),
     ("Reading logs", "tune", "--kind --down --up --in --on"),
     ("Replaying traces", "replay", "--detector --deadlines --set --interval --axis"),
     ("Results", "sweep", "--out --no-detection-csv --summary --all --why --no-margins --quiet"),

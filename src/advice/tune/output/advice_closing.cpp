@@ -90,7 +90,7 @@ void AdviceWriter::close_on_recording() {
   if (const auto longest = advice_.record->longest_silence(); longest && !advice_.chosen)
     say(out_.closing,
         fmt::format("In {}, the {}.", watched_text(), longest_text(advice_, *longest)), Need::much);
-  if (is_refuted)
+  if (is_refuted && !advice_.outage_offer)
     say(out_.closing, "Allow more time, or fix the cause of the silences.", Need::much);
   if (advice_.kept_silence) {
     say(out_.closing,

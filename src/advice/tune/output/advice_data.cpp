@@ -279,10 +279,28 @@ void add_evidence(const Advice& advice, Json& out) {
   }
   if (const auto wanted = wanted_record_s(advice))
     out["evidence"]["wanted_record_s"] = portable_number(wanted);
+  if (advice.record) out["evidence"].update(Json::parse(outages_json(advice)));
   out["doubts"] = texts_of(advice.origin.doubts);
 }
 
 }  // namespace
+
+std::string outages_json(const Advice& advice) {
+  const auto listed = [](const std::vector<SilenceEvent>& events) {
+    Json out = Json::array();
+    for (const SilenceEvent& event : events)
+      out.push_back({{"sender", event.is_shared() ? Json(nullptr) : Json(event.sender)},
+                     {"length_s", portable_number(event.length().seconds())}});
+    return out;
+  };
+  Json out{{"taken_for_crashes", listed(advice.origin.crashes.events)},
+           {"possible_outages", nullptr}};
+  if (const auto& offer = advice.outage_offer)
+    out["possible_outages"] = {
+        {"silences", listed(offer->outages.events)},
+        {"crash_after_s", portable_number(offer->outages.crash_after.seconds())}};
+  return out.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
 
 std::string target_text(const systems::Silence& silence) {
   return "survives >= " + (silence.name.empty() ? format_duration(silence.length) : silence.name);

@@ -14,6 +14,7 @@
 #include "report/text/verdict_words.hpp"
 #include "scenario/target_words.hpp"
 #include "tune/output/advice_writer.hpp"
+#include "tune/output/reasons.hpp"
 
 namespace flatline::study {
 namespace {
@@ -94,6 +95,7 @@ std::string comparison_with_silences(const Advice& advice) {
                            : advice.origin.silences.empty() ? Duration{}
                                                             : advice.origin.silences.front();
   if (longest.ns <= 0) return comparison_with_named(advice);
+  if (advice.outage_offer) return "";  // The offer has named the longest silence.
   const std::string opening = "The " + longest_text(advice, longest);
   if (is_counted && one.count->may_be_more) return opening + ".";
   const bool is_outlasted = has_only_pauses(advice) ? longest.seconds() <= *one.survives_s
@@ -104,6 +106,40 @@ std::string comparison_with_silences(const Advice& advice) {
                      is_outlasted ? "outlasts it"
                      : is_close   ? "does not always outlast it"
                                   : "does not outlast it");
+}
+
+std::string outage_step(const Advice& advice) {
+  const OutageOffer& offer = *advice.outage_offer;
+  const PossibleOutages& outages = offer.outages;
+  const std::string next = outages.next ? round_time(outages.next->length().seconds()) : "";
+  std::string out = outages.step();
+  if (offer.candidate) {
+    const Candidate* base = advice.base ? &advice.candidates[*advice.base] : nullptr;
+    out += fmt::format(" Then {} makes {}.", name_of(advice.candidates[*offer.candidate], base),
+                       is_hardly_any(offer.false_alarms)
+                           ? "no false alarm"
+                           : false_alarms_text(std::max(1LL, std::llround(offer.false_alarms))));
+  } else if (outages.next && !outages.are_alarms && advice.system() == nullptr &&
+             advice.choice().detector == "fixed_timeout") {
+    const double enough_s = std::floor(outages.next->length().seconds()) + 1;
+    out += fmt::format(" Then timeout {} makes no false alarm.", format_with_seconds(enough_s));
+  } else if (outages.next) {
+    out += fmt::format(" The longest is then {} ({}).", next, outages.next->name());
+  }
+  if (outages.are_like_others) out += fmt::format(" But the next silence is {}.", next);
+  return out;
+}
+
+// Only the user knows which long silences were crashes, and the whole answer depends on that.
+void AdviceWriter::lead_with_silences() {
+  say(out_.lead, advice_.origin.crashes.sentence());
+  const std::optional<OutageOffer>& offer = advice_.outage_offer;
+  const bool is_told_by_causes = offer && leading_causes() > 0 && offer->outages.are_all_shared();
+  if (offer && !is_told_by_causes)
+    say(out_.lead, offer->outages.sentence() + " " + outage_step(advice_));
+  if (advice_.unexplained) out_.lead.append_range(why_no_wait_helps(advice_));
+  for (std::size_t c = 0; c < leading_causes(); ++c) say(out_.lead, advice_.causes->sentences[c]);
+  if (is_told_by_causes) say(out_.lead, outage_step(advice_));
 }
 
 // Rows without a false alarm look alike, so the reader has to know what tells them apart.
@@ -124,7 +160,7 @@ std::string AdviceWriter::margin_sentence(const Candidate& one) const {
 
 // A record cannot prove what a rare limit needs, but its reader has to plan with some figure.
 std::string AdviceWriter::assumed_need(const Candidate& one) const {
-  if (advice_.standing == Verdict::met || !one.survives_s || advice_.seen ||
+  if (advice_.standing == Verdict::met || !one.survives_s || advice_.seen || advice_.outage_offer ||
       (!is_above_limit(one.monthly.mean) && !is_above_limit(one.estimate)))
     return "";
   const double node_months = recorded_node_months(advice_);

@@ -315,14 +315,18 @@ report::Answer answer_of(const Advice& advice) {
     add_paste(advice, page);
   // On a full screen, optional rows go before the important sentences do.
   constexpr int kFewestRows = 3, kMostRows = 6;
+  // An answer that waits for the user's word on outages is kept short, with room for the hint at
+  // --why.
+  constexpr std::ptrdiff_t kWordsBesideOffer = 146;
+  const std::ptrdiff_t words = advice.outage_offer ? kWordsBesideOffer : PTRDIFF_MAX;
   page.tables = {table_of(advice, kMostRows)};
   for (int rank = kMostRows; rank >= kFewestRows; --rank) {
     page.tables.front() = table_of(advice, rank);
     report::ChartPage trial = page;
     const auto half = sentences.spare.begin() + std::ssize(sentences.spare) / 2;
-    if (fit_screen(trial, {sentences.spare.begin(), half}, advice.origin.remarks)) break;
+    if (fit_screen(trial, {sentences.spare.begin(), half}, advice.origin.remarks, words)) break;
   }
-  fit_screen(page, sentences.spare, advice.origin.remarks);
+  fit_screen(page, sentences.spare, advice.origin.remarks, words);
 
   page.slider = slider_of(advice);
   if (advice.cost_chart) page.charts.push_back(*advice.cost_chart);

@@ -33,8 +33,7 @@ bool is_too_slow(const Advice& advice, const Candidate& one) {
 }  // namespace
 
 Sentences AdviceWriter::write() {
-  if (advice_.unexplained) out_.lead = why_no_wait_helps(advice_);
-  for (std::size_t c = 0; c < leading_causes(); ++c) say(out_.lead, advice_.causes->sentences[c]);
+  lead_with_silences();
   if (leading_causes() == 0 && is_logged_cycle(advice_))
     say(out_.lead, "These alarms come about as fast as the setting can give them. " +
                        other_causes_text(advice_, true));
@@ -51,7 +50,8 @@ Sentences AdviceWriter::write() {
     say(out_.closing, doubt, all_fit || out_.closing.empty() ? Need::always : Need::much);
   if (!all_fit)
     say(out_.closing, fmt::format("There are {} doubts in all; --why shows each.", doubts.size()));
-  for (const std::string& aside : advice_.origin.left_aside) say(out_.closing, aside);
+  for (const std::string& aside : advice_.origin.left_aside)
+    say(out_.closing, aside, advice_.outage_offer ? Need::much : Need::always);
   for (const systems::Conflict& conflict : advice_.conflicts)
     say(out_.closing, conflict.text,
         &conflict == &advice_.conflicts.front() ? Need::always : Need::much);
@@ -83,7 +83,8 @@ void AdviceWriter::lead_with_range() {
 
 void AdviceWriter::lead_with_choice(const Candidate& one) {
   say(out_.lead, advice_.lost_majority);
-  say(out_.lead, headline(one));
+  const bool has_offer = advice_.outage_offer.has_value();
+  say(out_.lead, (has_offer ? "Without that option: " : "") + headline(one));
   for (const std::string& sentence : advice_.on_costs) say(out_.lead, sentence);
   for (const std::string& reason : advice_.reasons) say(out_.lead, reason);
   // If the sentences so far have also spoken of another setting, "it" could be either.
@@ -98,11 +99,12 @@ void AdviceWriter::lead_with_choice(const Candidate& one) {
                   facts_of(advice_, one));
   if (const std::string more = comparison_with_silences(advice_); !more.empty())
     facts += " " + more;
-  say(out_.lead, facts);
+  say(out_.lead, facts, has_offer ? Need::some : Need::always);
   // An offer gives no order, so it has more need of its table and of what was recorded.
-  if (!is_offer_from_record()) say(out_.lead, lost_heartbeats_sentence(one));
+  if (!is_offer_from_record())
+    say(out_.lead, lost_heartbeats_sentence(one), has_offer ? Need::little : Need::always);
   say_other_times(one);
-  const bool is_in_table = is_offer_from_record() ||
+  const bool is_in_table = is_offer_from_record() || has_offer ||
                            (advice_.basis == Basis::assumed && advice_.standing == Verdict::met);
   if (!one.always_suspects || one.monthly.mean)
     say(out_.lead, rate_sentence(one), is_in_table ? Need::little : Need::always);

@@ -1,6 +1,7 @@
 #pragma once
 // Formats false-alarm rates and other phrases that the output of `tune` and `check` shares.
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -90,6 +91,7 @@ void explain_product(const Advice& advice, report::ChartPage& page);
 /// Moves sentences from the summary and the closing into the details, in the order of `spare`,
 /// until the page and `remarks` fit a terminal of 80 x 24. Returns whether they fit.
 bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
-                const std::vector<std::string>& remarks = {});
+                const std::vector<std::string>& remarks = {},
+                std::ptrdiff_t most_words = PTRDIFF_MAX);
 
 }  // namespace flatline::study

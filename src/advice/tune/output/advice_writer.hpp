@@ -47,6 +47,7 @@ class AdviceWriter {
 
   [[nodiscard]] bool has_other_cause() const { return leading_causes() > 0 && !blames_a_node(); }
 
+  void lead_with_silences();
   void lead_with_range();
   void lead_with_choice(const Candidate& one);
   [[nodiscard]] std::string headline_for_axis(const Candidate& one, const std::string& name) const;

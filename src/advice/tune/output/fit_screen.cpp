@@ -1,13 +1,15 @@
 // Shortens an answer of `tune` or `check` until it fits one screen.
 
 #include <algorithm>
+#include <iterator>
+#include <sstream>
 
 #include "tune/output/advice_words.hpp"
 
 namespace flatline::study {
 
 bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
-                const std::vector<std::string>& remarks) {
+                const std::vector<std::string>& remarks, std::ptrdiff_t most_words) {
   // One line is left for the hint at --why, and one for the prompt.
   constexpr std::ptrdiff_t kLines = 22, kMostRemarks = 3;
   std::ptrdiff_t remarked = 0;
@@ -16,8 +18,10 @@ bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
   std::vector<std::string> all = page.summary;
   all.insert(all.end(), page.closing.begin(), page.closing.end());
   const auto fits = [&] {
-    return std::ranges::count(report::plain_text(page), '\n') + std::min(remarked, kMostRemarks) <=
-           kLines;
+    const std::string text = report::plain_text(page);
+    std::istringstream words(text);
+    return std::ranges::count(text, '\n') + std::min(remarked, kMostRemarks) <= kLines &&
+           std::distance(std::istream_iterator<std::string>(words), {}) <= most_words;
   };
   report::TextSection moved{"More on this answer", {}, false};
   for (const std::string& sentence : spare) {

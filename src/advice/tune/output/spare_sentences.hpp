@@ -38,6 +38,9 @@ class SpareSentences {
 /// The warning for a setting that does not outlast a silence that the product itself causes.
 std::string given_up_sentence(const systems::Silence& silence);
 
+/// Offers --crash-after, with what that gives. REQUIRES: Advice::outage_offer.
+std::string outage_step(const Advice& advice);
+
 /// "It survives 2 lost heartbeats in a row." Empty without Candidate::lost.
 std::string lost_heartbeats_sentence(const Candidate& one);
 

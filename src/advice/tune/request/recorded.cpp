@@ -257,6 +257,11 @@ Recorded recorded(const std::vector<FitRequest>& files, const std::vector<std::s
   }
   std::vector<FitRequest> traces = one_for_each_host(files);
   Recorded out;
+  std::vector<TraceInput> senders;
+  for (const FitRequest& trace : traces) {
+    if (trace.input.heard) senders.push_back(trace.input);
+  }
+  out.origin.crashes = crashes_in(senders);
   loading::Overrides overrides = given;
   out.cluster = cluster_in(overrides.set);
   if (system) {

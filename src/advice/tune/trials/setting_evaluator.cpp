@@ -385,6 +385,11 @@ std::optional<double> SettingEvaluator::estimate(Id id) {
   return request_.record->estimate(tried(id), tried(basis_ == Basis::alarms ? today_ : id));
 }
 
+double SettingEvaluator::alarms_apart_from(Duration crash_after, Id id) {
+  return request_.record->alarms_apart_from(crash_after, tried(id),
+                                            tried(basis_ == Basis::alarms ? today_ : id));
+}
+
 std::vector<std::string> SettingEvaluator::cautions(Id id) {
   if (!is_counted_in_record()) return {};
   return request_.record->cautions(tried(id), tried(basis_ == Basis::alarms ? today_ : id),

@@ -96,6 +96,8 @@ class SettingEvaluator {
   std::array<std::int64_t, qos::kCauses> assumed_causes(Id id);
   /// Warnings on what the count of this setting hides, such as one node with most of the alarms.
   std::vector<std::string> cautions(Id id);
+  /// Its false alarms in the record with this --crash-after. REQUIRES: is_counted_in_record().
+  double alarms_apart_from(Duration crash_after, Id id);
   Candidate candidate(Id id, int rank);
   const Tried& tried(Id id);
 

@@ -10,6 +10,9 @@
 #include <tuple>
 #include <vector>
 
+#include "trace/alarms/line_states.hpp"
+#include "trace/alarms/nameless_guess.hpp"
+#include "trace/alarms/whole_names.hpp"
 #include "trace/heartbeats/heartbeat_rows.hpp"
 #include "trace/heartbeats/phrase.hpp"
 #include "trace/text/predicates.hpp"
@@ -20,68 +23,7 @@
 namespace flatline::trace {
 namespace {
 
-const WordList kDownWords("log down"), kUpWords("log up"), kNegations("log negation");
-
-struct Token {
-  std::size_t begin = 0, end = 0;
-  std::string lower;
-};
-
-bool parts_tokens(char c) {
-  return std::string_view(" \t,;\"'()[]{}=").find(c) != std::string_view::npos;
-}
-
-std::vector<Token> tokens_of(std::string_view line, std::size_t from) {
-  constexpr std::size_t kMost = 40;
-  std::vector<Token> out;
-  while (from < line.size() && out.size() < kMost) {
-    if (parts_tokens(line[from])) {
-      ++from;
-      continue;
-    }
-    Token token{from, from, {}};
-    while (token.end < line.size() && !parts_tokens(line[token.end])) ++token.end;
-    from = token.end;
-    while (token.end > token.begin + 1 &&
-           std::string_view(".:!").find(line[token.end - 1]) != std::string_view::npos)
-      --token.end;
-    token.lower = lower_case(line.substr(token.begin, token.end - token.begin));
-    out.push_back(std::move(token));
-  }
-  return out;
-}
-
-// The words of a line that give a node's new state: the tokens `first` to `last`.
-struct State {
-  Sign sign = Sign::down;
-  std::size_t first = 0, last = 0;
-};
-
-std::optional<State> state_in(const std::vector<Token>& tokens) {
-  const auto is_arrow = [](std::string_view word) {
-    return word == "to" || word == "->" || word == "=>" || word == "-->";
-  };
-  const auto is_state = [&](std::size_t i) {
-    return i < tokens.size() && (kUpWords.has(tokens[i].lower) || kDownWords.has(tokens[i].lower));
-  };
-  std::optional<State> out;
-  for (std::size_t i = 0; i < tokens.size(); ++i) {
-    const bool is_up = kUpWords.has(tokens[i].lower);
-    if (!is_up && !kDownWords.has(tokens[i].lower)) continue;
-    // In "from UP to DOWN" the old state is skipped, and the new state beats other state words.
-    const bool is_former = (i > 0 && tokens[i - 1].lower == "from") ||
-                           (is_state(i + 2) && is_arrow(tokens[i + 1].lower));
-    const bool becomes = i > 0 && is_arrow(tokens[i - 1].lower);
-    const bool is_denied = i > 0 && kNegations.has(tokens[i - 1].lower);
-    // "Missing: 0" and "0 failed" are counts.
-    const bool is_count = (i > 0 && tokens[i - 1].lower == "0") ||
-                          (i + 1 < tokens.size() && tokens[i + 1].lower == "0");
-    if (is_former || is_count || (is_denied && !is_up) || (out && !becomes)) continue;
-    out = State{is_up && !is_denied ? Sign::up : Sign::down, i - (is_denied ? 1 : 0), i};
-    if (becomes) break;
-  }
-  return out;
-}
+const WordList kSurelyDown("log surely down"), kCalendar("log calendar");
 
 // Turns the text from `begin` to `end` into a pattern. A token with a digit becomes {*}.
 std::string pattern_between(std::string_view line, const std::vector<Token>& tokens,
@@ -121,11 +63,20 @@ void add_sentences(std::string_view line, std::size_t number, const std::vector<
       if (i == 0 || has_digit(tokens[i - 1].lower)) continue;
       pattern.insert(0, line.substr(tokens[i - 1].begin, tokens[i].begin - tokens[i - 1].begin));
     }
-    Sentence& sentence = out[pattern];
-    sentence.lines[std::string(line.substr(tokens[i].begin, tokens[i].end - tokens[i].begin))]
-        .push_back(number);
-    ++sentence.count;
-    sentence.apart = apart;
+    const auto add = [&](const std::string& text, std::size_t end) {
+      const auto whole = text.starts_with("{node} ") ? whole_name(line, 0, end) : std::nullopt;
+      const std::string_view word = line.substr(tokens[i].begin, tokens[i].end - tokens[i].begin);
+      Sentence& sentence = out[text];
+      std::vector<std::size_t>& lines = sentence.lines[whole ? whole->text : std::string(word)];
+      if (!lines.empty() && lines.back() == number) return;
+      lines.push_back(number);
+      ++sentence.count;
+      sentence.apart = apart;
+    };
+    add(pattern, tokens[i].end);
+    // An address in brackets belongs to the name before it.
+    if (pattern.starts_with("{node}) ") || pattern.starts_with("{node}] "))
+      add(pattern.erase(pattern.find('}') + 1, 1), tokens[i].end + 1);
   }
 }
 
@@ -202,6 +153,18 @@ bool is_borne_out(const Sentence& down, const Sentence& up, const std::vector<do
   return 2 * unnoticed <= outages && away <= kMostAway * nodes * (times.back() - times.front());
 }
 
+// A log may tell only of alarms. Nothing then bears the guess out, so most of its lines have to say
+// "NAME is down" in so many words.
+std::optional<LogWords> words_without_returns(const Sentences& downs, std::size_t lines) {
+  for (const auto down : frequent(downs)) {
+    const std::string& text = down->first;
+    if (down->second.count * 2 > lines && text.starts_with("{node} is ") &&
+        kSurelyDown.has(text.substr(text.rfind(' ') + 1)))
+      return LogWords{"", {{{Sign::down, text, Author::guess}}}};
+  }
+  return std::nullopt;
+}
+
 // The lines in reverse order if the newest comes first; else empty.
 std::vector<std::string_view> oldest_first(std::span<const std::string_view> lines) {
   std::size_t up = 0, down = 0;
@@ -229,7 +192,7 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
   const std::vector<std::string_view> turned = oldest_first(lines);
   if (!turned.empty()) lines = turned;
   Sentences downs, ups;
-  std::size_t state_lines = 0, heartbeats = 0;
+  std::size_t state_lines = 0, up_lines = 0, heartbeats = 0;
   std::vector<double> times;
   std::optional<double> last;
   for (std::size_t i = 0; i < lines.size() && state_lines < kMostLines; ++i) {
@@ -242,17 +205,21 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
     std::vector<Token> tokens = tokens_of(line, stamp ? stamp->end : 0);
     // The time may follow the sentence. Rows of a table and JSON have readers of their own.
     // A stamp takes any word before its digits for a weekday.
-    if (stamp && !state_in(tokens) && line.find(' ') < stamp->begin && !line.starts_with('{'))
+    if (stamp && !state_in(tokens) && line.find(' ') < stamp->begin && !line.starts_with('{')) {
       tokens = tokens_of(line.substr(0, line.find_first_of("0123456789", stamp->begin)), 0);
+      while (!tokens.empty() && kCalendar.has(tokens.back().lower)) tokens.pop_back();
+    }
     const auto state = state_in(tokens);
     if (!state) {
       heartbeats += tells_of_heartbeat(line) ? 1U : 0U;
       continue;
     }
     ++state_lines;
+    up_lines += state->sign == Sign::up ? 1U : 0U;
     add_sentences(line, i, tokens, *state, state->sign == Sign::down ? downs : ups);
   }
-  if (state_lines < 4 || heartbeats > state_lines) return std::nullopt;
+  if (heartbeats > state_lines) return std::nullopt;
+  if (state_lines < 4) return nameless_words(lines);
   std::optional<Alternation> best;
   LogWords out;
   const auto all_ups = frequent(ups);
@@ -266,10 +233,13 @@ std::optional<LogWords> guessed_words(std::span<const std::string_view> lines) {
           !is_borne_out(down->second, up->second, times))
         continue;
       best = turns;
-      out.tellings = {{{Sign::down, down->first}, {Sign::up, up->first}}};
+      out.tellings = {
+          {{Sign::down, down->first, Author::guess}, {Sign::up, up->first, Author::guess}}};
     }
   }
-  return best ? std::optional(std::move(out)) : std::nullopt;
+  if (best) return out;
+  if (auto nameless = nameless_words(lines)) return nameless;
+  return up_lines * 3 < state_lines ? words_without_returns(downs, times.size()) : std::nullopt;
 }
 
 }  // namespace flatline::trace

@@ -13,8 +13,8 @@ namespace flatline::trace {
 bool says_down(std::string_view text);
 
 /// Finds two patterns that differ in a word such as "dead" and "alive", and that alternate for the
-/// same nodes. Nothing if there is no such pair, if the times of the lines do not bear it out, or
-/// if most lines report heartbeats.
+/// same nodes, or without a name. In a log of nothing but alarms, one pattern will do. Nothing if
+/// there is none, if the times of the lines do not bear it out, or if most lines report heartbeats.
 std::optional<LogWords> guessed_words(std::span<const std::string_view> lines);
 
 }  // namespace flatline::trace

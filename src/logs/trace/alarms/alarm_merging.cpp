@@ -204,14 +204,15 @@ bool shows_restarts(const Signs& signs, const std::vector<bool>& is_named) {
   return !std::includes(judging.begin(), judging.end(), only_starting.begin(), only_starting.end());
 }
 
-Fate fate_of(const SeenAlarm& alarm, bool tells_ends) {
+Fate fate_of(const SeenAlarm& alarm, bool tells_ends, const AlarmLog& log) {
   if (alarm.planned) return Fate::planned;
   if (!tells_ends) return Fate::unknown;
   if (alarm.has_only_left) return Fate::planned;
   if (alarm.restarted) return Fate::crashed;
   // No line has to report that a former leader is back.
   if (alarm.is_change && (!alarm.is_back || alarm.is_repeated)) return Fate::unknown;
-  if (alarm.has_length && alarm.end - alarm.begin > kLongestAbsence.ns) return Fate::crashed;
+  if (alarm.has_length && alarm.end - alarm.begin > log.crash_after.value_or(kLongestAbsence).ns)
+    return Fate::crashed;
   return alarm.is_back ? Fate::alive : Fate::open;
 }
 
@@ -235,7 +236,8 @@ void note_symptoms(const Signs& signs, AlarmLog& log) {
 std::int64_t nodes_named(const Signs& signs) {
   std::vector<bool> is_node(signs.names.size(), false);
   for (const NodeSign& sign : signs.all) {
-    if (!sign.is_self && sign.sign != Sign::symptom) is_node[sign.node] = true;
+    if ((!sign.is_self || signs.capabilities.is_nameless) && sign.sign != Sign::symptom)
+      is_node[sign.node] = true;
   }
   return std::count(is_node.begin() + 1, is_node.end(), true);
 }
@@ -260,7 +262,7 @@ void list_alarms(const Signs& signs, std::vector<SeenAlarm> alarms, AlarmLog& lo
     alarm.has_length = seen.has_length;
     alarm.length_ns =
         seen.has_length || seen.is_repeated ? seen.end - seen.begin : kLongestAbsence.ns;
-    alarm.fate = fate_of(seen, tells_only_crashes ? seen.restarted : log.tells_ends);
+    alarm.fate = fate_of(seen, tells_only_crashes ? seen.restarted : log.tells_ends, log);
     alarm.by_absence = alarm.fate == Fate::crashed && !seen.restarted;
     alarm.beyond_timeout = seen.beyond_timeout;
     log.alarms.push_back(std::move(alarm));
@@ -283,12 +285,13 @@ void build_alarms(Signs signs, std::int64_t last_ns, AlarmLog& log) {
   blame_cut_off(signs, alarms);
   std::vector<SeenAlarm> without_act = take_those_without_act(signs, alarms);
   merge_views(without_act);
-  log.without_act = std::ranges::count_if(
-      without_act, [](const SeenAlarm& alarm) { return fate_of(alarm, true) == Fate::alive; });
+  log.without_act = std::ranges::count_if(without_act, [&](const SeenAlarm& alarm) {
+    return fate_of(alarm, true, log) == Fate::alive;
+  });
   merge_views(alarms);
   log.tells_ends = log.tells_ends && tells_ends(signs, alarms);
-  const std::int64_t repeated = std::ranges::count_if(alarms, [](const SeenAlarm& alarm) {
-    return alarm.is_repeated && !alarm.is_change && fate_of(alarm, true) == Fate::alive;
+  const std::int64_t repeated = std::ranges::count_if(alarms, [&](const SeenAlarm& alarm) {
+    return alarm.is_repeated && !alarm.is_change && fate_of(alarm, true, log) == Fate::alive;
   });
   // A log with alarms but without a change of the leader counts as an ordinary log of alarms.
   if (log.leader_changed_at_ns.empty() && !alarms.empty()) log.is_of_leader = false;

@@ -8,6 +8,8 @@
 
 #include "flatline/base/check.hpp"
 #include "flatline/base/time.hpp"
+#include "trace/alarms/near_lines.hpp"
+#include "trace/alarms/whole_names.hpp"
 #include "trace/text/wrappers.hpp"
 #include "trace/time/decimal.hpp"
 
@@ -64,9 +66,9 @@ bool is_front(std::string_view line, std::size_t place) {
 }  // namespace
 
 void SignMatcher::take_ends(std::string_view& text, Parsed& out) {
-  constexpr std::string_view kSelf = "{self}", kAbove = "{above}", kAgo = "s ago}", kFor = "{for ";
-  out.is_self = text.starts_with(kSelf);
-  if (out.is_self) text.remove_prefix(kSelf.size());
+  constexpr std::string_view kAbove = "{above}", kAgo = "s ago}", kFor = "{for ";
+  out.is_self = text.starts_with(kSelfMark);
+  if (out.is_self) text.remove_prefix(kSelfMark.size());
   out.is_of_above = text.starts_with(kAbove);
   if (out.is_of_above) text.remove_prefix(kAbove.size());
   out.at_front = text.starts_with('^');
@@ -149,6 +151,18 @@ SignMatcher::Parsed SignMatcher::parse(std::string_view text) {
   return out;
 }
 
+bool names_a_node(std::string_view pattern) {
+  const SignMatcher::Parsed parsed = SignMatcher::parse(pattern);
+  const auto has_name = [](const SignMatcher::Run& run) {
+    return std::ranges::any_of(run, [](const SignMatcher::Piece& piece) {
+      return piece.placeholder >= SignMatcher::Placeholder::node &&
+             piece.placeholder <= SignMatcher::Placeholder::nodes;
+    });
+  };
+  return parsed.is_self || parsed.is_of_above || std::ranges::any_of(parsed.once, has_name) ||
+         std::ranges::any_of(parsed.each, has_name);
+}
+
 std::optional<Problem> problem_of_pattern(const SignPattern& pattern) {
   const SignMatcher::Parsed parsed = SignMatcher::parse(pattern.text);
   Problem problem;
@@ -161,25 +175,23 @@ std::optional<Problem> problem_of_pattern(const SignPattern& pattern) {
     problem.message = "no {id} stands in the place of the value";
   if (!problem.message.empty()) return problem;
   std::size_t longest = 0;
-  bool has_node = parsed.is_self || parsed.is_of_above;
   bool is_open = false;
   for (const auto* runs : {&parsed.once, &parsed.each}) {
     for (const SignMatcher::Run& run : *runs) {
       for (std::size_t i = 0; i < run.size(); ++i) {
         longest = std::max(longest, run[i].text.size());
-        const auto placeholder = run[i].placeholder;
-        has_node = has_node || (placeholder >= SignMatcher::Placeholder::node &&
-                                placeholder <= SignMatcher::Placeholder::nodes);
         is_open = is_open || (run.size() == 1 && run[i].text.empty());
       }
     }
   }
-  if (longest < 3 || is_open) {
+  // A whole word may be as short as "Up".
+  const std::size_t least = parsed.is_self && pattern.author != Author::product ? 2 : 3;
+  if (longest < least || is_open) {
     problem.message = "there is too little text beside the names";
     problem.expected = "what always stands in such a line: \"{node} is DOWN\"";
     return problem;
   }
-  if (!has_node && is_of_node(pattern.sign)) {
+  if (!names_a_node(pattern.text) && is_of_node(pattern.sign)) {
     problem.message = "it does not say which node is meant";
     problem.expected = "{node} where its name stands: \"{node} is DOWN\"";
     return problem;
@@ -188,7 +200,7 @@ std::optional<Problem> problem_of_pattern(const SignPattern& pattern) {
 }
 
 SignMatcher::SignMatcher(const SignPattern& pattern)
-    : sign_(pattern.sign), allows_blanks_(pattern.allows_blanks) {
+    : sign_(pattern.sign), author_(pattern.author) {
   Parsed parsed = parse(pattern.text);
   FLATLINE_CHECK(parsed.problem.empty(), "the pattern was looked at before");
   once_ = std::move(parsed.once);
@@ -262,7 +274,7 @@ bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& a
       continue;
     }
     const std::string& next = run[i + 1].text;
-    std::size_t gaps = allows_blanks_ ? kMostGaps : 0;
+    std::size_t gaps = author_ == Author::user ? kMostGaps : 0;
     for (; here < reach && !line.substr(here).starts_with(next); ++here) {
       if (piece.placeholder == Placeholder::name) continue;
       // The name begins behind the last copy of the text before it.
@@ -271,6 +283,10 @@ bool SignMatcher::match_at(const Run& run, std::string_view line, std::size_t& a
         return false;
     }
     if (here == begin || !line.substr(here).starts_with(next)) return false;
+    // "Mail Server (192.0.2.9) is DOWN" is no line of HAProxy: the brackets follow a name.
+    if (author_ == Author::product && piece.text.ends_with(' ') && line[begin] == '(' &&
+        line[here - 1] == ')')
+      return false;
     keep(piece.placeholder, line.substr(begin, here - begin), captures);
   }
   at = here;
@@ -288,11 +304,19 @@ bool SignMatcher::match_run(const Run& run, std::string_view line, std::size_t& 
     std::size_t here = found;
     std::size_t front = found;
     if (name_first) {
-      while (front > at && found - front < kLongestName && begins_name(line[front - 1])) --front;
-      if (front == found) continue;
-      keep(run.front().placeholder, line.substr(front, found - front), now);
+      const bool may_be_whole = author_ != Author::product && text.starts_with(' ') &&
+                                run.front().placeholder == Placeholder::node;
+      if (const auto whole = may_be_whole ? whole_name(line, at, found) : std::nullopt) {
+        front = whole->begin;
+        now.node += (now.node.empty() ? "" : ":") + whole->text;
+      } else {
+        while (front > at && found - front < kLongestName && begins_name(line[front - 1])) --front;
+        if (front == found) continue;
+        keep(run.front().placeholder, line.substr(front, found - front), now);
+      }
       if (!match_at(Run(run.begin() + 1, run.end()), line, here, now)) continue;
-    } else if (!match_at(run, line, here, now)) {
+    } else if (!match_at(run, line, here, now) ||
+               (is_self_ && author_ != Author::product && !stands_alone(line, found, here))) {
       continue;
     }
     captures = std::move(now);

@@ -43,6 +43,7 @@ class SignMatcher {
   static void keep(Placeholder placeholder, std::string_view text, Captures& captures);
   void add(const Captures& captures, std::vector<SignSeen>& seen) const;
 
+  friend bool names_a_node(std::string_view pattern);
   friend std::optional<Problem> problem_of_pattern(const SignPattern& pattern);
   struct Parsed {
     std::vector<Run> once, each;
@@ -57,7 +58,8 @@ class SignMatcher {
 
   Sign sign_;
   std::vector<Run> once_, each_;  // `each_` is matched repeatedly behind `once_`
-  bool at_front_ = false, is_self_ = false, allows_blanks_ = false;
+  bool at_front_ = false, is_self_ = false;
+  Author author_;
   std::int64_t ago_ns_ = 0;
 };
 

@@ -74,6 +74,7 @@ struct LogCapabilities {
   bool names_roles = false;      ///< A node is a role, which several nodes may have in turn.
   bool may_go_blind = false;     ///< A log shows alarms only while its writer has a role.
   bool refers_above = false;     ///< A verdict without a node is about the last `named` node.
+  bool is_nameless = false;      ///< Each writer watches one thing, and does not name it.
 };
 
 /// Everything that the files say about their nodes.

@@ -104,10 +104,17 @@ constexpr bool is_of_node(Sign sign) {
          (sign < Sign::starts || (sign >= Sign::joins && sign <= Sign::address));
 }
 
+inline constexpr std::string_view kSelfMark = "{self}";
+
+/// Who wrote a pattern. Unless it is a product's, a name at its front may have several words and an
+/// address, and a pattern without a name matches only whole words. In the user's, a name with text
+/// on both sides may have several words too.
+enum class Author : std::uint8_t { product, user, guess };
+
 struct SignPattern {
   Sign sign = Sign::down;
   std::string text;
-  bool allows_blanks = false;  ///< A name with text on both sides may have several words.
+  Author author = Author::product;
 };
 
 /// One set of patterns for the state of nodes. If a log reports each change in several lines that
@@ -131,6 +138,9 @@ struct LogWords {
 
 /// Why the text is no valid pattern, or nothing. The problem has no file or line.
 std::optional<Problem> problem_of_pattern(const SignPattern& pattern);
+
+/// Whether a pattern has a placeholder for a node, or {self}.
+bool names_a_node(std::string_view pattern);
 
 /// What a line says of one node. Valid as long as the line.
 struct SignSeen {

@@ -25,10 +25,10 @@ namespace flatline::trace {
 /// What became of a node that was called dead.
 enum class Fate : std::uint8_t {
   alive,    ///< It came back without a restart: a false alarm.
-  crashed,  ///< It had restarted, or stayed away for more than an hour.
+  crashed,  ///< It had restarted, or stayed away for too long.
   planned,  ///< It was taken out on purpose: a drain, an upgrade, a scale-down.
   unknown,  ///< The format does not show when nodes are back.
-  open,     ///< The record ends within an hour, and the node is not back yet.
+  open,     ///< The record ends before that, and the node is not back yet.
 };
 
 struct Alarm {
@@ -71,7 +71,7 @@ struct OwnLog {
   std::string path;  ///< Without its rotation.
 };
 
-/// Longer absences count as crashes.
+/// Longer absences count as crashes, unless the user names another time.
 inline constexpr Duration kLongestAbsence = hours(1);
 
 /// The most `dials` and `releases` that are kept for a log.
@@ -110,6 +110,7 @@ struct AlarmLog {
   bool is_of_lease = false;  ///< Its alarms are losses of a lease, which only a holder can have.
   TellingLimits limits{};    ///< Of the lines that were read.
   std::vector<Regularity> regularities{};
+  std::optional<Duration> crash_after{};  ///< In place of kLongestAbsence.
 
   [[nodiscard]] std::int64_t count(Fate fate) const;
   /// How long each false alarm took, in nanoseconds, by beginning. Those without a length are left

@@ -49,6 +49,7 @@ LogScanner::LogScanner(std::vector<LogWords> products, const std::vector<LogWord
       of_failures_(first_guest_ + guests.size()),
       unknown_(static_cast<std::size_t>(std::ranges::find(products, "", &LogWords::name) -
                                         products.begin())),
+      near_(products),
       finder_(with_failures(std::move(products), guests)),
       names_(names) {}
 
@@ -90,6 +91,8 @@ void LogScanner::take(std::string_view line, std::int64_t number) {
     if (one.product < first_guest_ && !is_addition(one.seen.front().sign))
       message_at = std::max({message_at, one.begin, std::size_t{1}});
   }
+  if (message_at == 0 && near_.is_near(line) && log_.near_lines++ == 0)
+    log_.first_near_line = std::to_string(number) + ": " + quoted_line(line, KeptPart::end);
   const Wrapping wrapping = wrapping_of(line);
   auto moment = log_.times.at(line, wrapping, message_at);
   // The known products write the time first, but another program may write it anywhere.

@@ -10,6 +10,7 @@
 
 #include "trace/alarms/alarm_forms.hpp"
 #include "trace/alarms/alarm_signs.hpp"
+#include "trace/alarms/near_lines.hpp"
 #include "trace/time/coverage.hpp"
 #include "trace/time/line_times.hpp"
 
@@ -44,6 +45,8 @@ struct ScannedLog {
   std::vector<std::uint32_t> cuts;
   std::int64_t lines = 0;                        ///< Without blank lines.
   std::int64_t failures = 0, first_failure = 0;  ///< Lines with a phrase of failure (words.txt).
+  std::int64_t near_lines = 0;  ///< That nearly fit a given or guessed pattern for alarms.
+  std::string first_near_line;  ///< Its number and its text.
   LineTimes times;
   std::array<Coverage, 3> coverage;          ///< By Dating.
   std::optional<std::int64_t> journal_ends;  ///< From the header of journalctl, since 1970.
@@ -78,6 +81,7 @@ class LogScanner {
   // last.
   std::size_t first_guest_, of_failures_;
   std::size_t unknown_;  // the given or guessed patterns, if there are any
+  NearLines near_;
   SignFinder finder_;
   Names& names_;
   std::map<std::string, std::string> zones_;

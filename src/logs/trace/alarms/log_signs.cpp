@@ -86,6 +86,8 @@ LogCapabilities capabilities_of(const Telling& telling) {
         out.names_addresses || pattern.text.find("{address}") != std::string::npos;
     out.names_roles = out.names_roles || pattern.sign == Sign::holder;
     out.may_go_blind = out.may_go_blind || pattern.sign == Sign::blind;
+    out.is_nameless = out.is_nameless ||
+                      (pattern.author != Author::product && pattern.text.starts_with(kSelfMark));
     out.refers_above = out.refers_above || pattern.text.starts_with("{above}");
   }
   // The connections of a client that hangs are closed one by one.
@@ -167,7 +169,8 @@ SignsRead signs_of(std::vector<ScannedLog> logs, const ProductMatch& match, cons
     auto& of_path = observers[path];
     for (std::size_t s = begin; s < signs.all.size(); ++s) {
       NodeSign& sign = signs.all[s];
-      const std::string& name = log.writers[sign.observer];
+      // What looks like the name of a writer may be a part of such a line: "Link down: no route".
+      const std::string& name = log.writers[signs.capabilities.is_nameless ? 0 : sign.observer];
       const auto part =
           std::upper_bound(log.cuts.begin(), log.cuts.end(), sign.line) - log.cuts.begin();
       const auto [place, is_new] = of_path.try_emplace({name, part}, signs.observers.size());

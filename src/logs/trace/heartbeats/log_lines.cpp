@@ -9,6 +9,7 @@
 #include "trace/table/columns.hpp"
 #include "trace/text/vocabulary.hpp"
 #include "trace/text/wrappers.hpp"
+#include "trace/time/log_stamps.hpp"
 #include "trace/time/stamps.hpp"
 
 namespace flatline::trace {
@@ -234,7 +235,8 @@ bool has_times_within(std::span<const std::string_view> lines, const TableShape&
 }
 
 std::optional<StampAt> stamp_of_event(std::string_view line) {
-  const auto first = find_late_stamp(line, 0);
+  auto first = find_late_stamp(line, 0);
+  if (first) add_date_beside(line, *first);
   std::size_t from = 0;
   for (auto found = first; found;) {
     // "since" dates the event, unless a later time follows. A stamp may take it for a weekday.

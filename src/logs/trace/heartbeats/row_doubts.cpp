@@ -26,6 +26,7 @@ void RowDoubts::add_gap(std::int64_t ns, std::int64_t missing, const Passed& pas
   ++same.count;
   same.sum_ns += static_cast<double>(ns);
   same.other_words += passed.other_words - before_last_.other_words;
+  same.unexplained += passed.all - passed.failures - (before_last_.all - before_last_.failures);
   missing_ += static_cast<double>(missing);
 }
 
@@ -50,6 +51,29 @@ double RowDoubts::quartile_ns(std::int64_t which) const {
     if (below * 4 >= all * which) return gaps_[i].sum_ns / static_cast<double>(gaps_[i].count);
   }
   return 0;
+}
+
+// Silences that have about a line for each missing heartbeat, in a log that has few other lines.
+// Each length is looked at by itself, because real silences would outweigh these.
+std::optional<Doubt> RowDoubts::doubt_on_filled_silences(double usual_ns) const {
+  constexpr std::int64_t kFewest = 10;
+  Gaps ordinary, filled;
+  for (const Gaps& some : gaps_) {
+    const auto count = static_cast<double>(some.count);
+    const bool is_ordinary = some.sum_ns <= 1.5 * usual_ns * count;
+    if (!is_ordinary && 2 * static_cast<double>(some.unexplained) <= some.sum_ns / usual_ns - count)
+      continue;
+    Gaps& sum = is_ordinary ? ordinary : filled;
+    sum.count += some.count;
+    sum.other_words += some.other_words;
+    sum.unexplained += some.unexplained;
+  }
+  if (filled.unexplained < kFewest || ordinary.unexplained * 4 > ordinary.count)
+    return std::nullopt;
+  return Doubt{std::to_string(filled.unexplained) +
+                   " lines within the silences are left out, though they name no failure. They may "
+                   "be heartbeats in another form; see inspect --lines.",
+               false, filled.other_words * 2 > filled.unexplained};
 }
 
 std::vector<Doubt> RowDoubts::finish(const Passed& passed, std::int64_t step_ns) const {
@@ -114,6 +138,8 @@ std::vector<Doubt> RowDoubts::finish(const Passed& passed, std::int64_t step_ns)
     out.push_back({number(silences.other_words) +
                        " lines within the silences may tell of heartbeats in other words.",
                    false, true});
+  else if (auto doubt = doubt_on_filled_silences(usual))
+    out.push_back(*std::move(doubt));
   return out;
 }
 

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "trace/heartbeats/arrivals.hpp"
@@ -37,9 +38,11 @@ class RowDoubts {
   struct Gaps {
     std::int64_t count = 0, other_words = 0;
     double sum_ns = 0;
+    std::int64_t unexplained = 0;  ///< Lines within them that report no failure.
   };
   /// The mean length of the gaps around a quartile, without those of 0. 2 gives the median.
   [[nodiscard]] double quartile_ns(std::int64_t which) const;
+  [[nodiscard]] std::optional<Doubt> doubt_on_filled_silences(double usual_ns) const;
 
   std::array<Gaps, 256> gaps_{};  // a histogram with four bins for each power of two
   std::int64_t arrivals_ = 0, first_line_ = 0, last_line_ = 0;

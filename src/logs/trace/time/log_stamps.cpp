@@ -90,8 +90,35 @@ std::optional<StampAt> behind_prefix_of_go(std::string_view line, std::size_t fr
 
 }  // namespace
 
+void add_date_beside(std::string_view line, StampAt& found) {
+  constexpr std::string_view kOfDate = "0123456789-/.", kBetweenFields = ",;|\t \"";
+  constexpr std::size_t kShortestDate = 6, kNone = std::string_view::npos;
+  if (found.stamp.has_date) return;
+  std::string_view clock = line.substr(found.begin, found.end - found.begin);
+  // In "17:08:37,2026-11-04", the digits behind the comma are no fraction.
+  if (found.end < line.size() && kOfDate.contains(line[found.end]))
+    clock = clock.substr(0, clock.find(','));
+  const auto takes = [&](std::size_t begin, std::size_t end) {
+    if (end < begin + kShortestDate) return false;
+    const std::string_view date = line.substr(begin, end - begin);
+    if (all_digits(date)) return false;
+    const std::string whole = std::string(date) + " " + std::string(clock);
+    std::string_view text = whole;
+    const auto stamp = take_stamp(text);
+    if (!stamp || !stamp->has_year || !text.empty()) return false;
+    found = {*stamp, std::min(begin, found.begin), std::max(end, found.end)};
+    return true;
+  };
+  const std::size_t before = line.substr(0, found.begin).find_last_not_of(kBetweenFields) + 1;
+  if (takes(line.substr(0, before).find_last_not_of(kOfDate) + 1, before)) return;
+  const std::size_t behind = line.find_first_not_of(kBetweenFields, found.begin + clock.size());
+  if (behind != kNone)
+    takes(behind, std::min(line.find_first_not_of(kOfDate, behind), line.size()));
+}
+
 std::optional<StampAt> find_log_stamp(std::string_view line, std::size_t from, std::size_t reach) {
   auto found = find_stamp(line, from, reach);
+  if (found) add_date_beside(line, *found);
   if (found && found->stamp.has_date) return found;
   if (found && found->begin >= from + 6) {
     add_date_of_glog(line, *found);

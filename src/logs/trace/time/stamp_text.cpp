@@ -53,6 +53,7 @@ class StampReader {
 
   std::optional<Stamp> read_epoch();
   std::optional<Day> read_day(bool& named);
+  std::optional<Day> read_day_behind_weekday();
   std::optional<Day> read_day_of_numbers();
   std::optional<Day> read_day_behind_month(std::int64_t month);
   std::optional<Clock> read_clock(bool behind_day);
@@ -186,11 +187,13 @@ std::optional<Day> StampReader::read_day_of_numbers() {
   const char mark = front();
   if (mark == ' ' && length <= 2) {  // "1 Dec 2026", "1. Dez. 2026"
     take_blanks();
+    if (text_.starts_with("de ")) skip(3);  // "1 de diciembre de 2026"
     const auto month = month_of(take_word());
     take('.');
     if (!month) return std::nullopt;
     Day day{0, *month, first};
     const StampReader before = *this;
+    if (text_.starts_with(" de ")) skip(3);
     if (take_blanks() && digits() == 4) {
       day.year = take_digits(4);
     } else {
@@ -240,25 +243,28 @@ std::optional<Day> StampReader::read_day_behind_month(std::int64_t month) {
   return day;
 }
 
-std::optional<Day> StampReader::read_day(bool& named) {
-  named = false;
-  if (is_digit(front())) return read_day_of_numbers();
-  if (!is_letter_byte(front())) return std::nullopt;
-  const StampReader before = *this;
-  const std::string_view word = take_word();
-  if (const auto month = month_of(word)) {
-    if (auto day = read_day_behind_month(*month)) return day;
-    *this = before;
-    take_word();  // "Mar" is Tuesday in Italian
-  }
-  // The day of the week.
-  named = true;
-  if (word.size() > 12) return std::nullopt;
+std::optional<Day> StampReader::read_day_behind_weekday() {
+  if (text_.starts_with("-feira")) skip(6);
   take('.');
   take(',');
   if (!take_blanks()) return std::nullopt;
   if (is_digit(front())) return read_day_of_numbers();
   const auto month = month_of(take_word());
+  return month ? read_day_behind_month(*month) : std::nullopt;
+}
+
+// "mar" is Tuesday in many languages, so a word is a month only if no whole date follows it.
+std::optional<Day> StampReader::read_day(bool& named) {
+  named = false;
+  if (is_digit(front())) return read_day_of_numbers();
+  if (!is_letter_byte(front())) return std::nullopt;
+  const std::string_view word = take_word();
+  const StampReader behind_word = *this;
+  const auto day = word.size() <= 12 ? read_day_behind_weekday() : std::nullopt;
+  named = day.has_value();
+  if (day) return day;
+  *this = behind_word;
+  const auto month = month_of(word);
   return month ? read_day_behind_month(*month) : std::nullopt;
 }
 
