@@ -218,7 +218,7 @@ bool read_into(Context& context, const Spot& spot, const KeyInfo& key, Duration&
     return context.refuse(spot, describe(node) + " is a range, but this is one fixed time",
                           "one duration, or in an axis a list of both ends: " +
                               std::string(node.text).replace(node.text.find(".."), 2, ",") +
-                              ". A range can be the length of a fault at random times");
+                              ". A range can be the length of a fault");
   const auto value = parse_duration(node.text);
   if (!value) return context.refuse(spot, value.problems().front());
   if (key.above_min && value.value().ns == 0)

@@ -83,7 +83,7 @@ Duration longest_absence(const TraceInput& sender, Duration usual_gap) {
       (!sender.heard || sender.heard->arrivals.size() >= kFewBeats))
     fail(kUsage,
          fmt::format("{}: --crash-after {} would take ordinary gaps for crashes, because {} sends "
-                     "every {}; expected at least two intervals",
+                     "every {}; expected at least 1.5 intervals",
                      sender.path, format_duration(limit), name_of(sender), length_text(usual_gap)));
   return limit;
 }

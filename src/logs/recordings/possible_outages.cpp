@@ -71,6 +71,14 @@ std::optional<PossibleOutages> outages_among(const SplitEvents& split, std::int6
   const auto too_long = static_cast<std::size_t>(std::ranges::count_if(
       split.events, [&](const SilenceEvent& event) { return event.length() > limit; }));
   std::size_t count = split.far_apart(std::min(few, too_long));
+  // Deployments restart every node, perhaps several times. So many short silences are pauses.
+  constexpr std::size_t kMostRestarts = 100;
+  constexpr Duration kShortestRestart = seconds(30);
+  for (std::size_t many = std::min(std::max(kMostRestarts, few), too_long); many > few; --many) {
+    if (!split.parts(many, kFarApart) || split.shortest_above(many) < kShortestRestart) continue;
+    count = many;
+    break;
+  }
   // A silence that is like the rest is named only if there is no clearer case.
   if (time_limit && !must_stand_apart && too_long > 0 && too_long <= few &&
       split.parts(too_long, count > 0 ? kNearlyAsLong : kAsLong))

@@ -1,4 +1,5 @@
-// Silences belong together if they begin within two intervals, and have much the same length.
+// Silences belong together if they overlap, begin within two intervals, and have much the same
+// length.
 
 #include "recordings/silence_events.hpp"
 
@@ -36,14 +37,15 @@ std::string SilenceEvent::name() const {
 
 std::vector<SilenceEvent> events_of(std::vector<Silence> silences,
                                     const std::vector<HeardSender>& senders) {
-  Duration near{};
-  for (const HeardSender& sender : senders) near = std::max(near, sender.interval * 2);
+  Duration slowest{};
+  for (const HeardSender& sender : senders) slowest = std::max(slowest, sender.interval);
   std::ranges::stable_sort(silences, {}, &Silence::from);
   std::vector<std::size_t> by_length(silences.size());
   std::ranges::iota(by_length, 0UZ);
   std::ranges::stable_sort(by_length, std::greater<>(),
                            [&](std::size_t i) { return silences[i].length(); });
   std::vector<bool> is_taken(silences.size());
+  std::vector<std::size_t> last_joined(senders.size(), SIZE_MAX);  // by sender: which silence
   std::vector<SilenceEvent> out;
   for (const std::size_t longest : by_length) {
     if (is_taken[longest]) continue;
@@ -51,12 +53,19 @@ std::vector<SilenceEvent> events_of(std::vector<Silence> silences,
     const Silence& first = silences[longest];
     std::vector<Silence> parts{first};
     std::vector<std::size_t> places;
+    last_joined[first.node] = longest;
+    const Duration near = std::min(slowest * 2, first.length());
     auto i = static_cast<std::size_t>(
         std::ranges::lower_bound(silences, first.from - near, {}, &Silence::from) -
         silences.begin());
     for (; i < silences.size() && silences[i].from <= first.from + near; ++i) {
       const Silence& other = silences[i];
-      if (is_taken[i] || other.node == first.node || other.length() * 2 < first.length()) continue;
+      const Duration apart = std::max(other.from - first.from, first.from - other.from);
+      if (is_taken[i] || last_joined[other.node] == longest ||
+          other.length() * 2 < first.length() || other.to <= first.from || other.from >= first.to ||
+          apart > std::max(senders[first.node].interval, senders[other.node].interval) * 2)
+        continue;
+      last_joined[other.node] = longest;
       parts.push_back(other);
       places.push_back(i);
     }

@@ -39,12 +39,14 @@ std::optional<Problem> take_alarms(FilesRead& read, const ObserveOptions& option
   const bool is_nameless = signs->signs.capabilities().is_nameless;
   signs->log.crash_after = options.crash_after;
   signs->signs.write_to(signs->log);
-  if (read.has_guess && !read.of_form && signs->log.product.empty() && signs->log.nodes == 1 &&
-      !is_nameless)
+  if (read.has_guess && !read.of_form && signs->log.product.empty() && signs->log.nodes == 1)
     signs->log.doubts.push_back(
         {"The sentences of this log were guessed, and they name only one thing. It may be no node. "
          "Check them with --lines.",
          false, true});
+  if (is_nameless && options.words.are_given)
+    signs->log.repairs.push_back(
+        {"taken for one node: all lines, because the patterns have no {node}", 0, 0});
   out.alarms = std::move(signs->log);
   return std::nullopt;
 }

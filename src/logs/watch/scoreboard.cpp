@@ -101,7 +101,8 @@ void Scoreboard::count(std::size_t place, const sim::Arrival& beat, LocalInstant
   const bool is_guessed =
       is_judged && !is_crash && silence < to - from && sender.last <= guessed_from_;
   if (is_crash) {
-    ++crashes_;
+    // A time in which the log was off is no silence of the sender.
+    if (silence > longest_absence(usual, crash_after_)) ++crashes_;
     crashed_s_ += silence.seconds();
     absent_.add(from, to, -1);
   }

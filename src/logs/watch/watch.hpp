@@ -24,9 +24,9 @@ struct WatchRequest {
   trace::ArrivalOptions columns;
   ReplayRequest candidates;  ///< Without a detector: fixed timeouts.
   std::vector<scenario::Target> targets;
-  std::optional<Duration> off_after;  ///< If all are silent for longer, the log was off.
+  std::optional<Duration> off_after;    ///< If all are silent for longer, the log was off.
   std::optional<Duration> crash_after;  ///< A longer silence of a sender is a crash.
-  std::string metrics;                ///< The address for Prometheus; empty: no server.
+  std::string metrics;                  ///< The address for Prometheus; empty: no server.
   WatchOutput output = WatchOutput::lines;
   std::function<void(const std::string&)> print;   ///< Takes the output, piece by piece.
   std::function<void(const std::string&)> remark;  ///< Takes what the user should know at once.

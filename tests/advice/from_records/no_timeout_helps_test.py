@@ -146,7 +146,7 @@ class Recordings(Answers):
         told = self.ask("inspect", self.record([(300, 70), (900, 600)]))
         self.assertEqual(told["causes"]["at_once"], {"times": 2, "longest_s": 604})
 
-    def test_a_longer_silence_of_one_sender_is_its_own(self):
+    def test_a_longer_silence_of_one_sender_hides_no_shared_one(self):
         found = self.ask("inspect", self.record([(300, 20)], own=[(900, 200)]))
         self.assertEqual(found["causes"]["at_once"], {"times": 1, "longest_s": 24})
 

@@ -151,6 +151,17 @@ class Offer(Outages):
             self.assertNotIn("db-5 has", said)
         self.assertIn("fell silent together once, for 18 s", self.said("inspect", "x.csv"))
 
+    def test_the_restarts_of_deployments_are_offered_too(self):
+        self.write("x.csv", heartbeats([(f"db-{n % 4 + 1}", 300 + 400 * n, 90) for n in range(15)]))
+        self.assertRegex(self.said("inspect", "x.csv"), r"15 silences stand far apart.* add --crash-after")
+
+    def test_a_slow_sender_joins_no_silences_of_others(self):
+        slow_one = "".join(f"{EPOCH + second},cron\n" for second in range(0, 7200, 600))
+        header, *rows = (heartbeats([("db-1", 900 + 20 * n, 10) for n in range(8)] + [("db-2", 1300, 10)])
+                         + slow_one).splitlines(keepends=True)
+        self.write("x.csv", header + "".join(sorted(rows)))
+        self.assertNotIn("together", self.said("inspect", "x.csv"))
+
     @slow
     def test_without_a_time_limit_they_stand_far_apart(self):
         self.write("x.csv", heartbeats())

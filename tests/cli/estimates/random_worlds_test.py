@@ -21,7 +21,7 @@ OFF, SEEDS_OF_A_MISS = {RATE: 1.5, "detection_time_p99_s": 1.15, "detection_time
 
 # What no world says, and why.
 LEFT_OUT = {
-    "headroom", "prefer", "current",  # They decide no row.
+    "headroom", "prefer", "current", "costs",  # They decide no row.
     "evidence", "stretches", "load", "packet_bytes", "sfd",  # The estimate refuses them.
     "gossip", "swim", "memberlist", "raft", "lease", "quorum", "controller", "vrrp", "totem",  # See random_teams.py.
     "any_monitor",  # It only renames a state.

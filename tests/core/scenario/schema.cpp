@@ -46,7 +46,7 @@ KeySet keys_of_schema() {
 std::string everything(const std::string& protocol) {
   std::string text = R"({
     "nodes": {"a": {"count": 1}}, "places": {"p": {}}, "zones": {}, "clocks": [{}], "evidence": {}, "link": {},
-    "reconnect": {},
+    "reconnect": {}, "costs": {},
     "links": [{"loss": {"gilbert_elliott": {}}, "queue": {}, "tcp": {}, "stretches": {}},
               {"loss": {"alternating": {}}}],
     "watch": {")" + protocol +

@@ -35,8 +35,8 @@ class Lengths(FleetTest):
                             "10..60s": "unit", "10s...60s": "too many dots"}.items():
             self.refuse(3, ["run", "s.json", "--set", "pause_length=" + text], f'the range "{text}"', cause)
         self.refuse(3, ["run", "s.json", "--set", "pause_every=1h..2h"], "one fixed time", "1h,2h")
-        once = {"a": "phone", "b": "server", "at": "1h", "length": "10s..60s"}
-        self.refuse(3, ["run", self.write("s.json", fleet(3, faults=[{"partition": once}]))], "at random times")
+        once = {"a": "phone", "b": "server", "at": "1h..2h", "length": "10s..60s"}
+        self.refuse(3, ["run", self.write("s.json", fleet(3, faults=[{"partition": once}]))], "length of a fault")
 
     def test_messages_show_how_a_uniform_distribution_is_written(self):
         cuts = [{"partition": {**TUNNELS, "length": {"uniform": {"min": "10s", "max": "60s"}}}}]

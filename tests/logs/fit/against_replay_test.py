@@ -96,7 +96,7 @@ class AgainstReplay(ProgramTest):
             gaps += [4.02] * 15 + [hole, 0, 0, 0]
         rows = sorted((int(time + agent * 1.3), agent) for agent in range(3) for time in times_of(gaps + [4.02] * 15))
         said, fit = self.fit("t.csv", "time,node\n" + "".join(f"{EPOCH + at},agent-{agent}\n" for at, agent in rows))
-        self.assertIn(AGREES, said)
+        self.assertRegex(said, r"^3 silences stand far apart: .*?--crash-after \w+\. " + re.escape(AGREES))
         self.assertEqual(fit["sender_stalls"]["seen"], 9)
         self.assertAlmostEqual(fit["interval_s"], 4.02, delta=0.02)
         self.assertLess(self.scenario()["watch"]["push"].get("jitter", {"ratio": 0})["ratio"], 0.05)

@@ -69,6 +69,19 @@ class Names(Logs):
         self.inspect(self.lines(self.HOSTS))
         self.assertIn("Mail Server (192.0.2.7)", self.succeed("inspect", "x.log").out)
 
+    def test_words_that_vary_are_no_part_of_a_name(self):
+        for down, up in (("FIRING {name}", "RESOLVED {name}"), ("Thread-{n} {name}", "Thread-{n}1 {name}"),
+                         ("pid{n} {name} router", "pid{n}1 {name} router"),
+                         ("INFO {n} {name} (192.0.2.1)", "INFO {n}1 {name} (192.0.2.1)"),
+                         ("{name} (192.0.2.1:4{n:04})", "{name} (192.0.2.1:5{n:04})")):
+            lines = [f"{time} {form.format(name=('Shop', 'Wiki', 'Blog')[n % 3], n=n)} is {state}"
+                     for n, times in enumerate(outages(12))
+                     for time, form, state in zip(times, (down, up), ("DOWN", "UP"))]
+            for options in ((), ("--down", "{node} is DOWN", "--up", "{node} is UP")):
+                with self.subTest(down, options=options):
+                    found = self.inspect(lines, *options)
+                    self.assertEqual((found["false_alarms"], found["nodes"]), (12, 3))
+
     def test_a_log_without_returns(self):
         found = self.inspect(self.lines(self.HOSTS, has_ups=False))
         self.assertEqual((found["alarms"], found["nodes"], found["false_alarms"]), (12, 4, None))

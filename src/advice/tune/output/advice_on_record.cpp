@@ -113,20 +113,22 @@ std::string outage_step(const Advice& advice) {
   const PossibleOutages& outages = offer.outages;
   const std::string next = outages.next ? round_time(outages.next->length().seconds()) : "";
   std::string out = outages.step();
+  if (outages.are_like_others)
+    return out + fmt::format(" But the next is {}, so this may be ordinary lateness.", next);
   if (offer.candidate) {
     const Candidate* base = advice.base ? &advice.candidates[*advice.base] : nullptr;
     out += fmt::format(" Then {} makes {}.", name_of(advice.candidates[*offer.candidate], base),
                        is_hardly_any(offer.false_alarms)
-                           ? "no false alarm"
+                           ? "no false alarm here"
                            : false_alarms_text(std::max(1LL, std::llround(offer.false_alarms))));
   } else if (outages.next && !outages.are_alarms && advice.system() == nullptr &&
              advice.choice().detector == "fixed_timeout") {
     const double enough_s = std::floor(outages.next->length().seconds()) + 1;
-    out += fmt::format(" Then timeout {} makes no false alarm.", format_with_seconds(enough_s));
+    out +=
+        fmt::format(" Then timeout {} makes no false alarm here.", format_with_seconds(enough_s));
   } else if (outages.next) {
     out += fmt::format(" The longest is then {} ({}).", next, outages.next->name());
   }
-  if (outages.are_like_others) out += fmt::format(" But the next silence is {}.", next);
   return out;
 }
 

@@ -153,12 +153,12 @@ bool is_borne_out(const Sentence& down, const Sentence& up, const std::vector<do
   return 2 * unnoticed <= outages && away <= kMostAway * nodes * (times.back() - times.front());
 }
 
-// A log may tell only of alarms. Nothing then bears the guess out, so most of its lines have to say
+// A log may tell only of alarms. Nothing then bears the guess out, so half of its lines have to say
 // "NAME is down" in so many words.
 std::optional<LogWords> words_without_returns(const Sentences& downs, std::size_t lines) {
   for (const auto down : frequent(downs)) {
     const std::string& text = down->first;
-    if (down->second.count * 2 > lines && text.starts_with("{node} is ") &&
+    if (down->second.count * 2 >= lines && text.starts_with("{node} is ") &&
         kSurelyDown.has(text.substr(text.rfind(' ') + 1)))
       return LogWords{"", {{{Sign::down, text, Author::guess}}}};
   }

@@ -40,12 +40,33 @@ bool may_vary(std::string_view word) {
          kUpInLine.has(word);
 }
 
+// Such a word is a counter, or a tag like "FIRING". Short ones in capitals may be "DNS" or "HTTP".
+bool is_no_part_of_name(std::string_view word, std::string_view last) {
+  constexpr std::size_t kLongestAcronym = 4;
+  const bool is_in_capitals = std::ranges::all_of(word, is_capital_letter);
+  return has_digit(word) ||
+         (is_in_capitals && (word.size() > kLongestAcronym || !kNounsOfName.has(last)));
+}
+
 // Without an address, only words such as those of "Mail Server" or "Camera 2" belong together.
 bool belongs_before(std::string_view word, std::string_view last) {
   if (kNounsOfName.has(last)) return true;
   return is_capital_letter(word.front()) &&
          (all_digits(last) ||
           (is_capital_letter(last.front()) && std::ranges::all_of(last, is_letter_byte)));
+}
+
+// A client's port differs from one connection to the next.
+std::string without_own_port(std::string name) {
+  constexpr std::size_t kDigits = 5;
+  constexpr std::string_view kFirstEphemeral = "32768";
+  const std::size_t colon = name.rfind(':');
+  if (colon == std::string::npos) return name;
+  const std::string_view port = std::string_view(name).substr(colon + 1, kDigits);
+  if (port.size() == kDigits && all_digits(port) && port >= kFirstEphemeral &&
+      colon + kDigits + 2 >= name.size())
+    name.erase(colon, kDigits + 1);
+  return name;
 }
 
 // The place of the bracket that is closed just before `end`.
@@ -74,7 +95,8 @@ std::optional<WholeName> whole_name(std::string_view line, std::size_t from, std
   while (words.size() < kMostWords) {
     const std::string_view word = word_before(line, from, at);
     if (word.empty() || may_vary(word) ||
-        (!open && !words.empty() && !belongs_before(word, words.front())))
+        (!words.empty() && (is_no_part_of_name(word, words.front()) ||
+                            (!open && !belongs_before(word, words.front())))))
       break;
     words.push_back(word);
     at -= word.size();
@@ -88,9 +110,10 @@ std::optional<WholeName> whole_name(std::string_view line, std::size_t from, std
   if (open) {
     const std::string_view address = line.substr(*open + 1, end - *open - 2);
     if (words.empty() || line.substr(begin, end_of_words - begin) == address)
-      return WholeName{std::string(address), begin};
+      return WholeName{without_own_port(std::string(address)), begin};
   }
-  return WholeName{std::string(line.substr(begin, end - begin)), begin};
+  const std::string name(line.substr(begin, end - begin));
+  return WholeName{open ? without_own_port(name) : name, begin};
 }
 
 }  // namespace flatline::trace
