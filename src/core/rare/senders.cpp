@@ -28,7 +28,8 @@ using Marks = std::vector<std::int64_t>;
 // A node's marks are its zone and the numbers of the node lists (of faults, links and clocks) that
 // contain it. `only_shared` leaves out the zone and the entries that act on each pair separately,
 // because PairTraits compares their values.
-std::vector<Marks> marks_of(const world::Model& model, bool only_shared = false) {
+std::vector<Marks> marks_of(const scenario::Scenario& scenario, bool only_shared = false) {
+  const world::Model& model = scenario.world;
   std::vector<Marks> marks(model.cluster.size());
   std::int64_t list = 0;
   const auto add = [&](const std::vector<NodeId>& nodes) {
@@ -41,7 +42,10 @@ std::vector<Marks> marks_of(const world::Model& model, bool only_shared = false)
     }
   };
   for (const auto& fault : list_of(model.faults)) {
-    if (fault.together != nullptr) add_each({fault.together});
+    // To a single pair, a fault of a rack without monitors is one of the sender alone.
+    if (fault.together != nullptr &&
+        (!only_shared || model.stand_ins || fault.strikes_any(scenario.push.to)))
+      add_each({fault.together});
     if (fault.sides != nullptr) add_each({&fault.sides->a, &fault.sides->b});
     if (fault.target == nullptr) continue;
     if (only_shared && fault.target->places.empty() && fault.target->nodes.size() == 1) continue;
@@ -136,7 +140,7 @@ class SenderKeys {
         places_(places_struck(scenario.world)),
         timetables_(scenario) {
     std::map<Marks, std::size_t> kinds;
-    for (Marks& marks : marks_of(scenario.world, by_value))
+    for (Marks& marks : marks_of(scenario, by_value))
       kind_of_.push_back(kinds.emplace(std::move(marks), kinds.size()).first->second);
     if (by_value) traits_.emplace(scenario.world);
     is_monitor_.resize(kind_of_.size());
@@ -250,7 +254,7 @@ std::vector<std::vector<NodeId>> kinds_of_watched(const scenario::Scenario& scen
     }
     return out;
   }
-  std::vector<Marks> marks = marks_of(scenario.world);
+  std::vector<Marks> marks = marks_of(scenario);
   // A crash at set times is an entry for each node, so its values mark the node.
   for (const world::ScheduledCrash& crash : scenario.world.faults.scheduled_crashes)
     marks[crash.node.value].insert(
@@ -296,7 +300,7 @@ bool sample_monitors(scenario::Scenario& scenario, std::vector<SenderClass>& cla
   if (push.most_monitors() <= of_kind || push.asks || model.stand_ins ||
       !places_struck(model).empty() || world::any_link_rule(model, couples))
     return false;
-  const std::vector<Marks> marks = marks_of(model, true);
+  const std::vector<Marks> marks = marks_of(scenario, true);
   const scenario::PairTraits traits(model);
   std::vector<SenderClass> sampled = classes;
   std::vector<std::vector<NodeId>> hearers(push.from.size());

@@ -36,6 +36,20 @@ class FewForAll(ProgramTest):
         self.check_rate(rows["first"], 119 * MONTH_S * 0.002 ** 3)
         self.assertIn("no target needs this state", rows["majority"]["estimated"])
 
+    def test_racks_that_pause_alike_at_set_times(self):
+        def checkpoint(place, mean):
+            return {"stall": {"places": place, "at": "9s", "every": "1h", "length": {"exponential": {"mean": mean}}}}
+
+        def monthly(mean):  # The silence began up to one interval before the pause.
+            return MONTH_S / 3600 * math.exp(-60 / mean) * mean * (math.exp(1 / mean) - 1)
+
+        scenario = {"nodes": {"new": 1600, "old": 400, "boss": 1}, "link": {"delay": "1ms"}, "duration": "1m",
+                    "places": {"fast": {"of": "new", "size": 8}, "slow": {"of": "old", "size": 8}},
+                    "watch": {"push": {"from": ["new", "old"], "to": "boss", "interval": "1s"}},
+                    "faults": [checkpoint("fast", "8s"), checkpoint("slow", "12s")], "down_to": "1/year",
+                    "detectors": [{"fixed_timeout": {"timeout": "60s"}}]}
+        self.check_rate(self.rows("run", scenario)["suspected"], 0.8 * monthly(8) + 0.2 * monthly(12))
+
     @slow
     def test_a_pause_and_one_loss_count_once(self):
         # After such a pause, some monitor mostly has the loss that trips it. `run` simulates them all.

@@ -7,10 +7,12 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include "flatline/sim/run.hpp"
 #include "random/exponential_times.hpp"
+#include "random/kept_laws.hpp"
 #include "sim/uncertainty/affected_pairs.hpp"
 #include "sim/uncertainty/duration_statistics.hpp"
 #include "sim/uncertainty/phases.hpp"
@@ -245,9 +247,12 @@ class FaultCollector {
         if (pairs > 0) most = std::max(most, static_cast<double>(place.size()));
       }
     }
-    if (faults.front().at) most = std::max(most, most_absent_at_set_times());
     qos::Trouble* const trouble = add_any(faults, length, struck, [](double) { return 0.0; });
     if (trouble == nullptr) return;
+    if (faults.front().at) {
+      if (!most_absent_) most_absent_ = most_absent_at_set_times();
+      most = std::max(most, *most_absent_);
+    }
     trouble->delays_detection = true;
     trouble->ends_waits = absence == Absence::down;
     // Faults that fill so much of the time often strike several monitors at once.
@@ -278,6 +283,7 @@ class FaultCollector {
     for (const world::ScheduledCrash& crash : scenario_.world.faults.scheduled_crashes)
       add({crash.node}, crash.at, crash.recover_after.value_or(Duration{}) + crash.slow_start,
           crash.repeat.every);
+    const random::KeptLaws kept;  // Each place has an entry, with the same distribution.
     const auto longest_of = [](const world::ScheduledStall& stall) {
       const Duration longest{random::compile(stall.random_length->of).value().max_ns()};
       return std::min(longest, stall.repeat.every - nanoseconds(1));
@@ -454,6 +460,7 @@ class FaultCollector {
   const scenario::Scenario& scenario_;
   AffectedPairs pairs_, nodes_;
   std::vector<NamedTrouble> all_;
+  std::optional<double> most_absent_;  // from most_absent_at_set_times()
 };
 
 }  // namespace
