@@ -248,4 +248,9 @@ std::string outages_json(const Advice& advice);
 /// The answer of `tune` in all its forms.
 report::Answer answer_of(const Advice& advice);
 
+/// Whether an expected number of false alarms is so small that answers say "none".
+inline bool is_hardly_any(double alarms) {
+  return alarms < 0.05;
+}
+
 }  // namespace flatline::study

@@ -1,7 +1,9 @@
 #include "base/words.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <numeric>
+#include <sstream>
 
 namespace flatline {
 
@@ -16,6 +18,11 @@ std::string joined(const std::vector<std::string>& words, std::string_view last)
   for (std::size_t i = 0; i < words.size(); ++i)
     out.append(i == 0 ? "" : i + 1 == words.size() ? last : ", ").append(words[i]);
   return out;
+}
+
+std::ptrdiff_t word_count(const std::string& text) {
+  std::istringstream in(text);
+  return std::distance(std::istream_iterator<std::string>(in), {});
 }
 
 std::size_t edit_distance(std::string_view a, std::string_view b) {

@@ -21,6 +21,9 @@ std::string lower_case(std::string_view text);
 /// "a, b and c" if `last` is " and ".
 std::string joined(const std::vector<std::string>& words, std::string_view last);
 
+/// How many words `text` has between white space.
+std::ptrdiff_t word_count(const std::string& text);
+
 /// How many letters must be added, removed or replaced to make one word of the other.
 std::size_t edit_distance(std::string_view a, std::string_view b);
 

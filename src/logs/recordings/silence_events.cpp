@@ -41,7 +41,7 @@ std::vector<SilenceEvent> events_of(std::vector<Silence> silences,
   for (const HeardSender& sender : senders) slowest = std::max(slowest, sender.interval);
   std::ranges::stable_sort(silences, {}, &Silence::from);
   std::vector<std::size_t> by_length(silences.size());
-  std::ranges::iota(by_length, 0UZ);
+  std::iota(by_length.begin(), by_length.end(), 0UZ);
   std::ranges::stable_sort(by_length, std::greater<>(),
                            [&](std::size_t i) { return silences[i].length(); });
   std::vector<bool> is_taken(silences.size());

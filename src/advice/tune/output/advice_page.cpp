@@ -299,6 +299,28 @@ std::vector<std::string> asked_for(const Advice& advice) {
   return out;
 }
 
+namespace {
+
+// On a full screen, optional rows go before the important sentences do.
+void add_table_that_fits(const Advice& advice, const std::vector<std::string>& spare,
+                         report::ChartPage& page) {
+  constexpr int kFewestRows = 3, kMostRows = 6;
+  // An answer that waits for the user's word on outages is kept short, with room for the hint at
+  // --why.
+  constexpr std::ptrdiff_t kWordsBesideOffer = 146;
+  const std::ptrdiff_t words = advice.outage_offer ? kWordsBesideOffer : PTRDIFF_MAX;
+  page.tables = {table_of(advice, kMostRows)};
+  for (int rank = kMostRows; rank >= kFewestRows; --rank) {
+    page.tables.front() = table_of(advice, rank);
+    report::ChartPage trial = page;
+    const auto half = spare.begin() + std::ssize(spare) / 2;
+    if (fit_screen(trial, {spare.begin(), half}, advice.origin.remarks, words)) break;
+  }
+  fit_screen(page, spare, advice.origin.remarks, words);
+}
+
+}  // namespace
+
 report::Answer answer_of(const Advice& advice) {
   const Sentences sentences = sentences_of(advice);
   report::Answer answer;
@@ -313,20 +335,7 @@ report::Answer answer_of(const Advice& advice) {
   page.closing = sentences.closing;
   if (offers_paste(advice) && !advice.keeps() && advice.system()->fixed().empty())
     add_paste(advice, page);
-  // On a full screen, optional rows go before the important sentences do.
-  constexpr int kFewestRows = 3, kMostRows = 6;
-  // An answer that waits for the user's word on outages is kept short, with room for the hint at
-  // --why.
-  constexpr std::ptrdiff_t kWordsBesideOffer = 146;
-  const std::ptrdiff_t words = advice.outage_offer ? kWordsBesideOffer : PTRDIFF_MAX;
-  page.tables = {table_of(advice, kMostRows)};
-  for (int rank = kMostRows; rank >= kFewestRows; --rank) {
-    page.tables.front() = table_of(advice, rank);
-    report::ChartPage trial = page;
-    const auto half = sentences.spare.begin() + std::ssize(sentences.spare) / 2;
-    if (fit_screen(trial, {sentences.spare.begin(), half}, advice.origin.remarks, words)) break;
-  }
-  fit_screen(page, sentences.spare, advice.origin.remarks, words);
+  add_table_that_fits(advice, sentences.spare, page);
 
   page.slider = slider_of(advice);
   if (advice.cost_chart) page.charts.push_back(*advice.cost_chart);

@@ -1,9 +1,8 @@
 // Shortens an answer of `tune` or `check` until it fits one screen.
 
 #include <algorithm>
-#include <iterator>
-#include <sstream>
 
+#include "base/words.hpp"
 #include "tune/output/advice_words.hpp"
 
 namespace flatline::study {
@@ -19,9 +18,8 @@ bool fit_screen(report::ChartPage& page, const std::vector<std::string>& spare,
   all.insert(all.end(), page.closing.begin(), page.closing.end());
   const auto fits = [&] {
     const std::string text = report::plain_text(page);
-    std::istringstream words(text);
     return std::ranges::count(text, '\n') + std::min(remarked, kMostRemarks) <= kLines &&
-           std::distance(std::istream_iterator<std::string>(words), {}) <= most_words;
+           word_count(text) <= most_words;
   };
   report::TextSection moved{"More on this answer", {}, false};
   for (const std::string& sentence : spare) {

@@ -43,11 +43,6 @@ inline bool is_rate_unknown(const Advice& advice, const Candidate& one) {
   return (advice.unexplained || one.defect == Defect::no_trust) && !one.monthly.mean;
 }
 
-/// Whether an expected number of false alarms is so small that answers say "none".
-inline bool is_hardly_any(double alarms) {
-  return alarms < 0.05;
-}
-
 /// Where no sweep has chosen: "Set a to 1", "Keep a at 1, the default". REQUIRES: advice.chosen.
 std::string order_of(const Advice& advice);
 

@@ -8,8 +8,6 @@
 namespace flatline::study {
 namespace {
 
-constexpr double kHardlyAnAlarm = 0.05;
-
 std::optional<Duration> shortest_time_limit(const std::vector<scenario::Target>& targets) {
   std::optional<Duration> out;
   for (const scenario::Target& target : targets) {
@@ -47,7 +45,7 @@ std::optional<OutageOffer> offer_outages(const Advice& advice, SettingEvaluator&
   for (std::size_t i = 0; i < ids.size() && !out.candidate; ++i) {
     const std::optional<double> survives_s = advice.candidates[i].survives_s;
     if (is_counted(i) && survives_s && *survives_s < crash_after.seconds() &&
-        evaluator.alarms_apart_from(crash_after, ids[i]) < kHardlyAnAlarm)
+        is_hardly_any(evaluator.alarms_apart_from(crash_after, ids[i])))
       out.candidate = i;
   }
   return out;
@@ -58,7 +56,7 @@ bool leads_with_causes(const Advice& advice) {
     return true;
   if (advice.outage_offer) return advice.outage_offer->outages.are_all_shared();
   const std::optional<conclusion::Count>& count = advice.choice().count;
-  return !shortest_time_limit(advice.targets) || !count || count->expected >= kHardlyAnAlarm;
+  return !shortest_time_limit(advice.targets) || !count || !is_hardly_any(count->expected);
 }
 
 }  // namespace flatline::study

@@ -1,8 +1,5 @@
 // Lays out the words of a conclusion for a terminal. An empty place takes no line.
 
-#include <iterator>
-#include <sstream>
-
 #include "base/layout.hpp"
 #include "base/words.hpp"
 #include "conclusion/choice/choosing.hpp"
@@ -32,11 +29,6 @@ std::string answer_lines(const Conclusion& c, const ConclusionWords& words, std:
          summary_lines(words.headline + ".", width) + remark_lines(words.answer, width);
 }
 
-std::ptrdiff_t words_in(const std::string& text) {
-  std::istringstream in(text);
-  return std::distance(std::istream_iterator<std::string>(in), {});
-}
-
 }  // namespace
 
 void fit_screen(const Conclusion& c, ConclusionWords& words) {
@@ -44,14 +36,14 @@ void fit_screen(const Conclusion& c, ConclusionWords& words) {
   if (words.minor.empty()) return;
   const PageTable rows = short_table(c, 0);
   std::ptrdiff_t count =
-      kOfLastLines + words_in(words.headline) + words_in(words.step) + words_in(rows.note);
+      kOfLastLines + word_count(words.headline) + word_count(words.step) + word_count(rows.note);
   if (!rows.rows.empty())
-    count += words_in(fitted_table(on_single_lines(rows, layout::kUsualWidth), TableKind::summary,
-                                   layout::kUsualWidth));
+    count += word_count(fitted_table(on_single_lines(rows, layout::kUsualWidth), TableKind::summary,
+                                     layout::kUsualWidth));
   for (const Sentences* place : {&words.answer, &words.room, &words.cautions})
-    count += words_in(place->text());
+    count += word_count(place->text());
   for (; count > kMostWords && !words.minor.empty(); words.minor.pop_back()) {
-    count -= words_in(words.minor.back());
+    count -= word_count(words.minor.back());
     std::erase(words.cautions.all, words.minor.back());
     words.details.all.insert(words.details.all.begin(), words.minor.back());
   }
